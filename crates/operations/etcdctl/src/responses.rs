@@ -5,8 +5,10 @@ use super::printer::{HashKvRow, Printer, Subcommand};
 use quorum_cluster::{CallResponse, CallResponseBody, Header};
 use quorum_kv::{AuthResponse, ResponseBody};
 
-/// The hash that etcd's `endpoint hashkv` reports for an empty store, because it also hashes the bucket name. The
-/// simulated hash starts at 0 and is XORed with this value only for display, so that recorded runs don't change.
+/// The hash that real etcd's `endpoint hashkv` reports for an empty store (etcd also hashes the bucket name).
+///
+/// The simulated store's hash starts at 0. It is XORed with this value only when printed, because changing the hash
+/// itself would change the replay of saved simulation runs.
 const EMPTY_STORE_HASH: u32 = 1_084_519_789;
 
 impl Printer {

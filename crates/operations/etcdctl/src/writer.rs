@@ -8,8 +8,8 @@ use quorum_cluster::Header;
 use quorum_kv::KeyValue;
 use serde_json::{Map, Value};
 
-/// A builder for a response in both the `json` and `fields` output formats. Methods take a value's name in each format;
-/// an empty name omits the value from that format.
+/// A builder that writes a response in the `json` and `fields` output formats at once. Methods such as `field` take two
+/// names for a value, one per format. An empty name omits the value from that format.
 #[derive(Default)]
 pub(super) struct ResponseWriter {
     /// The JSON object that is currently being written.

@@ -10,7 +10,7 @@ pub(crate) struct V2Printer {
     pub output_format: String,
     /// The request that `--debug` prints once the member list has arrived.
     pub debug_request: Option<HttpRequest>,
-    /// The endpoints that require TLS, which the simulated v2 client doesn't use.
+    /// The endpoints that require TLS. The simulated v2 client has no TLS support, so requests to them fail with `EOF`.
     pub tls_only_endpoints: Vec<String>,
     /// The child commands that the shell still has to run.
     pub pending_spawns: Vec<ChildCommand>,
@@ -47,7 +47,7 @@ pub(crate) enum V2Subcommand {
     },
     /// `member update`, with the member ID as the user typed it.
     MemberUpdate { id_arg: String },
-    /// `cluster-health`. The progress is `None` until the member list arrives.
+    /// `cluster-health`, with the members to check and the results so far, or `None` until the member list arrives.
     ClusterHealth(Option<HealthProgress>),
 }
 
@@ -59,5 +59,6 @@ pub(crate) struct HealthProgress {
     pub healthy_count: usize,
 }
 
-/// An HTTP request for `--debug` output: the method, and the path with its query and any `curl` `-d` option.
+/// An HTTP request that `--debug` prints as a `curl` command: the method, and the text that follows the host. That text
+/// is the path and query, plus ` -d "BODY"` if the request has a body.
 pub(crate) type HttpRequest = (&'static str, String);

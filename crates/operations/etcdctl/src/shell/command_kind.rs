@@ -9,7 +9,8 @@ pub(super) enum CommandKind {
     Simple(Vec<String>, bool),
     /// A `for` loop: its variable name, values and body.
     For(String, Vec<String>, CommandList),
-    /// A subshell: `( … )`, which inherits all variables (`None`), or `sh -c`, which gets its own environment.
+    /// A subshell: its commands, and its initial environment if it is an `sh -c`. The environment is `None` for
+    /// `( … )`, which inherits all variables.
     Subshell(CommandList, Option<ChildEnvironment>),
 }
 
@@ -31,7 +32,8 @@ impl CommandKind {
             if words.first().is_some_and(|name| FILTERS.contains(&&name[..])))
     }
 
-    /// Returns whether the command runs other commands. Its output then reaches a pipe only after all have exited.
+    /// Returns whether the command is a `for` loop, a subshell or `xargs`. The output of such a command reaches a pipe
+    /// only after all its inner commands have exited.
     pub fn is_compound(&self) -> bool {
         match self {
             CommandKind::Simple(words, _) => words.first().is_some_and(|name| name == "xargs"),

@@ -130,8 +130,8 @@ fn container_id(member: &Member) -> String {
     format!("{:012x}", member.data_dir_owner().member >> 16)
 }
 
-/// Runs `docker ps` and returns its output; other subcommands are errors. Lists the container on the console's current
-/// machine, or that of the member named by a filter.
+/// Runs `docker ps` and returns its output; other subcommands are errors. Lists at most one etcd container: that of the
+/// member selected by a name filter, or by default the one on the machine that the shell is running on.
 pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
     let Some(("ps" | "ls", args)) = split_subcommand(args) else {
         return Err(format!(

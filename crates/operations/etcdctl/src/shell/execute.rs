@@ -20,7 +20,8 @@ use crate::v3;
 use quorum_cluster::DataChange;
 
 impl Shell {
-    /// Starts `first` and streams its output through `filters`. Returns `None` if it only pushed a scope to run next.
+    /// Starts the command `first` and pipes its output through `filters`. Returns `None` if `first` is a loop, a
+    /// subshell or `xargs`: its inner commands are then only pushed onto the shell's execution stack, to run next.
     pub(super) fn start_command(
         &mut self,
         mut first: ExpandedCommand,
@@ -127,8 +128,8 @@ impl Shell {
         env
     }
 
-    /// Runs a simple command with `input` as its standard input; `open` means that more input may follow. An error
-    /// holds the exit status and message of a command that printed nothing else.
+    /// Runs a simple command with `input` as its standard input; `open` means that more input may follow. Returns `Err`
+    /// with an exit status and an error message if the command fails without any other output.
     fn run_simple_command(
         &mut self,
         words: Vec<String>,
@@ -264,7 +265,8 @@ impl Shell {
         Ok(self.finish(out, 0))
     }
 
-    /// Finishes a command, first handing its `changes` to data directories or certificates (if any) to the caller.
+    /// Ends a command with `output` and the exit status `code`. If the command changes members' data directories or
+    /// certificates, the result carries these `changes` for the shell's caller to apply.
     fn finish_with_changes(
         &mut self,
         output: Output,
@@ -301,7 +303,8 @@ impl Shell {
     }
 }
 
-/// Returns the result for a command that exits with `code` as soon as the caller has applied `reaction`.
+/// Returns the result for a command that has already exited with `code`, but whose output and side effects (`reaction`)
+/// the shell's caller must still apply.
 fn exit_after_reaction(reaction: Reaction, code: u8) -> LineResult {
     let (process, exit) = (Box::new(Process::ended(code)), Some(code));
     LineResult::Begun(process, Reaction { exit, ..reaction })

@@ -245,7 +245,8 @@ fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
     if found.is_empty() { vec![text] } else { found }
 }
 
-/// Returns whether a path matches a glob. At the start of a path component (`at_start`), wildcards don't match a dot.
+/// Returns whether the path `name` matches a glob. `at_start` is whether `name` starts at the beginning of a path
+/// component, where wildcards don't match a dot.
 fn glob_matches(pattern: &[WordChar], name: &[char], at_start: bool) -> bool {
     let Some((WordChar(symbol, quoting), rest)) = pattern.split_first() else {
         return name.is_empty();

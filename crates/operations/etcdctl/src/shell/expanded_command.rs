@@ -11,7 +11,7 @@ use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ExpandedCommand {
     pub kind: CommandKind,
-    /// The destinations of stdout and stderr, apart from a redirection to a file.
+    /// The destinations of stdout and stderr after redirections such as `2>&1`. For `> FILE`, see `output_file`.
     pub streams: Streams,
     /// The target of `> FILE`, and whether to append to it (`>>`).
     pub output_file: Option<(String, bool)>,

@@ -28,7 +28,8 @@ pub(super) struct Scope {
     pub streams: Streams,
     /// The variables to restore when the scope ends; set for subshells and `$(…)`.
     pub saved_variables: Option<Variables>,
-    /// The error message and exit status of the first unsupported command, if the scope is a `$(…)`.
+    /// The error message and exit status of the first command in this `$(…)` that the shell doesn't support. Always
+    /// `None` in other kinds of scope.
     pub unsupported_command: Option<(String, u8)>,
 }
 
@@ -53,11 +54,12 @@ pub(super) enum ScopeStep {
     ForLoop(String, VecDeque<String>, CommandList),
     /// A pipeline whose words are already expanded.
     Expanded(Vec<ExpandedCommand>),
-    /// A running `xargs`: its remaining commands, and whether any has failed (`None` before the first has run).
+    /// A running `xargs`: the commands still to run, and whether an earlier command has failed. The flag is `None`
+    /// until the first command starts.
     Xargs(VecDeque<Vec<String>>, Option<bool>),
     /// A warning about the command line, to print to standard error.
     Warning(String),
-    /// A `clear` command, deferred (like `Job`) until the caller has received the earlier output.
+    /// A `clear` command, postponed until the shell has returned the output of the preceding commands.
     Clear,
     Job(JobCommand),
 }
@@ -77,7 +79,7 @@ impl Scope {
 }
 
 impl Shell {
-    /// Runs the command line until it ends or the caller must act, for example to drive a process.
+    /// Runs the command line until it ends or needs the shell's caller to act, for example because a process started.
     pub(super) fn run_steps(&mut self) -> LineResult {
         let mut out = Output::default();
         loop {
@@ -156,8 +158,8 @@ impl Shell {
         }
     }
 
-    /// Fails a command that the console doesn't support. Inside `$(…)`, this also aborts the command line: on a real
-    /// machine the command would print something, and without that output the line would mean something else.
+    /// Reports a command that the simulated shell doesn't support as failed. Inside `$(…)`, this also aborts the
+    /// command line, because the outer command would otherwise run with an empty value instead of the real output.
     pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
         if let Some(scope) = self.substitution_scope() {
             let summary = why.split(". ").next().unwrap_or(why).to_owned();
@@ -179,7 +181,8 @@ impl Shell {
         }
     }
 
-    /// Pushes a scope to run next. Returns `None`, or a failed result if the nesting limit is exceeded.
+    /// Pushes `scope` onto the execution stack, so that its commands run next. Returns `None` on success. If the stack
+    /// is too deep, aborts the command line and returns the failure.
     pub(super) fn push_scope(&mut self, scope: Scope) -> Option<LineResult> {
         if self.scopes.len() >= MAX_SCOPE_DEPTH {
             self.abandon();

@@ -32,7 +32,8 @@ pub enum JobSignal {
     Continue,
 }
 
-/// Each signal with its number, its name, and the state that `jobs` prints for a job it terminated (empty if it can't).
+/// The supported signals, as `(signal, number, name, state)`. `jobs` prints `state` for a job that the signal has
+/// terminated; it is empty for signals that don't terminate a process.
 const SIGNALS: [(JobSignal, u8, &str, &str); 7] = [
     (JobSignal::HangUp, 1, "HUP", "Hangup"),
     (JobSignal::Interrupt, 2, "INT", "Interrupt"),

@@ -15,7 +15,8 @@ const NO_DEMO_ERROR: &str = "kubectl: the Kubernetes demo is not running. Select
 
 const EXEC_ONLY_ERROR: &str = "kubectl: Kubernetes itself is not simulated; you can only run commands in etcd's container: kubectl exec etcd-controlplane -- etcdctl …";
 
-/// Parses `kubectl`'s arguments. Returns the immediate output (help or an error) and the client to run, if any.
+/// Parses `kubectl`'s arguments. Returns the text to print at once (help or an error message), and the next step:
+/// starting a simulated client that executes the command, or exiting.
 pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, Stop>) {
     let mut out = Output::default();
     let is_help = |word: &String| ["help", "--help", "-h"].contains(&word.as_str());

@@ -42,7 +42,8 @@ pub struct Shell {
     status: u8,
     /// The execution stack: the command line at the bottom, and nested constructs such as `$(…)` above it.
     scopes: Vec<Scope>,
-    /// The supplied standard input, and whether more may follow. If `None`, commands read the lines typed next.
+    /// The standard input for the running command line: its text, and whether more text may follow. If `None`, commands
+    /// read the lines that the user types next.
     stdin: Option<(String, bool)>,
     command_text: String,
     /// Whether the most recent command runs in the background (`&`).
@@ -58,7 +59,8 @@ pub enum LineResult {
     Done(Output, u8),
     /// The `clear` command: the caller must clear the screen.
     Clear,
-    /// A process has started, and the caller must drive it. Holds the process and its initial output and effects.
+    /// A process has started. Holds the process, and its initial output and side effects. The caller must pass events
+    /// and input to the process until it exits.
     #[doc(alias = "Started")]
     Begun(Box<Process>, Reaction),
     /// The command is incomplete and continues on the next line.
@@ -104,7 +106,8 @@ impl Shell {
         &self.history
     }
 
-    /// Returns the last command for display: expanded if it has variables, else as typed, with its here-document.
+    /// Returns the text to display for the last command. This is the command as typed, including any here-document, or
+    /// its expanded words if it uses expansions such as `$VAR` or a wrapper such as `sudo`.
     pub fn command_text(&self) -> &str {
         &self.command_text
     }
@@ -119,7 +122,8 @@ impl Shell {
         self.status
     }
 
-    /// Stores the snapshot files, captured output and exit status that a foreground process reports in `reaction`.
+    /// Updates the shell with the results of a foreground process: saves the snapshot files that it wrote, collects its
+    /// captured stdout, and sets `$?` if it has exited.
     pub fn record_reaction(&mut self, reaction: &Reaction) {
         self.save_files(reaction);
         if let Some(text) = &reaction.captured {

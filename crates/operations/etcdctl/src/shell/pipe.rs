@@ -78,7 +78,8 @@ impl Pipe {
         out
     }
 
-    /// Writes `text` to the filter at `index`, or to `out` past the last filter. Text for stderr bypasses the filters.
+    /// Passes `text` through the filters from `index` onward, and writes the result to `out`. If `to` is stderr, the
+    /// text bypasses the filters.
     fn feed(&mut self, index: usize, to: Sink, text: &str, out: &mut Output) {
         let to = match (to, self.filters.get_mut(index)) {
             _ if text.is_empty() => return,

@@ -36,10 +36,11 @@ pub struct Process {
     printer: Option<Printer>,
     /// The etcd endpoints that the process's client program connects to.
     endpoints: Vec<String>,
-    /// The ID of the process's own client program, as used in [`Reaction`].
+    /// The ID by which a [`Reaction`] refers to the simulated etcd client that sends this process's requests.
     program_id: usize,
     next_program_id: usize,
-    /// Client program events, queued until the child commands of the previous event have exited.
+    /// Unhandled events from the simulated etcd client. They wait here while a child command is running, such as the
+    /// one that `etcdctl watch` spawns for each change.
     pending_events: VecDeque<ProgramEvent>,
     pending_commands: VecDeque<ChildCommand>,
     child: Option<Box<Process>>,
@@ -47,10 +48,10 @@ pub struct Process {
     subshell: Option<(Box<Shell>, Vec<String>)>,
     /// The process's nesting depth: `etcdctl watch` and `etcdctl lock` can spawn child commands.
     depth: usize,
-    /// Whether the process's client program has been told to stop.
+    /// Whether the simulated etcd client that sends this process's requests has been told to stop.
     is_stopping: bool,
     program_ended: bool,
-    /// The exit to report once the client program has finished cleaning up.
+    /// The exit status and any error message of `etcdctl lock`, held back until its lock has been released.
     pending_stop: Option<Stop>,
     exit_code: Option<u8>,
     /// The pipeline filters that consume the process's output.
@@ -244,7 +245,8 @@ impl Process {
         })
     }
 
-    /// Runs `work`, processes the queued events and child commands, and routes the resulting output.
+    /// Calls `work` with an empty [`Reaction`], then handles the queued events and child commands. Returns the
+    /// reaction, with pipes and redirections applied to its output.
     fn with_reaction(&mut self, work: impl FnOnce(&mut Process, &mut Reaction)) -> Reaction {
         let mut reaction = Reaction::default();
         work(self, &mut reaction);
@@ -316,7 +318,8 @@ impl Process {
         }
     }
 
-    /// Adds `first` to the client program IDs of a new child process, so that they follow those of its parent.
+    /// Renumbers the simulated etcd clients of this new child process to start at `first`, so that their IDs don't
+    /// collide with the parent's. Also updates the IDs in `inner`, the child's initial [`Reaction`].
     fn offset_program_ids(&mut self, first: usize, inner: &mut Reaction) {
         self.program_id += first;
         self.next_program_id += first;
@@ -438,7 +441,8 @@ impl Process {
         }
     }
 
-    /// Handles the exit of a child command: reports a failure, or ends `etcdctl lock` after a success.
+    /// Handles the exit of the child command `words`. A nonzero `code` is handled as a failure. If `code` is 0 and this
+    /// process is `etcdctl lock`, it releases its lock and exits.
     fn on_child_exit(&mut self, code: u8, words: &[String], reaction: &mut Reaction) {
         if code != 0 {
             self.on_child_failure(&format!("exit status {code}"), code, words, reaction);
@@ -470,7 +474,7 @@ impl Process {
         matches!(self.subcommand(), Some(Subcommand::Lock { .. }))
     }
 
-    /// Returns the running subcommand, or `None` if no client program has started yet.
+    /// Returns the running subcommand, or `None` if the process hasn't started to contact the cluster yet.
     fn subcommand(&self) -> Option<&Subcommand> {
         self.printer.as_ref().map(|printer| &printer.subcommand)
     }
@@ -516,7 +520,8 @@ impl Process {
     }
 }
 
-/// Returns whether `event` reports that a client program is ready or has exited, so that the next command may start.
+/// Returns whether `event` reports that a simulated etcd client has finished its setup or has exited. After starting a
+/// background job, a script waits for such an event before it runs the next command.
 pub fn is_ready_or_ended(event: &ProgramEvent) -> bool {
     matches!(event, ProgramEvent::Ready | ProgramEvent::Ended(_))
 }

@@ -36,8 +36,11 @@ pub struct Reaction {
 }
 
 impl Reaction {
-    /// Applies every effect on the cluster except `launch` by calling `act`, and returns the errors of rejected
-    /// actions. `programs` lists the command's client programs so far; new ones are appended with IDs from `next`.
+    /// Applies this reaction's effects (except `launch`) to the cluster by passing each to `act` as an action. Returns
+    /// the errors of the rejected actions.
+    ///
+    /// `run` builds the action that starts a simulated client. `programs` holds the IDs of the clients that the command
+    /// has started so far. The IDs of new clients are appended to it, counting up from `next`.
     pub fn apply(
         &mut self,
         programs: &mut Vec<ProcessId>,

@@ -198,7 +198,7 @@ fn put_request(call: &mut Call) -> Result<V2Request, Stop> {
     })
 }
 
-/// Returns `--ttl` in microseconds. The member converts it to an expiration time.
+/// Returns the value of `--ttl` in microseconds. It is sent as a duration; the server computes the expiration time.
 fn ttl_micros(call: &Call) -> u64 {
     let seconds = u64::try_from(call.flag_int("ttl")).unwrap_or(0);
     seconds.saturating_mul(1_000_000)

@@ -55,7 +55,8 @@ fn resolve_endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
     Ok(endpoints)
 }
 
-/// Builds the client program that runs `job`, and a printer that formats its responses for `subcommand`.
+/// Builds a simulated v2 client and a printer for its responses. `job` specifies the requests to send, and `subcommand`
+/// selects how the responses are printed.
 pub(super) fn run_client(
     call: &mut Call,
     job: V2ClientSubcommand,

@@ -232,7 +232,8 @@ impl V2Printer {
         }
     }
 
-    /// Prints the `cluster-health` result for the next member, and advances to the one after it.
+    /// Prints the `cluster-health` line for the member that was just checked, and moves on to the next member. `result`
+    /// is whether the member is healthy, or the error if it is unreachable.
     fn on_health_result(&mut self, result: Result<bool, String>, out: &mut Output) {
         let V2Subcommand::ClusterHealth(Some(progress)) = &mut self.subcommand else {
             return;

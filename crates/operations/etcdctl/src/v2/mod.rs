@@ -1,5 +1,5 @@
-//! etcdctl for the v2 API (`ETCDCTL_API=2`). The original uses urfave/cli 1.22, so global flags come before the
-//! subcommand, and the subcommand's own flags anywhere after it.
+//! etcdctl for the v2 API (`ETCDCTL_API=2`). The real etcdctl parses v2 commands with the Go library urfave/cli 1.22,
+//! so global flags come before the subcommand, and the subcommand's flags anywhere after it.
 
 mod commands;
 mod connect;

@@ -50,7 +50,8 @@ pub(super) struct Client {
 }
 
 impl Client {
-    /// Builds the client program that runs `job`, and a printer that formats its responses for `subcommand`.
+    /// Builds a simulated client with these settings, and a printer for its responses. `job` specifies the requests to
+    /// send, and `subcommand` selects how the responses are printed.
     pub fn run(
         self,
         timeout_us: u64,
@@ -110,8 +111,9 @@ pub(super) fn key_range(call: &Call, key: &str, end: Option<&String>) -> (Bytes,
     }
 }
 
-/// Sets global flags from environment variables (`ETCDCTL_WRITE_OUT` sets `--write-out`). Fails if both a flag and its
-/// variable are set, unless the variable is overridable.
+/// Sets global flags from environment variables (`ETCDCTL_WRITE_OUT` sets `--write-out`). Like etcdctl, fails if both a
+/// flag and its variable are set. The exception is a variable preset with `Env::export_default`, which the flag
+/// overrides.
 pub(super) fn set_flags_from_env(call: &mut Call) -> Result<(), Stop> {
     for flag in GLOBAL_FLAGS {
         let name = env_var_name(flag.name);

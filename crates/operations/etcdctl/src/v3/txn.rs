@@ -95,9 +95,9 @@ fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
 /// Splits a line of `txn` or `watch -i` into words like etcdctl: double-quoted text is a Go string literal,
 /// single-quoted text is taken literally, and everything else is split at whitespace.
 ///
-/// This reproduces a bug in etcdctl 3.5.16, which truncates single-quoted text at the index of the line's last word
-/// instead of the text's last byte. So `put k 'value'` stores `v`, just as `put k 'v'` does. If the text is shorter
-/// than that index, etcdctl panics (exit code 2).
+/// Reproduces a bug in etcdctl 3.5.16: it strips single quotes with `word[1..n - 1]`, where `n` is mistakenly the
+/// number of words in the line, not the word's length. So `put k 'value'` stores `v`. If the slice is out of range, the
+/// real etcdctl panics, and this function fails with the same exit code, 2.
 pub(super) fn split_words(line: &str) -> Result<Vec<String>, Stop> {
     let is_space = |c: char| matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c');
     let mut found = Vec::new();

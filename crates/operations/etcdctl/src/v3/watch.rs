@@ -101,10 +101,11 @@ fn exec_args(raw: &[String]) -> Result<&[String], Stop> {
     }
 }
 
-/// Returns the key and range end to watch, from the environment and the arguments before the child command.
+/// Returns the key and range end to watch, taken from environment variables and the positional arguments. `command` is
+/// the child command after `--`, whose words are excluded.
 ///
-/// Like etcdctl, it finds the child command by searching backward for its first word. If that word occurs again within
-/// the command, everything before the last occurrence counts as a key.
+/// As in etcdctl, the arguments are cut at the last occurrence of `command[0]`. So `watch k -- echo echo` wrongly takes
+/// the first `echo` as the range end.
 fn watched_keys(call: &Call, command: &[String]) -> Vec<String> {
     let (key, end) = key_range_from_env(call.env);
     let given = [key, end].map(str::to_owned).into_iter();
@@ -136,8 +137,8 @@ fn watch_request(call: &Call, args: &[String]) -> Result<WatchRequest, &'static 
     })
 }
 
-/// Parses a line of `watch -i`. Returns the input for the client program and the child command to run for each event,
-/// or `None` if the line is invalid and an error has been printed.
+/// Parses a line typed into `watch -i`. Returns the watch or progress request, and the command to run for each event
+/// (empty if there is none). Returns `None` after printing an error if the line is invalid.
 pub(crate) fn parse_watch_line(
     line: &str,
     env: &Env,
