@@ -212,7 +212,8 @@ fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>,
     (flights, losses)
 }
 
-/// Returns the status line for time `at`: the latest new leader, candidacy or finding.
+/// Returns the status line for time `at`. It describes the most recent event: a member becoming leader or candidate, or
+/// the start of a problem diagnosed from the logs.
 fn status_text(drawn: &DrawnIncident, at: Timestamp) -> String {
     let incident = &drawn.incident;
     let name = |index: usize| &incident.members[index].name;

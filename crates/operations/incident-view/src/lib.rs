@@ -109,7 +109,8 @@ impl DrawnIncident {
         view
     }
 
-    /// Returns the lane segments whose state is inferred, not logged by the member itself, as `(member, from_x, to_x)`.
+    /// Returns the pixel ranges of the timeline in which a member's state is inferred rather than read from its own
+    /// log, as `(member, from_x, to_x)`.
     fn inferred_ranges(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
         let x_at = |at: Timestamp| window.x_at(self.sim_time(at), width);
         let mut inferred = Vec::new();
@@ -195,7 +196,8 @@ impl DrawnIncident {
     }
 }
 
-/// Returns the timeline position for `time`. An incident has no simulation steps, so each microsecond counts as one.
+/// Returns the timeline position for `time`. A position needs a simulation step number, which real logs don't have, so
+/// the time in microseconds is used as the step number.
 fn position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }

@@ -10,7 +10,7 @@ use quorum_view::{Frame, Names, Scene};
 use quorum_words::tr;
 use std::rc::Rc;
 
-/// An incident with a playhead.
+/// The playback state of an incident read from etcd logs: the incident, the current time and the playback speed.
 #[derive(Clone, Debug, Default)]
 pub struct IncidentScene {
     pub drawn: Rc<DrawnIncident>,
@@ -35,7 +35,7 @@ impl IncidentScene {
 pub trait IncidentPlayback: Scene {
     fn drawn(&self) -> &Rc<DrawnIncident>;
 
-    /// Replaces the incident with a copy that differs only in its member names.
+    /// Replaces the incident after its members were renamed. `drawn` must be identical to the old one apart from names.
     fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
 
     /// Lays out the sequence diagram of the incident's vote messages.
@@ -124,7 +124,8 @@ impl Scene for IncidentScene {
         120_000_000
     }
 
-    /// Returns a time window around the finding nearest to the playhead, including the leader change that it caused.
+    /// Returns the time window to show initially. It covers the finding (diagnosed problem) nearest to the playhead, up
+    /// to the resulting leader change or else the finding's end.
     fn first_view(&self) -> Option<TimeWindow> {
         const MARGIN_US: Timestamp = 500_000;
         let now = self.drawn.timestamp(self.now);

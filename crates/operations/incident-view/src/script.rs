@@ -13,16 +13,18 @@ use quorum_words::tr;
 
 /// The largest cluster that a script supports.
 const MAX_MEMBERS: usize = 25;
-/// The script leaves out findings that start this far from the most severe one, or further.
+/// The time limit for including a finding (diagnosed problem) in the script: it must start less than this long before
+/// or after the most severe finding.
 const MAX_FINDING_DISTANCE_US: i64 = 90 * SECOND;
 /// The time that the script waits before the first fault.
 const LEAD_IN_US: i64 = 2 * SECOND;
 /// The time that the script runs on after the last fault has ended.
 const LEAD_OUT_US: i64 = 5 * SECOND;
-/// Longer faults are shortened to this duration, by which all their effects have shown.
+/// The maximum duration of a simulated fault. Longer faults are shortened, because all effects appear within this time.
 const MAX_FAULT_US: i64 = 60 * SECOND;
 
-/// Returns the most severe finding that a simulation can reproduce and the reproducible ones near it, in time order.
+/// Returns the findings (diagnosed problems) to simulate, in time order. Of those that can be simulated, it picks the
+/// most severe one and all that start within `MAX_FINDING_DISTANCE_US` of it.
 fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
     let mut all: Vec<&Finding> = incident.findings.iter().collect();
     all.retain(|finding| fault_statement(finding, incident.members.len()).is_some());
@@ -37,8 +39,8 @@ fn is_deposed_by_higher_term(finding: &Finding) -> bool {
     finding.what == FindingKind::LeaderLost && finding.members.len() > 1
 }
 
-/// Returns a script that reproduces the most severe reproducible finding and those near it in time, or `None` if there
-/// is no such finding or the cluster is too large.
+/// Returns a simulation script that reproduces the incident's most severe fault and other faults from around the same
+/// time. Ignores faults that can't be simulated. Returns `None` if no fault remains or the cluster is too large.
 pub fn script(drawn: &DrawnIncident) -> Option<String> {
     let incident = &drawn.incident;
     let findings = reproducible_findings(incident);
@@ -148,7 +150,8 @@ pub fn simulate(script: &str) -> Option<Session> {
 }
 
 /// Replays the incident in a simulated cluster while a client writes `per_second` times a second. Returns the session,
-/// positioned at the incident's start, and a text on how it differs from the logs; `None` if no fault can be simulated.
+/// rewound to the incident's start, and a description of how the simulation differs from the real logs. Returns `None`
+/// if the incident can't be simulated.
 pub fn replay(drawn: &DrawnIncident, per_second: u64) -> Option<(Session, String)> {
     let mut session = run_script(&script(drawn)?, Some(per_second))?;
     let actions = session.recording().actions;
@@ -215,7 +218,8 @@ fn describe_differences(
     notes.join(" ")
 }
 
-/// Runs a script to its end. With `per_second`, a client writes at that rate from the first `after` statement on.
+/// Runs a simulation script to its end. If `per_second` is set, a client sends that many writes per second, starting
+/// when the script reaches its first `after` statement (which schedules a fault).
 fn run_script(script: &str, per_second: Option<u64>) -> Option<Session> {
     let plans = script.find("after ").unwrap_or(script.len());
     let start = script.lines().next()?;

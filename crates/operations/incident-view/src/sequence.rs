@@ -16,8 +16,8 @@ use quorum_words::{key, tr, tr_with};
 /// The maximum number of message arrows in the diagram.
 const MAX_MESSAGES: usize = 400;
 const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
-/// The time before the visible window that is searched for vote messages still in flight. A message takes longer only
-/// if a network partition holds it up.
+/// The length of time to search back from the start of the visible window for vote messages that are still in flight.
+/// Only a network partition can delay a message for longer than this.
 pub(super) const VOTE_LOOKBACK_US: i64 = 30 * stamp::SECOND;
 
 pub fn sequence(

@@ -6,10 +6,10 @@ use quorum_base::CollectByInsert;
 use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
-/// The base of the logarithmic playback scale. A gap between events that is 10 times this long plays for about one
-/// `PLAYBACK_UNIT_MS`, a gap 100 times this long for two, and so on.
+/// The reference duration for logarithmic playback. The gap between two logged events plays for
+/// `PLAYBACK_UNIT_MS * log10(1 + gap / BASE_GAP_US)` milliseconds of real time.
 const BASE_GAP_US: f64 = 100.0;
-/// The real playback time that each tenfold increase in the gap between two events adds.
+/// The scale of logarithmic playback: if a gap between two events is ten times longer, it plays for this much longer.
 const PLAYBACK_UNIT_MS: f64 = 260.0;
 
 /// A playback speed that depends on the gap between an incident's events: slow during elections, fast when idle.
