@@ -1,4 +1,4 @@
-//! Attributes log lines to members. Most lines have no member ID, so they go to the member named by nearby lines.
+//! Determines which member wrote each log line. Most lines have no member ID, so nearby lines that have one decide.
 
 use super::log_event::{LogEvent, LogMetadata, Record, SlowOp, StartupPhase, Symptom};
 use super::reader::LogStream;
@@ -28,7 +28,8 @@ impl LogSegment {
     }
 }
 
-/// Splits a stream into one or more segments per member. A stream has several members if log files were concatenated.
+/// Splits the records from one log source into segments that were each written by a single member. One source can
+/// contain several members' records, for example if log files were concatenated.
 pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegment> {
     let (records, is_etcd) = (stream.records, stream.is_etcd);
     // The start index and member ID of each segment.
@@ -58,8 +59,9 @@ pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegm
     parts.filter(|part| !part.records.is_empty()).collect()
 }
 
-/// Returns the index at which the next member's records start. `index` is the first record that names that member, but
-/// its records may start earlier, at a process start or a backward jump in time.
+/// Returns the index at which one member's log ends and another's begins in concatenated logs. The first log starts at
+/// `from`, and `index` is the first record with the second member's ID. The boundary can lie before `index`, at a
+/// process start or where the timestamps jump backward.
 fn find_boundary(records: &[Record], from: usize, index: usize) -> usize {
     let last_named = (from..index).rfind(|at| records[*at].author_id != 0);
     let mut between = last_named.unwrap_or(from) + 1..index + 1;
@@ -75,9 +77,13 @@ fn find_boundary(records: &[Record], from: usize, index: usize) -> usize {
     boundary.or_else(|| between.find(is_start)).unwrap_or(index)
 }
 
-/// Splits the records of several members that were merged by time, so that neighbouring lines don't identify the
-/// author. Of the records without a member ID, a configuration line is attributed by name, a late heartbeat to the
-/// leader, and an alarm to an arbitrary member. Other warnings are kept only for quoting, and the rest is dropped.
+/// Splits a log in which several members' lines are interleaved by time into one segment per member.
+///
+/// Neighbouring lines say nothing about a line's author here, so lines without a member ID are assigned by kind:
+/// - A startup configuration goes to the member that it names.
+/// - A late-heartbeat warning goes to the current leader.
+/// - An alarm goes to an arbitrary member.
+/// - Other warnings are kept for display, but not diagnosed. All remaining lines are dropped.
 fn split_interleaved(
     records: Vec<Record>,
     metadata: &LogMetadata,

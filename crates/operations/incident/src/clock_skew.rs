@@ -1,9 +1,9 @@
-//! Estimates and corrects the clock skew between members' logs. A message can't arrive before it was sent, so every
-//! vote request, vote response and election result that two members both log bounds the skew between their clocks.
+//! Estimates and corrects the clock skew between members' logs. A message can't arrive before it was sent. So a vote
+//! request, vote response or election result that appears in two members' logs bounds the skew between their clocks.
 //!
-//! A message that is sent once counts if both ends log it. Repeated messages, process starts and process exits count
-//! only if both logs are complete, because a line missing from a truncated log would look like skew. If the bounds
-//! allow all clocks to be correct, no timestamp is changed.
+//! Messages that may be repeated (pre-votes), process starts and process exits also give bounds. They are used only if
+//! both logs are complete, because a line missing from a truncated log would look like skew. If zero skew satisfies all
+//! bounds, no timestamp is changed.
 
 use super::log_event::{Ballot, LogEvent, LoggedRole, PeerError, VoteReply};
 use super::members::MemberLog;
@@ -14,16 +14,18 @@ use std::collections::HashMap;
 
 /// Sentinel for "no bound": larger than any real clock skew, in microseconds.
 const UNBOUNDED: i64 = i64::MAX / 8;
-/// The widest range of possible skews whose midpoint is used as the estimate. Otherwise the correction is minimal.
+/// The maximum distance between the lower and upper bound of a clock's skew for their midpoint to be used as the
+/// estimate. If the bounds are further apart, the one closer to zero is used.
 const MAX_MIDPOINT_RANGE_US: i64 = SECOND;
 
 /// The identity of a message that both ends log: sender ID, receiver ID (0 for all members), term and kind.
 type MessageKey = (u64, u64, u64, MessageKind);
 
-/// An event that a member announces once per term. Only pre-vote messages (`pre`) may be repeated.
+/// The kind of an event that one member causes and another observes, so that it bounds the skew between their clocks.
 ///
-/// A term starts (`NewTerm`) when a member becomes candidate. `ProcessStart` and `ProcessEnd` are keyed by the
-/// process's sequence number instead of a term.
+/// `NewTerm` means that a member became candidate. Each Raft event occurs once per term and pair of members, except
+/// pre-vote messages (`pre`), which may repeat. `ProcessStart` and `ProcessEnd` occur once per etcd process, so their
+/// `MessageKey` holds the process's index in place of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum MessageKind {
     VoteRequest { pre: bool },
@@ -138,8 +140,8 @@ struct MessageTimes {
 }
 
 impl MessageTimes {
-    /// Returns `(sent, received)` pairs. `is_complete` tells whether the log of the member with a given index is
-    /// complete.
+    /// Matches the message's send times with its receive times, as `(sent, received)` pairs. Pre-votes may repeat, so
+    /// they are matched only if no log is truncated; `is_complete(i)` tells whether member `i`'s log is complete.
     fn into_pairs(
         self,
         kind: MessageKind,
@@ -178,7 +180,7 @@ fn collect_messages(logs: &[MemberLog]) -> HashMap<MessageKey, MessageTimes> {
     messages
 }
 
-/// Returns the keys of the messages that member `id` sent and received, in that order, according to `event`.
+/// Returns `(sent, received)`: the messages that member `id` sent and received according to its log line `event`.
 fn message_keys(id: u64, event: LogEvent) -> (Option<MessageKey>, Option<MessageKey>) {
     match event {
         LogEvent::Asks(Ballot { peer, term, pre }) => {

@@ -18,7 +18,7 @@ pub fn find_logged(evidence: &Evidence<'_>) -> Vec<Finding> {
     found
 }
 
-/// Returns the peer ID and the duration (in microseconds) in a symptom line. Each is 0 if absent.
+/// Returns the peer ID and the duration (in microseconds) that a logged warning mentions. Each is 0 if absent.
 fn peer_and_duration(line: &Record) -> (u64, i64) {
     match line.event {
         LogEvent::Tells { peer, us, .. } => (peer, us),
@@ -70,8 +70,9 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
     })
 }
 
-/// Returns findings for cluster ID mismatches or clock drift. Both ends log only that they differ, so the member that
-/// differs from more peers is blamed. In a tie both members are named, the observer first.
+/// Returns findings for cluster ID mismatches or clock drift, as selected by `symptom`. The logs show only that two
+/// members disagree, not which one is wrong, so the one that disagrees with more peers is blamed. In a tie, the finding
+/// names both, starting with the member that logged the warning.
 fn find_outliers(evidence: &Evidence<'_>, symptom: Symptom) -> Vec<Finding> {
     let episodes = || evidence.episodes(symptom);
     let reports = |by, of| {

@@ -6,7 +6,8 @@ use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, Record, SlowOp, Symptom};
 use crate::stamp::SECOND;
 
-/// Returns a finding for each episode of slow operations. `with_minor` includes harmless ones.
+/// Returns a finding for each period in which a member logged slow operations. Harmless slowdowns, such as an
+/// occasional slow read, are included only if `with_minor` is set.
 pub fn find_slowdowns(evidence: &Evidence<'_>, with_minor: bool) -> Vec<Finding> {
     let episodes = [Symptom::Slow, Symptom::SlowReads].map(|symptom| evidence.episodes(symptom));
     let found = |episode| to_finding(evidence, episode, with_minor);

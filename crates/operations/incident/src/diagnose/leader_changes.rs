@@ -38,9 +38,13 @@ struct LeaderLoss<'a> {
 impl LeaderLoss<'_> {
     /// Returns whether the cluster certainly had no leader from `since` until `ended_at`.
     ///
-    /// The members with logs may have been partitioned from others that had a leader. That is ruled out if no quorum
-    /// exists without them. It is also ruled out if the old leader was out of service (`is_out`) and either no term was
-    /// skipped or it was re-elected, which it couldn't be without an interim leader's entries.
+    /// Members whose logs are missing might have elected an interim leader behind a partition. To rule that out, the
+    /// logs must show the election of the next leader (if there is one), and one of these must hold:
+    /// - The gap lasted at most three election timeouts.
+    /// - Too many members were down or leaderless for the rest to form a quorum.
+    /// - The old leader was out of service (`is_out`), and the next leader's term directly follows the old term.
+    /// - The old leader was out of service and was then re-elected. It couldn't have won while lacking an interim
+    ///   leader's entries.
     fn is_gap_certain(&self, since: Timestamp, is_out: bool) -> bool {
         let (old, election) = (self.old, self.evidence.election_us);
         let follows = |next: &Leadership<'_>| {
@@ -99,8 +103,8 @@ impl LeaderLoss<'_> {
         Some(finding)
     }
 
-    /// Removes the finding that explains the leader change from `found`, if any, and returns it with the change
-    /// attached.
+    /// Searches `found` for a problem that caused this leader change, such as a crash of the old leader. Removes that
+    /// finding from `found`, and returns it with the leader change added.
     fn explain_by_finding(&self, found: &mut Vec<Finding>) -> Option<Finding> {
         let (old, election) = (self.old, self.evidence.election_us);
         let heard = old.last_contact.unwrap_or(self.ended_at);
@@ -177,9 +181,10 @@ impl LeaderLoss<'_> {
         Some(finding)
     }
 
-    /// Returns a finding for a leader change whose time and cause the logs don't show. The change came after the last
-    /// line of a member that still had a leader. `woken` is the first line of an observer that resumed from a pause; an
-    /// observer that has just started is treated alike.
+    /// Returns a finding for a leader change whose time and cause the logs don't show.
+    ///
+    /// `woken` is the first line that a follower logged after a pause during which it missed the change. The change is
+    /// then assumed to come after that follower's last line before the pause. A restart is treated like a pause.
     fn unobserved_change(&self, next: &Leadership<'_>, woken: Option<&Record>) -> Finding {
         let (evidence, end, led) = (self.evidence, self.ended_at, self.old.from);
         let is_voter =
@@ -205,8 +210,9 @@ impl LeaderLoss<'_> {
         self.attach_to(cause, None)
     }
 
-    /// Returns the old leader's first line after a pause, if a pause explains why its followers lost it. A running
-    /// leader that had gone so long without hearing from a quorum would have logged that it stepped down.
+    /// Returns the first line that the old leader logged after its process was paused, or `None` if there is no sign of
+    /// a pause. `heard` is the leader's last contact with its followers. A pause is inferred if the leader then logged
+    /// nothing for over two election timeouts, because a running leader would have logged that it stepped down.
     fn resume_line(&self, heard: Timestamp) -> Option<&Record> {
         let (evidence, old, since) = (self.evidence, self.old, heard + SECOND / 5);
         let process = evidence.process_at(old.leader, heard)?;
