@@ -1,4 +1,5 @@
-//! `quorum-headless bench`: throughput benchmarks of the Raft core, the simulator, search and what-if comparisons.
+//! `quorum-headless bench`: measures the throughput of the Raft core, the simulator, the search for failing runs, and
+//! what-if comparisons (replays of a run with different settings).
 
 use super::ExitResult;
 #[cfg(feature = "comparison")]
@@ -35,7 +36,8 @@ struct Benchmark {
     work: Box<dyn FnMut() -> WorkCounts>,
 }
 
-/// Work done in one iteration, as `(unit, count)` pairs. The unit names the resulting rate, such as `writes/s`.
+/// The work done in one iteration, as `(unit, count)` pairs. For example, `("writes/s", 500)` means 500 writes, to be
+/// divided by the elapsed time and reported in `writes/s`.
 type WorkCounts = Vec<(&'static str, u64)>;
 
 impl Benchmark {
@@ -76,7 +78,8 @@ fn tikv_benchmark(members: u64, in_flight: u64, deliveries: u64) -> Benchmark {
     })
 }
 
-/// Returns benchmarks of the web app's counterexample search and what-if comparison (see `docs/asking.md`).
+/// Returns benchmarks of two web app features: searching random runs for a counterexample, and replaying a run with
+/// different settings (a what-if comparison). See `docs/asking.md`.
 fn analysis_benchmarks() -> Vec<Benchmark> {
     const SEARCH_RUNS: u64 = 100;
     const WHAT_IF_SEEDS: usize = 5;
@@ -110,7 +113,8 @@ fn analysis_benchmarks() -> Vec<Benchmark> {
     ]
 }
 
-/// Returns a session of one simulated minute, and options with tripled election timeouts to compare it with.
+/// Returns the inputs for benchmarking a replay with different settings: a one-minute simulation run, and a copy of its
+/// options with the election timeouts tripled.
 fn what_if_fixture() -> (Session, WorldOptions) {
     let options = WorldOptions::with_members(5);
     let mut variant = options.clone();
@@ -126,8 +130,8 @@ fn what_if_fixture() -> (Session, WorldOptions) {
     (session, variant)
 }
 
-/// Returns benchmarks of the Raft core alone and of the full simulation, with and without checkers. Each keeps
-/// `in_flight` writes in flight.
+/// Returns benchmarks of the Raft core alone, of the full simulation, and of the simulation with invariant checking.
+/// Each benchmark keeps `in_flight` writes outstanding.
 fn cluster_benchmarks(members: u64, in_flight: u64, deliveries: u64) -> Vec<Benchmark> {
     let label = format!("{members} members, {in_flight} under way");
     let mut benchmarks = Vec::new();

@@ -1,4 +1,4 @@
-//! `quorum-headless chaos`: randomized testing with fault injection and all checkers enabled.
+//! `quorum-headless chaos`: runs many randomized simulations with injected faults, and checks them for violations.
 
 use super::ExitResult;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -67,7 +67,7 @@ const EXIT_FAILED: u8 = 1;
 /// Maximum number of failing seeds per cluster size that are shrunk and printed in full.
 const MAX_PRINTED_FAILURES: usize = 3;
 
-/// Runs one campaign of random runs per cluster size, and prints the summaries and counterexamples.
+/// Tests the range of seeds with each requested cluster size, and prints a summary and any counterexamples per size.
 pub(super) fn run(options: &ChaosOptions, out: &mut impl Write) -> ExitResult {
     let mut failed = false;
     for members in &options.members {
@@ -106,7 +106,7 @@ pub(super) fn core_count() -> usize {
     available_parallelism().map_or(1, |cores| cores.get())
 }
 
-/// Runs a campaign, showing a progress bar if the output is a terminal.
+/// Runs one simulation for each seed in `campaign`, showing a progress bar if the output is a terminal.
 fn run_with_progress(campaign: &Campaign) -> CampaignResults {
     let seeds = campaign.seeds.end.saturating_sub(campaign.seeds.start);
     let bar = ProgressBar::new(seeds);

@@ -1,5 +1,5 @@
-//! The workload of `benchmark::CoreLoad` on TiKV's `raft` crate (0.7), so that one benchmark run can measure both Raft
-//! implementations.
+//! A benchmark of TiKV's `raft` crate (0.7). It uses the same workload as `benchmark::CoreLoad`, the benchmark of
+//! Quorum's Raft core, so that the two implementations can be compared in one run.
 
 use ::raft::eraftpb::{Entry, Message};
 use ::raft::storage::MemStorage;

@@ -1,4 +1,5 @@
-//! Checks the order of glossary terms across a course: a folder of lessons that `course.json` orders.
+//! Checks that a course introduces each glossary term before using it. A course is a folder of lessons, with their
+//! order listed in `course.json`.
 
 use quorum_lesson_view::premature_terms;
 use quorum_lessons::Lint;
@@ -12,8 +13,8 @@ struct LessonGroup {
     lessons: Vec<String>,
 }
 
-/// Returns a note for each glossary term that is used before it is introduced, in any language. A folder without
-/// `course.json` has no notes.
+/// Returns a warning for each glossary term that the lessons in `folder` use before introducing it, in any language.
+/// Returns an empty list if there is no `course.json`, the file that gives the order of the lessons.
 ///
 /// # Errors
 /// Returns a message if `course.json` is invalid.

@@ -4,8 +4,10 @@ use quorum_lesson_view::{SCENE_HEADER, animation_rows, lint_faq};
 use quorum_lessons::{Lesson, Lint};
 use std::path::Path;
 
-/// Lints a lesson file as an FAQ page if it is in the FAQ folder, has a `story.txt` next to it, or `update` is set.
-/// `update` rewrites `story.txt`; otherwise an outdated one is reported.
+/// Lints an FAQ page, and compares its animation with the golden file `story.txt` next to `path`, if there is one. If
+/// `update` is set, writes `story.txt` instead of comparing.
+///
+/// Unless `update` is set, skips a lesson that is outside the FAQ folder and has no `story.txt`.
 pub(super) fn check_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint> {
     // Standard input has no folder for a `story.txt`.
     if path == Path::new("-") {

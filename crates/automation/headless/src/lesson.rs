@@ -1,4 +1,4 @@
-//! `quorum-headless lesson`: lints lessons by playing them through and comparing their translations.
+//! `quorum-headless lesson`: lints lesson files by running their steps in the simulator and comparing translations.
 
 use super::{EXIT_UNREADABLE, ExitResult, course, display_name, faq, read_text};
 use quorum_base::pasted;
@@ -106,7 +106,8 @@ fn find_lesson_files(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
     Ok(lessons)
 }
 
-/// Lints each language's file of one lesson and compares it with the first. Returns the worst exit status.
+/// Lints `files`, the translations of one lesson, and checks that they all match the first file. Returns the worst exit
+/// status.
 fn check_translations(
     files: &[PathBuf],
     options: &LessonOptions,
@@ -178,7 +179,8 @@ fn check_translations(
     Ok(worst)
 }
 
-/// Searches `runs` random runs per puzzle, and reports solutions with fewer moves than the puzzle's script.
+/// Reports each puzzle in `lesson` that can be solved in fewer moves than the author's solution. `runs` is the number
+/// of random attempts per puzzle.
 fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
     let puzzles = lessons::puzzle_flags(text).into_iter().enumerate();
     let puzzles = puzzles.filter(|(_, is_puzzle)| *is_puzzle && runs > 0);
@@ -196,7 +198,8 @@ fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint
     puzzles.filter_map(lint).collect()
 }
 
-/// Reports links to lessons that have no folder next to the folder of the lesson at `path`.
+/// Reports broken links to other lessons. `path` is the file of `lesson`, and each linked lesson must be in a sibling
+/// of that file's folder.
 fn check_lesson_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     let course = path.parent().and_then(Path::parent);
     let broken = lesson.linked_lessons().into_iter().filter(|(_, name)| {

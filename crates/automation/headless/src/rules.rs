@@ -1,4 +1,5 @@
-//! `quorum-headless rules`: disables each Raft rule in turn and searches for a counterexample.
+//! `quorum-headless rules`: shows why each rule of the Raft algorithm is needed, by disabling it and searching for a
+//! simulation run that fails.
 
 use super::ExitResult;
 use super::chaos::core_count;
@@ -27,15 +28,16 @@ Exit status:
   0  a counterexample was found for every rule that was searched
   1  none was found for some rule";
 
-/// Cluster sizes to try in turn. Four members can split into halves without a majority, and three have the smallest
-/// majority.
+/// Cluster sizes to try in turn. Size 3 has the smallest majority, and size 4 can be partitioned into two halves that
+/// both lack a majority.
 const CLUSTER_SIZES: [usize; 3] = [3, 4, 5];
 
 /// Number of consecutive seeds to try with one cluster size before moving to the next.
 const SEEDS_PER_BATCH: u64 = 50;
 
-/// Rules for which randomized testing finds no counterexample, because one needs a very rare coincidence or something
-/// that etcd never does. Each has a test in `crates/engine/raft/tests/rules` that fails without the rule.
+/// Raft rules that randomized testing cannot show to be necessary. Disabling one causes a failure only after a very
+/// rare coincidence, or after something that etcd never does. Each has a test in `crates/engine/raft/tests/rules` that
+/// fails without the rule.
 const UNIT_TESTED_ONLY: [Rule; 8] = [
     Rule::CommitWithinMatch,
     Rule::LeaseEndsOnTransfer,
@@ -47,7 +49,7 @@ const UNIT_TESTED_ONLY: [Rule; 8] = [
     Rule::SnapshotOnlyNewer,
 ];
 
-/// Returns the fault profile under which disabling `rule` causes a failure.
+/// Returns the kinds of fault to inject in order to provoke a failure when `rule` is disabled.
 fn profile_for(rule: Rule) -> Profile {
     match rule {
         Rule::LearnersDoNotCount | Rule::ConfAtApply => Profile::Membership,
@@ -93,7 +95,7 @@ impl RulesOptions {
         }
     }
 
-    /// Runs batches of random runs until one fails. Returns `None` if none fails within the seed limit.
+    /// Runs randomized simulations until one fails. Returns `None` if none has failed after `self.seeds` seeds.
     fn run_campaigns(&self, rules: Rules, profile: Profile) -> Option<Counterexample> {
         let mut seeds = 0;
         let mut start = 0;

@@ -1,5 +1,5 @@
-//! The headless console: runs a session file's foreground and background commands on a simulated cluster, in virtual
-//! time.
+//! The headless console: runs a file of shell commands (a session file) against a simulated cluster, in virtual time.
+//! Commands can run in the foreground or the background.
 
 use super::normalise::{KnownIds, Normaliser, intern_id};
 use super::recorded::client_endpoint;
@@ -18,7 +18,7 @@ use std::collections::VecDeque;
 
 /// A shell together with the simulated cluster that its commands run on.
 pub(super) struct Console {
-    /// The simulated cluster, or `None` until a line first needs it.
+    /// The simulated cluster. It is created on first use, and is `None` until then.
     world: Option<World>,
     pub(super) options: WorldOptions,
     seed: u64,
@@ -29,11 +29,12 @@ pub(super) struct Console {
     background: Vec<(String, RunningCommand)>,
     /// Timeout for the next command, in seconds, if `@expect-timeout` has set one.
     pub(super) next_timeout_s: Option<u64>,
-    /// Highest member number (the N in `infraN`) that has ever run.
+    /// Highest N among the members named `infraN` that have been started so far.
     pub(super) max_member_number: u64,
     /// Process started by `run_admin_command`, and whether it has exited.
     admin_process: Option<(ProcessId, bool)>,
-    /// Machines started by `@launch` whose process was running when the transcript last reported its status.
+    /// Machines whose etcd process the transcript last reported as running. Only processes started by the `@launch`
+    /// directive are tracked.
     pub(super) reported_running: Vec<NodeId>,
     /// Whether `@kubernetes` has set the cluster up as a kubeadm control plane.
     pub(super) is_kubeadm: bool,
@@ -49,9 +50,10 @@ const SPAWN_DELAY_US: u64 = 10_000;
 const WATCH_DRAIN_US: u64 = 300_000;
 /// Time after which a command is interrupted, unless `@expect-timeout` overrides it.
 const COMMAND_TIMEOUT_S: u64 = 120;
-/// Time that an interrupted command gets to exit, and that a background command gets to become ready.
+/// Maximum wait, in seconds, for an interrupted command to exit. Also limits the wait for a background command, such as
+/// a watch, to finish starting up.
 const GRACE_PERIOD_S: u64 = 10;
-/// Minimum duration for which the transcript shows a command's `[took …]` line.
+/// Threshold for slow commands: if a command takes at least this long, the transcript shows a `[took …]` line.
 const SLOW_COMMAND_US: u64 = 4_500_000;
 
 impl Console {
@@ -78,7 +80,8 @@ impl Console {
         self.normaliser.apply(record, &self.ids)
     }
 
-    /// Runs one item of a session file. Returns its transcript item, and an error message if it could not be run.
+    /// Runs one command, directive or comment from a session file. Returns the entry to add to the transcript, and an
+    /// error message if `item` could not be run.
     pub fn run_item(&mut self, item: &Item) -> (TranscriptItem, Option<String>) {
         match item {
             Item::Comment(line) => (TranscriptItem::Plain(line.clone()), None),
@@ -196,7 +199,8 @@ impl Console {
         }
     }
 
-    /// Drains the trace and delivers each client process's events to the command that started the process.
+    /// Takes the simulation's new events, and passes each event from a client process to the shell command that started
+    /// that process.
     fn dispatch_events(&mut self) {
         let mut events: VecDeque<_> = self.world().take_trace().into();
         while let Some(event) = events.pop_front() {
@@ -229,7 +233,8 @@ impl Console {
         }
     }
 
-    /// Records the member and cluster IDs in a response, so that they are numbered in order of appearance.
+    /// Records the member and cluster IDs in a response, so that their placeholders in the transcript (such as `<ID2>`)
+    /// are numbered in order of first appearance.
     fn register_ids(&mut self, event: &ProgramEvent) {
         let ProgramEvent::Answered { answer, .. } = event else {
             return;
@@ -351,7 +356,8 @@ impl Console {
         self.dispatch_events();
     }
 
-    /// Runs `@watch-begin`: starts a command in the background and waits until it is ready or has exited.
+    /// Runs `@watch-begin`: starts `command` in the background under `name`, and waits until it has finished starting
+    /// up or has exited.
     pub(super) fn watch_begin(
         &mut self,
         source: &SourceLine,
@@ -453,7 +459,8 @@ impl Console {
             .collect()
     }
 
-    /// Replaces variables such as `$ID1` and `$LEASE1` with hexadecimal IDs. Fails if an ID has not appeared yet.
+    /// Replaces variables such as `$ID1` (the first member's ID) and `$LEASE1` (the first lease ID seen) with
+    /// hexadecimal IDs. Fails if no such member or lease has been seen yet.
     fn expand_ids(&self, line: &str) -> Result<String, String> {
         let name = Regex::new(r"\$(ID|LEASE)(\d+)").expect("the pattern is valid");
         let mut missing = None;

@@ -132,8 +132,8 @@ impl Console {
         }
     }
 
-    /// Returns the node ID of the member with the default name (`infraN`) or peer URL for `number`. The ID can differ
-    /// from `number` after membership changes.
+    /// Returns the node ID of the member named `infra<number>`. A member that has no name yet is matched by its default
+    /// peer URL instead. After membership changes, the ID can differ from `number`.
     fn member_by_number(&mut self, number: NodeId) -> NodeId {
         let (name, url) = (default_name(number), default_peer_url(number));
         let world = self.world();

@@ -1,4 +1,4 @@
-//! Directives for operating members: launching them with flags, stopping them, and changing their data directories.
+//! Session file directives, such as `@launch` and `@wipe`, that start or stop members or change their data directories.
 
 use super::console::{Console, SECOND_US};
 use super::recorded::{RECORDED_TOKEN, swap_cluster_token};
@@ -15,7 +15,8 @@ const STARTUP_TIMEOUT_S: u64 = 12;
 const SETTLE_TIME_S: u64 = 3;
 
 impl Console {
-    /// Runs `@members`: sets the cluster size. With 0, three members are configured but none has ever run.
+    /// Runs `@members N`, which sets the cluster size. `@members 0` sets up three members but does not start them, so
+    /// they have no data directories.
     pub(super) fn set_member_count(&mut self, spec: &str) -> Result<(), String> {
         if self.has_started() {
             return Err("@members must come before the first command".to_owned());

@@ -3,7 +3,8 @@
 use quorum_cluster::{CLUSTER_TOKEN, default_client_url};
 use quorum_raft::NodeId;
 
-/// Cluster token used in the sessions recorded from real etcd. It maps to the simulator's `CLUSTER_TOKEN`.
+/// The `--initial-cluster-token` in the sessions recorded from real etcd. It is replaced with the simulator's
+/// `CLUSTER_TOKEN` when a session is replayed.
 pub(super) const RECORDED_TOKEN: &str = "etcd-cluster-2";
 
 /// Returns the default client address of member `number`, as `host:port`.

@@ -35,7 +35,8 @@ impl RunningCommand {
         record
     }
 
-    /// Collects the output in `reaction` and applies its effects, such as starting processes, to the simulation.
+    /// Handles the result of one step of the command: appends the new output, and applies the requested effects, such
+    /// as starting client processes, to the simulation.
     pub fn apply_reaction(&mut self, world: &mut World, mut reaction: Reaction, shell: &mut Shell) {
         shell.record_reaction(&reaction);
         self.output.append(take(&mut reaction.output));

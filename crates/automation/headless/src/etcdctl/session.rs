@@ -36,7 +36,8 @@ pub(super) fn parse(text: &str) -> Result<Vec<Item>, String> {
     cleaned.or_else(|()| parse_items(text))
 }
 
-/// Returns whether copy-and-paste artifacts (code fences, `>` quoting, odd spaces, ANSI escapes) break the item.
+/// Returns whether `item` has copy-and-paste artifacts that would stop it from running: a code fence, `>` quoting,
+/// unusual space characters or ANSI escapes.
 fn has_paste_artifacts(item: &Item) -> bool {
     let is_odd = |c: char| is_odd_space(c) || c == '\u{1b}';
     match item {
@@ -137,7 +138,7 @@ pub(super) struct CommandRecord {
     pub stdout: Vec<String>,
     pub stderr: Vec<String>,
     pub exit_code: u8,
-    /// Duration in whole seconds, or `None` unless the command was slow.
+    /// The command's duration in whole seconds. Set only for slow commands.
     pub duration_s: Option<u64>,
     /// Timeout after which the command was interrupted, or `None` if it exited on its own.
     pub interrupted_after_s: Option<u64>,

@@ -32,8 +32,8 @@ pub(super) struct Normaliser {
     replacements: Vec<(Regex, String)>,
 }
 
-/// Numeric fields that differ between runs: a regex for the field's name in JSON or `fields` output, and its
-/// placeholder.
+/// Numeric fields whose values differ between runs, as `(regex for the field name, placeholder for the value)`. They
+/// are masked in etcdctl's `json` and `fields` output formats.
 const VOLATILE_NUMBERS: [(&str, &str); 5] = [
     ("raft_term|raftTerm|RaftTerm", "<TERM>"),
     ("(?:raft|Raft)(?:Applied)?Index", "<INDEX>"),
@@ -42,7 +42,7 @@ const VOLATILE_NUMBERS: [(&str, &str); 5] = [
     ("ttl", "<TTL>"),
 ];
 
-/// Regexes for non-field text that differs between runs, such as durations, each with its replacement.
+/// `(regex, replacement)` pairs that mask output that differs between runs, such as durations and error details.
 const VOLATILE_VALUES: [(&str, &str); 11] = [
     ("(Member|cluster) +", "$1 "),
     (r"took = \S+$", "took = <TOOK>"),

@@ -70,8 +70,8 @@ fn sort_rows(lines: &mut [String], is_row: impl Fn(&str) -> bool) {
     }
 }
 
-/// Sorts the blank-line-terminated blocks of `fields` output by their line that starts with `key`. A four-line response
-/// header before the first block stays in place.
+/// Sorts the blocks of etcdctl's `-w fields` output, each of which ends with a blank line. A block's sort key is the
+/// line that starts with `key`. A four-line response header before the first block stays in place.
 fn sort_blocks(lines: &mut Vec<String>, key: &str) {
     if !lines.first().is_some_and(|line| line.starts_with('"')) {
         return;
@@ -90,7 +90,8 @@ fn sort_blocks(lines: &mut Vec<String>, key: &str) {
     lines.extend(blocks.concat());
 }
 
-/// Sorts the JSON array in the field `name` of each line. If `name` is empty, sorts lines that are arrays themselves.
+/// Sorts the elements of a JSON array in each line: the array in the field `name`, or the top-level array if `name` is
+/// empty.
 fn sort_json_arrays(lines: &mut [String], name: &str) {
     let (first, start) = match name {
         "" => ('[', "[".to_owned()),
