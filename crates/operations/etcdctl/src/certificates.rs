@@ -70,7 +70,8 @@ impl TlsConfig {
     }
 }
 
-/// etcd's certificates, as pairs of the name that `kubeadm certs renew` takes and the description that it prints.
+/// The etcd certificates that `kubeadm certs renew` can renew, as
+/// `(name on the command line, description in the output)`.
 const RENEWABLE_CERTS: [(&str, &str); 4] = [
     (
         "apiserver-etcd-client",

@@ -172,8 +172,8 @@ impl<'a> Stdin<'a> {
 pub(crate) enum NextStep {
     /// The command has finished without contacting the cluster.
     Done,
-    /// Apply the change to a data directory, then end the command with the given [`Stop`].
+    /// Apply the `DataChange` to a member's data directory, then end the command. The [`Stop`] gives its exit status.
     ChangeDataDir(DataChange, Stop),
-    /// Run the client program against the cluster, and print its responses with the printer.
+    /// Run the `Program` (a parsed client command) against the cluster, and print the responses with the `Printer`.
     RunClient(Box<Program>, Box<Printer>),
 }

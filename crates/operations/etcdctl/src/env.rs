@@ -10,8 +10,8 @@ use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The environment variable that names the member whose container a command runs in (`docker exec`). It isn't set for
-/// the member that is already the default endpoint.
+/// The environment variable that tells a command run by `docker exec` which member's container it is in. It holds the
+/// member's name, and is left unset if that member is on the shell's own machine.
 pub(crate) const CONTAINER_ENV_VAR: &str = "QUORUM_CONTAINER";
 
 /// The environment variables and files that commands see.
@@ -22,11 +22,12 @@ pub struct Env {
     files: BTreeMap<String, FsEntry>,
     /// The default endpoint as `host:port`, or `None` for etcdctl's built-in default.
     endpoint: Option<String>,
-    /// Whether `world` no longer gets updated, so that the current time is unknown. See [`Env::without_clock`].
+    /// Whether the time in `world` is out of date, so that `time_of_day` must return `None`. Set by
+    /// [`Env::without_clock`].
     is_clock_stale: bool,
     /// A copy of the simulated cluster as of the last [`Env::sync_with`].
     world: Option<Arc<World>>,
-    /// The number of membership records in each member's database, by member ID.
+    /// The number of database records that each member uses to store the cluster's membership, by member ID.
     member_record_counts: BTreeMap<u64, u64>,
 }
 
@@ -63,7 +64,8 @@ pub(crate) type Variables = BTreeMap<String, Variable>;
 pub(crate) struct Variable {
     value: String,
     exported: bool,
-    /// Whether a flag may override the variable. Otherwise, etcdctl fails if both a flag and its variable are set.
+    /// Whether a command-line flag may override this variable. If `false`, etcdctl fails when both the variable and the
+    /// matching flag are set.
     is_overridable: bool,
 }
 
@@ -101,7 +103,8 @@ impl Env {
         self.set_var(name, value, true, false);
     }
 
-    /// Sets an exported variable that a flag may override. Normally, etcdctl fails if both are set.
+    /// Sets an exported variable as a default that the matching command-line flag may override. For ordinary variables,
+    /// etcdctl rejects such a flag as a conflict.
     pub fn export_default(&mut self, name: &str, value: &str) {
         self.set_var(name, value, true, true);
     }
@@ -157,7 +160,8 @@ impl Env {
         self.member_record_counts.extend(running);
     }
 
-    /// Returns the cluster's options, or `None` if it doesn't run the Kubernetes demo.
+    /// Returns the simulation's options if a Kubernetes cluster is being simulated on top of etcd, and `None`
+    /// otherwise.
     pub(crate) fn kubernetes_options(&self) -> Option<&WorldOptions> {
         let world = self.world.as_ref().filter(|world| world.has_kubernetes())?;
         Some(world.options())
@@ -172,7 +176,8 @@ impl Env {
         self.members().any(uses_tls)
     }
 
-    /// Returns the machine that the shell runs on: that of the default endpoint's member, or else machine 1.
+    /// Returns the machine that the shell runs on. This is the machine of the member at the default endpoint, or
+    /// machine 1 if no member has that address.
     pub(crate) fn current_machine(&self) -> NodeId {
         let endpoint = self.default_endpoint();
         let is_default = |member: &&Member| client_address(member) == endpoint;
@@ -185,8 +190,9 @@ impl Env {
         self.world.as_ref()?.member_on_machine(machine)
     }
 
-    /// Returns a copy whose `time_of_day` is `None`. It is for child commands, such as those of `etcdctl watch`, which
-    /// start long after the last `sync_with` and would otherwise see an outdated time.
+    /// Returns a copy of the environment in which `time_of_day` returns `None`. A command run by
+    /// `etcdctl watch -- CMD`, for example, starts long after the last `sync_with`, and would otherwise see an outdated
+    /// time.
     pub(crate) fn without_clock(&self) -> Env {
         Env {
             is_clock_stale: true,
@@ -214,7 +220,8 @@ impl Env {
         render_manifest(world, self.current_machine())
     }
 
-    /// Returns the number of membership records in the database of the member with the given ID.
+    /// Returns the number of records in `member`'s database that store the cluster's membership: one per current or
+    /// removed member, and one for the cluster version.
     pub(crate) fn member_record_count(&self, member: u64) -> u64 {
         // A member that has never run has a record for itself, but none for the cluster version.
         self.member_record_counts.get(&member).copied().unwrap_or(1)
@@ -248,13 +255,14 @@ impl Env {
         364_u64.saturating_sub(now / 86_400_000_000)
     }
 
-    /// Returns each data directory as its name in the simulation, whether a process has locked it, and its contents.
+    /// Returns all etcd data directories, as `(name in the simulation, whether a process has locked it, contents)`.
     fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
         let world = self.world.as_ref();
         world.map_or(Vec::new(), |world| world.data_dirs())
     }
 
-    /// Finds the data directory whose database file (`member/snap/db`) is at `path`.
+    /// Finds the data directory whose database file (`member/snap/db`) is at `path`. Returns the directory as
+    /// `(name, whether a process has locked it, contents)`.
     fn find_data_dir_by_db(&self, path: &str) -> Option<(String, bool, Directory)> {
         self.find_data_dir(absolute(path).strip_suffix("/member/snap/db")?)
     }
@@ -276,8 +284,8 @@ impl Env {
         self.find_data_dir(directory).map(|(_, in_use, _)| in_use)
     }
 
-    /// Returns the simulation's name for the data directory at `path`. If there is no such directory yet, the name is
-    /// the absolute path, or the relative path if it is inside the home directory.
+    /// Returns the name that identifies the data directory at `path` in the simulation. An existing directory keeps its
+    /// name. A new one is named by its path: relative to the home directory if it is inside it, and absolute otherwise.
     pub(crate) fn data_dir_name(&self, path: &str) -> String {
         if let Some((name, ..)) = self.find_data_dir(path) {
             return name;
@@ -369,8 +377,8 @@ impl Env {
         self.files.insert(absolute(path), FsEntry::Directory);
     }
 
-    /// Recursively copies the user-created files at `from`, or else a member's database file, to `to`. Returns whether
-    /// there was anything to copy.
+    /// Copies `from` to `to`, like `cp -r`. Only user-created files and a member's database file can be copied. Returns
+    /// whether there was anything to copy.
     pub(crate) fn copy_path(&mut self, from: &str, to: &str) -> bool {
         let (from, to) = (absolute(from), absolute(to));
         let written = self.files.iter();

@@ -138,8 +138,8 @@ const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
     ("proxy", "off"),
 ];
 
-/// Substrings of flag names that are ignored without a warning, because a healthy etcd behaves the same with and
-/// without those flags.
+/// Substrings that suppress the warning for a flag that has no effect in the simulation. A flag whose name contains one
+/// of them makes no difference to a healthy real etcd either.
 const SILENTLY_IGNORED: [&str; 5] = ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
 
 /// The flags that set listen addresses, in the order in which etcd validates them.
@@ -152,7 +152,8 @@ const LISTEN_FLAGS: [&str; 4] = [
 
 /// A parsed `etcd` command line.
 pub(super) enum EtcdCommand {
-    /// Start a member on the given machine. The last field lists the flags to warn about as having no effect.
+    /// Start a member. The fields are the machine, the launch settings, and the names of ignored flags that need a
+    /// warning.
     Start(NodeId, Box<Launch>, Vec<String>),
     /// Print the version or help text, and exit.
     Print(String),

@@ -1,4 +1,5 @@
-//! Turns the events of a running client program (`ProgramEvent`) into etcdctl's output and exit code.
+//! Turns the events of a running etcdctl command (`ProgramEvent`), such as responses and errors, into its output and
+//! exit code.
 
 use super::formatting;
 use super::go;
@@ -13,7 +14,8 @@ use quorum_kv::KvError;
 const ERR_WATCH_CANCELED: &str = "watch is canceled by the server";
 
 impl Printer {
-    /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
+    /// Prints the output for one event of the running command, such as a response. Returns `Ok` while the command is
+    /// still running, and `Err(Stop)` once it has ended, whether or not it succeeded.
     pub fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), Stop> {
         if let Subcommand::V2(printer) = &mut self.subcommand {
             let result = printer.handle_event(event, &mut self.out);
@@ -147,7 +149,8 @@ impl Printer {
         }
     }
 
-    /// Prints any collected results after the client program has ended, and determines the exit code.
+    /// Handles the end of the simulated client: prints output that was held back until the end, such as the rows of
+    /// `endpoint status`, and determines the exit code.
     fn on_exit(&mut self, end: &ProgramExit) -> Result<(), Stop> {
         match (end, &mut self.subcommand) {
             (ProgramExit::Done, _) => self.print_final_results(),
@@ -235,8 +238,8 @@ impl Printer {
         fail(code, text)
     }
 
-    /// Returns the message for `error`. For `snapshot save`, `endpoint hashkv` and `defrag`, etcd doesn't convert
-    /// authentication errors to API errors, so they appear as raw gRPC errors.
+    /// Returns the message to print for `error`. As in real etcd, `snapshot save`, `endpoint hashkv` and `defrag`
+    /// report authentication errors in raw gRPC form (`rpc error: code = Unknown …`) instead of as `etcdserver: …`.
     fn format_error(&self, error: &ProgramError) -> String {
         let text = error_text(error);
         match (&self.subcommand, error) {

@@ -30,7 +30,7 @@ pub(crate) enum FlagKind {
 }
 
 impl FlagKind {
-    /// Returns the value of a flag that is given without one: `"true"` for a boolean, otherwise `None`.
+    /// Returns the value that a bare `--flag` implies: `"true"` for a boolean flag, or `None` if a value is required.
     fn implicit_value(self) -> Option<String> {
         (self == FlagKind::Bool).then(|| "true".to_owned())
     }

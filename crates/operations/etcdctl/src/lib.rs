@@ -4,8 +4,9 @@
 //! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
 //! The crate does no I/O and has no clock. [`Shell`] takes lines of input. A command that contacts the cluster becomes
-//! a [`Process`]: the caller runs its client [`Program`](quorum_cluster::Program)s and passes their events back.
-//! Messages, their order and exit codes match etcdctl 3.5.16; only the help text differs.
+//! a [`Process`], which describes its requests as [`Program`](quorum_cluster::Program)s. The caller runs these in the
+//! simulation and passes the resulting events back to the `Process`. Messages, their order and exit codes match etcdctl
+//! 3.5.16; only the help text differs.
 
 mod certificates;
 mod cobra;

@@ -7,7 +7,8 @@ use quorum_cluster::Header;
 use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
 
 impl Printer {
-    /// Confirms a change to a lease, user or role. The `simple` format prints `text`; the others print the header.
+    /// Prints the confirmation of a change to a lease, user or role: `text` in the `simple` output format, and only the
+    /// response header in the `json` and `fields` formats.
     pub fn print_success(&mut self, header: &Header, text: &str) -> Result<(), Stop> {
         self.print(&format!("{text}\n"), |writer| writer.header(header))
     }

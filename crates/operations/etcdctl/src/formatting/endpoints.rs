@@ -46,8 +46,8 @@ pub(crate) fn print_health(
     })
 }
 
-/// Prints one row per endpoint. `cells` produces a row for the `simple` and `table` formats, and `fill` for `json` and
-/// `fields`.
+/// Prints one row per endpoint. For the `simple` and `table` formats, `cells` returns a row's columns. For the `json`
+/// and `fields` formats, `fill` writes a row's fields.
 fn print_rows<T>(
     format: Format,
     out: &mut Output,

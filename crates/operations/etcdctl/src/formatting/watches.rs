@@ -1,4 +1,4 @@
-//! Prints watch events, and builds the child commands that `watch` runs for them.
+//! Prints watch events, and builds the command that `etcdctl watch KEY -- CMD` runs for each event.
 
 use crate::go;
 use crate::output::Stop;

@@ -1,4 +1,5 @@
-//! A minimal `kubectl` for the Kubernetes demo: `get`, `scale` and `delete pod`. Other commands fail with a hint.
+//! A minimal `kubectl` for the simulated Kubernetes cluster. It supports `get`, `scale` and `delete pod`; other
+//! commands fail with a hint.
 
 mod parse;
 mod print;

@@ -1,4 +1,4 @@
-//! Prints the output of `kubectl`. Columns that the Kubernetes demo has no data for, such as `AGE`, are omitted.
+//! Prints the output of `kubectl`. Columns whose data isn't simulated, such as `AGE`, are omitted.
 
 use super::KubectlArgs;
 use crate::output::{Output, Stop, exit};
@@ -11,7 +11,8 @@ use quorum_kv::ResponseBody;
 type Row = Vec<String>;
 
 impl KubectlArgs {
-    /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
+    /// Prints the output for one event of the running `kubectl` command, such as a response. Returns `Ok` while the
+    /// command is still running, and `Err(Stop)` once it has ended, whether or not it succeeded.
     pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
         let error = match event {
             ProgramEvent::Answered { answer, .. } => match self.print_response(answer, out) {
@@ -82,7 +83,8 @@ impl KubectlArgs {
     }
 }
 
-/// Returns the message that `kubectl` prints for `error` up to Kubernetes 1.33. Later versions don't mention etcd.
+/// Returns the message that `kubectl` prints when a request to etcd fails with `error`. The wording follows Kubernetes
+/// 1.33 and earlier, because later versions don't mention etcd in these messages.
 fn format_error(error: ClientError) -> String {
     match error {
         // The load balancer has no API server to forward to, or has lost its connection to one.

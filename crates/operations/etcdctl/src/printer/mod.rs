@@ -19,7 +19,8 @@ pub(crate) struct Printer {
     pub out: Output,
     /// The child commands that the shell still has to run, in order.
     pub pending_spawns: Vec<ChildCommand>,
-    /// Inputs to send to the client program as soon as it starts.
+    /// Requests that `watch -i` has already read from standard input, to be sent as soon as the simulated client
+    /// starts.
     pub initial_inputs: Vec<Input>,
     /// The snapshot that `snapshot save` has received: the file path, the contents, and the sending member's ID.
     pub received_snapshot: Option<(String, Bytes, u64)>,
@@ -39,7 +40,8 @@ pub(crate) enum Subcommand {
     /// A command that needs no state, such as `put`.
     #[default]
     Stateless,
-    /// `get`. If `usage_error` is set, it is printed instead of the response.
+    /// `get`. `usage_error` holds the message for an invalid combination of flags. If set, it is printed in place of
+    /// the response.
     Get {
         value_only: bool,
         usage_error: Option<&'static str>,
@@ -61,7 +63,8 @@ pub(crate) enum Subcommand {
     KeepAlive,
     /// `lock`, with the child command to run while the lock is held.
     Lock { command: Vec<String>, held: bool },
-    /// `elect`. `listen` is the `--listen` flag, and `held` is whether the election key has been received.
+    /// `elect`. `listen` is the `--listen` flag. `held` is set once the leader's key has been printed; without
+    /// `--listen`, that means this client has won the election.
     Elect { listen: bool, held: bool },
     /// `endpoint health`, with the endpoints as the user typed them.
     Health {
@@ -81,7 +84,8 @@ pub(crate) enum Subcommand {
     MemberList,
     /// `member add`, with the new member's name and the raw value of `--peer-urls`.
     MemberAdd { name: String, urls: String },
-    /// `member remove`, `member update` or `member promote`. `verb` goes into the message, such as `removed from`.
+    /// `member remove`, `member update` or `member promote`. The success message is `Member <id> <verb> cluster …`,
+    /// where `verb` is a phrase such as `removed from`.
     MemberChange { id: u64, verb: &'static str },
     /// `move-leader`, with the new leader's member ID and the endpoints to name in an error message.
     MoveLeader { target: u64, endpoints: Vec<String> },
@@ -89,12 +93,13 @@ pub(crate) enum Subcommand {
     AlarmList,
     /// `alarm disarm`, with the alarms disarmed so far.
     AlarmDisarm(Vec<AlarmMember>),
-    /// `snapshot save`. `rename_error` is set if renaming the temporary file to `path` is going to fail.
+    /// `snapshot save`, which downloads to a temporary file and then renames it to `path`. If `path` is unusable (a
+    /// directory, for example), `rename_error` holds the error to report after the download.
     SnapshotSave {
         path: String,
         rename_error: Option<&'static str>,
     },
-    /// A command that prints this message on success, regardless of the output format.
+    /// A command that prints a fixed message on success, regardless of the output format. Holds the message.
     FixedMessage(String),
     /// A command that changes users or roles, with its success message for the `simple` format.
     AuthChange(String),
