@@ -31,12 +31,13 @@ pub fn leaderless_text(duration_us: u64) -> String {
     tr!("time.vacant-for", time = duration(duration_us))
 }
 
-/// The formatting functions for a timeline's text, which differ between a simulation run and a real incident.
+/// The functions that format a timeline's text. A simulation run and an incident read from real etcd logs each supply
+/// their own.
 pub(crate) struct TimelineFormatter<'a> {
     pub format_time: &'a dyn Fn(SimTime) -> String,
     pub describe_marker: &'a dyn Fn(MarkerKind) -> String,
     pub outage_labels: OutageLabelsFn<'a>,
-    /// The time at which the run or incident ends.
+    /// The time at which the timeline's data ends.
     pub end: SimTime,
 }
 
@@ -108,8 +109,8 @@ impl Names {
         Some(self.plain_text(&described.sentence))
     }
 
-    /// Describes the differences between two branches of a run, one sentence per line. `first` and `second` are the
-    /// branches' names, and `at` is the time at which they were compared.
+    /// Describes the differences between two branches (alternative histories) of a simulation run, one sentence per
+    /// line. `first` and `second` are the branches' names, and `at` is the time at which they were compared.
     pub fn describe_comparison(
         &self,
         comparison: &Comparison,
@@ -151,7 +152,7 @@ impl Names {
     }
 }
 
-/// Translates an attribute value from a branch comparison into the UI language.
+/// Translates the value of a member attribute, such as `Leader` or `crashed`, into the UI language.
 fn translate_value(value: Option<&str>) -> &str {
     match value.unwrap_or_default() {
         "" => tr!("time.nothing"),

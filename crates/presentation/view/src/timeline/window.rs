@@ -56,8 +56,8 @@ impl Window {
         self.from.after(since)
     }
 
-    /// Zooms in by `notches` steps, or out if negative, keeping the time `around` in place. Returns `None` if the
-    /// result would show all of `full`.
+    /// Zooms in by `notches` steps, or out if negative, keeping the time `around` in place. `full` is the entire
+    /// timeline. Returns `None` if the result would be fully zoomed out.
     pub fn zoomed(self, notches: i32, around: SimTime, full: Window) -> Option<Window> {
         let mut span_us = self.span_us;
         for _ in 0..notches.unsigned_abs().min(64) {
@@ -70,8 +70,8 @@ impl Window {
         self.scaled(span_us, around, full)
     }
 
-    /// Zooms to a length of `span_us`, keeping the time `around` in place. Returns `None` if the result would show all
-    /// of `full`.
+    /// Zooms to a length of `span_us`, keeping the time `around` in place. `full` is the entire timeline. Returns
+    /// `None` if the result would be fully zoomed out.
     pub fn scaled(self, span_us: u64, around: SimTime, full: Window) -> Option<Window> {
         let span_us = span_us.max(MIN_SPAN_US);
         if span_us >= full.span_us {
@@ -95,8 +95,8 @@ impl Window {
         Window { from, ..self }.clamp_to(full)
     }
 
-    /// Returns the window unchanged if it contains `time`. Otherwise pans it so that `time` is near the left edge, as
-    /// far as `full` allows.
+    /// Returns the window unchanged if it contains `time`. Otherwise pans it so that `time` is near the left edge,
+    /// without going past the end of `full`, the entire timeline.
     pub fn showing(self, time: SimTime, full: Window) -> Window {
         if (self.from..=self.to()).contains(&time) {
             return self;

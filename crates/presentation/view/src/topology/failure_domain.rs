@@ -81,8 +81,8 @@ impl FailureDomain {
         Action::Partition { groups }
     }
 
-    /// Returns the action that reconnects this domain. Other isolated domains stay isolated, unless this domain is the
-    /// side that they were split off from, in which case the entire partition heals.
+    /// Returns the action that reconnects this domain, leaving other isolated domains isolated. If this domain is the
+    /// main side of the network partition rather than a split-off group, the action heals the entire partition.
     pub fn reconnect_action(&self, session: &Session) -> Action {
         let Some(mut groups) = split_off_groups(session) else {
             let links = self.boundary_links(session.world());
@@ -118,8 +118,8 @@ impl FailureDomain {
     }
 }
 
-/// Returns the groups that the current network partition has split off from the rest of the cluster. Returns `None` if
-/// individual links are also cut, because a new partition action would restore them.
+/// Returns the groups of members that the current network partition separates from the rest of the cluster. Returns
+/// `None` if individual links are also cut: applying a new `Action::Partition` would then undo those cuts.
 fn split_off_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
     let world = session.world();
     if has_partial_cuts(&connected_groups(world), &faulty_links(world)) {

@@ -124,8 +124,8 @@ pub fn estimate_latencies(world: &World) -> Option<LatencyTable> {
     Some(LatencyTable { leader, at, rows })
 }
 
-/// Returns the one-way latency from a client in region `from` to a member. Across regions, this is the link latency of
-/// a member in the client's region, or half the published round-trip time if that region has no member.
+/// Returns the one-way latency from a client in region `from` to `member`. Across regions, any member in `from` stands
+/// in for the client. If `from` has no member, the result is half of [`Region::rtt_ms`].
 fn client_latency(
     world: &World,
     located: &[(NodeId, Location)],
@@ -148,8 +148,8 @@ fn is_connected_to_leader(world: &World, id: NodeId, leader: NodeId) -> bool {
         && (id == leader || world.connected(id, leader) && world.connected(leader, id))
 }
 
-/// Returns the time until a quorum has responded to the leader, or `None` if no quorum is reachable. `with_disk`
-/// includes persisting an entry, as for a write; without it, members only confirm the leadership, as for a read.
+/// Returns the time until a quorum has responded to the leader, or `None` if no quorum is reachable. If `with_disk` is
+/// set, the time includes persisting a log entry, which a write needs and a linearizable read doesn't.
 fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<LatencyRange> {
     let voters = crate::members::voters(world);
     let disk = |id: NodeId| {
@@ -177,8 +177,8 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
     })
 }
 
-/// Returns the actions that write a key from a client in the region of `row`. If the region has no idle client, they
-/// first set a client's link delay to match.
+/// Returns the actions that write a key from a client in `row.region`. A client is placed in a region by setting its
+/// link delay, so the actions start with a `SetDelay` unless an idle client already has the right delay.
 pub fn write_actions(session: &Session, row: &RegionLatency) -> Vec<Action> {
     let world = session.world();
     let member = Address::Member(row.through);

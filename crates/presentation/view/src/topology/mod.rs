@@ -1,8 +1,8 @@
 //! Cluster topology: the regions and availability zones of members, and the request latencies that result.
 //!
-//! The engine has no notion of location. A multi-region cluster is an ordinary run whose first actions launch the
-//! members under names that encode their locations ([`Location::from_member`]) and slow down the links between regions.
-//! Recordings and share links therefore preserve the topology without a format of their own.
+//! The simulation engine has no notion of location. Instead, the first actions of a multi-region run slow down the
+//! links between regions and give each member a name that encodes its location, such as `infra2-tokyo`
+//! ([`Location::from_member`]). Recordings and share links store actions, so they need no extra field for the topology.
 
 mod failure_domain;
 mod latency;

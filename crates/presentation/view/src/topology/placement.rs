@@ -140,8 +140,8 @@ impl Placement {
         Some(plan)
     }
 
-    /// Changes the number of members. A preset arrangement is kept; otherwise new members cycle through the existing
-    /// locations.
+    /// Changes the number of members. If the locations match a preset [`Arrangement`], applies that preset to the new
+    /// size. Otherwise, new members cycle through the existing locations.
     pub fn resize(&mut self, members: usize) {
         let arrangement = self.arrangement();
         let before = std::mem::take(&mut self.members);
@@ -204,7 +204,8 @@ impl Placement {
         delay.map_err(|error| PlacementError::RoundTrip(pair, error))
     }
 
-    /// Returns the one-way latencies between members that constrain the Raft timers.
+    /// Computes two one-way latencies for checking the Raft timeouts: from the best-placed member to a majority, and
+    /// between the two members that are farthest apart.
     ///
     /// # Errors
     /// Fails if a typed round-trip time is invalid.
@@ -301,8 +302,8 @@ impl Placement {
     }
 }
 
-/// Returns the heartbeat interval and election timeout, in ticks, that etcd's tuning guide recommends: one and ten
-/// times the longest round trip between members.
+/// Returns the `(heartbeat interval, election timeout)`, in ticks, that etcd's tuning guide recommends. The interval is
+/// the longest round trip between members, and the timeout is ten times as long.
 pub fn advised_timers(distances: &Latencies) -> (u64, u64) {
     let rtt = (2 * distances.farthest_us).div_ceil(TICK_US).max(1);
     (rtt, 10 * rtt)
@@ -333,7 +334,8 @@ fn initial_delay_actions(session: &Session) -> impl Iterator<Item = Action> + us
     delays.map(|action| action.action)
 }
 
-/// Returns whether there are links between regions and all of them have default settings, as after a network reset.
+/// Returns whether all links between regions have default settings, as they do after `Action::ResetNetwork`. Returns
+/// `false` if there are no such links.
 pub fn are_region_delays_reset(world: &World) -> bool {
     let located = super::member_locations(world);
     let region = |address: Address| {
@@ -347,7 +349,7 @@ pub fn are_region_delays_reset(world: &World) -> bool {
         && links.all(|(_, link)| link.settings().options == *link.default_options())
 }
 
-/// Returns the actions that restore the inter-region delays after a network reset.
+/// Returns the actions that restore the run's initial delays between regions, which `Action::ResetNetwork` clears.
 pub fn restore_delay_actions(session: &Session) -> Vec<Action> {
     initial_delay_actions(session).collect()
 }

@@ -12,7 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct MemberMap {
     /// The counterpart of each original member. A member without an entry maps to itself.
     mapping: BTreeMap<NodeId, NodeId>,
-    /// The members of the what-if run that an action with a lasting effect has targeted. They are never remapped.
+    /// The what-if run's members that must not be remapped, because an action changed their disk or settings, or
+    /// targeted them with a timed fault. See [`has_lasting_effect`].
     pinned: BTreeSet<NodeId>,
 }
 
@@ -21,7 +22,8 @@ impl MemberMap {
         self.mapping.get(&member).copied().unwrap_or(member)
     }
 
-    /// Maps the original run's leader (`original`) to the leader of `world`, if both members involved can be swapped.
+    /// Maps `original`, the original run's leader, to the leader of the what-if run `world`, by swapping two entries of
+    /// the mapping. Does nothing if [`Self::can_swap`] is false for either affected member.
     pub fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
         let leader = leader_node(world).map(Node::id);
         let (Some(original), Some(leader)) = (original, leader) else {
@@ -38,8 +40,9 @@ impl MemberMap {
         self.mapping.insert(of_leader, previous);
     }
 
-    /// Returns whether a member can be remapped: it is not pinned, is running, and is connected to all others.
-    /// Otherwise a later action may undo its fault, and must target the same member.
+    /// Returns whether a member can be remapped: it is running, is connected to all others, and is not in
+    /// `self.pinned`. A faulty member must keep its mapping, so that a later repair, such as a restart, reaches the
+    /// right member.
     fn can_swap(&self, id: NodeId, world: &World) -> bool {
         let Some(member) = world.member(id) else {
             return true;
@@ -66,7 +69,8 @@ impl MemberMap {
     }
 }
 
-/// Returns whether an action has a lasting effect other than stopping a member or cutting its links.
+/// Returns whether the members that `action` targets must never be remapped afterwards. True for disk damage, changed
+/// settings and timed actions. False for crashes, pauses and cut links, which [`MemberMap::can_swap`] detects itself.
 fn has_lasting_effect(action: &Action) -> bool {
     match action {
         Action::Crash { .. }
@@ -82,8 +86,8 @@ fn has_lasting_effect(action: &Action) -> bool {
     }
 }
 
-/// Calls `change` for each member that an action names. Skips workloads, which choose their own members, and commands,
-/// flags and data directories, which refer to machines.
+/// Calls `change` for each member ID in `action`. Skips workloads, which choose their own members. Also skips actions
+/// on commands, flags and data directories, which are tied to a specific machine.
 fn for_each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
     match action {
         Action::Request { member, .. } => change(member),

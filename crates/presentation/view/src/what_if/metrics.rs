@@ -80,7 +80,7 @@ pub struct RunMetrics {
     values: [Option<u64>; Metric::ALL.len()],
     /// The number of indeterminate writes that did take effect: their log entries can no longer be lost.
     pub executed: u64,
-    /// The violated safety properties, as `(index in Property::ALL, step, time in microseconds)`.
+    /// The violated safety properties, as `(index in Property::ALL, simulation step, time in microseconds)`.
     broken: Vec<(usize, u64, u64)>,
 }
 

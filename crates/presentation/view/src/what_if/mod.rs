@@ -33,11 +33,13 @@ pub struct WhatIf {
     schedule: ActionSchedule,
     /// The options and seed of the baseline and of the variant.
     settings: [(WorldOptions, u64); 2],
-    /// The baseline and variant metrics for each finished seed offset; `None` if either run rejected an action.
+    /// The `[baseline, variant]` metrics of each finished seed, keyed by its offset from the first seed. The value is
+    /// `None` if a replayed action was invalid in either run.
     metrics_by_seed: BTreeMap<u64, Option<[RunMetrics; 2]>>,
     /// The total number of seeds to try.
     seed_count: usize,
-    /// The replay in progress. The first part is `None` during a baseline, and the baseline's metrics during a variant.
+    /// The replay in progress, as `(baseline metrics, replay)`. Each seed replays the baseline first and then the
+    /// variant. The outer `Option` around the metrics is `None` until the baseline has finished.
     current_replay: Option<(Option<Option<RunMetrics>>, ScheduleReplay)>,
     /// The variant run with the first seed, once it has finished.
     first_variant: Option<FinishedReplay>,
@@ -59,10 +61,10 @@ pub struct ComparisonReport {
     pub executed: Option<String>,
     /// The number of seeds finished, and the total number to try.
     pub runs: (usize, usize),
-    /// A note that some seeds are excluded because their runs rejected an action.
+    /// A note that some seeds are left out of the results, because a replayed user action was invalid in their runs.
     #[doc(alias = "rejected")]
     pub refused: Option<String>,
-    /// A note that the actions were delayed in the run with the changed settings, to wait for its first leader.
+    /// A note that the what-if run postponed the replayed user actions until it had elected its first leader.
     pub delayed: Option<String>,
 }
 
@@ -83,14 +85,14 @@ pub struct ViolationReport {
 /// A link to the moment at which one side of a what-if comparison violated a safety property.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ViolationLink {
-    /// The label before the link, which names the run or, with several seeds, the settings.
+    /// The label before the link, such as "in this run:" or, if several seeds were compared, "with these settings".
     pub name: &'static str,
     /// The link text: the time of the violation or, with several seeds, the number of runs that violate the property.
     pub text: String,
     pub moment: ViolationMoment,
 }
 
-/// The moment at which a run violated a safety property. With several seeds, it refers to the first such run.
+/// The moment at which a run violated a safety property. If several seeds violate it, the first of them is used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolationMoment {
     /// The side of the comparison: 0 for the baseline, 1 for the variant.
@@ -110,13 +112,15 @@ pub struct ComparisonRow {
     pub written: [String; 2],
     /// Whether the two formatted values differ.
     pub differs: bool,
-    /// Each side's values for all seeds, in thousandths of the overall maximum. Empty if all values are equal.
+    /// The metric's value for every seed, as `[original, what-if]`, scaled so that the largest value is 1000. Both
+    /// lists are empty if all values are equal.
     #[doc(alias = "distribution")]
     pub spread: [Vec<u32>; 2],
 }
 
 impl ViolationMoment {
-    /// Returns the violation's position if it occurred in the original run and `session` still contains it.
+    /// Returns the violation's position on `session`'s timeline. Returns `None` if the violation comes from a run with
+    /// other settings or another seed, or if `session` no longer has it.
     pub fn position_in(self, session: &Session) -> Option<Position> {
         let is_original = (self.run_index, self.seed_offset) == (0, 0);
         let is_there =
@@ -126,11 +130,12 @@ impl ViolationMoment {
 }
 
 impl WhatIf {
-    /// Prepares a comparison of `session` with a variant that uses the `chosen` options and `seed`. Options that are
-    /// not in the settings form keep the session's values.
+    /// Prepares to compare `session` with a replay that uses the `chosen` options and `seed`. Only the options that the
+    /// user can edit in the settings form are taken from `chosen`; the rest come from `session`.
     ///
     /// # Errors
-    /// Returns a message if the settings are unchanged or invalid, or resize a cluster that was launched with flags.
+    /// Returns a message if the settings are unchanged or invalid. The number of members also can't be changed if the
+    /// run launched a member with explicit etcd flags.
     pub fn new(session: &Session, chosen: &WorldOptions, seed: u64) -> Result<WhatIf, String> {
         let (options, base_seed) = (session.options().clone(), session.seed());
         let mut others = options.clone();
@@ -329,7 +334,8 @@ impl WhatIf {
         }
     }
 
-    /// Returns a message naming the sides that violate no safety property, or `None` if both do or none has finished.
+    /// Returns a message saying that the baseline, the variant or both violated no safety property. Returns `None` if
+    /// both have violations, or if there are no results yet.
     pub fn safety_summary(&self) -> Option<&'static str> {
         let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
         let is_safe = [0, 1].map(|side| {
@@ -404,7 +410,8 @@ impl WhatIf {
         Some(*session)
     }
 
-    /// Returns a message about the actions that the first seed's variant run rejected, or `None` if it rejected none.
+    /// Returns a message about the replayed actions that were invalid under the changed settings, or `None` if all were
+    /// valid. Only the run with the first seed is considered.
     fn describe_rejected_actions(&self) -> Option<String> {
         let rejected = &self.first_variant.as_ref()?.rejected_actions;
         let action = Names::default().action_text(rejected.first()?);
@@ -418,7 +425,8 @@ fn zip_metrics([baseline, variant]: [Option<RunMetrics>; 2]) -> Option<[RunMetri
     Some([baseline?, variant?])
 }
 
-/// Builds the table row for a metric. Returns `None` if it has no values, or is zero in all runs and hidden if zero.
+/// Builds the results table's row for `metric`. Returns `None` if there are no values to compare, or if all values are
+/// zero and [`Metric::is_hidden_if_zero`] holds.
 fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<ComparisonRow> {
     let all = [0, 1].map(|side| {
         let runs = measured.iter();
@@ -469,7 +477,8 @@ fn describe_unknown_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
     both.iter().any(is_unknown).then(text)
 }
 
-/// Summarizes the first three rows that differ in one sentence. If none differs, says so only if `has_no_violations`.
+/// Returns one sentence about the first three metrics that differ between the runs. If none differs, returns a "no
+/// difference" message when `has_no_violations` is set, and an empty string otherwise.
 fn summarize_differences(rows: &[ComparisonRow], has_no_violations: bool) -> String {
     if rows.is_empty() {
         return String::new();

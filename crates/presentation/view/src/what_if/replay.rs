@@ -16,7 +16,7 @@ pub struct ActionSchedule {
 }
 
 impl ActionSchedule {
-    /// Extracts the actions of the session's current branch.
+    /// Extracts the actions from the session's current branch of history.
     pub fn from_session(session: &Session) -> ActionSchedule {
         let actions = session.recording().actions.into_iter();
         let with_leader = |action: RecordedAction| {
@@ -53,12 +53,13 @@ const MAX_LEADER_WAIT_TIMEOUTS: u64 = 10;
 #[derive(Debug)]
 pub struct ScheduleReplay {
     session: Session,
-    /// Whether the options and seed are the original ones. If so, each action is applied at its original step.
+    /// Whether the options and seed are those of the recorded run. If so, each action is applied at its recorded
+    /// simulation step, rather than just at its recorded time.
     is_original: bool,
     member_map: MemberMap,
     /// The index of the next action to apply.
     next_action: usize,
-    /// The actions that the simulation rejected, before their members were remapped.
+    /// The replayed actions that the simulation rejected, with the member IDs that they had in the recorded run.
     rejected_actions: Vec<Action>,
     /// The delay of the actions relative to the original run, caused by waiting for the first leader.
     delay_us: u64,
@@ -67,7 +68,7 @@ pub struct ScheduleReplay {
     counted_events: usize,
 }
 
-/// The result of a completed [`ScheduleReplay`], whose fields of the same names it keeps.
+/// The result of a completed [`ScheduleReplay`]. See that type for the meaning of the fields.
 #[derive(Debug)]
 pub struct FinishedReplay {
     pub session: Box<Session>,
@@ -76,7 +77,8 @@ pub struct FinishedReplay {
 }
 
 impl ScheduleReplay {
-    /// Returns `None` if the options are invalid.
+    /// Starts a replay in a new simulation, or returns `None` if `options` is invalid. `is_original` means that the
+    /// options and seed are those of the recorded run.
     pub fn new(options: WorldOptions, seed: u64, is_original: bool) -> Option<ScheduleReplay> {
         Some(ScheduleReplay {
             session: Session::new(options, seed).ok()?,
@@ -129,8 +131,8 @@ impl ScheduleReplay {
         true
     }
 
-    /// Returns whether an action that originally met a leader must still wait for this run's first election. Without
-    /// the wait, a leader crash would be compared with a follower crash.
+    /// Returns whether this replay is still waiting for its first leader. Actions that were recorded while there was a
+    /// leader are postponed until then. Otherwise a recorded leader crash would be replayed as a follower crash.
     fn waits_for_leader(&self) -> bool {
         let timeout_us = 1_000 * self.session.options().raft.election_timeout_max;
         let markers = || self.session.summary().markers().iter();
@@ -174,7 +176,8 @@ impl ScheduleReplay {
     }
 }
 
-/// Returns whether an action was rejected only because the fault or process that it ends is not active.
+/// Returns whether `error` only means that the action had nothing to act on, such as healing an intact network or
+/// signalling a process that has exited.
 fn is_no_op_error(error: &ActionError) -> bool {
     use ActionError::{
         NoProcess, NoSuchRun, NotCut, NotHeld, NothingToHeal, NothingToReset, ReadsNothing,

@@ -20,7 +20,7 @@ impl<T: Localize + ?Sized> Wording for T {
 }
 
 impl Names {
-    /// Describes a value, such as an engine error, in the current UI language and with these member names.
+    /// Describes a value, such as an engine error, in the current UI language, using the member names in `self`.
     pub fn localize(&self, value: &(impl Localize + ?Sized)) -> String {
         let mut phrase = value.phrase();
         substitute_member_names(&mut phrase, self);

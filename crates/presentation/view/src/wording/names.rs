@@ -13,7 +13,7 @@ use quorum_sim::SimTime;
 use quorum_words::{key, tr_with};
 use std::collections::BTreeSet;
 
-/// Returns the text inside a member's circle: the first number in its name (up to three digits), or else its initial.
+/// Abbreviates a member's name for the cluster diagram, to its first number (up to three digits) or else its initial.
 pub fn monogram(name: &str) -> String {
     let number = name
         .split(|c: char| !c.is_ascii_digit())
@@ -24,8 +24,8 @@ pub fn monogram(name: &str) -> String {
     }
 }
 
-/// Returns a [`monogram`] for each member of a cluster. If the names contain several numbers, uses the last one that
-/// tells them apart: 12 and 45 for `ip-10-0-1-12.ec2` and `ip-10-0-1-45.ec2`.
+/// Abbreviates each member name to a number in it, choosing the last number that is different in all names. For
+/// example, `ip-10-0-1-12.ec2` and `ip-10-0-1-45.ec2` become `12` and `45`. Falls back to [`monogram`].
 pub fn monograms(names: &[&str]) -> Vec<String> {
     let numbers = |name: &&str| -> Vec<String> {
         let digits = name.split(|c: char| !c.is_ascii_digit());
@@ -63,7 +63,7 @@ pub fn role(role: RoleView, term: Term) -> String {
     tr_with(key, &[("term", &term)])
 }
 
-/// Returns the CSS class for an operation's outcome. Tests use it too.
+/// Returns the CSS class for a client operation's outcome, such as `pending` or `failed`.
 pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
     match outcome {
         OutcomeView::Pending => "pending",

@@ -12,7 +12,8 @@ use quorum_raft::NodeId;
 use quorum_words::{Key, key, tr};
 
 impl SpanBuilder<'_> {
-    /// Appends the description of an action in the trace. Returns whether it is a major event, or `None` if skipped.
+    /// Appends the description of a user action, and returns `Some(true)` to mark it as important enough for the status
+    /// line. Appends nothing and returns `None` if another trace event describes the action better.
     pub(crate) fn push_action_event(&mut self, action: &Action) -> Option<bool> {
         match action {
             // Other trace events of the same simulation step describe these actions better.
@@ -32,7 +33,8 @@ impl SpanBuilder<'_> {
         Some(true)
     }
 
-    /// Appends the effect of a fault. Returns whether it is a major event, or `None` if `kind` is not about a fault.
+    /// Appends the description of a fault's effect, such as a torn write. Returns whether the event is important enough
+    /// for the status line, or `None` if `kind` is not about a fault.
     pub(crate) fn push_fault_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
         match kind {
             TraceEventKind::Duplicated { .. } => {
@@ -70,7 +72,7 @@ impl SpanBuilder<'_> {
         Some(true)
     }
 
-    /// Appends the description of any action, including one nested in a timed or scheduled action.
+    /// Appends the description of `action`. Unlike [`Self::push_action_event`], it never skips an action.
     pub(crate) fn push_action(&mut self, action: &Action) {
         match action {
             Action::During { action, for_us } => {

@@ -17,7 +17,7 @@ use quorum_timeline::Session;
 use quorum_words::{Key, TemplatePart, key, template_parts, tr};
 use std::fmt::Display;
 
-/// The time for which a major event stays in the status line, in microseconds of virtual time.
+/// The time for which an important event's description stays in the status line, in microseconds of simulated time.
 pub(crate) const HEADLINE_VISIBLE_US: u64 = 12_000;
 
 /// A localized description of a trace event.
@@ -46,7 +46,7 @@ impl Names {
         })
     }
 
-    /// Describes an event of `session`. Unlike [`Names::describe`], it mentions if a client retries after an error.
+    /// Describes an event like [`Names::describe`]. For a failed request, also says if the client is going to retry it.
     pub(crate) fn describe_in_session(
         &self,
         session: &Session,
@@ -194,7 +194,8 @@ impl<'a> SpanBuilder<'a> {
         self.push_tr(key, &args);
     }
 
-    /// Appends the description of a trace event. Returns whether it is a major event, or `None` if it is skipped.
+    /// Appends the description of a trace event, and returns whether the event is important enough for the status line.
+    /// Returns `None` if the event gets no description.
     pub(crate) fn push_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
         match kind {
             TraceEventKind::Acted(action) => return self.push_action_event(action),
@@ -313,7 +314,8 @@ pub(crate) const fn loss_reason_keys(reason: LossReason) -> (Key, Key) {
     }
 }
 
-/// Formats a range of log entries as `entry 8` or `entries 8–11`. `None` stands for the Raft hard state.
+/// Formats an inclusive index range as `entry 8` or `entries 8–11`. For `None`, returns the text for Raft's hard state:
+/// "term, vote and commit index".
 fn entries_text(entries: Option<(Index, Index)>) -> String {
     match entries {
         None => tr!("said.hard-state").to_owned(),
@@ -322,7 +324,7 @@ fn entries_text(entries: Option<(Index, Index)>) -> String {
     }
 }
 
-/// Returns whether the delivery of `message` is a major event in itself, rather than only through its effects.
+/// Returns whether the delivery of `message` is important enough to be reported in the status line.
 fn is_major_message(message: &Message) -> bool {
     match message {
         Message::AppendRequest { entries, .. } => !entries.is_empty(),

@@ -9,7 +9,8 @@ use quorum_words::{Key, key, tr};
 use std::fmt::Display;
 
 impl SpanBuilder<'_> {
-    /// Appends the description of a Raft event. Returns whether it is a major event, or `None` if it is skipped.
+    /// Appends the description of a Raft event, and returns whether the event is important enough for the status line.
+    /// Returns `None` if the event gets no description.
     pub(super) fn push_raft_event(&mut self, member: NodeId, event: &Event) -> Option<bool> {
         // Besides `member`, most templates mention a second member, a value, or both.
         let (is_major, key, other, value): (bool, Key, NodeId, &dyn Display) = match event {
@@ -126,7 +127,8 @@ impl SpanBuilder<'_> {
         Some(is_major)
     }
 
-    /// Appends the message `key`. `value` fills any of the placeholders `index`, `term`, `reason`, `what` and `n`.
+    /// Appends the localized message `key`. `member` and `other` fill the placeholders `{member}` and `{other}`.
+    /// `value` fills whichever of `{index}`, `{term}`, `{reason}`, `{what}` and `{n}` the message has.
     pub(super) fn push_with_value(
         &mut self,
         key: Key,
