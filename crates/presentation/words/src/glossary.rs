@@ -7,9 +7,10 @@
 //! word.entry.forms = entry, entries
 //! ```
 //!
-//! The first line has the name, as written in running text, and the definition. The optional second line lists the
-//! spellings to recognize in running text, in place of the name. Any spelling may end in an extra `s`. A spelling with a
-//! capital letter must match exactly, so that `Service` is not found in "the service"; the others ignore ASCII case.
+//! The first line has the term's name, as written in running text, and its definition. The optional `.forms` line lists
+//! the spellings that are recognized in text; without it, the name is the only spelling. Any spelling also matches with
+//! an extra `s`. A spelling with a capital letter must match exactly, so that `Service` is not found in "the service".
+//! All-lowercase spellings ignore ASCII case.
 
 use super::{Language, catalogue_entries, language, translation};
 use std::ops::Range;
@@ -51,7 +52,7 @@ pub struct Term {
     spellings: Vec<&'static str>,
 }
 
-/// Returns all terms in this thread's language, in the order of the course.
+/// Returns all glossary terms in this thread's language, in the order in which the lessons introduce them.
 pub fn terms() -> &'static [Term] {
     static TERMS: [OnceLock<Vec<Term>>; Language::ALL.len()] =
         [const { OnceLock::new() }; Language::ALL.len()];
@@ -111,7 +112,7 @@ pub fn find_mentions(text: &str) -> Vec<(Range<usize>, &'static Term)> {
     found
 }
 
-/// Returns the length in bytes of `spelling` at the start of `text`, if a word ends there.
+/// Matches `spelling` as a whole word at the start of `text`, allowing a plural `s`. Returns the match's byte length.
 fn match_length(text: &str, spelling: &str) -> Option<usize> {
     let (start, rest) = text.split_at_checked(spelling.len())?;
     let ignores_case = || !spelling.bytes().any(|byte| byte.is_ascii_uppercase());

@@ -69,8 +69,8 @@ thread_local! {
     static LANGUAGE: Cell<Language> = const { Cell::new(Language::English) };
 }
 
-/// Sets the current thread's UI language. Only this function references the translations, so code splitting loads them
-/// together with it.
+/// Sets the current thread's UI language. No other function references the translation files, so code splitting puts
+/// them in the Wasm chunk that calls this function.
 pub fn set_language(language: Language) {
     if language != Language::English {
         CATALOGUES[language as usize].get_or_init(|| Catalogue::parse(language.translation()));
@@ -156,8 +156,8 @@ pub fn tr_at(index: usize) -> &'static str {
     name.map_or("", |name| tr(Key::named(name)))
 }
 
-/// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English source
-/// text is in a table or a script rather than in `en.txt`.
+/// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English text is
+/// not in `en.txt`, but in Rust source or a scenario script.
 pub fn translation(key: &str, english: &'static str) -> &'static str {
     let translated = Catalogue::current().and_then(|texts| texts.by_key.get(key));
     translated.unwrap_or(&english)
@@ -228,7 +228,7 @@ fn interpolate(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
     filled
 }
 
-/// Returns the error for a lesson that doesn't fit in a URL. The lesson and embedding code share it.
+/// Returns the error message for a lesson whose share link has `length` characters, more than `limit`.
 #[doc(hidden)]
 pub fn lesson_link_too_long(length: usize, limit: usize) -> Phrase {
     phrase!(
