@@ -3,7 +3,7 @@
 use quorum_lessons::{Block, Homework, Lesson, StyledSpan, Text, explain_prompts};
 use quorum_words::tr;
 
-/// A lesson set as homework, with one grade table column for each step that requires a submission.
+/// A lesson assigned as homework. Each lesson step that requires a submission is a column of the grade table.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Assignment {
     pub lesson: Lesson,
@@ -37,8 +37,8 @@ impl Assignment {
         Assignment { lesson, columns }
     }
 
-    /// Returns a label for each task and explanation that is missing. `is_done` tells whether a step's task is
-    /// complete.
+    /// Returns a label for each task and written explanation that the student has yet to complete. `is_done` takes a
+    /// lesson step's index and returns whether that step's task is complete.
     pub fn missing_parts(
         &self,
         homework: &Homework,

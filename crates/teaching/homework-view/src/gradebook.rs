@@ -8,9 +8,10 @@ use quorum_sim::SimTime;
 use quorum_words::language;
 use std::collections::BTreeMap;
 
-/// The time by which playback of a submitted run starts before the student's first action.
+/// Playback of a submitted simulation run starts this many microseconds before the student's first action.
 const LEAD_IN_US: u64 = 30_000;
-/// The maximum number of grading batches. Rendering the table after each link would take longer than grading it.
+/// The maximum number of batches that the submissions are graded in. The grade table is re-rendered after each batch,
+/// which takes longer than grading a single submission.
 const MAX_BATCHES: usize = 20;
 
 /// The homework submissions of a class, their grades, and the lessons that they are graded against.
@@ -22,7 +23,8 @@ pub struct Gradebook {
     pub(super) assignments: Vec<Assignment>,
     /// The load status of each lesson that a submission refers to.
     lessons_by_name: BTreeMap<String, LessonStatus>,
-    /// The indices of the assignments opened from local files, newest first. They are used if a lesson is missing.
+    /// The indices in `assignments` of the lessons that the teacher opened from local files, newest first. These are
+    /// tried for any submission whose lesson is not on the server.
     local_assignments: Vec<usize>,
 }
 
@@ -40,7 +42,7 @@ pub(super) struct GradedHomework {
 /// The result of grading the simulation run that a student submitted for one task.
 #[derive(Clone, PartialEq, Debug)]
 pub enum TaskGrade {
-    /// The run was graded. The time, just before the student's first action, is where playback starts.
+    /// The run was graded. Holds the grade and the playback start time, just before the student's first action.
     #[doc(alias = "Graded")]
     Judged(Grade, SimTime),
     /// The run cannot be graded.
@@ -103,8 +105,8 @@ impl Gradebook {
         wanted
     }
 
-    /// Parses a submitted link and registers the lesson embedded in it, if any. That lesson's name is appended to its
-    /// title, because a student could write an easier lesson with the same title.
+    /// Parses a submitted link, and registers the lesson embedded in it, if any. A student could embed an easier lesson
+    /// under the real lesson's title, so the title gets the embedded lesson's hash-based name as a suffix.
     fn parse_link(&mut self, link: &str) -> Result<GradedHomework, SubmissionError> {
         let homework = Homework::from_link(link)?;
         let name = &homework.lesson;

@@ -52,8 +52,8 @@ fn is_submission(link: &str) -> bool {
     starts.iter().any(|start| link.starts_with(start)) || link.contains("&r=")
 }
 
-/// Rejoins a link that an email client has wrapped onto the following `lines`, appending them until the link's
-/// checksums are valid. Returns `None` if they never are.
+/// Rejoins a submission link that an email client has wrapped. Appends the following `lines` one by one until the link
+/// decodes with valid checksums, and returns `None` if it never does.
 fn join_wrapped_link(link: &str, lines: &[&str]) -> Option<String> {
     let is_complete = |link: &str| {
         let has_lesson = SharedLesson::from_link(link).is_some_and(|lesson| lesson.is_ok());

@@ -4,15 +4,16 @@ use super::links::find_links;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use quorum_lessons::Homework;
 
-/// Words that mark a column heading as one for student names. The heading must contain one of them, and otherwise only
-/// `HEADING_FILLER_WORDS`, so "Course name" and "Name the member that leads" don't match.
+/// Words that identify the heading of a student name column. Any other word in the heading must be in
+/// `HEADING_FILLER_WORDS`, so "Your full name" matches but "Course name" doesn't.
 const NAME_HEADING_WORDS: &str = "name names surname student nome sobrenome aluno aluna estudante";
 const HEADING_FILLER_WORDS: &str = "your full first last given family and s what is please seu completo primeiro e do da de o a qual é";
 
 /// One student's response: a spreadsheet row, or a link in an email.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct FormResponse {
-    /// The student's name. The row takes precedence over the link, which may have been copied from another student.
+    /// The student's name. A name in the spreadsheet row overrides the name encoded in the submission link, because the
+    /// link may have been copied from another student.
     pub name: String,
     /// The student's email address, which distinguishes students with the same name.
     pub email: String,
@@ -133,7 +134,8 @@ fn parse_csv(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
     }
 }
 
-/// Returns the index of the header row: above the first row with a link, equally wide, and with a heading for names.
+/// Returns the index of the header row. That row must precede the first row with a submission link, have the same
+/// number of cells, and contain a heading such as "Name".
 fn find_header_row(records: &[Vec<String>]) -> Option<usize> {
     let first =
         { records.iter() }.position(|row| row.iter().any(|cell| !find_links(cell).is_empty()))?;
@@ -167,7 +169,8 @@ fn is_name_heading(heading: &str) -> bool {
 }
 
 /// Returns the indices of the columns that hold student names. If no heading identifies them, picks the column that
-/// most often matches the name in the row's link, or else the first column with words.
+/// most often matches the student name encoded in the row's submission link. If none matches, picks the first column
+/// with short text that could be a name.
 fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
     let width = rows.iter().map(|row| row.len()).max().unwrap_or(0);
     let is_named = |column: &usize| {

@@ -8,7 +8,7 @@ use quorum_view::wording::Wording;
 use quorum_words::tr;
 use std::collections::BTreeMap;
 
-/// The shortest explanation, in words, that is flagged as a duplicate. Shorter ones often match by chance.
+/// The minimum number of words for a student's written answer to be flagged as copied. Shorter ones match by chance.
 const MIN_DUPLICATE_WORDS: usize = 6;
 /// The maximum number of other students that a duplicate warning lists by name.
 const MAX_LISTED_NAMES: usize = 3;
@@ -20,8 +20,8 @@ pub struct GradeTable {
     pub title: String,
     pub columns: Vec<Column>,
     pub rows: Vec<StudentRow>,
-    /// The names of the students who submitted nothing for this lesson. Empty in the first table, which has a row for
-    /// every student.
+    /// The names of the students who submitted nothing for this lesson. Always empty for the lesson with the most
+    /// students, because its table has a row for every student.
     pub absent: Vec<String>,
 }
 
@@ -39,14 +39,16 @@ pub struct StudentRow {
     pub remarks: Vec<String>,
     /// One cell for each of the table's columns.
     pub cells: Vec<Cell>,
-    /// Text that fits no column: explanations that no step asks for, replaced explanations, and extra form fields.
+    /// Text that fits no column: written answers that the lesson doesn't ask for, answers that a later submission
+    /// replaced, and extra form fields.
     pub other: Vec<String>,
 }
 
 /// One student's submission for one lesson step.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cell {
-    /// Whether the student has a graded submission for the lesson. If so, a missing `run` means "not done".
+    /// Whether the student has a graded submission for the lesson. If so, `run == None` means that the task wasn't
+    /// done.
     pub is_known: bool,
     /// The submitted simulation run, encoded as base64url, and its grade.
     pub run: Option<(String, TaskGrade)>,
@@ -131,8 +133,8 @@ fn student_homework<'a>(
     student_links(book, student).flatten()
 }
 
-/// Builds a student's row for the assignment at `index`. Among several submissions, the best run and the last
-/// explanation count.
+/// Builds a student's row for the assignment at `index`. If the student submitted several times, each step shows the
+/// latest written explanation and the latest simulation run, preferring runs that meet the goal.
 fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>) -> StudentRow {
     let graded: Vec<&GradedHomework> = student_homework(book, student)
         .filter(|work| index.is_some() && work.assignment == index)
@@ -247,7 +249,8 @@ fn flag_duplicates(rows: &mut [StudentRow], column: usize) {
     }
 }
 
-/// Returns the index of each row whose cell in `column` has the same `key` as other rows, with those students' names.
+/// Finds the rows whose cells in `column` have the same `key`. Returns `(row index, names)` for each such row, where
+/// `names` lists the other students with that key.
 fn find_duplicates(
     rows: &[StudentRow],
     column: usize,
@@ -280,7 +283,8 @@ impl GradeTable {
         self.rows.iter().filter(|row| row.is_finished).count()
     }
 
-    /// Returns the number of students who met the column's goal or, if it has no task, wrote an explanation.
+    /// Returns the number of students who completed the lesson step in `column`. A step with a task is complete if the
+    /// task's goal is met; any other step needs a written explanation.
     pub fn done_count(&self, column: usize) -> usize {
         let is_done = |cell: &&Cell| {
             if self.columns[column].has_task {

@@ -55,8 +55,8 @@ fn row_cells(table: &GradeTable, row: &StudentRow) -> Vec<String> {
     cells
 }
 
-/// Escapes untrusted text as one spreadsheet cell, so that it can't become a formula or swallow the following cells
-/// with a quote. A cell with line breaks is quoted, as spreadsheets do on the clipboard.
+/// Escapes untrusted text as one spreadsheet cell. Prevents formula injection, and keeps a leading `"` from opening a
+/// quoted field that spans later cells. Text with line breaks is quoted, as spreadsheets do on the clipboard.
 fn escape_cell(text: &str) -> String {
     let lines = text.lines().map(|line| {
         let words = line.split(|c: char| c.is_whitespace() || c.is_control());
