@@ -45,7 +45,8 @@ const MAX_VALUE_CHARS: usize = 9;
 /// The events of one scene (one scripted lesson step) of an FAQ animation, in simulated time.
 #[derive(Default)]
 struct Scene {
-    /// The rows at time 0: the complete state in the first scene, and only the changes in later ones.
+    /// The output lines that set the cluster's state at the start of the scene. The first scene lists the complete
+    /// state, and later scenes only the changes.
     initial_rows: Vec<String>,
     changes: Vec<(SimTime, String)>,
     flights: Vec<FlightView>,
@@ -77,8 +78,8 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
     Ok(rows)
 }
 
-/// Plays the session up to `end` and records a scene. `last_rows` holds the last row emitted for each prefix, so that
-/// only changes are recorded.
+/// Advances `session` to `end` and records the events as an animation scene. `last_rows` holds the last state written
+/// for each subject, such as `member 2 `, so that only changes are recorded.
 fn record_scene(
     session: &mut Session,
     end: Position,
@@ -101,7 +102,8 @@ fn record_scene(
     scene
 }
 
-/// Returns the state rows that differ from those in `last_rows`, and updates `last_rows`.
+/// Returns an animation output line for each member, client or partition state that has changed. `last_rows` holds the
+/// previous states, and is updated.
 fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> Vec<String> {
     let mut rows = Vec::new();
     for (prefix, row) in state_rows(&frame(session), last_rows) {
@@ -113,7 +115,8 @@ fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> 
     rows
 }
 
-/// Returns the rows that describe `frame`, each split into a prefix that names its subject (`member 2 `) and the rest.
+/// Describes the cluster state in `frame` as animation output lines. Each is split into `(subject, state)`, such as
+/// `("member 2 ", "follower 1")`.
 fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(String, String)> {
     let mut rows: Vec<(String, String)> = Vec::new();
     for (member, log) in frame.members.iter().zip(&frame.log.rows) {
@@ -163,8 +166,8 @@ fn truncate(text: &str) -> &str {
     end.map_or(text, |(end, _)| &text[..end])
 }
 
-/// Returns the role keyword of a `member` row. `believes` is a stale leader, and `refuses` a member that failed to
-/// start.
+/// Returns the keyword for a member's role in the animation output, such as `follower`. The keyword for a stale leader
+/// is `believes`, and the keyword for a member that failed to start is `refuses`.
 fn role_name(member: &MemberView, frame: &Frame) -> &'static str {
     match member.role {
         RoleView::Crashed if member.machine.failure.is_some() => "refuses",
@@ -201,8 +204,8 @@ fn votes_suffix(member: &MemberView) -> String {
     [':'].into_iter().chain(ballots).collect()
 }
 
-/// Formats a member's latest written values, taken from its Raft log or, if that has none (as after a restore), its
-/// store.
+/// Formats the latest values written on a member, as in ` =joe -ann` (`=` is committed, `-` only persisted). Reads the
+/// Raft log, or the key-value store if the log has no writes, as after a snapshot restore.
 fn recent_writes(member: &MemberView, log: &LogRow) -> String {
     let mut written: Vec<(&str, char, &str)> = Vec::new();
     for cell in &log.cells {
@@ -264,8 +267,9 @@ impl Scene {
         }
     }
 
-    /// Keeps only the first message with a given sender, receiver and label. Drops heartbeats if the scene sends
-    /// entries, and every `✓` response that doesn't follow a visible heartbeat.
+    /// Removes messages that would clutter the animation. Keeps only the first message with a given sender, receiver
+    /// and label. Drops all heartbeats if the scene sends log entries, and drops any heartbeat response whose heartbeat
+    /// isn't shown.
     fn drop_redundant_flights(&mut self) {
         let is_append = |flight: &FlightView| flight.label.starts_with("append");
         let sends_entries = self.flights.iter().any(is_append);

@@ -70,8 +70,9 @@ pub struct MentionedRows {
     pub revision: bool,
 }
 
-/// Returns the rows of the key table that the step's `#keys` links refer to: the rows that the link texts name, or else
-/// the keys written after revision `since`, or else all keys.
+/// Returns the rows of the key table to highlight for the Markdown links to `#keys` in the lesson step's text. These
+/// are the rows named in the links' text. If none is named, they are the keys written after revision `since`, or all
+/// keys if none was written.
 pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> MentionedRows {
     let question = page.question.iter().map(|(text, _)| text);
     let reply = page.reply.iter().map(|(text, _)| text);

@@ -11,7 +11,7 @@ use std::ops::Range;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct PageText {
     pub text: Text,
-    /// The highlight for each `Link::Mark` in the text, by index.
+    /// The UI elements that the links in `text` highlight. A `Link::Mark(i)` in `text` refers to element `i`.
     #[doc(alias = "highlights")]
     pub halos: Vec<Highlight>,
     /// Whether the passage's highlights are currently shown.
@@ -50,9 +50,9 @@ pub struct LessonPage {
     pub can_go_back: bool,
     /// Whether the student has left the lesson's scripted run to experiment.
     pub is_exploring: bool,
-    /// Whether the lesson has returned to its scripted run after the student solved the previous task in their own.
+    /// Whether the student can go back to the simulation run in which they worked on the previous step's task.
     pub has_own_run: bool,
-    /// The closing text: the lesson's takeaway (`learn`) and an optional suggestion of what to try next (`more`).
+    /// The lesson's closing text, as `(main takeaway, optional suggestion of what to try next)`.
     pub end: (String, Option<String>),
 }
 
@@ -64,7 +64,7 @@ fn page_text(source: HighlightedText<'_>, lit: bool) -> PageText {
     }
 }
 
-/// Builds the view model of the guide's current lesson step.
+/// Builds the view model of the current lesson step. `guide` tracks the student's progress through the lesson.
 pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     let (phase, lesson) = (guide.phase(), guide.lesson());
     let hints = guide.revealed_hints();
@@ -144,7 +144,8 @@ pub fn visible_script(text: &str, guide: &Guide) -> String {
     format!("{setup}# {comment}\n")
 }
 
-/// Returns the contents of the `quorum` code blocks within `lines`, a range of one-based line numbers.
+/// Returns the contents of the Markdown code blocks with the language tag `quorum`. Searches only `lines`, a range of
+/// one-based line numbers in `text`.
 fn extract_script(text: &str, lines: Range<usize>) -> String {
     let lines = text.lines().skip(lines.start - 1).take(lines.len());
     let mut inside = false;

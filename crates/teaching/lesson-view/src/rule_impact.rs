@@ -1,4 +1,5 @@
-//! The consequences of a quiz answer that breaks a Raft rule: a safety violation, or requests that get no response.
+//! The consequences of breaking a Raft rule. A wrong quiz answer can disable a rule in the simulation, which leads to a
+//! safety violation or to requests that get no response.
 
 use quorum_cluster::{Operation, Outcome};
 use quorum_lessons::Guide;
@@ -9,7 +10,7 @@ use quorum_view::inspector::operations::share_keys;
 use quorum_view::{OutcomeView, client_name, operation_view};
 use quorum_words::tr;
 
-/// The additional simulated time within which a request must get a response, or else count as unanswered.
+/// The time for which the simulation continues after a lesson step ends, to see if pending requests get a response.
 const RESPONSE_TIMEOUT_US: u64 = 10_000_000;
 /// The maximum number of requests in a `RuleImpact`. The most recent ones are kept.
 const MAX_REQUESTS: usize = 4;
@@ -32,12 +33,13 @@ pub struct ClientExchange {
     /// The last line of the response, or a note that there was none.
     #[doc(alias = "response")]
     pub answer: String,
-    /// Whether the response is incorrect or missing. The other exchanges show what the client should have seen.
+    /// Whether the response is incorrect or missing. If `false`, the exchange is shown only as context.
     pub is_bad: bool,
 }
 
-/// Returns the consequences of the broken Raft rule at the point where the current lesson step stops, regardless of the
-/// playhead. Returns `None` if no safety property is violated and every request gets a response.
+/// Returns the consequences of the Raft rule that the student's quiz answer disabled. Evaluates the simulation at the
+/// end of the current lesson step, wherever the playhead is. Returns `None` if no safety property is violated and every
+/// request gets a response.
 pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
     let session = &mut session.clone();
     session.switch_branch(guide.played().branch).ok()?;
@@ -53,8 +55,8 @@ pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
     (broken.is_some() || !clients.is_empty()).then_some(RuleImpact { broken, clients })
 }
 
-/// Returns the first operation whose response violates a safety property, together with the other completed operations
-/// on its keys since the last acknowledged write.
+/// Returns the first client operation whose response violates a safety property, along with its context. The context is
+/// the completed operations on the same keys, starting at the last write acknowledged before that operation began.
 fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     let mut violations = session.branch_violations().iter();
     let culprit = violations.find_map(|violation| {

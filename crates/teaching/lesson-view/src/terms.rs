@@ -1,4 +1,5 @@
-//! Glossary terms in lessons. A lesson introduces a term by setting it in bold where every student reads it.
+//! Glossary terms in lessons. A lesson introduces a term by putting it in bold in text that every student reads, as
+//! opposed to hints or quiz feedback.
 
 use quorum_lessons::{Link, Lint, StepProse, StyledSpan, extract_prose};
 use quorum_words::glossary::{Term, find_mentions, lookup};
@@ -36,8 +37,8 @@ pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
     found
 }
 
-/// Returns a lint, with the lesson's index, for each glossary term that a step uses before the course introduces it, or
-/// that is never introduced. `course` holds the name and Markdown source of each lesson, in order.
+/// Checks that no lesson step uses a glossary term before the course has introduced it. Returns `(lesson index, lint)`
+/// for each such use. `course` holds the name and Markdown source of each lesson, in order.
 pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
     let sources: Vec<&str> = course.iter().map(|(_, source)| *source).collect();
     let introductions = introductions(&sources);
