@@ -63,9 +63,12 @@ fn fits_width(name: &str, width: usize) -> bool {
     name.chars().count() <= width
 }
 
-/// Shortens names to `width` characters by dropping their common trailing words, then their common leading words
-/// (`prod-control-plane2` becomes `plane2`). Names that are still too long are cut to their first word if that is
-/// unique (`infra1-frankfurt-a` becomes `infra1`), and finally truncated at the front.
+/// Shortens member names to `width` characters. Applies these steps in order until the names fit:
+///
+/// 1. Drop the trailing words that all names share.
+/// 2. Drop the leading words that all names share (`prod-control-plane2` becomes `plane2`).
+/// 3. Keep only the first word, if the names stay distinct (`infra1-frankfurt-a` becomes `infra1`).
+/// 4. Replace the start of the name with an ellipsis.
 fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     let words = names.iter().map(|name| name.split(['-', '.', '_']));
     let words: Vec<Vec<&str>> = words.map(Iterator::collect).collect();

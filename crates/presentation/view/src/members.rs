@@ -31,7 +31,8 @@ pub(super) fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     world.members().filter_map(Member::server).map(Server::node)
 }
 
-/// Returns the leader of the main cluster, which is the cluster with the most running members.
+/// Returns the current leader. If several clusters coexist, as after a snapshot restore, uses the cluster with the most
+/// running members.
 pub(super) fn main_leader(world: &World) -> Option<&Member> {
     world.leader_of(world.main_cluster()?)
 }
@@ -71,7 +72,8 @@ pub(super) fn is_active(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }
 
-/// Returns the trace event of a member's last disk write, if that is still in progress. `events` must be newest first.
+/// Returns the trace event of a member's last disk write, or `None` if the member has synced or crashed since. `events`
+/// must be ordered newest first.
 pub(super) fn unsynced_write<'a>(
     mut events: impl Iterator<Item = &'a TraceEvent>,
     id: NodeId,

@@ -57,8 +57,8 @@ pub(super) fn classify_vote_message(message: &Message) -> Option<(bool, bool)> {
     }
 }
 
-/// Returns whether a message changes nothing: a heartbeat, an empty append with a commit index that the follower knows,
-/// or an acknowledgement that the leader has counted already.
+/// Returns whether a message tells its receiver nothing new. Such messages are plain heartbeats and their responses,
+/// empty appends that don't advance the follower's commit index, and redundant acknowledgements.
 pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
     let Packet::Raft(envelope) = packet else {
         return false;

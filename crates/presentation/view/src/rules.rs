@@ -43,8 +43,8 @@ pub fn property_source(property: Property) -> &'static str {
     translation(&format!("property.{name}.section"), property.origin())
 }
 
-/// Translates a property's English name. Takes a string because some rules protect properties that have no checker, and
-/// therefore no [`Property`] variant.
+/// Translates the English name of a property that a Raft rule protects. Takes a string because [`Property`] has
+/// variants only for the properties that the simulator checks.
 pub(super) fn translate_property_name(english: &'static str) -> &'static str {
     translation(&format!("property.{}", slug(english)), english)
 }

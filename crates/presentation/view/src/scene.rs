@@ -17,7 +17,7 @@ use quorum_timeline::{MarkerKind, Outage, Position, RunSummary, Session, StepFil
 pub trait Scene {
     fn position(&self) -> Position;
 
-    /// Returns the last known position of the scene.
+    /// Returns the end of the scene's time axis. For a simulation run, this is as far as it has been simulated.
     fn end(&self) -> Position;
 
     /// Returns a timeline window that shows the entire scene, with a margin.
@@ -89,7 +89,8 @@ pub trait Scene {
         timeline::outage_labels(outage, self.end().time)
     }
 
-    /// Describes a client request and its latency up to the given time. Returns `None` if the request is unknown.
+    /// Describes a client request and its latency. If the request is still pending at the given time, reports its wait
+    /// so far. Returns `None` for an unknown id.
     #[doc(alias = "describe_request")]
     fn request_words(&self, _: OperationId, _: SimTime) -> Option<String> {
         None

@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 /// The age beyond which messages are ignored, so that a long trace never has to be read in full.
 pub(super) const LOOKBACK_US: u64 = 10_000_000;
-/// The distance that the playhead can move back before the history has to be rebuilt from the trace.
+/// The maximum rewind, in microseconds, that a `MessageHistory` can handle from its checkpoint without being rebuilt.
 const CHECKPOINT_AGE_US: u64 = 300_000;
 
-/// A summary of the messages that one member has received, on one branch of a simulation run.
+/// A summary of the messages that one member has received up to the playhead. It is valid for one timeline branch.
 #[derive(Clone, Debug)]
 pub struct MessageHistory {
     pub(super) member: NodeId,
@@ -19,16 +19,16 @@ pub struct MessageHistory {
     events_read: usize,
     /// A slightly earlier copy of the history, used as the starting point when the playhead moves back.
     checkpoint: Option<Box<MessageHistory>>,
-    /// The time of the member's last start or crash, if that is among the events read.
+    /// The time at which the member last started or crashed. `None` if the processed trace events include neither.
     started_at: Option<SimTime>,
     pub(super) contacts: BTreeMap<NodeId, PeerContact>,
-    /// The trace event that delivered the member's latest message.
+    /// The trace event in which the member last received a message.
     pub(super) last_delivery: Option<TraceEvent>,
     /// The member's latest decision (a vote, append, commit and so on) since `last_delivery`.
     pub(super) last_decision: Option<TraceEvent>,
 }
 
-/// The time of the latest message from a peer, and the term and leadership that its messages revealed.
+/// A member's record of one peer: when it last heard from the peer, the peer's term, and whether the peer was leader.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PeerContact {
     pub(super) at: SimTime,
@@ -68,7 +68,8 @@ impl MessageHistory {
         }
     }
 
-    /// Updates the history to the playhead, which must be on the same branch as before. Short moves are cheap.
+    /// Updates the history after the playhead has moved. The timeline branch must not have changed. Short moves are
+    /// cheap.
     pub fn sync_to_playhead(&mut self, session: &Session) {
         let is_shortly_before = |history: &MessageHistory| {
             let last = session.trace().get(history.events_read.saturating_sub(1));

@@ -30,7 +30,8 @@ pub struct TermSentence {
 }
 
 impl TermSentence {
-    /// Translates `key`, replacing `{term}` with a label such as `term 3` and `{what}` with `arg`.
+    /// Builds a sentence from the translation of `key`. The placeholder `{term}` becomes a label such as `term 3`, and
+    /// the placeholder `{what}` becomes `arg`.
     pub(super) fn from_key(key: Key, term: Term, arg: &dyn std::fmt::Display) -> TermSentence {
         const TERM_PLACEHOLDER: char = '\0';
         let text = tr_with(key, &[("term", &TERM_PLACEHOLDER), ("what", arg)]);

@@ -30,8 +30,8 @@ use std::collections::BTreeSet;
 
 /// The number of entries shown from the end of the member's log.
 const MAX_LOG_ENTRIES: u64 = 4;
-/// The number of heartbeat intervals for which the last message is shown. After that, the time since it arrived is
-/// shown.
+/// The time, in heartbeat intervals, for which the UI keeps showing the last message that a member received. An older
+/// message is replaced by a note on how long ago it arrived.
 const MAX_MESSAGE_AGE_HEARTBEATS: u64 = 3;
 
 /// The state of the cluster as one member knows it at a point in time.
@@ -45,14 +45,15 @@ pub struct Knowledge {
     /// The member itself and all peers that it knows of, sorted by ID.
     #[doc(alias = "peers")]
     pub ring: Vec<Peer>,
-    /// The message that has just arrived, or else a sentence saying that none has.
+    /// The message that the member has just received. If there is none, `Err` holds the text to show instead.
     pub message: Result<ReceivedMessage, String>,
     /// The latest entries of the member's log.
     pub log: Vec<(Index, LogCell)>,
     /// Descriptions of the member's role, log, vote and election timer.
     #[doc(alias = "own_state")]
     pub facts: Vec<OwnStateRow>,
-    /// A description of the member's latest decision since its last message arrived, such as granting a vote.
+    /// A description of the member's latest decision, such as granting a vote. `None` if the member has made no
+    /// decision since it last received a message.
     #[doc(alias = "last_decision")]
     pub deed: Option<String>,
 }
@@ -72,7 +73,7 @@ pub struct Peer {
     pub led: bool,
     /// The age of the peer's last message as text, e.g. `heard 45 ms ago`.
     pub heard: String,
-    /// The peer's match index. `None` if it is 0, or if the observing member isn't the leader.
+    /// The leader's match index for this peer. `None` if it is 0, or if the cluster is viewed from a non-leader.
     #[doc(alias = "match_index")]
     pub stored: Option<Index>,
 }
@@ -86,8 +87,8 @@ pub struct OwnStateRow {
     pub has_voted: Option<bool>,
 }
 
-/// Returns the knowledge of `history`'s member at the playhead, or `None` if the member doesn't exist at that time.
-/// `arrival` is the delivery of a message that the member should see but hasn't processed yet.
+/// Returns what the member that `history` belongs to knows at the playhead, or `None` if it doesn't exist at that time.
+/// `arrival` is an optional extra message delivery, which is shown as received although the member hasn't processed it.
 pub fn knowledge(
     session: &Session,
     history: &MessageHistory,

@@ -6,7 +6,8 @@ use quorum_cluster::{Address, Server, TraceEvent, TraceEventKind};
 use quorum_raft::{Node, NodeId};
 use quorum_timeline::{Position, Session};
 
-/// The maximum number of steps simulated in search of a member's next event: about a minute of an idle cluster.
+/// The maximum number of steps to simulate while searching for a member's next event. An idle cluster takes this many
+/// steps in about a minute of simulated time.
 const MAX_LOOKAHEAD_STEPS: usize = 20_000;
 
 /// Returns whether, in `event`, the member receives a message, makes a decision, starts or crashes.
@@ -55,7 +56,8 @@ pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -
     found.inspect(|to| session.seek_step(to.step)).is_some()
 }
 
-/// Returns the position in the run of a member's vote in its current term or, if it has none, of its latest vote.
+/// Returns the timeline position at which a member cast its vote in the current term. If it hasn't voted in this term,
+/// returns the position of its most recent vote.
 pub fn vote_position(session: &Session, id: NodeId) -> Option<Position> {
     let member = session.world().member(id)?;
     let node = member.server().map(Server::node);

@@ -160,13 +160,14 @@ fn visible_operations(session: &Session) -> impl Iterator<Item = &Operation> {
     latest.filter(move |operation| operation.returned.as_ref().is_none_or(is_fresh))
 }
 
-/// Returns whether a non-Kubernetes client has a pending or just completed request for the status line to describe.
+/// Returns whether a request from a non-Kubernetes client is pending or has just completed.
 pub(crate) fn has_user_request(session: &Session) -> bool {
     visible_operations(session).any(|operation| !operation.client.is_kubernetes_client())
 }
 
-/// Returns the total time that the Kubernetes controllers wait for a crashed worker node, in microseconds. Returns
-/// `None` if they aren't waiting, if etcd can't commit writes, or if any client is busy.
+/// Returns the full length, in microseconds, of the Kubernetes controllers' current wait for a crashed worker node to
+/// return. Returns `None` if they aren't waiting, if etcd can't commit writes, or if a client request or an `etcdctl`
+/// command is in progress.
 pub fn controller_wait_us(world: &World) -> Option<u64> {
     let Controllers::Wait(length_us) = world.kubernetes_status()?.controllers else {
         return None;

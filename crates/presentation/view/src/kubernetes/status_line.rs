@@ -22,7 +22,7 @@ pub(crate) fn status_text(session: &Session) -> Option<String> {
     })
 }
 
-/// Returns the first worker node that has a Pod that isn't running and matches `filter`.
+/// Finds a non-running Pod that matches `filter`, and returns the client id of its worker node.
 fn dead_pod_host(
     kube: &KubernetesStatus,
     filter: impl Fn(&Worker, &Pod) -> bool,

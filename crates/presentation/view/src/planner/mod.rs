@@ -1,7 +1,7 @@
 //! Quorum arithmetic for the cluster size planner: fault tolerance, network partitions, availability and downtime.
 //!
-//! Everything except [`nines`] is exact. Probabilities are integers out of 10 000ⁿ, for `n` members that each fail with
-//! a probability given in ten-thousandths.
+//! Everything except [`nines`] is exact. One member's failure probability is an integer number of ten-thousandths. A
+//! probability for a cluster of `n` members is the integer numerator of a fraction with denominator 10 000ⁿ.
 
 mod zones;
 
@@ -60,8 +60,8 @@ pub fn splits(members: usize, sides: usize) -> Vec<Split> {
     found.into_iter().map(split).collect()
 }
 
-/// Appends to `found` every non-increasing list of `sides` integers in `1..=max_size` that sum to `left`, each prefixed
-/// with `chosen`.
+/// Recursively enumerates the ways to write `left` as a sum of `sides` integers in `1..=max_size`, largest first. For
+/// each way, pushes `chosen` (the integers picked so far) followed by those integers onto `found`.
 fn collect_integer_partitions(
     left: usize,
     sides: usize,
@@ -102,8 +102,8 @@ fn binomial(all: u64, chosen: u64) -> u64 {
     (0..chosen).fold(1, |ways, i| ways * (all - i) / (i + 1))
 }
 
-/// Returns the probability that a cluster has no quorum, out of 10 000 to the power of `members`. Each member fails
-/// independently with probability `chance` / 10 000.
+/// Returns the probability that a cluster has no quorum, multiplied by `10_000.pow(members)` to make it an integer.
+/// Each member fails independently with probability `chance / 10_000`.
 pub fn outage_probability(members: usize, chance: u32) -> u128 {
     let (fails, works) = (u128::from(chance), u128::from(10_000 - chance));
     let all = members as u32;
@@ -116,8 +116,8 @@ pub fn outage_probability(members: usize, chance: u32) -> u128 {
         .sum()
 }
 
-/// Formats the probability that a cluster has a quorum as a percentage. Rounds down to two decimals, or to more if
-/// needed to show two significant digits of the difference from 100 %.
+/// Formats the probability that a cluster has a quorum as a percentage, rounded down to two decimals. Near 100 %, adds
+/// decimals until two digits follow the leading nines, as in `99.9985`.
 pub fn availability_percent(members: usize, chance: u32) -> String {
     let total = 10_000u128.pow(members as u32);
     let out = outage_probability(members, chance);
@@ -169,7 +169,8 @@ pub fn nines(members: usize, chance: u32) -> u32 {
 /// The maximum number of simulation steps to wait for all members of a new cluster to know the leader.
 const MAX_ELECTION_STEPS: u64 = 100_000;
 
-/// Runs a new cluster until all members agree on a leader, and returns it. Returns `None` at the step limit.
+/// Runs a new cluster until all members agree on a leader, and returns the leader's id. Returns `None` if they still
+/// don't agree after `MAX_ELECTION_STEPS` steps.
 fn run_until_leader(session: &mut Session) -> Option<NodeId> {
     let leader = |session: &Session| {
         let leader = session.world().leader()?.id();

@@ -10,7 +10,7 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 use std::iter::once;
 
-/// Client A, in the left corner, and client B, in the right one.
+/// The ids of the playground's two clients: A (shown on the left) and B (shown on the right).
 pub const CLIENTS: [ClientId; 2] = [ClientId(0), ClientId(1)];
 /// The maximum length of a value, in characters. It keeps a simulation run small enough to share as a link.
 pub const MAX_VALUE_CHARS: usize = 1_000;
@@ -28,7 +28,8 @@ pub struct ClientSettings {
     endpoints: [NodeId; 2],
     /// The text that the user has typed into each client's field since that client's last write.
     typed_values: [Option<String>; 2],
-    /// The last operation before the user took control. Client cards show only the results of later writes.
+    /// The last operation that had completed when the playground was opened. The UI shows a client's result only for
+    /// later writes.
     last_setup_op: OperationId,
 }
 
@@ -72,7 +73,8 @@ fn client_index(client: ClientId) -> usize {
 }
 
 impl ClientSettings {
-    /// Connects the two clients to the members on either side of the ring's top member, nearest to their cards.
+    /// Creates the default settings for a cluster of `members` members. Client A connects to the last member and client
+    /// B to member 2 (if it exists), because the cluster diagram draws those members nearest to the clients.
     pub fn new(members: usize) -> ClientSettings {
         let via = match members {
             ..=1 => [1, 1],
@@ -110,7 +112,8 @@ impl ClientSettings {
         self.typed_values[client_index(client)] = Some(text);
     }
 
-    /// Connects each client to the member that received its pending write, which may be another one during a replay.
+    /// Sets the endpoint of each client with a pending write to the member that the write was sent to. The two can
+    /// differ when the user replays an earlier part of the simulation.
     pub fn sync_endpoints(&mut self, writes: &[WriteView]) {
         let pending = writes
             .iter()

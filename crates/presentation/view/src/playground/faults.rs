@@ -20,8 +20,11 @@ pub enum CrashButton {
     NoLeader,
 }
 
-/// Chooses the crash button's action: restart a crashed leader, or any crashed member if there is no leader or no
-/// quorum. Otherwise, crash the current leader.
+/// Chooses the action of the playground's crash/restart button, in this order of preference:
+///
+/// 1. Restart a member that crashed while it was the leader.
+/// 2. Restart any crashed member, if there is no leader or no quorum.
+/// 3. Crash the current leader.
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
     let mut down = past_markers(session).filter_map(|mark| match mark.what {
@@ -56,7 +59,8 @@ pub fn is_partitioned(world: &World) -> bool {
 }
 
 /// Returns an action that partitions the network in two, with the leader on a side of `n / 2` members (rounded down).
-/// Reconnects a client if both would be on the same side. Returns `None` for a single-member cluster.
+/// If the playground's two clients would end up on the same side, reconnects one of them to the other side. Returns
+/// `None` for a single-member cluster.
 pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<Action> {
     let ids: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let size = Some(ids.len() / 2).filter(|size| *size > 0)?;

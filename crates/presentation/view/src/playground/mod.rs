@@ -1,6 +1,6 @@
 //! The playground: a cluster with two clients that write one key, and three actions: write, crash and partition.
 //!
-//! This module holds everything that the playground shows outside the stage (cluster diagram), which shows a
+//! This module has the view models for everything around the cluster diagram. The diagram itself shows a
 //! [`Replication`].
 
 mod clients;
@@ -37,7 +37,8 @@ pub const KEY: &str = "name";
 /// The numbers of members that the playground supports.
 pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
 
-/// With five members, this seed starts both clients on followers, and the tour's elections need one round each.
+/// The random seed of the playground's simulation. It is chosen so that, with five members, both clients start out
+/// connected to followers, and each election in the guided tour takes one round.
 const SEED: u64 = 11;
 const FIRST_VALUE: &str = "joe";
 

@@ -20,16 +20,18 @@ const MAX_LISTED_WRITES: usize = 100;
 /// The maximum number of entries at the end of a Raft log that are searched for client writes.
 const MAX_SCAN_ENTRIES: usize = 400;
 
-/// Computes the states of client writes on one timeline branch. Caches failures, which take a trace scan to explain.
+/// Computes the states of client writes on one timeline branch. Caches the states of failed writes, because finding the
+/// cause of a failure requires scanning the trace.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct WriteTracker {
-    /// For each write that can never commit: its id, the step from which that is known, and its final state.
+    /// The writes that can never commit, as `(id, simulation step at which the failure was detected, final state)`.
     failed_writes: Vec<(OperationId, u64, WriteState)>,
 }
 
 impl WriteTracker {
-    /// Returns the writes of the playground's key up to the playhead, newest first. Use one tracker per branch.
+    /// Returns the writes to the playground's key up to the playhead, newest first. The tracker caches results, so it
+    /// must not be reused on another timeline branch.
     pub fn recent_writes(&mut self, session: &Session) -> Vec<WriteView> {
         let newest = session.operations().iter().rev().take(MAX_LISTED_WRITES);
         let writes =
@@ -37,7 +39,7 @@ impl WriteTracker {
         self.write_views(session, writes.collect())
     }
 
-    /// Builds a view of each operation in `writes`. Its `value` is empty unless the operation is a put.
+    /// Builds a [`WriteView`] for each operation in `writes`. A view's `value` is empty unless the operation is a put.
     pub fn write_views(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
         if writes.is_empty() {
             return Vec::new();
@@ -190,7 +192,8 @@ impl<'a> ClusterLogs<'a> {
         proposal.index <= self.commit_index && self.most_up_to_date.is_some_and(has_entry)
     }
 
-    /// Returns whether an uncommitted entry can never commit, because its index or a later term is already committed.
+    /// Returns whether an uncommitted entry can never commit. That is the case once another entry is committed at the
+    /// same index, or any entry from a later term is committed.
     fn can_never_commit(&self, proposal: &Proposal) -> bool {
         let reference = self.most_up_to_date;
         let last = reference.and_then(|member| log_entry(member, self.commit_index));

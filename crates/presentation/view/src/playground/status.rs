@@ -77,7 +77,8 @@ struct StatusContext<'a> {
 }
 
 impl StatusContext<'_> {
-    /// Builds a status from a catalogue message, which can use `{quorum}` and `{total}` in addition to `args`.
+    /// Builds a status line from the translation of `text`. Fills in `args`, plus the placeholders `{quorum}` (the
+    /// quorum size) and `{total}` (the number of voters).
     fn format(&self, text: Key, args: &[(&str, TextSpan)]) -> PlaygroundStatus {
         let sizes = [
             ("quorum", text_span(majority(self.voters))),
@@ -89,7 +90,8 @@ impl StatusContext<'_> {
         }
     }
 
-    /// Builds a status about a write. The catalogue message can also use `{value}`, `{client}` and `{via}`.
+    /// Builds a status line about a write from the translation of `text`. Fills in `args`, plus the write's `{value}`,
+    /// `{client}` and `{via}` (the member that it was sent to).
     fn format_write(
         &self,
         write: &WriteView,
@@ -133,7 +135,8 @@ impl StatusContext<'_> {
         self.writes.iter().find(|it| it.operation == operation)
     }
 
-    /// Reports a commit while the quorum meter shows it, unless the user has acted since the client got its response.
+    /// Returns the status line for a write that has just reached a quorum, for as long as the UI shows its
+    /// acknowledgement count. Returns `None` if the user has taken another action since the client got its response.
     fn commit_status(&self) -> Option<PlaygroundStatus> {
         if let Some(meter) = self.meter(MeterState::EarlierTerm) {
             let args = [("term", text_span(meter.term))];
@@ -355,7 +358,8 @@ impl StatusContext<'_> {
         }
     }
 
-    /// Returns the newest discarded write sent since the previous heal, i.e. during the partition that just healed.
+    /// Returns the newest discarded write among those sent during the network partition that has just healed. Any write
+    /// sent after the previous `Action::Heal` counts.
     fn write_discarded_by_heal(&self) -> Option<&WriteView> {
         let earlier = self.session.past_actions().skip(1);
         let mut earlier = earlier.filter(|recorded| recorded.action == Action::Heal);

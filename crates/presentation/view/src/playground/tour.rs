@@ -106,8 +106,8 @@ impl Tour {
         self.done[STEP_MAJORITY] |= during.any(succeeded);
     }
 
-    /// Returns whether playback should pause until the user writes, right after the partition in the tour's third step.
-    /// Otherwise the old leader would step down within two seconds.
+    /// Returns whether playback should pause until the user sends a write. This happens in the tour's third step, right
+    /// after a partition isolates the leader. Without the pause, the leader would step down within two seconds.
     pub fn awaits_write(&self, session: &Session) -> bool {
         let world = session.world();
         let last = session.last_action().filter(|it| it.time == session.now());

@@ -19,7 +19,8 @@ pub struct WriteView {
     pub sent_at: SimTime,
     pub state: WriteState,
     pub response: Response,
-    /// The number of voters that have the write: as counted by the leader that appended it, or else by their disks.
+    /// The number of voters that have persisted the write. While the leader that appended it is in office, this is that
+    /// leader's count of acknowledgements. Afterwards, it is read from the members' disks.
     pub replicas: usize,
     pub voters: usize,
     /// The term of the write's log entry. `None` if it has no entry, or if the entry was discarded.

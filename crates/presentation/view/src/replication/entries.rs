@@ -66,7 +66,8 @@ pub(crate) fn committed_index(session: &Session) -> Index {
     commits(session).next().map_or(Index(0), |(index, _)| index)
 }
 
-/// Returns the first commit index that covered the entry at `index`, and the time at which a leader reached it.
+/// Finds the moment when a leader's commit index first reached or passed `index`. Returns that commit index and the
+/// time, or `None` if the entry isn't committed yet.
 pub(crate) fn find_commit(session: &Session, index: Index) -> Option<(Index, SimTime)> {
     let covering = commits(session).take_while(|(reached, _)| *reached >= index);
     covering.last()

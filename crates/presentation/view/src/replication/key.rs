@@ -8,8 +8,8 @@ use quorum_timeline::Session;
 /// The number of recent operations that are searched for a write.
 const MAX_SCAN_OPS: usize = 200;
 
-/// The etcd key whose value the members display: the one last written or selected. Writes by a background workload
-/// count only until the user writes or selects a key.
+/// The etcd key whose value is shown inside each member in the cluster diagram. It is the key that the user last wrote
+/// or selected. Until the user does either, it is the key last written by a background workload.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct ShownKey {
@@ -31,7 +31,8 @@ impl ShownKey {
         (self.key, self.is_user_selected) = (key.to_owned(), true);
     }
 
-    /// Switches to the key of the latest write before the playhead. The user's choice takes priority over a workload.
+    /// Switches to the key of the latest write before the playhead. Writes by a background workload are ignored once
+    /// the user has written or selected a key.
     pub fn update(&mut self, session: &Session) {
         let has_workload = |op: &Operation| session.world().workload_of(op.client).is_some();
         let recent = session.operations().iter().rev().take(MAX_SCAN_OPS);

@@ -10,9 +10,11 @@ use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
 use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
-/// The time for which an overwritten log entry stays visible, in microseconds: about a second in slow motion.
+/// The time for which an overwritten log entry stays visible, in simulated microseconds. Slow-motion playback stretches
+/// this to about one real second.
 const OVERWRITTEN_SHOWN_US: u64 = 14_000;
-/// The largest cluster size for which overwritten entries are shown. Each log truncation costs a replay.
+/// The largest cluster size for which overwritten log entries are shown. The limit exists because recovering the
+/// entries replays part of the simulation once per truncated log.
 const MAX_MEMBERS: usize = 9;
 
 /// An entry that a member has removed from its log, because it conflicted with the leader's.

@@ -33,7 +33,8 @@ impl<'a> MessageLabels<'a> {
         MessageLabels { key, label_routine }
     }
 
-    /// Like [`crate::frame()`], but labels messages with their values. Lost messages without a label are omitted.
+    /// Builds the view model at the playhead like [`crate::frame()`], but labels each message with the value that it
+    /// writes. Lost messages that get no label, such as heartbeats, are omitted.
     pub fn frame(self, session: &Session) -> Frame {
         let mut frame = build_frame_with_labeller(session, &self.labeller());
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
@@ -47,7 +48,8 @@ impl<'a> MessageLabels<'a> {
         frame
     }
 
-    /// Like [`crate::stage::look_ahead()`], but labels messages with their values.
+    /// Predicts the events of the next `us` microseconds like [`crate::stage::look_ahead()`], but labels each message
+    /// with the value that it writes.
     pub fn look_ahead(self, session: &Session, us: u64) -> LookAhead {
         look_ahead_labelled(session, us, &self.labeller())
     }
@@ -102,7 +104,8 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
     })
 }
 
-/// Returns the newest value that the entries put to `key`, and the number of other puts, such as `ann +2`.
+/// Returns a label for a batch of log entries: the last value put to `key`, plus a count of any earlier puts, as in
+/// `ann +2`. A batch of no-ops is labelled as such. Any other batch without a put to `key` gives `None`.
 fn entries_label(entries: &[Entry], key: &str) -> Option<String> {
     let newest_first = entries.iter().rev();
     let mut puts = newest_first.filter_map(|entry| PutEntry::from_entry(entry, key));

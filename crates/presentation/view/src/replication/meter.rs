@@ -17,7 +17,7 @@ use std::cmp::Reverse;
 
 /// The time for which the quorum meter keeps showing a finished count, in microseconds.
 const RESULT_SHOWN_US: u64 = 150_000;
-/// The shorter replacement for `RESULT_SHOWN_US` when another write is already pending.
+/// The time for which the quorum meter shows a finished count if another write is already pending, in microseconds.
 const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
 /// The number of recent trace events that are searched for the arrival order of acknowledgements and votes.
 const MAX_SCAN_EVENTS: usize = 3_000;
@@ -41,7 +41,7 @@ pub struct Meter {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum MeterSubject {
-    /// Acknowledgements of a put to the key that the members display.
+    /// Acknowledgements of a put to the etcd key whose value is shown in the cluster diagram.
     Write {
         operation: OperationId,
         index: Index,
@@ -90,8 +90,8 @@ impl Meter {
         }
     }
 
-    /// Returns the count and its status, such as `2 of 5 · needs 3`. Without a heading, an unfinished election says
-    /// "votes" or "pre-votes" instead of the quorum size.
+    /// Returns the quorum meter's caption, such as `2 of 5 · needs 3`. If the meter is drawn without a heading, the
+    /// caption of an ongoing election ends in `votes` or `pre-votes` instead, to say what is being counted.
     pub fn caption(&self, has_heading: bool) -> String {
         let count = |it: &Tally| tr!("meter.count", n = it.counted.len(), total = it.voters);
         let counts: Vec<String> = self.tallies.iter().map(count).collect();
@@ -109,7 +109,8 @@ impl Meter {
     }
 }
 
-/// Returns the quorum meter for a group of connected members, or `None` if they have no count to show.
+/// Returns the quorum meter for a group of connected members: a candidate's votes, or a leader's acknowledgements.
+/// Returns `None` if no election or write is in progress or has just finished.
 pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Meter> {
     let world = session.world();
     let in_group = || running_nodes(world).filter(|node| group.contains(&node.id()));
@@ -165,7 +166,8 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
     }
 }
 
-/// Returns whether a log entry comes from a client request. Constant writes by Kubernetes components don't count.
+/// Returns whether a log entry comes from a client request. Requests from Kubernetes components are excluded, because
+/// those components write all the time.
 fn is_user_entry(session: &Session, entry: &Entry) -> bool {
     OperationId::from_payload(&entry.payload).is_some_and(|id| {
         let operation = crate::retries::find_operation(session.operations(), id);
@@ -260,7 +262,8 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
     }
 }
 
-/// Builds a quorum meter from a candidate's ballots alone, for a scene that has no trace.
+/// Builds a quorum meter from the votes listed in a candidate's view model. Used for real etcd logs, which have no
+/// simulation trace to read votes from.
 pub(super) fn from_ballots(candidate: &MemberView) -> Meter {
     let ballots = &candidate.ballots;
     let granted = ballots.iter().filter(|it| it.1 == BallotView::Granted);

@@ -1,7 +1,7 @@
 //! The replication of one key, as the stage (cluster diagram) shows it: each member's value, the quorum meters and the
 //! sides of a partition.
 //!
-//! These types complement [`Frame`], to which adding a field would be a breaking change.
+//! This data is kept outside [`Frame`], the main view model, because adding a field there would be a breaking change.
 
 pub(crate) mod entries;
 mod key;
@@ -38,7 +38,8 @@ pub struct Replication {
     pub values: Vec<MemberValue>,
     /// The quorum meters, at most one per group of connected members.
     pub meters: Vec<Meter>,
-    /// The sides of a partition, largest first. Empty if there is none, or if a cut is one-way or partial.
+    /// The sides of a network partition, largest first. Empty unless the network is cleanly split, with all links
+    /// between the sides cut in both directions and none cut within a side.
     pub sides: Vec<PartitionSide>,
     /// The links that carry heartbeats, as `(leader, follower)` pairs.
     pub heartbeat_links: Vec<(NodeId, NodeId)>,
@@ -80,7 +81,8 @@ impl Replication {
         }
     }
 
-    /// Builds the state for a real cluster's logs, which reveal only the votes of the highest-term candidate.
+    /// Builds a `Replication` for a frame derived from a real cluster's etcd logs. It contains only the vote count of
+    /// the highest-term candidate, since the logs don't reveal the other data.
     pub fn from_incident(frame: &Frame) -> Replication {
         let candidates = frame.members.iter().filter(|it| !it.ballots.is_empty());
         let latest = candidates.max_by_key(|member| member.term);

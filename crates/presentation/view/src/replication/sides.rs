@@ -55,8 +55,8 @@ impl PartitionSide {
     }
 }
 
-/// Returns a side for each group if the network is cleanly partitioned: all links between groups are cut, and none
-/// within a group. Otherwise returns no sides.
+/// Converts `groups`, the network's connected components, into the sides of a partition. Returns an empty list unless
+/// there are several groups, all links between them are cut, and no link within a group is cut.
 pub(super) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<PartitionSide> {
     let is_clean = |group: &Vec<NodeId>| {
         group.iter().all(|from| {

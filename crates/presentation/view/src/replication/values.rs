@@ -206,9 +206,12 @@ fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)>
     writes.collect()
 }
 
-/// Returns whether a running member is missing an `acknowledged` write. Followers normally apply a write just after the
-/// client's response, so they get a grace period of one heartbeat interval, unless no member of their `group` has
-/// applied the write either.
+/// Returns whether a running member has yet to apply one of the `acknowledged` writes, given as
+/// `(response time, revision)`.
+///
+/// Followers normally apply a write slightly after it is acknowledged, so they get a grace period of one heartbeat
+/// interval. There is no grace period if the write is also missing from all of `group`, the members connected to
+/// `member`.
 fn is_stale(
     session: &Session,
     member: &Member,

@@ -1,4 +1,5 @@
-//! The list of recent client operations and their responses. It omits the Kubernetes demo's, which would flood it.
+//! The list of recent client operations and their responses. Operations from the Kubernetes demo are omitted, because
+//! they would flood the list.
 
 use crate::client::operation_view;
 use crate::frame::OperationView;

@@ -16,7 +16,8 @@ use quorum_timeline::Session;
 #[non_exhaustive]
 pub struct WriteStates {
     writes: Vec<WriteView>,
-    /// The id of the latest write, if it was lost and could be retried now, and the leader that would commit it.
+    /// The write that the UI offers to retry, as `(write, current leader)`. `None` unless the latest write was lost and
+    /// a retry could commit now.
     pub retry_offer: Option<(OperationId, NodeId)>,
 }
 

@@ -32,8 +32,8 @@ fn lowercase_words(text: &str) -> Vec<String> {
     words.map(str::to_owned).collect()
 }
 
-/// Returns a scenario's searchable passages: its name, title, description and synonyms as one, then each script
-/// comment. Comments are also included in English, for users who only know the technical terms in English.
+/// Returns the texts in which to search for a scenario. The first joins its name, title, description and synonyms. The
+/// rest are the comments in its script, both translated and in English, since some users know only the English terms.
 fn searchable_texts(scenario: &Scenario) -> impl Iterator<Item = String> {
     let [title, text, words] = [scenario.title, scenario.text, scenario.words].map(tr);
     let lines = scenario.script.lines().enumerate();

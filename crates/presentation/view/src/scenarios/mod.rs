@@ -16,7 +16,8 @@ use quorum_script::{SCENARIOS, Scenario, Theme};
 use quorum_timeline::{BranchId, Position, Saved, Session};
 use quorum_words::translation;
 
-/// The scenarios listed in the app. Lessons and FAQ pages cover the others, which only open from runs that name them.
+/// The names of the scenarios that the app lists. The others are unlisted because lessons and FAQ pages cover their
+/// topics. They open only when a saved simulation run refers to them.
 const LISTED_NAMES: [&str; 9] = [
     "figure-7",
     "slow-disk-power-failure",
@@ -100,7 +101,7 @@ pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str
 }
 
 impl ScriptTimeline {
-    /// Returns a coarser timeline with one step per script comment, covering the statements below that comment.
+    /// Returns a coarser timeline in which all statements under the same script comment are merged into one step.
     pub fn grouped_by_comment(&self, scenario: &Scenario) -> ScriptTimeline {
         let lines: Vec<&str> = scenario.script.lines().collect();
         let mut steps: Vec<Step> = Vec::new();
@@ -138,7 +139,8 @@ impl ScriptTimeline {
 /// The playhead's progress through a scenario's script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ScriptProgress {
-    /// The number of completed script statements. On a user's branch, only those before the fork count.
+    /// The number of completed script statements. If the user has branched off the scenario's recorded run, only the
+    /// statements before the branch point count.
     pub done: usize,
     /// Whether the user has intervened, so that the run is on a branch other than the scenario's.
     #[doc(alias = "has_branched")]
@@ -148,8 +150,8 @@ pub struct ScriptProgress {
     pub ends: (bool, bool),
 }
 
-/// Returns the playhead's progress through a scenario's script. `branch` is the scenario's branch, which may be
-/// deleted.
+/// Returns the playhead's progress through a scenario's script. `branch` is the timeline branch that holds the
+/// scenario's recorded run. It need not exist any more.
 pub fn script_progress(
     timeline: &ScriptTimeline,
     session: &Session,

@@ -18,12 +18,12 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Saved, Session};
 use quorum_words::{Key, key, tr, tr_with};
 
-/// Returns the message catalogue key of a fault profile's display name.
+/// Returns the translation key for the display name of a fault profile (the kinds of faults that a search injects).
 pub const fn profile_name(profile: Profile) -> Key {
     profile_keys(profile).0
 }
 
-/// Returns the message catalogue keys of a fault profile's name and of the description of its faults.
+/// Returns two translation keys for a fault injection profile: `(display name, description of the injected faults)`.
 const fn profile_keys(profile: Profile) -> (Key, Key) {
     match profile {
         Profile::Calm => (key!("search.calm"), key!("search.tried-calm")),
@@ -85,7 +85,7 @@ pub struct Search {
     reports: Vec<ShardReport>,
     /// The index of the thread whose failing run was chosen, and the outcome of replaying that run.
     counterexample: Option<(usize, Outcome)>,
-    /// The acknowledged write that the counterexample loses, if the search looks for one.
+    /// The acknowledged write that is lost in the counterexample. `None` unless the search condition is `LOST_WRITE`.
     lost_write: Option<Operation>,
     is_stopped: bool,
 }
@@ -105,7 +105,7 @@ pub struct SearchProgress {
 pub struct CounterexampleView {
     /// A description of the failure.
     pub failure: String,
-    /// A summary of the run's numbers of members and actions, and of whether it is still being shrunk.
+    /// A text that says how many members and actions the failing run has, and whether it is still being shrunk.
     pub size: String,
     /// The time and description of each action in the run.
     #[doc(alias = "actions")]
@@ -148,7 +148,8 @@ impl Search {
         self.is_stopped = true;
     }
 
-    /// Returns the thread that is shrinking the chosen counterexample. Once there is one, the other threads can stop.
+    /// Returns the index of the thread that shrinks the counterexample, or `None` if no counterexample has been chosen
+    /// yet. Once this returns `Some`, the other threads can stop.
     pub fn shrinking_thread(&self) -> Option<usize> {
         self.counterexample.as_ref().map(|(thread, _)| *thread)
     }
@@ -175,8 +176,8 @@ impl Search {
         }
     }
 
-    /// Returns the thread with the lowest failing seed, once all other threads have passed that seed. This makes the
-    /// result independent of the number of threads.
+    /// Returns the index of the thread that found the lowest failing seed. Returns `None` while any thread could still
+    /// find a lower one, so that the result doesn't depend on the number of threads.
     fn lowest_seed_thread(&self) -> Option<usize> {
         let reports = self.reports.iter().enumerate();
         let found = reports.filter_map(|(thread, report)| {
@@ -208,7 +209,8 @@ impl Search {
         Saved::from(outcome.recording.clone()).replay().ok()
     }
 
-    /// Returns the acknowledged write that the counterexample loses in its last step, if the search looks for one.
+    /// Returns the acknowledged write that is lost in the counterexample's last step. Returns `None` if there is no
+    /// counterexample, or if the search isn't for lost writes.
     pub fn lost_write(&self) -> Option<OperationId> {
         self.lost_write.as_ref().map(|lost| lost.id)
     }

@@ -23,11 +23,11 @@ use quorum_words::key;
 
 /// The write latency from which a disk counts as slow, in microseconds.
 const SLOW_DISK_US: u64 = 10_000;
-/// The number of operations before a read to search for a response with a newer revision.
+/// The number of preceding client operations that `is_known_stale` checks to decide whether a read is stale.
 const MAX_SCAN_OPERATIONS: usize = 200;
 
-/// Returns an explanation without reasons, whose question depends on the operation's outcome. `is_stale` is whether the
-/// operation is a read that missed an earlier write.
+/// Starts the *Why?* explanation of a client operation: sets the question according to its outcome, but adds no
+/// reasons. `is_stale` is whether the operation is a read that missed an earlier write.
 fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explanation {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let command = [("command", TextSpan::Code(format_call(&operation.call)))];
@@ -46,8 +46,8 @@ fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explana
     Explanation::new(tone, key, &command)
 }
 
-/// Returns an explanation with only the question about an operation. To avoid searching the trace, a read counts as
-/// stale only if a client had already seen a newer revision.
+/// Returns the *Why?* explanation of a client operation with its question, but no reasons. To avoid searching the
+/// trace, a read counts as stale only if a client had already seen a newer revision.
 pub(super) fn question(ctx: &Context, id: OperationId) -> Explanation {
     match find_operation(ctx.session.operations(), id) {
         Some(operation) => question_for(ctx, operation, is_known_stale(ctx, operation)),
@@ -139,7 +139,7 @@ fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEven
     ctx.events_since(&called, &about)
 }
 
-/// Returns the delivery status of the latest message sent in `events` that matches `pred`.
+/// Finds the last message in `events` whose packet matches `pred`, and returns its delivery status.
 fn last_message_fate<'a>(
     ctx: &Context<'a>,
     events: &[&'a TraceEvent],
@@ -152,7 +152,8 @@ fn last_message_fate<'a>(
 }
 
 impl Explanation {
-    /// Returns whether the latest message that matches `pred` was delivered. If it wasn't, adds the reason.
+    /// Returns whether the latest message that matches `pred` was delivered. If not, adds the message's status (lost,
+    /// delayed or in flight) to the explanation.
     fn explain_unless_delivered(
         &mut self,
         ctx: &Context,
@@ -168,7 +169,7 @@ impl Explanation {
         has_arrived
     }
 
-    /// Explains how far a write got in being appended, committed and applied.
+    /// Explains the progress of a client write: whether its log entry was appended, committed and applied.
     fn explain_write(
         &mut self,
         ctx: &Context,
@@ -236,7 +237,8 @@ impl Explanation {
         }
     }
 
-    /// Adds that the write waited for a slow disk to persist `copy`, if that took most of the time since the proposal.
+    /// Adds a slow disk as a reason if persisting `copy` (one member's replica of the log entry) took most of the time
+    /// since the entry was proposed.
     fn explain_slow_disk(
         &mut self,
         ctx: &Context,
@@ -336,7 +338,7 @@ impl Explanation {
         self.rule = off.and_then(|rule| ctx.rule_view(rule));
     }
 
-    /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
+    /// Explains a failed operation that the client retries, by reporting the outcome of the latest retry.
     fn explain_retry(&mut self, ctx: &Context, attempt: &Operation) {
         // `session.operations()` excludes retries after the playhead.
         let retries = ctx.session.summary().retries_of_request(attempt.id);
@@ -359,8 +361,8 @@ impl Explanation {
         self.add(Some(retry.with_topic(Topic::Operation(last.id))));
     }
 
-    /// Explains a failed operation, including whether a write was applied anyway or still can be, which the client
-    /// can't know.
+    /// Explains a failed operation. For a write, also says whether it took effect anyway or still might, even though
+    /// the client can't know that.
     fn explain_failure(
         &mut self,
         ctx: &Context,
@@ -417,8 +419,8 @@ fn overwriting_member(ctx: &Context, write: &Operation, history: &EntryHistory) 
     })
 }
 
-/// Returns the history of a write's log entry, even if it has been discarded since. Returns `None` if no leader has
-/// appended it by the playhead.
+/// Returns the history of a write's log entry, even if the entry was later discarded. Returns `None` if, at the
+/// playhead, no leader has appended the entry yet.
 fn write_entry_history(ctx: &Context, write: OperationId) -> Option<EntryHistory> {
     let (index, term) = ctx.session.summary().entry_for_write(write)?;
     // The run summary also covers writes that are proposed after the playhead.
@@ -428,7 +430,7 @@ fn write_entry_history(ctx: &Context, write: OperationId) -> Option<EntryHistory
 
 /// The reasons why a read returned a stale value.
 struct StaleReadReasons {
-    /// The events before the read was invoked.
+    /// The reasons that describe what happened before the read was invoked.
     before_read: Vec<Reason>,
     /// The reasons that describe how the member served the read.
     during_read: Vec<Reason>,
@@ -500,8 +502,8 @@ fn explain_stale_read(
     })
 }
 
-/// Finds the latest entry applied before `step` that produced a revision newer than `than`. Returns the position, the
-/// member that applied it and the revision.
+/// Finds the last time before `step` that a member applied an entry with a revision greater than `than`. Returns
+/// `(position on the timeline, member, revision)`.
 fn find_newer_revision(
     ctx: &Context,
     step: u64,

@@ -37,7 +37,7 @@ pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
     topics.into_iter().map(suggest).collect()
 }
 
-/// Returns only the question for a topic. The costly explanation is built when the user selects it.
+/// Returns the text of a topic's *Why?* question. The costly answer isn't built until the user selects the question.
 fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
     let why = match topic {
         Topic::Entry(index, term) => entry::question(ctx, index, term),
@@ -56,8 +56,8 @@ fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
     why.question
 }
 
-/// Returns the topic to explain when the user opens *Why?* without selecting anything. It roughly matches the subject
-/// of the status line.
+/// Returns the topic to explain when the user opens *Why?* without selecting anything: a safety violation or failed
+/// start, else a pending or just committed log entry, else the leader. The status line has similar priorities.
 pub fn default_topic(session: &Session) -> Topic {
     let ctx = Context::new(session);
     let failed = |member: &Member| member.failure().map(|_| Topic::Start(member.id()));
@@ -82,8 +82,8 @@ fn violation_topic(ctx: &Context) -> Option<Topic> {
     Some(Topic::Violation(found.step))
 }
 
-/// Returns one vote that a current candidate lacks, preferably a rejected one. One is enough, because the others are
-/// missing for the same reasons.
+/// Returns a *Why?* topic about a voter that hasn't granted its vote to a current candidate. Prefers a voter that
+/// rejected the request. One voter is enough, because the other votes are missing for the same reasons.
 fn missing_vote_topic(ctx: &Context) -> Option<Topic> {
     let candidates = running_nodes(ctx.world).filter_map(|node| match node.role() {
         Role::PreCandidate => Some((node, node.term().next(), true)),

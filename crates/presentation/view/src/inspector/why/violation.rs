@@ -24,7 +24,8 @@ fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
     violations.last()
 }
 
-/// Explains the last operation of the evidence if it is a read that was served under a leader lease.
+/// Explains the last operation in a safety violation's `evidence`. Returns `None` unless that operation is a read
+/// served under a leader lease.
 fn explain_lease_read(ctx: &Context, evidence: &[EvidenceView]) -> Option<LeaseReadReasons> {
     let read = find_operation(ctx.session.operations(), evidence.last()?.operation?)?;
     let is_call = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == read.id);

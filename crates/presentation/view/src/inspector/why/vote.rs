@@ -12,7 +12,8 @@ use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Message, NodeId, Term, VoteRefusal};
 use quorum_words::key;
 
-/// Returns an explanation with only the question about a vote that is rejected or missing in an ongoing election.
+/// Returns the *Why?* explanation of a rejected or missing vote in an ongoing election, with its question but no
+/// reasons.
 pub(super) fn question(
     ctx: &Context,
     (candidate, voter): (NodeId, NodeId),
@@ -93,11 +94,11 @@ pub(super) fn explain(
     why
 }
 
-/// The trace events that record a network message's sending and its delivery status.
+/// The delivery status of a network message, given by two trace events: its sending, and what last happened to it.
 #[derive(Clone, Copy)]
 pub(super) struct MessageFate<'a> {
     pub sent: Option<&'a TraceEvent>,
-    /// The message's latest trace event: its delivery, its loss, or a wait. `None` while it is in flight.
+    /// The trace event in which the message was delivered, lost or last held up. `None` while it is in flight.
     pub last_event: Option<&'a TraceEvent>,
 }
 
@@ -166,7 +167,7 @@ impl Explanation {
         }
     }
 
-    /// Explains why the voter rejected the vote request, and sets the Raft rule that required it.
+    /// Explains why the voter rejected the vote request, and cites the Raft rule behind the rejection.
     fn explain_refusal(
         &mut self,
         ctx: &Context,
