@@ -1,24 +1,24 @@
-//! Keeps the page smooth: decides when a frame is made, which tools are drawn in it, what the browser animates, and how
-//! far the stage looks ahead. Parts say what they show; they do not know when they are drawn.
+//! The render scheduler, which replaces Yew's usual re-rendering during playback.
 //!
-//! - **The browser animates steady movements.** A message, the playhead and the sequence view get an animation with two
-//!   positions and two times ([`MotionKind`]); the program draws nothing in between. When the clock deviates from an
-//!   animation (another speed, a late frame), the animation is restarted.
-//! - **The program draws three times a second.** It draws less often on a machine where that takes long, and up to ten
-//!   times a second when a member changes its role, when a log or a command advances after a quiet time, or when the
-//!   run is too fast to follow a message ([`FrameSchedule`]). Whoever steps, seeks, pauses or acts does so at the moment
-//!   that they see, and sees the whole result at once.
-//! - **No turn of the run takes longer than a frame on the screen** ([`FrameClock::carry_over`]). Then the page draws and handles
-//!   input, and what is left comes in the next turn. If the machine is too slow for the speed, the run falls behind.
-//! - **The stage looks ahead.** While the run plays, a copy of it is run until after the next frame
-//!   ([`crate::view::stage::look_ahead`]). Messages that will be sent are drawn in advance, hidden until their time,
-//!   and the next change of a member's role decides when the next frame is drawn. Nothing else knows the future.
-//! - **Under a steady load** the inspector and the edges of the page take turns ([`RenderSlots`]); the stage, the sentence
-//!   and the logs do not. On a slow machine nothing takes turns, since frames are rare there.
-//! - **What is large, and mostly stays as it is, is drawn again only if its data has changed** ([`memo()`], [`Shared`]).
-//! - **The browser can draw a frame between advancing the run and drawing it** ([`FrameClock`]), so that neither blocks the
-//!   browser longer than necessary. Splitting up the drawing itself does not pay: each change of the page costs the
-//!   browser some milliseconds, however small it is.
+//! A Yew animation usually re-renders on every frame. Here that saturates the main thread: with a re-render every 16 ms,
+//! it was 94 % busy and managed only 36 layouts a second. With this scheduler, it was 15 % busy. (Chromium's
+//! `TaskDuration`, median of five alternating 3 s runs on two cores without a GPU. The workbench played five members at
+//! 1/20 of real time, with 50 writes per simulated second.)
+//!
+//! - **The browser animates steady motion** with the Web Animations API. A message or the playhead gets two positions and
+//!   two times ([`MotionKind`]), and needs no re-render in between. A change of speed or a late frame restarts it.
+//! - **Yew re-renders about three times a second** ([`FrameSchedule`]), and less often on a slow machine. That rises to
+//!   ten times when a role changes, when a log advances after an idle period, or when messages are too fast to follow.
+//!   User input is applied at the simulated time on screen, and is rendered immediately.
+//! - **The stage looks ahead.** A copy of the simulation runs until after the next render
+//!   ([`crate::view::stage::look_ahead`]), so that future messages can be rendered hidden and start on time, and the next
+//!   role change can schedule a render. Nothing else sees the future.
+//! - **The simulation advances in slices of at most one screen frame** ([`FrameClock`]), so input stays responsive. A
+//!   machine that is too slow falls behind. The browser may paint between a slice and its render. A render is never
+//!   split, because each DOM change costs some milliseconds, however small it is.
+//! - **Under steady load, the side panels alternate** ([`RenderSlots`]), except on slow machines, where renders are rare.
+//!   The stage, the status line and the logs are always rendered.
+//! - **Large subtrees are skipped if their props are unchanged** ([`memo()`], [`Shared`]).
 
 mod clock;
 mod memo;
