@@ -1,4 +1,5 @@
-//! The incident route: an analysis of a real cluster's logs, next to their replay on the stage and timeline.
+//! The incident route: shows an analysis of a real etcd cluster's logs, and replays the logged events in the cluster
+//! diagram and on the timeline.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::layout::view_plain_topbar;

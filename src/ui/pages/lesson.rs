@@ -115,7 +115,8 @@ impl Route for LessonRoute {
         &[Chunk::Lesson]
     }
 
-    /// Keeps the views that the lesson step uses on this route. The others open in the workbench.
+    /// Returns the route on which `view` (a panel) opens: the lesson route if the current step offers the view, and
+    /// otherwise the workbench (the full simulator).
     fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
         let shows = |part| page.tools.lesson.shows_part(part);
         let is_available = match view {
@@ -138,8 +139,8 @@ impl Route for LessonRoute {
         pending.map(|decision| decision.member)
     }
 
-    /// While the student decides for a member, drops messages that would advance time, act on the cluster, or reveal
-    /// what the member can't know.
+    /// Filters messages during a lesson step in which the student plays one member and chooses its next action. Drops
+    /// the messages that would advance time, act on the cluster, or reveal what the member can't know.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         let is_harmless = match &message {
             Message::Navigate(
@@ -167,8 +168,8 @@ impl Route for LessonRoute {
 }
 
 impl Page {
-    /// Renders the top bar's buttons, which collapse into a menu on phones. It avoids `popover`, which older phones
-    /// lack.
+    /// Renders the top bar's buttons, which collapse into a menu on phones. The menu doesn't use the HTML `popover`
+    /// attribute, because older phones don't support it.
     fn view_lesson_menu(&self) -> Html {
         let toggle = |_| {
             if !close_menu(MENU_BUTTON)
@@ -241,7 +242,8 @@ impl Page {
         }
     }
 
-    /// Renders only what one member knows, in place of the simulation, while the student decides for that member.
+    /// Renders a lesson step in which the student plays one member and chooses its next action. Shows only what that
+    /// member knows, instead of the whole cluster.
     fn view_lesson_decision(&self) -> Html {
         let (state, known) = (&self.tools.lesson, &self.tools.knowledge);
         html! {

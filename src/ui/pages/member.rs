@@ -1,4 +1,4 @@
-//! The member view (*Be this member*): the workbench's run, limited to what the selected member knows.
+//! The member view (*Be this member*): a route that shows only what the selected member knows about the cluster.
 
 use super::{Page, Route, ViewPlacement, WorkbenchRoute, chunks};
 use crate::raft::NodeId;

@@ -1,5 +1,5 @@
 //! The app's routes (workbench, lesson, playground, embed, …) and [`Page`], the root state that handles every message.
-//! It queues browser side effects instead of performing them, so tests can run it natively.
+//! `Page` queues browser side effects instead of performing them, so it can be tested without a browser.
 
 mod chunk_loading;
 pub mod chunks;
@@ -57,7 +57,7 @@ pub enum ViewPlacement {
     Unavailable,
 }
 
-/// A top-level screen of the app, such as the workbench or a lesson. All routes share the player and the tools' state.
+/// A top-level screen of the app, such as the workbench or a lesson. Routes have no state: they all share one [`Page`].
 pub trait Route: Sync {
     fn name(&self) -> &'static str;
 

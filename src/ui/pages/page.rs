@@ -27,12 +27,14 @@ pub struct Page {
     pub route: &'static dyn Route,
     /// Whether the app is embedded in a host page. If so, the run saved on the last visit is not used.
     pub is_embedded: bool,
-    /// The route and the run's `Player::generation` to return to when the user leaves the incident route.
+    /// The route to return to when the user leaves the incident (log analysis) route, and the `Player::generation` when
+    /// they entered it. A different generation means that the simulation run has been replaced since.
     pub(super) before_incident: (&'static dyn Route, u64),
     pub player: Player,
     pub schedule: FrameSchedule,
     pub layout: Layout,
-    /// The playback and view state of the scene that is not on screen: either the simulation run or the incident.
+    /// The playback and view state of the simulation run while an incident (a replay of real etcd logs) is shown, and
+    /// vice versa.
     pub(super) hidden_scene: SceneState,
     pub is_dark: bool,
     /// The queued effects that only the browser can perform.
@@ -51,11 +53,13 @@ pub struct Page {
     pub(super) printout: Option<Html>,
     /// The text most recently announced to screen readers.
     pub announcement: AttrValue,
-    /// Whether playback has changed something that is not rendered yet, such as advancing the lesson or stopping.
+    /// Whether playback has made a change that still has to be rendered, for example by pausing or advancing the
+    /// lesson.
     pub(super) needs_render: bool,
     /// Whether a *Why?* explanation is open in a lesson or the playground, which suspends playback.
     is_explanation_open: bool,
-    /// The saved position of the run being restored, and whether its checksum matches. `None` once the run is loaded.
+    /// The saved playhead position to apply to the simulation run that is being restored from browser storage. The flag
+    /// is `true` if the position was saved for that same run. `None` once the run has loaded.
     pub(super) pending_position: Option<(SavedPosition, bool)>,
 }
 
@@ -122,7 +126,8 @@ impl Page {
         self.tools.log.update(message, &mut self.player);
     }
 
-    /// Redirects opened files: a script goes to the lesson tool, and etcd logs switch to the incident route.
+    /// Intercepts messages about files that the user has opened. A `.quorum` script is opened as a lesson, and etcd log
+    /// files switch the app to the incident (log analysis) route.
     fn reroute_message(&mut self, message: Message) -> Message {
         match message {
             // Scripts and saved runs can both be `.txt` files, so the content decides.
@@ -213,7 +218,7 @@ impl Page {
         }
     }
 
-    /// Resets the other tools after the open lesson has replaced its run.
+    /// Resets every tool (UI panel) except the lesson. Called after the lesson has replaced the simulation run.
     pub(super) fn reset_tools_except_lesson(&mut self) {
         let lesson = std::mem::take(&mut self.tools.lesson);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
@@ -250,7 +255,7 @@ impl Page {
         self.focus(focus);
     }
 
-    /// Opens a view, switching routes if needed, and lets its tool prepare. Returns `false` if the view is unavailable.
+    /// Opens and initializes a view (panel), switching routes if needed. Returns `false` if the view is unavailable.
     fn open_view(&mut self, view: ViewId) -> bool {
         match self.route.placement(self, view) {
             ViewPlacement::ThisRoute => {}

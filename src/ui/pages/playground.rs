@@ -41,7 +41,8 @@ impl Route for PlaygroundRoute {
         chunks::playground::view(page)
     }
 
-    /// Sends most views to the workbench. That includes `ViewId::Stage`, which the *Workbench* button opens.
+    /// Returns the route on which `view` (a panel) opens. Most views open in the workbench (the full simulator). So
+    /// does `ViewId::Stage`, because the *Workbench* button switches routes by opening that view.
     fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
         match view {
             ViewId::Why => ViewPlacement::ThisRoute,

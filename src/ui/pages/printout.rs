@@ -14,18 +14,21 @@ use crate::view::image_export::key_positions;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The width and height of a printed stage (cluster diagram) in pixels: beside a step's text, and at full page width.
+/// The width and height in pixels of a cluster diagram that is printed beside a lesson step's text.
 const STEP_STAGE_SIZE: (f64, f64) = (440.0, 340.0);
+/// The width and height in pixels of a cluster diagram that is printed at full page width.
 const FULL_STAGE_SIZE: (f64, f64) = (672.0, 440.0);
-/// The number of Raft log entries that fit beside a lesson step's diagram, and across the full page width.
+/// The number of Raft log entries that fit beside a lesson step's printed diagram.
 const STEP_LOG_ENTRIES: u64 = 4;
+/// The number of Raft log entries that fit across a printed page.
 const FULL_LOG_ENTRIES: u64 = 10;
 /// The maximum number of key events listed in a run's printout.
 const MAX_EVENTS: usize = 10;
 
 impl Page {
-    /// Builds or removes the print view. The page prints as it is if it has no run, or if the workbench chunk isn't
-    /// loaded, since the browser won't wait for it.
+    /// Builds the print view when printing starts, and removes it afterwards. The browser prints the normal page
+    /// instead if no simulation run is shown, or if the workbench's Wasm chunk isn't loaded yet (printing can't wait
+    /// for a download).
     pub fn set_printing(&mut self, is_printing: bool) {
         self.printout = if is_printing && Chunk::Workbench.is_loaded() {
             chunks::workbench::render_printout(self)

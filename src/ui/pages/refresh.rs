@@ -45,7 +45,8 @@ impl Page {
         self.refresh_due(true);
     }
 
-    /// Recomputes the stage and panel view models that are due, or `all` of them. Returns whether any were recomputed.
+    /// Recomputes the view models of the cluster diagram and side panels that are due for a refresh. If `all` is set,
+    /// recomputes them even if they aren't due. Returns whether any were recomputed.
     fn refresh_due(&mut self, all: bool) -> bool {
         self.player.open_views = self.layout.mounted_views();
         self.player.update_speed();
@@ -103,7 +104,7 @@ impl Page {
         knowledge.refresh_member(&self.player, member, arrival);
     }
 
-    /// Returns how far past the playhead the stage's animations are precomputed, in simulated microseconds.
+    /// Returns how far past the playhead the cluster diagram's animations are precomputed, in simulated microseconds.
     pub fn lookahead_us(&self) -> u64 {
         if self.player.incident.is_some() {
             return 0;

@@ -7,7 +7,8 @@ use crate::ui::player::{Playback, Tool as _};
 use crate::view::incident::IncidentPlayback;
 
 impl Page {
-    /// Switches to `route` and restores its scene (the run or the incident). A restored scene starts paused.
+    /// Switches to `route`. If that swaps the simulation run for an incident (a replay of real etcd logs) or vice
+    /// versa, playback starts paused.
     pub fn set_route(&mut self, route: &'static dyn Route) {
         if self.route.name() != route.name() {
             self.route.on_leave(self);
@@ -31,8 +32,8 @@ impl Page {
         }
     }
 
-    /// Returns from the incident to the previous route. If the run has been replaced since, opens the workbench instead
-    /// and returns `false`.
+    /// Leaves the incident (log analysis) route for the route that was shown before it. If the simulation run has been
+    /// replaced in the meantime, opens the workbench instead and returns `false`.
     pub fn return_to_run(&mut self) -> bool {
         let (route, generation) = self.before_incident;
         let is_same = self.player.generation == generation;
@@ -40,7 +41,8 @@ impl Page {
         is_same
     }
 
-    /// Shows `incident`, which may be the current one with more logs added. `None` discards the current incident.
+    /// Shows `incident`, a replay of real etcd logs. Also called when logs are added to the incident on screen. `None`
+    /// discards the current incident.
     pub(super) fn show_incident(&mut self, incident: Option<Box<dyn IncidentPlayback>>) {
         if incident.is_some() != self.player.incident.is_some() {
             self.swap_scene();

@@ -21,7 +21,7 @@ pub struct SavedPosition {
     pub is_playing: bool,
     /// The zero-based index of the speed preset, or `None` for automatic speed.
     pub speed_step: Option<usize>,
-    /// The open scenario, and whether the sidebar is open.
+    /// The state of the example scenario that the user has open, if any, and whether the sidebar is open.
     pub scenario: Option<(SavedScenario, bool)>,
 }
 
@@ -116,8 +116,8 @@ impl SavedPosition {
     }
 }
 
-/// Decodes a saved run and moves it to `last_position`. If that exceeds the replay limits, the run keeps the position
-/// it was saved with, at the user's last action.
+/// Decodes a saved simulation run and moves its playhead to `last_position`. If the run would then be too long to
+/// replay, the playhead stays at the position encoded in `code`: the user's last action.
 pub fn decode_saved_run(
     code: &str,
     last_position: Option<&SavedPosition>,

@@ -12,7 +12,8 @@ use std::mem::swap;
 
 /// The playback and view state of the scene (simulation run or incident) that is not on screen.
 pub struct SceneState {
-    /// The hidden incident. `None` if the hidden scene is the run, or if there is no incident.
+    /// The incident (a replay of real etcd logs) while it is off screen. `None` if it is on screen, or if there is
+    /// none.
     pub incident: Option<Box<dyn IncidentPlayback>>,
     pub playback: Playback,
     stops_at: Option<Position>,

@@ -125,7 +125,8 @@ fn tool_shortcuts() -> impl Iterator<Item = (&'static str, Key, ViewId)> {
     all.filter_map(|view| view.info().shortcut.map(|(key, help)| (key, help, *view)))
 }
 
-/// Returns the shortcuts to list in the help panel. `can_act` adds those that need a simulation run to act on.
+/// Returns the shortcuts to list in the help panel. If `can_act` is `false`, omits the shortcuts that work only in a
+/// simulation, and not in a replay of real etcd logs.
 pub(super) fn help_entries(can_act: bool) -> Vec<Shortcut> {
     let to_entries = |keys: &[HelpRow]| -> Vec<Shortcut> {
         let keys = keys.iter();
@@ -148,7 +149,7 @@ fn open_view(view: ViewId) -> Message {
     Navigation::Open(view).into()
 }
 
-/// A row of the shortcut help: the key names, and the catalogue key of their description.
+/// A row in the list of keyboard shortcuts: the names of the keys, and the translation key of their description.
 type HelpRow = (&'static [&'static str], Key);
 
 /// The shortcuts that work for both simulation runs and incident replays.

@@ -75,7 +75,8 @@ impl Page {
         self.refresh();
     }
 
-    /// Makes the run saved on the last visit available to reopen, while the app starts with something else.
+    /// Lets the user reopen the simulation run saved on their last visit, when the app starts without restoring that
+    /// run.
     pub fn offer_last_run(&mut self, code: &str, last_position: Option<&SavedPosition>) {
         let saved = decode_saved_run(code, last_position);
         self.tools.share.set_last_visit_run(code.to_owned(), &saved);

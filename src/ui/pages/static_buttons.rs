@@ -7,8 +7,8 @@ use crate::ui::tools::{Message, lesson, playground};
 use crate::view::playground::CLIENTS;
 use crate::words::Language;
 
-/// Maps a `data-press` value (`name` or `name:argument`) to its message. These buttons are in the home page's top bar,
-/// or were clicked before the Wasm module had loaded.
+/// Returns the message for a prerendered button, given its `data-press` attribute (`name` or `name:argument`). Used for
+/// the home page's top bar, and for clicks made before the Wasm module had loaded.
 pub fn button_message(name: &str) -> Option<Message> {
     use playground::Message::*;
     let (name, argument) = name.split_once(':').unwrap_or((name, ""));

@@ -15,7 +15,7 @@ pub struct UrlParameters {
     pub autoplay: Option<bool>,
     /// Whether the user loaded the app by clicking an embed's poster (its static placeholder).
     pub(crate) started_from_poster: bool,
-    /// The encoded settings of a what-if run to compare with.
+    /// The encoded settings for a what-if comparison, which reruns the simulation with different settings.
     pub what_if_code: Option<String>,
     /// The views to show beside the stage (cluster diagram) when embedded. `None` shows the full workbench.
     pub embedded_views: Option<Vec<ViewId>>,

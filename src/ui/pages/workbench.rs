@@ -93,7 +93,8 @@ impl Route for WorkbenchRoute {
 }
 
 impl Page {
-    /// Renders the stage area: the cluster, sequence or side-by-side diagram with its view switch, or the storyboard.
+    /// Renders the workbench's central area. It shows the cluster diagram, the sequence diagram, two runs side by side,
+    /// or the editor for exporting a storyboard (a series of snapshots).
     pub(super) fn view_stage_area(&self) -> Html {
         let shown = self.layout.stage;
         if shown == ViewId::Storyboard {
@@ -119,7 +120,8 @@ impl Page {
         }
     }
 
-    /// Renders the timeline, with handles for the storyboard's time range while the storyboard is open.
+    /// Renders the timeline. While the user edits a storyboard (a series of snapshots to export), adds drag handles
+    /// that set the storyboard's time range.
     fn view_timeline(&self) -> Html {
         let state = &self.tools.timeline;
         let has_handles = self.layout.stage == ViewId::Storyboard;
@@ -183,7 +185,7 @@ impl Page {
         }
     }
 
-    /// Renders the cluster diagrams of the current run and the what-if run side by side.
+    /// Renders two cluster diagrams side by side: the current simulation run, and a rerun with different settings.
     fn view_compared_stages(&self) -> Html {
         let current = self.view_stage();
         let Some(other) = self.tools.what_if.variant_player() else {
@@ -242,7 +244,7 @@ impl Page {
     }
 }
 
-/// Renders a button that switches its page area to `view`. `shown` marks it as pressed.
+/// Renders a toggle button that opens `view` (a panel or tab). The button appears pressed if `shown` is set.
 fn view_switch_button(view: ViewId, shown: bool, class: &'static str) -> Html {
     html! {
         <button type="button" {class} aria-pressed={shown.to_string()}

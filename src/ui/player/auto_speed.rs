@@ -62,8 +62,9 @@ impl Player {
         state
     }
 
-    /// Removes look-ahead messages that are sent at or after the next speed change. The browser would animate them at
-    /// the current speed, so they would flash up just before playback holds.
+    /// Removes from the precomputed animation the network messages that will be sent at or after the next automatic
+    /// speed change. The browser would animate them at the old speed, so they would flash up just before playback
+    /// briefly stops.
     pub(super) fn drop_flights_after_speed_change(&mut self) {
         if self.playback.is_auto_speed()
             && !self.look_ahead.flights.is_empty()
@@ -74,7 +75,7 @@ impl Player {
         }
     }
 
-    /// Returns the time of the next event, or of the next recorded action while the run is replayed.
+    /// Returns the time of the next simulation event or the next recorded user action to replay, whichever is earlier.
     fn next_event_time(&self) -> Option<SimTime> {
         let action = self.session.next_action().map(|action| action.time);
         let event = self.session.world().next_time();

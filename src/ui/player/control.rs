@@ -6,10 +6,11 @@ use crate::view::commands::{self, Command, CommandTarget, Direction};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlayerMessage {
-    /// Runs a command on the selection, with the values that the user entered. Any error appears in the given view.
+    /// Runs a command, such as a crash, on the selected member, link, client or message, with the parameters that the
+    /// user entered. Any error appears in the given view (panel).
     RunCommand(Command, ViewId),
-    /// Injects a fault into a member, or undoes it if it is active. If a Kubernetes worker node is selected, a crash
-    /// applies to that node instead.
+    /// Injects a fault into the given member, or undoes the fault if it is already active. Exception: while a worker
+    /// node of the Kubernetes demo is selected, `Command::Crash` applies to that node instead of the member.
     ToggleFault(Command, NodeId),
     /// Selects one or both directions of a link.
     SetLinkDirection(Direction),

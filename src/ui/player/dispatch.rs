@@ -27,7 +27,8 @@ pub enum Navigation {
     Toggle(ViewId),
     /// Selects a member, link, client or other target. The flag moves the focus to it too, for keyboard users.
     Select(CommandTarget, bool),
-    /// Opens the *Why?* explanation of a topic, or the list of topics for `None`. An entry's term may be 0 if unknown.
+    /// Opens the *Why?* panel, which explains the given topic or, for `None`, lists the topics. In a `Topic::Entry`, a
+    /// Raft term of 0 means that the term is unknown.
     Explain(Option<Topic>),
     /// Toggles between the whole cluster's state and only what the selected member knows.
     ToggleMemberView,

@@ -15,10 +15,10 @@ pub enum Effect {
     CompareWith(Box<WorldOptions>, u64),
     /// Replaces the simulation run and closes any overlay. The user can restore the old run. The flag starts playback.
     ReplaceSession(Box<Session>, bool),
-    /// Reports that the lesson has replaced the simulation run, so that the other tools reset. Holds the old run if the
-    /// user had acted in it, so that it can be restored.
+    /// Reports that a lesson has replaced the simulation run, which resets all tools (UI panels) except the lesson.
+    /// Holds the old run if it contains user actions, so that the user can restore it.
     SessionReplaced(Option<Box<Session>>),
-    /// Reports that the playground has started a new cluster, so that the other tools reset.
+    /// Reports that the playground has started a new cluster, which resets the tools (UI panels).
     ClusterRestarted,
     /// Switches from the workbench to the lesson-only view.
     ShowLesson,

@@ -18,7 +18,8 @@ pub enum FastForwardTarget {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct FastForward {
     target: FastForwardTarget,
-    /// The position reached so far. If the playhead is elsewhere, the user has seeked or acted, which cancels it.
+    /// The position that the fast-forward has reached. If the playhead is elsewhere, the user has moved it or acted on
+    /// the cluster, so the fast-forward is cancelled.
     position: Position,
     /// Whether playback continues after the target is reached.
     was_playing: bool,

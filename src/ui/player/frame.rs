@@ -28,7 +28,7 @@ pub struct SharedFrame {
     pub losses: SharedList<LossView>,
     pub clients: SharedList<ClientView>,
     pub sentence: Shared<Vec<TextSpan>>,
-    /// The first and last log index that the log matrix shows.
+    /// The first and last index shown in the table of the members' Raft logs.
     pub log_range: (Index, Index),
     /// The index of the last log entry that can no longer be lost.
     pub certain_index: Index,

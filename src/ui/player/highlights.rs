@@ -9,7 +9,7 @@ pub struct Highlights {
     pub items: Vec<Highlight>,
     /// Whether everything that isn't highlighted is dimmed.
     pub dims_others: bool,
-    /// The member whose role the student plays in the lesson's decision.
+    /// The member that the student plays, in a lesson step that asks them to choose a member's next action.
     pub student_member: Option<NodeId>,
 }
 

@@ -60,7 +60,8 @@ pub struct Player {
     pub selected_message: Option<Shared<MessageView>>,
     /// The items that the current lesson text highlights.
     pub highlights: Shared<Highlights>,
-    /// The topic of the open *Why?* explanation. Components highlight its subject.
+    /// The topic that the open *Why?* panel explains, such as a log entry or a message. Other panels highlight that
+    /// item.
     pub why_topic: Option<Topic>,
     /// The views that are mounted. Tools skip refreshing the data of other views.
     pub open_views: Vec<ViewId>,
@@ -76,18 +77,21 @@ pub struct Player {
     pub effects: Vec<Effect>,
     /// The view model for the stage (cluster diagram).
     pub frame: SharedFrame,
-    /// The view model for the side panels: a copy of `frame` that lags slightly under steady load.
+    /// The view model for the side panels: a copy of `frame` that is updated less often while the cluster stays busy.
     pub panel_frame: SharedFrame,
     /// The view model of the Kubernetes demo, if the run has one, at the same moment as [`Player::frame`].
     pub kubernetes: Option<Shared<KubernetesView>>,
-    /// The playground's only etcd key, whose values the log cells show. `None` on other routes.
+    /// The single etcd key that the playground (the home page's cluster) writes to. If set, the Raft log table shows
+    /// the values written to this key. `None` outside the playground.
     pub playground_key: Option<&'static str>,
     /// The etcd key whose value the members display outside the playground.
     pub shown_key: ShownKey,
-    /// The replication state of the displayed key, at the same moment as [`Player::frame`].
+    /// Each member's value of the etcd key shown in the cluster diagram, and the replication progress, at the same
+    /// moment as [`Player::frame`].
     pub replication: Shared<Replication>,
     replication_cache: replication::Cache,
-    /// The changes within the next [`Player::look_ahead_us`]. Its messages have been moved into `frame`.
+    /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. The predicted network messages
+    /// are moved out of this field into `frame`.
     look_ahead: LookAhead,
     /// The end of the current idle period, if playback is speeding through one.
     idle_until: Option<SimTime>,
@@ -252,7 +256,8 @@ impl Player {
         self.refresh_selection();
     }
 
-    /// Computes the replication of the shown key, and returns a frame whose messages are labelled with its values.
+    /// Builds the view model at the playhead, and updates `self.replication` and `self.look_ahead`. Network messages
+    /// are labelled with the values that they carry for the etcd key shown in the cluster diagram.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
         self.shown_key.update(session);
@@ -276,7 +281,8 @@ impl Player {
         frame
     }
 
-    /// Sets the highlights. Heartbeats get their labels while a lesson refers to the messages.
+    /// Sets the items that the lesson highlights. Refreshes the cluster diagram if needed, because heartbeats are
+    /// labelled only while network messages are highlighted or selected.
     pub fn set_highlights(&mut self, highlights: Shared<Highlights>) {
         let before = std::mem::replace(&mut self.highlights, highlights);
         if before.has_messages() != self.highlights.has_messages() {
@@ -295,7 +301,8 @@ impl Player {
         (self.endpoint, self.is_endpoint_pinned) = (first.unwrap_or(self.endpoint), false);
     }
 
-    /// Moves the endpoint to the majority side of a partition, unless the user has pinned it.
+    /// Points `self.endpoint`, the member that receives client requests, at the majority side of a network partition. A
+    /// member that the user has pinned stays the endpoint, unless it is no longer in the cluster.
     fn auto_select_endpoint(&mut self) {
         if !self.frame.member_ids.contains(&self.endpoint) {
             // The member was removed, or has not joined yet.
@@ -311,7 +318,7 @@ impl Player {
         }
     }
 
-    /// Copies the stage's view model to the side panels, and marks their tools as stale.
+    /// Copies the cluster diagram's view model to the side panels, and marks those panels as needing a refresh.
     pub fn refresh_panels(&mut self) {
         self.versions[RefreshPriority::Panels as usize] += 1;
         self.panel_frame = self.frame.clone();
@@ -330,7 +337,8 @@ impl Player {
         self.scene().position().step != self.frame.step || is_near || self.has_outage_grown()
     }
 
-    /// Returns whether the displayed length of a write outage is noticeably out of date. It grows even without events.
+    /// Returns whether the displayed time for which the cluster has been unable to accept writes is noticeably out of
+    /// date. That time grows even when no simulation event happens.
     fn has_outage_grown(&self) -> bool {
         let WriteAvailability::NoneFor(us) = self.frame.vitals.writes else {
             return false;
@@ -339,7 +347,7 @@ impl Player {
         grown >= (us / 10).clamp(10_000, 100_000)
     }
 
-    /// Returns whether the side panels' view model lags behind the stage's.
+    /// Returns whether the side panels' view model is older than the cluster diagram's.
     pub fn are_panels_stale(&self) -> bool {
         self.panel_frame.step != self.frame.step
             || self.panel_frame.vitals.writes != self.frame.vitals.writes

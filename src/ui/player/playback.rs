@@ -34,7 +34,8 @@ impl Default for Speed {
 
 /// The index of 1× in `SPEED_RATIOS`.
 const REAL_TIME_STEP: usize = 9;
-/// Pairs of a minimum idle period in microseconds and the speed steps to add during it. Three steps are about 10×.
+/// The speed-ups for skipping idle periods, as `(minimum idle time in microseconds, steps)`. Playback moves that many
+/// steps up `SPEED_RATIOS`; three steps are about 10× faster.
 const IDLE_SPEEDUPS: [(u64, usize); 2] = [(300_000, 5), (8_000, 3)];
 
 impl Speed {
@@ -121,7 +122,8 @@ const GRACE_PERIOD_US: u64 = 4_000_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct AutoSpeedState {
     level: SpeedLevel,
-    /// The remaining wall-clock time of the grace period, during which playback stays slower than real time.
+    /// The remaining wall-clock time for which playback stays slower than real time after the user has injected a
+    /// fault.
     grace_us: u64,
 }
 
@@ -157,12 +159,13 @@ pub struct Playback {
     pub wait: Wait,
     /// The state of automatic speed; `None` while the fixed [`Playback::speed`] applies.
     auto_speed: Option<AutoSpeedState>,
-    /// The speed steps that are currently added to get through an idle period.
+    /// The number of steps up `SPEED_RATIOS` by which playback is currently sped up, because the cluster is idle.
     speedup_steps: usize,
-    /// The remaining wall-clock time after user input during which waits are not sped up.
+    /// The remaining wall-clock time for which [`Playback::speed_up_wait`] is disabled after user input.
     input_grace_us: u64,
     remainder: u64,
-    /// The wall-clock time `(played, dropped)` since the achieved speed was last computed.
+    /// The wall-clock microseconds `(played, dropped)` since the achieved speed was last computed. Time is dropped when
+    /// the machine is too slow to simulate it.
     speed_sample_us: (u64, u64),
     /// The share of the chosen speed that the machine achieves, in basis points; `None` if it is at least 90%.
     achieved_basis_points: Option<u64>,
@@ -259,7 +262,8 @@ impl Playback {
         self.input_grace_us = 4_000_000;
     }
 
-    /// Speeds up playback during a simulated wait of `length_us`, but leaves the user time to read what is pending.
+    /// Speeds up playback while the Kubernetes demo's controllers wait for `length_us` of simulated time. The speed-up
+    /// never shortens the wait below four real seconds, so that the user can read what the controllers are waiting for.
     pub fn speed_up_wait(&mut self, length_us: u64) {
         const MIN_READING_MS: f64 = 4_000.0;
         let leaves_time = |steps: &usize| {
@@ -332,7 +336,8 @@ impl Playback {
         }
     }
 
-    /// Returns the wall-clock time until a timed hold or the grace period ends.
+    /// Returns the wall-clock time until the current [`Wait::Timed`] ends, or else until the temporary slowdown after a
+    /// fault ends. `None` if neither is in progress, or while playback waits for the user.
     pub(super) fn until_speed_change_us(&self) -> Option<u64> {
         match self.wait {
             Wait::Timed(us) => Some(us),
@@ -341,8 +346,9 @@ impl Playback {
         }
     }
 
-    /// Plays at the automatic speed for at most `wall_us`, stopping at the end of the grace period or after `limit_us`
-    /// of simulated time. Returns the elapsed `(simulated, wall-clock)` microseconds.
+    /// Plays at the automatic speed for at most `wall_us` of wall-clock time and `limit_us` of simulated time. Also
+    /// stops when the temporary slowdown after a fault ends. Returns the elapsed `(simulated, wall-clock)`
+    /// microseconds.
     pub(super) fn advance_up_to(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
         let slowdown = u64::from(self.speed_ratio().1);
         // This drops less than 0.1 ms of remainder from a slower speed.

@@ -9,7 +9,7 @@ use yew::Html;
 pub enum RefreshPriority {
     /// In every frame, together with the stage (cluster diagram).
     Stage,
-    /// With the side panels, which are throttled under steady load.
+    /// Whenever the side panels refresh, which is less often than every frame while the cluster stays busy.
     Panels,
     /// A few times per second, for data that is expensive to compute.
     Details,
@@ -26,8 +26,8 @@ pub trait Tool: Default {
     /// Handles a message. Changes that involve other tools or the browser go through [`Player::emit`].
     fn update(&mut self, message: Self::Message, player: &mut Player);
 
-    /// Recomputes the tool's view model from the player. [`Cached`] calls it when stale, even if the tool is closed:
-    /// check [`Player::open_views`] to skip the work.
+    /// Recomputes the tool's view model from `Player`. [`Cached`] calls this method whenever the tool is stale, even if
+    /// its panel is closed. Implementations can check [`Player::open_views`] to skip the work.
     fn refresh(&mut self, _player: &Player) {}
 
     /// Clears the per-run state when the simulation run is replaced, but keeps the user's settings.
@@ -52,7 +52,8 @@ pub trait Tool: Default {
     }
 }
 
-/// A tool with staleness tracking. It becomes stale when the player's version changes or it is borrowed mutably.
+/// A wrapper that tracks whether a [`Tool`] (a UI panel's state) needs a refresh. The tool becomes stale when it is
+/// borrowed mutably, or when [`Player::version`] changes.
 #[derive(Default)]
 pub struct Cached<T> {
     tool: T,

@@ -134,7 +134,7 @@ impl Player {
         self.idle_until = idle_until.filter(|_| self.playback.is_sped_up());
     }
 
-    /// Returns the playback rate, in microseconds of scene time per wall-clock millisecond; 0 while paused.
+    /// Returns the microseconds of simulated or replayed time that pass per wall-clock millisecond; 0 while paused.
     pub fn rate(&self) -> f64 {
         let rate = self.playback.rate();
         match &self.incident {
@@ -166,7 +166,8 @@ impl Player {
         self.stops_at = Some(position);
     }
 
-    /// Returns the wall-clock time until the next visible changes, assuming no user input.
+    /// Predicts the wall-clock time until a member's role next changes, and until a Raft log does, assuming no user
+    /// input.
     pub fn next_changes(&self) -> NextChanges {
         let rate = self.rate();
         let until = |at: SimTime| at.since(self.scene().position().time) as f64 / rate;

@@ -18,7 +18,7 @@ pub enum PageArea {
     Overlay,
 }
 
-/// The static metadata of a view (panel, tab or dialog). An empty selector means that there is no such element.
+/// The static metadata of a view (panel, tab or dialog). A CSS selector field is empty if it doesn't apply to the view.
 pub struct ViewInfo {
     pub area: PageArea,
     pub title: Key,

@@ -108,7 +108,8 @@ impl LessonDocument {
 #[serde(deny_unknown_fields)]
 pub(super) struct FaqConfig {
     name: String,
-    /// The one-based step whose end state the page shows first.
+    /// The one-based number of a step in the answer's animation. Until the animation plays, the page shows the cluster
+    /// as it is at the end of that step.
     moment: usize,
     #[serde(default)]
     pub related: Vec<String>,
@@ -127,11 +128,11 @@ pub(super) struct FaqConfig {
 pub(super) struct FaqQuestion {
     pub config: FaqConfig,
     pub document: LessonDocument,
-    /// One animation scene for each of the leading steps. The remaining steps are text only.
+    /// The scenes of the answer's animation: `scenes[i]` illustrates step `i` of the answer. Later steps are text only.
     pub scenes: Vec<Scene>,
     /// The index of the scene whose end state the page shows first.
     pub initial_scene: usize,
-    /// The URL fragment that encodes the simulation run at the end of the initial scene.
+    /// The URL fragment that opens the simulation run in the app, at the end of `scenes[initial_scene]`.
     pub run_fragment: String,
 }
 

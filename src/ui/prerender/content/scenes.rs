@@ -15,7 +15,7 @@ pub enum FaqRole {
 }
 
 impl FaqRole {
-    /// The role names used in animation rows and style sheets, in variant order.
+    /// Each role's name in the text format of FAQ animations and in style sheets, in variant order.
     const NAMES: [(&str, FaqRole); 8] = [
         ("leader", FaqRole::Leader),
         ("believes", FaqRole::StaleLeader),
@@ -132,7 +132,7 @@ pub struct Scene {
     pub run_fragment: Option<String>,
 }
 
-/// Parses animation rows into scenes. The error is the first invalid row.
+/// Parses the text form of an FAQ animation, one event per line, into scenes. The error is the first invalid line.
 pub fn parse(text: &str) -> Result<Vec<Scene>, &str> {
     let mut scenes = Vec::new();
     for line in text.trim().lines() {
@@ -213,7 +213,9 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
     Some(())
 }
 
-/// Parses a member's role, term and writes from a row such as `candidate:011!disk 2 =joe -ann`.
+/// Parses a member's state from the words of a line such as `candidate:011!disk 2 =joe -ann`. This is a candidate with
+/// votes from the second and third voter, a slow disk, term 2, the committed value `joe` and the uncommitted value
+/// `ann`.
 fn parse_member(role: &str, term: &str, writes: &[&str]) -> Option<FaqMember> {
     let (role, fault) = role.split_once('!').unwrap_or((role, ""));
     let (role, votes) = role.split_once(':').unwrap_or((role, ""));

@@ -205,8 +205,8 @@ fn partition_lines(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
         .collect()
 }
 
-/// Returns the role or fault to show below a member's name. Returns `None` to leave the space to the member's values,
-/// if the diagram already conveys the role or the ring is crowded.
+/// Returns the role or fault to show below a member's name, or `None` to show the member's latest written values there
+/// instead. The values take priority if the drawing already conveys the role, or if the diagram is crowded.
 fn member_caption(member: &FaqMember, voters: usize) -> Option<&'static str> {
     let is_needless = match member.role {
         FaqRole::Leader | FaqRole::Follower | FaqRole::Crashed => true,
@@ -248,7 +248,7 @@ fn draw_write_chips(writes: &[(String, bool)], y: f64) -> Html {
     chips.collect()
 }
 
-/// Renders the cards of the clients that are not idle.
+/// Renders a card for each client, with its command and response. Skips clients that were answered in an earlier scene.
 pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) -> Html {
     let mut scenes = question.scenes.iter();
     let has_several = scenes.any(|scene| scene.end_state.clients.len() > 1);

@@ -149,7 +149,8 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
     }
 }
 
-/// Returns whether a scene ends in success, and a short summary: the last client response, or else the leader.
+/// Summarizes a scene of an FAQ animation as `(is_success, text)`. The text describes the last client response or a
+/// pending request. If the scene has neither, the text names the leader.
 fn summarize_scene(scene: &Scene) -> (bool, String) {
     const MAX_CHARS: usize = 12;
     let (clients, members) = (&scene.end_state.clients, &scene.end_state.members);
