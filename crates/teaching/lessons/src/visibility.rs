@@ -11,7 +11,8 @@ use quorum_timeline::Session;
 /// diagram.
 const MIN_TRAVEL_PERCENT: u64 = 12;
 
-/// Reports highlights in a step's text, quiz question or feedback that the student could not see.
+/// Returns a lint for each message or log entry that a lesson step highlights while it is not visible. Checks the
+/// step's text, quiz question and feedback.
 pub(super) fn check_visibility(
     step: &Step,
     played: &PlayedStep,
