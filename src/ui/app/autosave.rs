@@ -14,7 +14,7 @@ struct StorageKeys {
     run: &'static str,
     /// The key of the playhead position, which is written repeatedly during playback.
     position: &'static str,
-    /// The key of the encoded previous run, which the user can reopen.
+    /// The key of the encoded run that the current run replaced. It is saved so that the user can reopen it.
     previous_run: &'static str,
 }
 
@@ -23,7 +23,8 @@ const WORKBENCH_KEYS: StorageKeys = StorageKeys {
     position: "quorum.at",
     previous_run: "quorum.before",
 };
-/// Separate keys for lessons, whose runs must not overwrite the user's workbench run.
+/// The storage keys for a lesson's simulation run. They are separate so that a lesson doesn't overwrite the user's own
+/// run.
 const LESSON_KEYS: StorageKeys = StorageKeys {
     run: "quorum.lesson.run",
     position: "quorum.lesson.at",
@@ -38,7 +39,8 @@ const WRITE_BACKOFF_FACTOR: f64 = 20.0;
 #[derive(Default)]
 pub struct Autosave {
     keys: StorageKeys,
-    /// The `Player::generation` and the edit count of the last saved run.
+    /// The version of the last saved run: `(Player::generation, number of edits)`. The generation increases whenever
+    /// another run replaces the current one.
     saved_version: Option<(u64, u64)>,
     previous_run: Option<Rc<str>>,
     run_checksum: String,
@@ -49,7 +51,8 @@ pub struct Autosave {
 }
 
 impl Autosave {
-    /// Creates an autosaver for a lesson's run or, if `is_lesson` is false, for the workbench's.
+    /// Creates an autosaver. `is_lesson` selects the storage keys: those for a lesson's run, or those for the user's
+    /// own.
     pub fn new(is_lesson: bool) -> Autosave {
         Autosave {
             keys: if is_lesson {
@@ -68,7 +71,7 @@ impl Autosave {
         Some((run, text.and_then(|text| SavedPosition::from_text(&text))))
     }
 
-    /// Loads the encoded previous run, which the user can reopen.
+    /// Loads the encoded simulation run that the current run replaced, so that the user can reopen it.
     pub fn load_previous(&self) -> Option<String> {
         load_session_or_local(self.keys.previous_run)
     }
@@ -78,8 +81,8 @@ impl Autosave {
         self.saved_version != Some((page.player.generation, page.player.session.edits()))
     }
 
-    /// Saves the changes since the last call. Writes are throttled unless `force` is set: if one was postponed, returns
-    /// the milliseconds after which to call again.
+    /// Saves the simulation run and the playhead position if they have changed. Writes are throttled unless `force` is
+    /// set. If a write was postponed, returns the milliseconds to wait before calling again.
     pub fn save(&mut self, page: &mut Page, force: bool) -> Option<u32> {
         let time = now_ms();
         if self.is_dirty(page) {

@@ -1,5 +1,5 @@
-//! The root component's side effects: `Effect`s that need browser APIs, timers for background work, chunk loading, and
-//! events for the host page (around an iframe).
+//! The root component's side effects: runs the `Effect`s that need browser APIs, schedules background work, loads Wasm
+//! chunks, and sends events to the page that embeds the app in an iframe.
 
 use super::{App, AppMessage, send_after};
 use crate::ui::browser::{self, HostPage, download_text, fetch_text, focus};
@@ -51,7 +51,8 @@ impl App {
         }
     }
 
-    /// Schedules [`AppMessage::ReportHeight`] if a host page is connected and no report is pending.
+    /// Schedules a report of the app's height to the page that embeds it in an iframe. Does nothing if no such page is
+    /// connected or a report is already pending.
     pub(super) fn schedule_height_report(&mut self, ctx: &Context<Self>) {
         if self.host.as_ref().is_some_and(HostPage::is_connected) && self.height_timer.is_none() {
             let timer = send_after(ctx, HEIGHT_THROTTLE_MS, AppMessage::ReportHeight);
@@ -83,7 +84,8 @@ impl App {
         }
     }
 
-    /// Sends the host page (around the iframe) an event for each change since the last call.
+    /// Sends the host page (around the iframe) an event for each state change since the last call, such as a new
+    /// leader.
     pub(super) fn notify_host(&mut self) {
         let Some(host) = self.host.as_ref().filter(|host| host.is_connected()) else {
             return;

@@ -1,5 +1,5 @@
-//! Connects the app to the static parts of `index.html`: starts the playground, takes over from the preview, handles the static
-//! buttons, and removes the home page when another page opens.
+//! Connects the app to the static HTML in `index.html`. Creates the initial page, replaces the prerendered preview with
+//! the live app, handles clicks on static buttons, and removes the home page's HTML when another route opens.
 
 use super::{App, AppMessage, preferences};
 use crate::ui::browser::{self, PlaygroundUrl};
@@ -8,7 +8,8 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
 use yew::Context;
 
-/// Creates the playground if the URL asks for it, and otherwise the workbench.
+/// Creates the initial app state: the playground (the home page's interactive cluster) if the URL asks for it, and
+/// otherwise the workbench (the full simulator).
 pub(super) fn initial_page() -> Page {
     let create = |url| {
         let is_standalone = url == PlaygroundUrl::Standalone;
@@ -20,8 +21,8 @@ pub(super) fn initial_page() -> Page {
 }
 
 impl App {
-    /// Handles the latest click on a static button of `index.html`. Returns `false` if there is none, or if it has to
-    /// wait for a lesson that is still loading.
+    /// Handles the latest click on a button in the static HTML of `index.html`. Returns `false` if no click is pending,
+    /// or if the click must wait until the initial lesson has loaded.
     pub(super) fn handle_static_click(&mut self) -> bool {
         if self.page.tools.lesson.is_initial_load() {
             return false;
@@ -38,7 +39,8 @@ impl App {
         true
     }
 
-    /// Replaces the static preview with the app, once the route that the URL names has rendered.
+    /// Replaces the prerendered HTML shown during startup with the live app. Does so only once, and not before the
+    /// initial lesson, if any, has loaded.
     pub(super) fn replace_preview(&mut self, ctx: &Context<Self>) {
         if !self.page.tools.lesson.is_initial_load()
             && !std::mem::replace(&mut self.has_replaced_preview, true)
@@ -48,7 +50,8 @@ impl App {
         }
     }
 
-    /// Reloads the page to get the current release, and keeps the run.
+    /// Reloads the page to get the latest version of the app. If the simulation run would be lost, passes it in the
+    /// URL.
     fn reload(&mut self) {
         let page = &*self.page;
         // An iframe may have no storage, and a lesson's URL restores only the lesson's run.

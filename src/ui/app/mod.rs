@@ -30,8 +30,8 @@ use yew::prelude::*;
 
 /// The time after a key press during which the app restores the focus if a re-render removes the focused element.
 const REFOCUS_WINDOW_MS: f64 = 500.0;
-/// The delay before a screen reader announces a changed status line: `[paused, playing]`. Without the longer delay it
-/// would never stop talking during playback.
+/// The delays before a changed status line is announced to screen readers: `[while paused, while playing]`. The second
+/// is longer so that a screen reader doesn't talk nonstop during playback.
 const ANNOUNCE_DELAY_MS: [u32; 2] = [200, 4_000];
 
 pub enum AppMessage {
@@ -51,7 +51,7 @@ pub enum AppMessage {
     /// Sends the host page the height that the iframe needs.
     ReportHeight,
     UrlChanged,
-    /// A static button of `index.html` may have been clicked.
+    /// Handles the pending click, if any, on a button in the static HTML of `index.html`.
     StaticClick,
     /// Printing has started (`true`) or ended.
     SetPrinting(bool),
@@ -65,7 +65,8 @@ pub enum AppMessage {
 
 /// The root component, which owns all app state.
 pub struct App {
-    /// The app state. It is leaked: it lives as long as the tab, and its drop code would reference every Wasm chunk.
+    /// The app state, which lives as long as the tab. It is leaked because dropping it would link the drop code of
+    /// every lazily loaded Wasm chunk into the initial download.
     page: &'static mut Page,
     loading_chunks: Vec<Chunk>,
     /// Whether the Wasm chunks that load in the background have all loaded or failed.
@@ -83,7 +84,7 @@ pub struct App {
     background_timer: Option<Timeout>,
     /// The timer for [`AppMessage::Announce`], and whether the run was playing when it was set.
     announce_timer: Option<(Timeout, bool)>,
-    /// Whether the URL has a run link that `clear_stale_link` has yet to remove.
+    /// Whether the URL still encodes a shared simulation run. `clear_stale_link` removes the run from the URL.
     has_run_link: bool,
     preferences: preferences::PreferenceStore,
     autosave: Autosave,
@@ -327,7 +328,8 @@ impl App {
         }
     }
 
-    /// Handles [`Tick::Advance`]. Returns whether to re-render now; usually it schedules a [`Tick::Render`] instead.
+    /// Advances the simulation by one animation frame. Returns whether to re-render immediately. Usually it returns
+    /// `false` and schedules the render as a separate [`Tick::Render`].
     fn on_frame_tick(&mut self) -> bool {
         self.clock.clear_frame_timer();
         if self.page.tools.share.open_progress().is_some() {
@@ -347,7 +349,8 @@ impl App {
         false
     }
 
-    /// Replays the next part of a saved run that is being opened, for one short time slice. Always re-renders.
+    /// Replays the next part of a saved run that is being opened, for one short time slice. Always returns `true`,
+    /// which requests a re-render.
     fn continue_loading_run(&mut self) -> bool {
         const LOAD_SLICE_MS: f64 = 20.0;
         const BATCH_STEPS: u64 = 200;
@@ -363,6 +366,7 @@ impl App {
     }
 
     /// Passes the playback state to the frame clock, which schedules the next tick. A hidden app counts as paused.
+    /// `rendered` is whether a re-render follows.
     fn sync_clock(&mut self, rendered: bool) {
         let (player, schedule) = (&self.page.player, &mut self.page.schedule);
         let (rate, delay_ms) = match self.page.tools.share.open_progress() {
@@ -423,7 +427,8 @@ impl App {
         }
     }
 
-    /// Handles a keyboard shortcut, or forwards the key to the host page. Returns whether to re-render.
+    /// Handles a keyboard shortcut. In an iframe, forwards unbound keys and slide navigation keys to the embedding
+    /// page. Returns whether to re-render.
     fn on_keydown(&mut self, event: &KeyboardEvent) -> bool {
         if has_focused_element() && event.key() != "Tab" {
             self.last_keydown_ms = browser::now_ms();
@@ -458,7 +463,8 @@ impl App {
     }
 }
 
-/// Passes dropped files to the tool that reads them, depending on the route and the file names.
+/// Opens dropped files as homework submissions, etcd logs, a lesson or a saved run, depending on the URL and the file
+/// names.
 fn open_dropped_files(files: Vec<File>) {
     let has_logs = || files.iter().any(|file| incident::is_log_file(&file.name()));
     if browser::query_param("proofs").is_some() {

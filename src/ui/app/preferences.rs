@@ -26,7 +26,8 @@ const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
 /// Media query for windows with space for panels beside the stage (cluster diagram).
 const DESKTOP_QUERY: &str = "(min-width: 75em) and (min-height: 38.75em)";
-/// Media query for windows large enough that closing the log panel is a preference rather than a need for space.
+/// Media query for tablet-sized and larger windows. Only these save whether the log panel is open, because in smaller
+/// windows users close it just to free up space.
 const TABLET_QUERY: &str = "(min-width: 55em) and (min-height: 38.75em)";
 /// Media query for phones in either orientation, which fit only one panel at a time.
 const PHONE_QUERY: &str = "(width < 37.5em), (height < 30em)";
@@ -76,8 +77,8 @@ pub fn restore(page: &mut Page) {
     lesson.draft = load_local(CUSTOM_LESSON_KEY).map(Into::into);
 }
 
-/// Returns whether a preference is persisted at the current window size. In small windows, panels open as temporary
-/// drawers or sheets, so their state is not.
+/// Returns whether the preference `name` should be saved at the current window size. Small windows don't save which
+/// panels are open, because panels are only temporary overlays there.
 fn should_persist(name: &str) -> bool {
     match name {
         LOG_OPEN_KEY => media_matches(TABLET_QUERY) && !is_in_iframe(),
@@ -138,7 +139,7 @@ fn storage_entries(page: &Page) -> StorageEntries {
 #[derive(Default)]
 pub struct PreferenceStore {
     entries: StorageEntries,
-    /// A copy of `Page::is_dark` for the theme listener.
+    /// A copy of `Page::is_dark`, shared with the event listener that detects theme changes made outside the app.
     is_dark: Rc<Cell<bool>>,
     _theme_listener: Option<Listener>,
 }

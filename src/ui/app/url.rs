@@ -1,4 +1,5 @@
-//! Routing: applies the URL's query parameters, and opens the lesson, run, incident or submission that it links to.
+//! Routing: applies the URL's query parameters, and opens the content that the URL links to: a lesson, a simulation
+//! run, an incident (parsed etcd logs) or a homework submission.
 
 use super::App;
 use crate::ui::browser::{self, clear_linked_incident, linked_incident};
@@ -7,7 +8,8 @@ use crate::ui::player::ViewId;
 use crate::ui::tools::{incident, lesson, share, submissions};
 
 impl App {
-    /// Parses the query parameters. Some apply immediately; the rest are stored until the run or lesson has loaded.
+    /// Parses the query parameters. Applies the permissions and layout options immediately, and stores the other
+    /// options until the simulation run or lesson has loaded.
     pub(super) fn read_url_parameters(&mut self) {
         let mut parameters = UrlParameters::parse(browser::query_params());
         let page = &mut *self.page;
@@ -22,7 +24,8 @@ impl App {
         page.url_parameters = Some(parameters);
     }
 
-    /// Opens the incident, submission, run or lesson that the URL names. Returns whether to re-render.
+    /// Opens the content that the URL links to: an incident (parsed etcd logs), a homework submission, a simulation run
+    /// or a lesson. Returns whether to re-render.
     pub(super) fn open_url(&mut self) -> bool {
         if self.sync_incident_route() || self.open_submission() {
             return true;
@@ -40,8 +43,8 @@ impl App {
         opens
     }
 
-    /// Switches between the incident route and the simulation derived from it, or opens another incident, after the
-    /// user navigates back or forward or edits the URL. Returns whether the URL change has been handled.
+    /// Enters or leaves the incident (log analysis) route to match the URL, after back/forward navigation or a URL
+    /// edit. If the URL links to a different incident, opens that one. Returns whether the URL change has been handled.
     fn sync_incident_route(&mut self) -> bool {
         let page = &mut *self.page;
         let wants_incident = browser::query_param("incident").is_some();
@@ -81,8 +84,11 @@ impl App {
         self.page.update(share::Message::OpenRun(link).into());
     }
 
-    /// Removes a run link from the URL once a reload should resume the autosaved run instead. Until then (after a
-    /// cancelled load, say), a reload opens the link again. An incident link stays while that incident is shown.
+    /// Removes outdated links from the URL, so that a reload doesn't reopen them.
+    ///
+    /// A shared run's link is outdated once the run has been opened or has failed to load, or the user has edited the
+    /// current run. It stays after a cancelled load. An incident's (log analysis) link is outdated once that incident
+    /// is closed.
     pub(super) fn clear_stale_link(&mut self) {
         let shown = self.page.tools.incident.source_link();
         if linked_incident().is_some_and(|code| shown != Some(&code)) {

@@ -22,9 +22,10 @@ pub struct LinearMotion {
     pub hides_at_rest: bool,
 }
 
-/// The time for which an animation keeps running, at its end position, after the movement is over.
+/// The time for which an animation keeps running at its end position. A finishing animation makes the browser repaint
+/// everything, so the finish is put off.
 const END_HOLD_MS: f64 = 3_600_000.0;
-/// The keyframe offsets between which the element moves.
+/// The keyframe offset at which the element starts to move. It stops at `END_OFFSET`.
 const START_OFFSET: &str = "0.001";
 const END_OFFSET: &str = "0.999";
 

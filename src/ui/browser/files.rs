@@ -54,7 +54,8 @@ pub fn take_selected_files(event: &Event) -> Vec<File> {
     files
 }
 
-/// Reads a text file and emits its content or an error message: `too_long` if it has more than `limit` bytes.
+/// Reads a text file and emits its content or an error message. If the file has more than `limit` bytes, the error
+/// message is `too_long`.
 pub fn read_file(
     file: &File,
     limit: usize,

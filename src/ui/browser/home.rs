@@ -1,5 +1,5 @@
-//! The static parts of `index.html`: the home page around the playground, and the preview that precedes the app.
-//! `start/early-press.js` handles their buttons.
+//! Access to the static HTML in `index.html`: the home page's content, and the prerendered preview that is shown while
+//! the app loads. `start/early-press.js` handles clicks on the buttons in this HTML.
 
 use super::url::{linked_lesson, push_query, query_param};
 use super::{is_in_iframe, query_selector, set_root_attribute, window};
@@ -7,13 +7,14 @@ use super::{is_in_iframe, query_selector, set_root_attribute, window};
 /// The window event that fires after a click on a static button of `index.html`: see [`take_static_click`].
 pub const STATIC_CLICK_EVENT: &str = "quorum-press";
 
-/// The kind of URL that opens the playground. The first script in `index.html` makes the same decision.
+/// The kind of URL that opens the playground (the home page's interactive cluster). The first script in `index.html`
+/// classifies the URL in the same way.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum PlaygroundUrl {
-    /// The home page: the playground with the top bar and the course list around it.
+    /// The home page, which shows the interactive cluster with the top bar and the list of lessons.
     Home,
-    /// `?playground`: the playground alone.
+    /// `?playground`, which shows the interactive cluster without the rest of the home page.
     Standalone,
 }
 
@@ -44,7 +45,7 @@ pub(crate) fn emit_static_click(name: &str) {
     dispatch_event(STATIC_CLICK_EVENT);
 }
 
-/// Returns the zero-based lesson step in the static preview, or `None` if there is no preview.
+/// Returns the zero-based index of the lesson step that is shown as prerendered HTML while the app loads, if any.
 pub(crate) fn previewed_step() -> Option<usize> {
     let preview = query_selector("#preview")?;
     preview.get_attribute("data-step")?.parse().ok()
@@ -62,7 +63,7 @@ fn dispatch_event(kind: &str) {
     }
 }
 
-/// Removes the home page's static HTML, if it is still there, after the user navigates away from the playground.
+/// Removes the home page's static HTML, if it is still there. Call it when the user navigates to another route.
 pub fn remove_static_home() {
     let Some(root) = query_selector("html[data-playground]") else {
         return;

@@ -49,7 +49,8 @@ pub use worker_pool::{WorkerPool, run_worker};
 use web_sys::js_sys::Date;
 use web_sys::{Document, Element, Window};
 
-/// Returns whether there is a `window`. Tests and the prerenderer render without one, as for a first-time visitor.
+/// Returns whether the global `window` exists. Native tests and the prerenderer have none, so they render the app as a
+/// first-time visitor would see it.
 fn has_window() -> bool {
     cfg!(target_arch = "wasm32") && web_sys::window().is_some()
 }

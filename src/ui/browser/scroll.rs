@@ -67,8 +67,8 @@ pub fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
     }
 }
 
-/// Scrolls the nearest scrollable ancestor as little as needed to show an element, or its top if it is too tall. Unlike
-/// the browser's `scrollIntoView`, this never scrolls a host page.
+/// Scrolls the nearest scrollable ancestor as little as needed to show `element`, or its top if it is too tall. Unlike
+/// the browser's `scrollIntoView`, this never scrolls the page around the app's iframe.
 pub fn scroll_into_view(element: &Element) {
     /// The space to leave above and below the element.
     const MARGIN_PX: f64 = 8.0;
@@ -87,7 +87,8 @@ pub fn scroll_into_view(element: &Element) {
     }
 }
 
-/// Scrolls a bottom-anchored list (CSS class `sticky`) to its newest item, which is at `scrollTop` 0.
+/// Scrolls a list with the CSS class `sticky` to the bottom. Such lists use `column-reverse`, so `scrollTop` 0 is the
+/// bottom.
 pub fn scroll_to_end(selector: &str) {
     if let Some(list) = query_selector(selector) {
         list.set_scroll_top(0);

@@ -185,8 +185,8 @@ impl SvgSerializer<'_> {
             .collect()
     }
 
-    /// Returns the `transform` that maps an `<svg>`'s view box to its place in the image. Each network message on the
-    /// stage is a separate `<svg>`.
+    /// Returns the `transform` that maps an `<svg>`'s view box to its position in the exported image. One image can
+    /// combine many `<svg>`s, because the cluster diagram has one for each network message.
     fn view_box_transform(&self, svg: &Element, style: &ComputedStyle) -> Option<String> {
         let area = self.bounding_box(svg);
         let view_box = svg.get_attribute("viewBox");

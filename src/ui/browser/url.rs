@@ -40,7 +40,7 @@ pub fn linked_incident() -> Option<String> {
     query_param("incident").map(|_| code)
 }
 
-/// Removes the encoded incident from the URL, so that a reload doesn't reopen it.
+/// Removes the encoded incident (parsed etcd logs) from the URL, so that a reload doesn't reopen it.
 pub fn clear_linked_incident() {
     replace_state("?incident");
 }
@@ -52,18 +52,19 @@ fn replace_state(url: &str) {
     }
 }
 
-/// The prefix of a URL fragment that encodes an incident.
+/// The prefix of a URL fragment that encodes an incident (parsed etcd logs).
 const INCIDENT_PREFIX: &str = "#n=";
 
 /// The prefix of a URL fragment that encodes a lesson.
 const LESSON_PREFIX: &str = "#l=";
 
-/// Query parameters that control how a run or lesson opens. They no longer apply once the user has changed it.
+/// The query parameters that set the initial state of a simulation run or lesson. They are removed from the URL when
+/// they become outdated, so that a reload doesn't reapply them.
 const STARTUP_PARAMS: [&str; 8] = [
     "lesson", "step", "at", "speed", "play", "compare", "poster", "title",
 ];
 
-/// Replaces a shared run's URL with the workbench's, so that a reload resumes the autosaved run, not the linked one.
+/// Removes the shared simulation run from the URL and adds `?workbench`, so that a reload resumes the autosaved run.
 pub fn clear_linked_run() {
     let query = window().location().search().unwrap_or_default();
     if let Ok(parameters) = UrlSearchParams::new_with_str(&query) {
@@ -111,12 +112,13 @@ pub fn base_url() -> String {
     page.unwrap_or_default().to_owned()
 }
 
-/// Returns the ID of the deployed release, or `None` in the single-file build.
+/// Returns the ID of the deployed release, or `None` if the app was built as a single standalone HTML file.
 pub(crate) fn release_id() -> Option<String> {
     query_selector("meta[name=release]")?.get_attribute("content")
 }
 
-/// Reloads the page, which revalidates `index.html`. `link` is the URL fragment of a run to open afterwards.
+/// Reloads the page, which makes the browser check for a newer `index.html`. If `link` is set, it becomes the URL
+/// fragment, so that the simulation run encoded in it opens after the reload.
 pub(crate) fn reload(link: Option<&str>) {
     let location = window().location();
     let link = link.map_or_else(fragment, str::to_owned);
@@ -133,8 +135,9 @@ pub(crate) fn reload(link: Option<&str>) {
     let _ = location.reload();
 }
 
-/// Returns the site's root URL, under which lessons and FAQ entries have static pages. `None` in the single-file build,
-/// which has no such pages, and in an iframe, whose links must stay inside the app.
+/// Returns the site's root URL, for links to the static pages of lessons and FAQ entries. Returns `None` if the app was
+/// built as a single HTML file, which has no static pages. Also returns `None` in an iframe, where links must stay
+/// inside the app.
 pub fn site_root() -> Option<String> {
     let home = base_url();
     if has_window() {

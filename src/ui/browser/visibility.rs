@@ -16,8 +16,10 @@ pub struct VisibilityObserver {
 }
 
 impl VisibilityObserver {
-    /// Calls `callback` when the app becomes visible or hidden. It is hidden in a background tab, and when its iframe
-    /// or the playground is scrolled out of view: browsers keep rendering some off-screen iframes.
+    /// Calls `callback` with `true` when the app becomes visible, and with `false` when it becomes hidden.
+    ///
+    /// The app is hidden in a background tab, and when it is scrolled out of view on the home page or in an iframe.
+    /// Scrolling is observed because browsers keep rendering some off-screen iframes.
     pub fn new(callback: impl Fn(bool) + 'static) -> VisibilityObserver {
         let callback = Rc::new(callback);
         let scrolled = Rc::new(Cell::new(false));

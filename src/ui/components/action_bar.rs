@@ -22,8 +22,8 @@ pub fn target_name(target: CommandTarget, names: &Names) -> String {
     }
 }
 
-/// Renders a command's button. If the command is unavailable, the reason appears in the tooltip and, after a click, in
-/// the view `origin`.
+/// Renders a command's button. If the command is unavailable, the tooltip gives the reason, and a click shows the
+/// reason in `origin`, the UI panel that contains the button.
 pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId) -> Html {
     let onclick = on_click(PlayerMessage::RunCommand(view.command, origin));
     // A command and its inverse share a Yew key, so the button keeps the focus when it toggles.
@@ -39,7 +39,8 @@ pub fn is_in_action_bar(view: &CommandView) -> bool {
     view.command.section() == Section::Main
 }
 
-/// Renders the selection's main commands and, for a link, the direction picker.
+/// Renders buttons for the main commands on the selected item. For a network link, adds a control that chooses which
+/// direction of the link the commands affect.
 pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> Html {
     let commands = selection.commands.iter();
     let buttons: Html = commands

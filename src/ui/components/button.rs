@@ -4,7 +4,7 @@ use crate::ui::player::{Dispatch, Navigation, PlayerMessage, ViewId, dispatcher}
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// The SVG paths of the step-back and step-forward icons.
+/// The SVG path of the step-back icon.
 pub const STEP_BACK_ICON: &str = "M12 1 5 7l7 6zM1.6 1H4v12H1.6z";
 pub const STEP_FORWARD_ICON: &str = "M2 1l7 6-7 6zM10 1h2.4v12H10z";
 
@@ -32,7 +32,7 @@ pub fn segment_button<R: Dispatch + Clone>(
     }
 }
 
-/// Renders a tab that opens `view`.
+/// Renders a tab that opens the UI panel `view`.
 pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Html {
     html! {
         <button type="button" id={view.info().tab_id} class="tab" role="tab" aria-selected={is_open.to_string()}
@@ -72,7 +72,7 @@ pub fn svg_button<R: Dispatch + Clone>(
     }
 }
 
-/// Renders a link-style *Play* button, for results that can't arrive while the simulation is paused.
+/// Renders a *Play* button styled as a link. It is shown beside a request that can't complete until playback resumes.
 pub fn resume_button() -> Html {
     button("why-more", tr!("play.play"), PlayerMessage::Play)
 }

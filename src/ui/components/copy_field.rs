@@ -9,7 +9,7 @@ pub struct CopyFieldProps {
     pub id: &'static str,
     pub aria_label: &'static str,
     pub text: String,
-    /// Whether copying succeeded. `None` makes the field attempt it.
+    /// Whether copying to the clipboard succeeded. If `None`, the field tries to copy its text when it is rendered.
     pub copied: Option<bool>,
     /// Called with `true` if copying succeeded, and `false` if not.
     pub on_copy: Callback<bool>,

@@ -10,7 +10,8 @@ use yew::prelude::*;
 /// The open tooltip, and the callback that re-renders [`DefinitionTooltip`].
 #[derive(Default)]
 struct TooltipState {
-    /// The definition, and the bottom left corner of the term's element in viewport pixels.
+    /// The open tooltip, if any: `(definition, (x, y))`. The position is the bottom left corner of the glossary term,
+    /// in viewport pixels.
     current: Option<(&'static str, (i32, i32))>,
     rerender: Option<Callback<()>>,
 }
@@ -19,7 +20,8 @@ thread_local! {
     static TOOLTIP: RefCell<TooltipState> = RefCell::default();
 }
 
-/// Replaces the tooltip, or closes it with `None`. Returns whether one was open before.
+/// Shows a tooltip, given as `(definition, (x, y))`, or closes it if `tooltip` is `None`. Returns whether a tooltip was
+/// open before.
 fn set_tooltip(tooltip: Option<(&'static str, (i32, i32))>) -> bool {
     let (before, rerender) = TOOLTIP.with_borrow_mut(|state| {
         let before = std::mem::replace(&mut state.current, tooltip);
@@ -38,14 +40,15 @@ pub fn close_definition() -> bool {
     set_tooltip(None)
 }
 
-/// Renders a glossary term as a button that shows its definition. `definition` is a catalogue key like `word.quorum`.
+/// Renders a glossary term as a button that shows its definition. `definition` is a translation key like `word.quorum`.
 pub fn term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
     let onclick = move |event: MouseEvent| show_definition(tr(definition), event.target());
     let button = html! { <button type="button" class="define" {onclick}>{text.into()}</button> };
     with_definition(definition, button)
 }
 
-/// Renders a term in running text. Unlike the button of [`term_button`], it can wrap and keeps the line's height.
+/// Renders a glossary term with a definition tooltip, for use inside a paragraph. Unlike a [`term_button`], the term
+/// can wrap across lines and doesn't change the line height.
 pub(crate) fn inline_term(definition: &'static str, text: &str) -> Html {
     // Not `mouseover`, which also fires when new text appears under a resting pointer.
     let on_pointer =

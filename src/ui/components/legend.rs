@@ -1,4 +1,5 @@
-//! The legend of the symbols on the stage (cluster diagram) and in the Raft logs. It opens without Wasm.
+//! The legend of the symbols in the cluster diagram and the Raft logs. It is a `<details>` element, so the user can
+//! open it before the Wasm module has loaded.
 
 use super::pod::{customer_icon, pod_icon};
 use crate::ui::scheduler::{Memo, memo};
@@ -19,7 +20,7 @@ pub enum LegendSymbol {
     Candidate,
     /// The cross over a crashed member.
     Crashed,
-    /// The election timer's arc, with a tick at the timeout.
+    /// The arc that shows a member's election timer, with a tick mark where the timer expires.
     Timer,
     Term,
     Request,
@@ -30,16 +31,16 @@ pub enum LegendSymbol {
     /// A log entry that is persisted but not yet committed.
     #[doc(alias = "Persisted")]
     Stored,
-    /// A running Pod, drawn as a shop with a customer.
+    /// A running Kubernetes Pod, drawn as a storefront with a customer outside.
     Pod,
-    /// A Pod that is not running, drawn as an outline with an unserved customer.
+    /// A Kubernetes Pod that is not running, drawn as the outline of a storefront with a customer outside.
     Unanswered,
     /// A heartbeat, or another routine message.
     #[doc(alias = "Heartbeat")]
     Alive,
     /// The applied value shown inside a member's circle.
     Value,
-    /// The quorum meter.
+    /// The quorum meter: a row of dots that counts votes or acknowledgements, with a tick mark at the number needed.
     Meter,
 }
 
@@ -64,7 +65,7 @@ impl LegendSymbol {
     /// The additional symbols of the Kubernetes demo.
     const KUBERNETES: [LegendSymbol; 2] = [LegendSymbol::Pod, LegendSymbol::Unanswered];
 
-    /// Returns the symbol's icon and the catalogue key of its text, which has the form "Name. Details".
+    /// Returns the symbol's icon and the translation key of its text, which has the form "Name. Details".
     fn icon_and_text(self) -> (Html, Key) {
         let member = |role: &'static str, content: Html| {
             html! {

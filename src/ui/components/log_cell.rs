@@ -24,8 +24,8 @@ pub fn cell_state_name(state: CellState) -> &'static str {
     state_name_and_key(state).0
 }
 
-/// Shortens an entry's label to fit a cell. A long `key=value` keeps only the value, which distinguishes writes to one
-/// key. A Kubernetes Lease renewal becomes a dot, so that other writes stand out.
+/// Shortens a log entry's label to fit a cell. A long `key=value` becomes `value`, so that writes to the same key still
+/// look different. A Kubernetes Lease renewal becomes a dot, so that other writes stand out.
 fn shorten_label(label: &str) -> &str {
     match label.split_once('=') {
         Some((key, _)) if is_lease_key(key.as_bytes()) => "·",
@@ -55,7 +55,7 @@ pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
     )
 }
 
-/// Returns the `data-state` attribute of a log cell and the catalogue key of the state's displayed name.
+/// Returns the `data-state` attribute of a log cell and the translation key of the state's displayed name.
 fn state_name_and_key(state: CellState) -> (&'static str, Key) {
     match state {
         CellState::Committed => ("committed", key!("log.committed")),

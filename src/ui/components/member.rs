@@ -16,7 +16,8 @@ pub fn leader_crown(radius: f64, scale: f64) -> Html {
     html! { <path class="crown" {transform} d="M-11 0l4 -11l7 7l7 -7l4 11z" /> }
 }
 
-/// Renders the election timer as an arc that starts at 12 o'clock, with a tick at the timeout.
+/// Renders the election timer as an arc that starts at 12 o'clock, with a tick mark where the timer expires. `scale`
+/// multiplies the stroke width and the mark's length.
 pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
     let fires = timer_fraction(timer.started.0, timer.fires.0, timer.scale_us);
     let angle = TAU * fires - FRAC_PI_2;

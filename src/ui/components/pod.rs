@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 const WALL_PATH: &str = "M5 0V-44H63V0";
 const AWNING_PATH: &str = "M4 -62H64L68 -42a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0z";
-/// The door, and every other stripe of the awning.
+/// The SVG path of the dark parts of the Pod icon, which is a storefront: the door and alternate stripes of the awning.
 const DOOR_AND_STRIPES_PATH: &str =
     "M41 0V-29h14V0zM4 -62h15L17 -42a8.5 8.5 0 0 1 -17 0zM34 -62h15L51 -42a8.5 8.5 0 0 1 -17 0z";
 const OUTLINE_PATH: &str = "M4 0V-62H64V0";
@@ -19,7 +19,7 @@ pub fn pod_icon(is_running: bool) -> Html {
     }
 }
 
-/// Renders the customer in front of a Pod, styled by whether the Pod serves requests.
+/// Renders a small human figure that stands for a Kubernetes Pod's clients. Its style shows whether they are served.
 pub fn customer_icon(is_served: bool) -> Html {
     html! { <path class="customer" data-served={is_served.to_string()} d={CUSTOMER_PATH} /> }
 }

@@ -1,4 +1,4 @@
-//! The header of a tool (UI panel) that becomes an overlay sheet on small screens.
+//! The header of a UI panel. It has a close button on small screens, where the panel covers the cluster diagram.
 
 use super::on_click;
 use crate::ui::player::Dispatch;

@@ -1,4 +1,4 @@
-//! The colour of a Raft term. Throughout the app, hue encodes only the term.
+//! The colour of a Raft term. Throughout the app, hues are reserved for telling terms apart.
 
 use crate::raft::Term;
 

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-/// Renders a safety violation as an item of `ul.promises`. `summary` describes the violation, `links` seek to the
-/// events involved, and `property` states the violated property.
+/// Renders a safety violation as an `<li>` for a `<ul class="promises">`. `summary` describes the violation, and
+/// `property` states the violated property. `links` holds links that move the playhead to the events involved.
 pub fn violation_item(summary: &str, links: Html, property: &'static str) -> Html {
     html! {
         <li>

@@ -13,7 +13,8 @@ pub fn tone_name(tone: WriteTone) -> &'static str {
     }
 }
 
-/// Renders a dot for each voter, filled if it has the write, and a tick after the quorum.
+/// Renders a write's replication progress as one dot per voter, with as many dots filled as voters have the write. A
+/// tick mark shows how many are needed for a quorum.
 pub fn quorum_dots(write: &WriteView) -> Html {
     let copies = tr!("writes.copies", n = write.replicas, total = write.voters);
     let dots = (0..write.voters).map(|index| {

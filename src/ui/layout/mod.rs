@@ -16,14 +16,14 @@ pub(crate) use topbar::{view_logo, view_theme_icon};
 pub use super::player::PageArea;
 use crate::words::Language;
 
-/// A message for the page as a whole (layout, theme, language) rather than for one tool.
+/// A message for the page as a whole (layout, theme, language) rather than for one UI panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
     /// Opens or closes the sidebar, keeping its selected tab.
     ToggleSidebar,
-    /// Opens or closes an area as a sheet, which covers the stage (cluster diagram) in small windows.
+    /// Opens or closes the given page area as a sheet: an overlay that covers the cluster diagram in small windows.
     ToggleSheet(PageArea),
-    /// Shows the lesson on its own (`true`) or in the workbench's sidebar.
+    /// Shows the lesson on its own (`true`), or in the sidebar of the full simulator (`false`).
     SetLessonOnly(bool),
     ToggleTheme,
     /// Opens the embedded app's current run in a new tab.

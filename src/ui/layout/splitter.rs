@@ -1,4 +1,5 @@
-//! Splitters: drag handles that resize the dock (write form and console) and the inspector.
+//! Splitters: drag handles that resize the dock (the panel with the write form and the console) and the inspector (the
+//! side panel with details of the selection).
 //!
 //! Each size is a CSS variable on `<html>`, so dragging causes no re-render. Sizes are saved in local storage.
 
@@ -14,7 +15,7 @@ const KEY_STEP_PX: i32 = 16;
 pub enum Splitter {
     /// The top edge of the dock, the panel with the write form and the console.
     Dock,
-    /// The edge of the inspector that faces the stage (cluster diagram).
+    /// The edge of the inspector (the details side panel) that faces the cluster diagram.
     Inspector,
 }
 

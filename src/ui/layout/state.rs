@@ -12,21 +12,21 @@ pub struct Layout {
     pub dock: ViewId,
     /// Whether the panel with the Raft logs is open.
     pub log_open: bool,
-    /// Whether the inspector is docked beside the stage, in windows that have space for it.
+    /// Whether the inspector (the details side panel) is open beside the cluster diagram. Applies only in wide windows.
     pub inspector_open: bool,
     /// The inspector's selected tab.
     pub inspector: ViewId,
     /// The sidebar's selected tab.
     pub sidebar: ViewId,
     pub sidebar_open: bool,
-    /// Whether the window is wide enough to dock the sidebar beside the stage.
+    /// Whether the window is wide enough to show the sidebar beside the cluster diagram.
     pub sidebar_fits: bool,
     /// Whether Escape leaves the sidebar open, because it is docked and doesn't have the focus.
     pub sidebar_ignores_escape: bool,
     /// Whether only one panel fits at a time. If so, no panel opens automatically.
     pub is_phone: bool,
     pub overlay: Option<ViewId>,
-    /// The area that covers the stage as a sheet. It has an effect only in small windows.
+    /// The page area that is open as an overlay on top of the cluster diagram, if any. Applies only in small windows.
     pub sheet: Option<PageArea>,
 }
 
@@ -58,7 +58,7 @@ fn focus_target(selectors: &'static str) -> FocusTarget {
 }
 
 impl Layout {
-    /// Opens a view, and returns the element to focus.
+    /// Opens the UI panel `view`, and returns the selectors of the element to focus.
     pub fn open(&mut self, view: ViewId) -> FocusTarget {
         self.close_storyboard_for(view.info().area);
         match view.info().area {
@@ -103,14 +103,16 @@ impl Layout {
         }
     }
 
-    /// Returns the views that are in the DOM. The inspector's tab always is, because it may show as a drawer.
+    /// Returns the UI panels that are in the DOM: the open ones, plus the selected tab of the inspector (the details
+    /// side panel). That tab is always included, because small windows can show it even if `inspector_open` is false.
     pub fn mounted_views(&self) -> Vec<ViewId> {
         let all = ViewId::ALL.iter().copied();
         all.filter(|view| self.is_open(*view) || *view == self.inspector)
             .collect()
     }
 
-    /// Closes a view, and returns the element to focus: the button that opens it.
+    /// Closes the UI panel `view`. Returns the selectors of the button that opens the panel, which should get the
+    /// focus.
     pub fn close(&mut self, view: ViewId) -> FocusTarget {
         match view.info().area {
             PageArea::Stage => self.stage = ViewId::Stage,
@@ -135,12 +137,13 @@ impl Layout {
         }
     }
 
-    /// Closes the open dialog and the open sheet.
+    /// Closes the open dialog, and any panel that covers the cluster diagram in a small window.
     pub fn close_overlays(&mut self) {
         (self.overlay, self.sheet) = (None, None);
     }
 
-    /// Closes the storyboard if `area` is the log panel or the dock, whose space it takes up.
+    /// Closes the storyboard (still images of the run) if `area` is the log panel or the dock (write form and console).
+    /// The storyboard takes up the space of both.
     fn close_storyboard_for(&mut self, area: PageArea) {
         if self.stage == ViewId::Storyboard && matches!(area, PageArea::Log | PageArea::Dock) {
             self.stage = ViewId::Stage;

@@ -1,4 +1,5 @@
-//! View functions for the parts of the top bar that several routes share: brand, lesson switch, theme and language.
+//! View functions for the top bar's parts that several routes share: the logo, the switch between a lesson and the full
+//! simulator, and the theme and language buttons.
 
 use super::Message;
 use crate::ui::browser::{base_url, with_view_transition};
@@ -24,7 +25,8 @@ pub fn view_brand() -> Html {
     html! { <a class="brand" href={base_url()}>{view_logo()}{tr!("top.brand")}</a> }
 }
 
-/// Renders the switch between the lesson-only view and the workbench. `lesson_only` is the current choice.
+/// Renders the switch between showing a lesson on its own and inside the full simulator. `lesson_only` is the current
+/// choice.
 pub fn view_lesson_switch(lesson_only: bool) -> Html {
     let choice = |value: bool, name: &'static str| {
         let onclick = move |_: MouseEvent| {

@@ -10,7 +10,8 @@ use crate::ui::tools::{Message, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
-/// The views that can open without loading a chunk first. The console shows its own loading placeholder.
+/// The UI panels that can open without waiting for a lazily loaded Wasm chunk. The console does need a chunk, but shows
+/// its own placeholder while that loads.
 pub(super) const CORE_VIEWS: [ViewId; 5] = [
     ViewId::Stage,
     ViewId::Cut,
@@ -32,7 +33,7 @@ fn unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
     chunks.iter().copied().filter(|chunk| !chunk.is_loaded())
 }
 
-/// Returns whether a message is a navigation or layout message, rather than one for a tool or the player.
+/// Returns whether `message` is a navigation or layout message.
 fn is_navigation(message: &Message) -> bool {
     matches!(message, Message::Navigate(_) | Message::Layout(_))
 }
@@ -98,8 +99,8 @@ impl Page {
         needed.flat_map(unloaded).collect()
     }
 
-    /// Returns the chunks of the tools that a lesson step or embed displays. Lessons prefetch the workbench chunk
-    /// anyway.
+    /// Returns the Wasm chunks needed by the UI panels that the current lesson step or embedded app shows. For lessons
+    /// it omits `Chunk::Workbench`, which they prefetch anyway.
     fn visible_tool_chunks(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.embed_views);
         let console = lesson.shows_part(UiPart::Console) || shown.contains(&ViewId::Console);
@@ -109,7 +110,8 @@ impl Page {
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
     }
 
-    /// Returns the Wasm chunks to download now. If none is needed, returns the next workbench chunk as a prefetch.
+    /// Returns the Wasm chunks to download now. If none is needed yet, returns the next unloaded chunk of
+    /// `Chunk::FOR_WORKBENCH` to prefetch, except on the home page's playground and in an embedded app.
     pub fn chunks_to_load(&self) -> Vec<Chunk> {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.has_chunk_failed(*chunk);
         let blocking = self.blocking_chunks().into_iter();

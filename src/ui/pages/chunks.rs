@@ -75,10 +75,10 @@ macro_rules! chunk {
     };
 }
 
-/// Makes the whole lesson chunk reachable from the caller's chunk.
+/// References all entry points of the lesson Wasm chunk, so that wasm-split keeps the lesson code in one file.
 ///
-/// wasm-split writes one file for each set of chunks that share code. The workbench, incident page and prerenderer load
-/// the lesson chunk anyway, and its code compresses better as one file than as several.
+/// wasm-split writes one file for each set of chunks that share code. A chunk that used only part of the lesson code
+/// would split it into several files, which compress worse. The callers load the whole lesson chunk anyway.
 pub(crate) fn link_lesson_chunk() {
     std::hint::black_box(lesson::CODE);
 }
@@ -186,7 +186,7 @@ impl Chunk {
 }
 
 impl Page {
-    /// Passes a message to the tool that handles it. Returns the message back if no tool does.
+    /// Passes a message to the tool (UI panel) that handles it. Returns `Some(message)` if no tool handles it.
     pub(super) fn update_tool(&mut self, message: Message) -> Option<Message> {
         let (tools, player) = (&mut self.tools, &mut self.player);
         match message.chunk() {
@@ -202,7 +202,8 @@ impl Page {
         None
     }
 
-    /// Returns the message that continues a tool's background work, and the delay before sending it in milliseconds.
+    /// Returns the message that continues a UI panel's background work (such as a search), and the milliseconds to wait
+    /// before sending it. Returns `None` if there is no such work.
     pub fn background_work(&self) -> Option<(Message, u32)> {
         let mut loaded = TOOL_HOOKS.iter().filter(|hooks| hooks.chunk.is_loaded());
         loaded.find_map(|hooks| (hooks.background_work)(&self.tools))
@@ -226,7 +227,8 @@ macro_rules! tool_hooks {
     };
 }
 
-/// The chunks that contain tools. Until its chunk is loaded, a tool is in its initial state and needs no events.
+/// The entry points of each Wasm chunk that contains tools (UI panels). Callers skip unloaded chunks: their tools are
+/// still in the initial state, so they need no lifecycle events.
 const TOOL_HOOKS: [ToolHooks; 6] = [
     ToolHooks {
         chunk: Chunk::Core,
@@ -240,7 +242,7 @@ const TOOL_HOOKS: [ToolHooks; 6] = [
     tool_hooks!(Chunk::Incident, incident),
 ];
 
-/// Applies `event` to the tools of all loaded chunks.
+/// Sends a lifecycle event to every tool (UI panel) whose Wasm chunk is loaded.
 pub(super) fn apply_lifecycle(tools: &mut Tools, event: Lifecycle) {
     for hooks in TOOL_HOOKS.iter().filter(|hooks| hooks.chunk.is_loaded()) {
         (hooks.apply_lifecycle)(tools, event);

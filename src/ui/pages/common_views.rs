@@ -65,7 +65,8 @@ impl Page {
         request_form::view(form, &self.player, is_readable, !self.route.is_lesson())
     }
 
-    /// Renders the *Why?* explanation inside a lesson or the playground, which have no inspector.
+    /// Renders the explanation that a *Why?* button opens, as an inline section. It is for lessons and the home page,
+    /// which lack the side panel that normally shows explanations.
     pub(super) fn view_inline_explanation(&self) -> Html {
         let title = tr!("why.page.title");
         html! {
@@ -77,7 +78,8 @@ impl Page {
         }
     }
 
-    /// Returns the source of the image that the share panel's export buttons would save.
+    /// Returns the content that the share panel would export as an image: the cluster diagram, a ready-made SVG, or
+    /// nothing.
     fn exportable_image(&self) -> ImageSource {
         let is_lesson = self.route.is_lesson();
         let shows_summary = is_lesson && self.tools.lesson.shows_summary();

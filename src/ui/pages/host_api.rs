@@ -67,9 +67,10 @@ impl Page {
         self.process_host_calls();
     }
 
-    /// Executes the queued host calls in order. Calls wait while a lesson or run is loading, because they apply to it.
-    /// A call that needs an unloaded Wasm chunk blocks the queue until the chunk loads, and fails if it can't be
-    /// loaded.
+    /// Executes the queued calls from the host page (around the iframe) in order.
+    ///
+    /// The queue waits while a lesson or run is loading, so that later calls act on the loaded content. It also waits
+    /// while the next call's Wasm chunk loads. If that chunk can't be loaded, the call fails.
     pub fn process_host_calls(&mut self) {
         while !self.tools.lesson.is_loading() && self.tools.share.open_progress().is_none() {
             if let Some((id, load_error)) = self.host_calls.loading.take() {
@@ -116,7 +117,8 @@ impl Page {
         self.refresh();
     }
 
-    /// Starts loading a lesson by name, or a run from its text. The call `id` gets its response when loading ends.
+    /// Starts loading `source`, which is a lesson name or a simulation run as text. `id` identifies the host page's
+    /// request, which is answered when loading ends.
     fn load_lesson_or_run(&mut self, id: f64, source: &str) {
         if is_recording(source) {
             self.host_calls.loading = Some((id, |page| page.tools.share.error()));

@@ -19,7 +19,7 @@ pub enum Gesture {
     PointerLeave,
     /// The pointer position, and the horizontal and vertical scroll distance in pixels.
     Wheel(Point, f64, f64),
-    /// Scales the visible time span by this many thousandths: less than 1000 zooms in.
+    /// Multiplies the visible time span by `n / 1000`, so values below 1000 zoom in.
     Zoom(u64),
     /// Pans by this many thousandths of the chart's width; negative is left.
     Pan(i32),

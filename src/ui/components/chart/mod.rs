@@ -57,7 +57,7 @@ pub struct ChartConfig {
     /// The prefix of the ids of the chart's buttons and SVG clip path.
     pub id_prefix: &'static str,
     pub aria_label: Key,
-    /// The message that reports how many items (`{n}`) are not drawn.
+    /// The translation key of the notice that some items are not drawn. Its placeholder `{n}` is their number.
     pub omitted_text: Key,
     pub can_export: bool,
 }
@@ -75,7 +75,7 @@ pub struct ChartProps {
     /// Whether to show the zoom-to-fit button.
     pub can_zoom_to_fit: bool,
     pub on_gesture: Callback<Gesture>,
-    /// Whether clicking a member's lane label moves the keyboard focus as well as selecting the member.
+    /// Whether selecting a member by clicking its lane label also moves the keyboard focus to its command buttons.
     pub focus_on_select: bool,
 }
 

@@ -134,8 +134,8 @@ impl ChartViewport {
         GestureResult::Unchanged
     }
 
-    /// Returns the fixed point of a zoom as a fraction of the plot's width: the playhead if the chart follows it,
-    /// otherwise `at`.
+    /// Returns the x position to zoom around, as a fraction of the plot's width. This is the playhead's position if
+    /// `follows_playhead` is set, and otherwise `at`.
     fn zoom_anchor(&self, at: Point, now: SimTime) -> f64 {
         let plot = self.plot();
         let follows = self.follows_playhead;
