@@ -61,8 +61,8 @@ pub fn leader_changes(session: &Session) -> Vec<LeaderChange> {
     changes
 }
 
-/// Lays out the lesson timeline as far as the student has `seen` it, with the playhead at `current` in lesson step
-/// `step`.
+/// Lays out the lesson's progress bar. Periods with and without a leader are shown only up to `seen`, the furthest
+/// position that the student has watched. `step` is the current lesson step, and `current` the playhead's position.
 pub fn timeline(
     played: &PlayedLesson,
     changes: &[LeaderChange],

@@ -2,13 +2,14 @@
 
 use quorum_words::{Language, language};
 
-/// The prefix of an FAQ entry's name. Any other name without a dot refers to a course lesson.
+/// The prefix that marks a lesson name as an FAQ entry, as in `questions/two-leaders`.
 const FAQ_PREFIX: &str = "questions/";
 
-/// Returns the URL of a lesson's Markdown source in the current language, followed by the fallback URL.
+/// Returns two URLs for a lesson's Markdown source: one for the current language, and a fallback.
 ///
-/// `keys` names a course lesson, `questions/two-leaders` an FAQ entry, and a name with a dot a file. A file named after
-/// a language code, such as `mine/first/en.md`, has its translations in the same folder. Translations share one script.
+/// `name` is a course lesson (`keys`), an FAQ entry (`questions/two-leaders`) or, if it contains a dot, a file path. If
+/// the file is named after a language, as in `mine/first/en.md`, its translations are in the same folder. All
+/// translations of a lesson contain the same simulation script.
 pub fn source_urls(name: &str) -> [String; 2] {
     let code = language().code();
     let Some((file, extension)) = name.rsplit_once('.') else {
@@ -35,8 +36,8 @@ fn is_language_code(name: &str) -> bool {
     Language::ALL.map(Language::code).contains(&name)
 }
 
-/// Returns the name of the lesson that the link `../OTHER/en.md` in the lesson `current` points to. Links in an FAQ
-/// entry point to FAQ entries, and all others to course lessons.
+/// Resolves a Markdown link `../{other}/en.md` in the lesson named `current`, and returns the linked lesson's name. The
+/// target is an FAQ entry if `current` is one, and a course lesson otherwise.
 pub fn resolve_link(current: &str, other: &str) -> String {
     match current.split_once(FAQ_PREFIX) {
         Some(("", _)) => format!("{FAQ_PREFIX}{other}"),
