@@ -18,13 +18,13 @@ use quorum_script::{Maintenance, StatementKind};
 use quorum_timeline::Session;
 use std::iter::zip;
 
-/// Plays a lesson from start to end and returns the problems found. [`check_file`] also checks decision questions.
+/// Plays a lesson from start to end and returns the problems found. [`check_file`] runs additional checks.
 pub fn check(lesson: &Lesson) -> Vec<Lint> {
     lint_lesson(lesson, &[])
 }
 
-/// Lints a lesson like [`check`], and also plays each wrong answer of a decision question with its Raft rule disabled.
-/// `text` is the Markdown source of `lesson`.
+/// Lints a lesson like [`check`]. Also plays every quiz answer that breaks a Raft rule, with that rule disabled. `text`
+/// is the Markdown source of `lesson`.
 pub fn check_file(lesson: &Lesson, text: &str) -> Vec<Lint> {
     lint_lesson(lesson, &Lesson::parse_extras(text))
 }
@@ -60,15 +60,15 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
     lints
 }
 
-/// Reports highlights in a step's text whose target does not exist or is not visible.
+/// Reports members and other elements that a step's text highlights, but that don't exist or aren't visible.
 fn check_highlights(step: &Step, played: &PlayedStep, session: &mut Session) -> Vec<Lint> {
     let mut lints = check_member_references(step, played);
     lints.extend(check_visibility(step, played, session));
     lints
 }
 
-/// Reports a task whose solution needs a tool (UI panel) that no step has opened yet. The workbench shows every tool,
-/// but an embedded lesson shows only the tools that it names.
+/// Reports a task whose solution needs a UI panel that no step has opened yet. The full app shows every panel, but a
+/// lesson embedded in another page shows only the panels that it opens.
 fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     let step = &lesson.steps[index];
     step.task.as_ref()?;
@@ -84,8 +84,8 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     Some(Lint::at_step(step, message))
 }
 
-/// Returns the `show` keyword of the simplest tool (UI panel) with which a student can perform a script statement, and
-/// all tools that can. Returns `None` if the statement needs no tool, for example an action on the cluster diagram.
+/// Returns the UI panels with which a student can perform a script statement, as (keyword of the simplest panel, all
+/// suitable panels). Returns `None` if no panel is needed, as for an action on the cluster diagram.
 fn required_tools(kind: &StatementKind) -> Option<(&'static str, &'static [UiPart])> {
     match kind {
         StatementKind::Request { .. } => Some(("write", &[UiPart::Write, UiPart::Console])),
@@ -100,7 +100,8 @@ fn required_tools(kind: &StatementKind) -> Option<(&'static str, &'static [UiPar
     }
 }
 
-/// Reports highlights that match no member, or whose label (such as "infra2") names a different member.
+/// Reports links in a step's text that should highlight a member but match none, or match the wrong one: for example, a
+/// link labelled "infra2" that highlights infra1.
 fn check_member_references(step: &Step, played: &PlayedStep) -> Vec<Lint> {
     let mut lints = Vec::new();
     for HighlightedText { text, halos } in played.highlighted_texts(step) {

@@ -30,7 +30,7 @@ pub struct PlayedDecision {
 /// A replay of a lesson step's script with one Raft rule disabled.
 #[derive(Clone, Debug)]
 pub(super) struct RuleOffRun {
-    /// The replayed run, which ends at the time of the step's stop position.
+    /// The replayed run. It ends at the simulated time at which the lesson step pauses to show the quiz feedback.
     pub(super) session: Session,
     /// The first difference from the original run, or `None` if the runs are identical.
     pub(super) divergence: Option<Divergence>,
@@ -93,7 +93,8 @@ impl RuleOffRun {
         })
     }
 
-    /// Returns `original` with its positions, actions and feedback highlights recomputed for the run without the rule.
+    /// Returns a copy of `original` whose positions, actions and feedback highlights refer to this run, in which a Raft
+    /// rule is disabled.
     pub(super) fn locate_step(&mut self, step: &Step, original: &PlayedStep) -> PlayedStep {
         let session = &mut self.session;
         session.go_live();
@@ -120,9 +121,9 @@ impl RuleOffRun {
     }
 }
 
-/// Advances `session` to the time of a position in `other`, including as many trace events at that exact time as
-/// `other` has up to the position. Step numbers aren't comparable between the runs, since a rule may have its own
-/// timer.
+/// Advances `session` to the point that corresponds to the given position in `other`. Several trace events can share a
+/// timestamp, so this matches both the time and the number of events at that time. Step numbers can't be used:
+/// disabling a Raft rule may remove a timer, which shifts them.
 fn advance_to_match(session: &mut Session, other: &Session, Position { step, time }: Position) {
     let events = other.branch_trace().between(time, time.after(1));
     let wanted = events.take_while(|event| event.step <= step).count();
@@ -162,7 +163,7 @@ impl Divergence {
         both.min_by_key(|difference| (difference.time, difference.shared_events))
     }
 
-    /// Moves the playhead of either run to just before the divergence, and returns the new position.
+    /// Seeks `session` to just before the two runs diverge, and returns the new position. It may hold either run.
     fn seek_before(&self, session: &mut Session) -> Position {
         let last = self.shared_events.checked_sub(1);
         let last = last.and_then(|last| session.branch_trace().get(last));

@@ -1,5 +1,5 @@
-//! Step epilogues: the text below a lesson step's script. Students read it while the simulation run continues after
-//! their quiz answer, or once they have completed the task.
+//! Step epilogues: the text below a lesson step's script. An epilogue is shown after a task is completed, or while the
+//! simulation plays on after a quiz question has been answered.
 
 use super::markdown::Section;
 use super::parser::step_sections;

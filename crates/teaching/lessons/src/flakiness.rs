@@ -9,15 +9,15 @@ use quorum_timeline::Session;
 
 /// The number of attempts simulated for each puzzle.
 const SIMULATED_STUDENTS: u64 = 60;
-/// The offset between the start times of consecutive attempts. Together the attempts span several heartbeats and more
-/// than one election timeout.
+/// The additional delay with which each simulated student starts a puzzle, relative to the previous student. The start
+/// times thus cover several heartbeats and more than one election timeout.
 const START_STAGGER_US: u64 = 7_300;
-/// The minimum and the spread of the simulated time that a student spends reading between two moves. At the default
+/// The simulated time that a student spends reading between two moves, as (minimum, maximum extra). At the default
 /// speed, one wall-clock second is 20 ms of simulated time, or 200 ms while no message is in flight.
 const READING_DELAY_US: (u64, u64) = (20_000, 230_000);
 /// The simulated time to wait for the goal after the last move.
 const GOAL_TIMEOUT_US: u64 = 5_000_000;
-/// The simulated time after which the last goal must still hold.
+/// The simulated time to wait after a puzzle is solved before checking that its last goal still holds.
 const MIN_GOAL_HOLD_US: u64 = 2_000_000;
 /// The simulated time between two checks of the puzzle's goals.
 const POLL_INTERVAL_US: u64 = 2_000;
@@ -127,7 +127,7 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
     }
 }
 
-/// Advances the session by `us` microseconds, stopping early if the guide freezes time.
+/// Advances the session by `us` microseconds. Stops early if the puzzle freezes time to wait for the student's move.
 fn advance_until_frozen(us: u64, guide: &mut Guide, session: &mut Session) {
     let until = session.now().after(us);
     while session.now() < until {

@@ -4,9 +4,9 @@ use super::lesson::Goal;
 use quorum_script::NameBindings;
 use quorum_timeline::{BranchId, Moment, Position, Session, TraceCursor};
 
-/// A tracker that checks a task's goals after every simulation step, including those between two animation frames.
+/// A tracker that checks a task's goals after every simulation step, not just once per animation frame.
 ///
-/// A goal counts if it holds at any one moment after the previous goal was reached, since a state such as two
+/// Goals are reached in order, and each needs to hold only for an instant. This matters because a state such as two
 /// simultaneous candidates may last no longer than one message delay.
 #[derive(Clone, Debug)]
 pub(super) struct GoalTracker {
@@ -33,8 +33,9 @@ impl GoalTracker {
         self.reached
     }
 
-    /// Checks the simulation steps since the last call, and returns the position of the latest newly reached goal, if
-    /// any. After a branch switch or a rewind, rechecks from the start of the task, which the branch must include.
+    /// Checks the goals at each simulation step since the last call. Returns the position of the last newly reached
+    /// goal, if any. After a branch switch or a rewind, starts over from the beginning of the task, so the session's
+    /// current branch must contain that point.
     pub(super) fn update(
         &mut self,
         session: &Session,

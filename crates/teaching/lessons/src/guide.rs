@@ -40,9 +40,9 @@ pub struct Guide {
     phase: StepPhase,
     /// The index of the answer chosen for the current step's quiz question.
     answer: Option<usize>,
-    /// The puzzle, decision and `explain` data of each step. Empty until [`Guide::load_extras`] is called.
+    /// Each step's parsed data beyond [`Step`], such as its puzzle. Empty until [`Guide::load_extras`] is called.
     extras: Vec<StepExtras>,
-    /// The current step's decision point, if the step is a decision question.
+    /// The member that the student answers as in the current quiz question, if any, and the moment it decides.
     decision: Option<PlayedDecision>,
     /// The Raft rule that the chosen answer breaks, and the step as played with that rule disabled.
     rule_off: Option<(Rule, PlayedStep)>,
@@ -50,15 +50,16 @@ pub struct Guide {
     session_generation: u64,
     /// The most recently replaced session in which the student had acted.
     replaced_session: Option<Box<Session>>,
-    /// The indices into the task's hints of those revealed for the next goal.
+    /// The hints revealed so far for the task's next goal, as indices into the task's list of hints.
     revealed_hints: Vec<usize>,
-    /// Whether the run has already auto-paused in this step to keep the cluster matching the step's text.
+    /// Whether the simulation has already paused itself in this step because the step's text was about to go out of
+    /// date.
     has_auto_paused: bool,
     /// The time freeze that lasts until the student acts, or `None` while time advances.
     freeze: Option<TimeFreeze>,
     /// The branch on which the student can act freely, or `None` while the lesson's script is playing.
     sandbox: Option<SandboxBranch>,
-    /// The goal progress of the *Show me* demonstration.
+    /// The tracker of the goals reached while the task's reference solution plays (the *Show me* button).
     demo_goals: Option<GoalTracker>,
     /// The run in which the student solved the current task, truncated at the moment of completion.
     solved_run: Option<Recording>,
@@ -102,9 +103,11 @@ impl Guide {
         guide
     }
 
-    /// Loads the puzzles and decision questions from the lesson's Markdown source; until then they behave as ordinary
-    /// tasks and questions. Call this after [`Guide::new`], [`Guide::resume`] and [`Guide::translate`]. Returns whether
-    /// the current step was restarted because its decision changed.
+    /// Loads puzzles and decision questions (quiz questions answered as one Raft member) from the lesson's Markdown
+    /// source. Until then, they behave as ordinary tasks and questions. Call this after [`Guide::new`],
+    /// [`Guide::resume`] and [`Guide::translate`].
+    ///
+    /// If loading adds or changes the current step's decision question, restarts the step and returns `true`.
     pub fn load_extras(&mut self, text: &str, session: &mut Session) -> bool {
         let (were_known, before) = (!self.extras.is_empty(), self.decision_key());
         self.extras = Lesson::parse_extras(text);
@@ -157,8 +160,8 @@ impl Guide {
         &self.lesson.steps[self.step]
     }
 
-    /// Returns the current step's positions and highlights. If the chosen answer breaks a Raft rule, they refer to the
-    /// run with that rule disabled.
+    /// Returns the current step as played in the simulation run. If the chosen quiz answer breaks a Raft rule, returns
+    /// the step as played with that rule disabled.
     pub fn played_step(&self) -> &PlayedStep {
         match &self.rule_off {
             Some((_, played)) => played,
@@ -223,7 +226,7 @@ impl Guide {
         self.answer
     }
 
-    /// Returns the feedback for the chosen quiz answer, or `None` unless playback has stopped to show the outcome.
+    /// Returns the feedback for the chosen quiz answer while playback is paused on the outcome, and `None` otherwise.
     pub fn feedback(&self) -> Option<HighlightedText<'_>> {
         if self.phase != StepPhase::Stopped {
             return None;

@@ -19,11 +19,11 @@ pub enum UiPart {
     Timeline,
     /// `console`: the `etcdctl` console.
     Console,
-    /// `futures`: the chart of failure scenarios for the latest write.
+    /// `futures`: the chart that shows which combinations of member failures the latest write would survive.
     #[doc(alias = "FailureScenarios")]
     Futures,
-    /// `pods`: the Pods of the Kubernetes demo. The demo's parts are in the cluster diagram, so no task has to open
-    /// them.
+    /// `pods`: the Pods of the Kubernetes demo. Like the demo's other parts, they are drawn in the cluster diagram, so
+    /// there is no panel to open first.
     Pods,
     /// `api-server`: the API server of the Kubernetes demo.
     ApiServer,

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// The maximum length of a student's free-text answer to an `explain` question.
 pub const MAX_EXPLANATION_CHARS: usize = 10_000;
 
-/// The URL fragment parameter that holds a homework's encoded runs and free-text answers.
+/// The URL fragment parameter of a homework link that holds the student's simulation runs and free-text answers.
 const FRAGMENT_KEY: &str = "p";
 
 /// The separator between the entries of a homework link's payload. No entry contains it.

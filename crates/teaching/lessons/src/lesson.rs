@@ -34,10 +34,11 @@ pub struct Step {
     pub text: Text,
     pub question: Option<Question>,
     pub task: Option<Task>,
-    /// The indices of the statements in [`Lesson::script`] that play up to the step's stop position. May be empty.
+    /// The step's first script block, as indices of statements in [`Lesson::script`]. May be empty.
     #[doc(alias = "script")]
     pub story: Range<usize>,
-    /// The indices of the statements in the step's second script block, which play after the stop. May be empty.
+    /// The step's second script block, as indices of statements in [`Lesson::script`]. It plays after the pause that
+    /// follows the first block. May be empty.
     #[doc(alias = "continuation")]
     pub rest: Range<usize>,
 }
@@ -49,7 +50,8 @@ impl Lesson {
         steps.filter(|step| step.is_interactive()).count()
     }
 
-    /// Returns the index of the `start` statement that creates a step's cluster, or `None` for the first cluster.
+    /// Returns the index of the `start` statement that creates the cluster used by `step`. Returns `None` if the step
+    /// uses the initial cluster, which is started above the lesson's first step.
     pub(super) fn cluster_start(&self, step: usize) -> Option<usize> {
         let before = &self.script.statements[..self.steps.get(step)?.story.start];
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
@@ -60,7 +62,7 @@ impl Lesson {
         self.cluster_start(0) == self.cluster_start(self.steps.len().saturating_sub(1))
     }
 
-    /// Returns each link to another lesson as the line number of the linking step and the target lesson's name.
+    /// Returns the links to other lessons, each as (line number of the step with the link, name of the linked lesson).
     pub fn linked_lessons(&self) -> Vec<(usize, &str)> {
         let spans = self.steps.iter().flat_map(|step| {
             let texts = step.texts();
@@ -160,7 +162,7 @@ pub(super) struct StepExtras {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Decision {
     pub(super) member: Target,
-    /// For each answer, the Raft rule that is disabled when the answer is played, if any.
+    /// For each quiz answer, the Raft rule that it breaks, if any. Choosing the answer disables that rule.
     pub(super) broken_rules: Vec<Option<Rule>>,
     pub(super) moral: Option<Moral>,
 }

@@ -28,8 +28,8 @@ impl Lint {
     }
 }
 
-/// Reports `message` at each step whose extras `differ` between the Markdown sources of two translations. Reports
-/// nothing if either source has errors.
+/// Compares the [`StepExtras`] of two translations of a lesson, given as Markdown. Reports `message` at each step for
+/// which `differ` returns `true`. Reports nothing if either translation has errors.
 pub(super) fn compare_extras(
     source: &str,
     other: &str,

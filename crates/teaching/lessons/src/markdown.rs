@@ -32,8 +32,8 @@ pub(super) struct Heading {
 
 /// A fenced code block with a special meaning in lessons, such as a script, a quiz question or a task.
 pub(super) struct Fence {
-    /// The block's lowercase language tag, such as `quorum`. `puzzle` is normalized to `do`, and a `quorum` block that
-    /// starts a step's own cluster to `cluster`.
+    /// The block's lowercase language tag, such as `quorum`. Two tags are rewritten: `puzzle` becomes `do`, and
+    /// `quorum` becomes `cluster` if the block starts a new cluster for its step.
     pub(super) tag: String,
     pub(super) is_puzzle: bool,
     pub(super) bytes: Range<usize>,

@@ -34,8 +34,8 @@ pub(super) fn step_sections(lesson: &str) -> impl Iterator<Item = Section<'_>> {
 
 /// The state of parsing one lesson file.
 ///
-/// A text can refer to members by names that earlier script statements have bound. Each step is therefore parsed in
-/// this order: its text, its script up to the stop position, and then the feedback for its quiz answers.
+/// Prose can refer to a member by a name that an earlier `let` statement of the script has defined. Each step is
+/// therefore parsed in display order: its text, its first script block, and then the feedback for its quiz answers.
 struct Parser<'a> {
     source: Source<'a>,
     script: LineParser,
@@ -51,12 +51,12 @@ impl Lesson {
         Lesson::parse_with_extras(text).map(|(lesson, _)| lesson)
     }
 
-    /// Parses each step's puzzle, decision and `explain` data. Returns an empty list if the lesson has errors.
+    /// Parses only the [`StepExtras`] of each step in a lesson. Returns an empty list if the lesson has errors.
     pub(super) fn parse_extras(text: &str) -> Vec<StepExtras> {
         Lesson::parse_with_extras(text).map_or_else(|_| Vec::new(), |(_, extras)| extras)
     }
 
-    /// Parses a lesson together with each step's puzzle, decision and `explain` data.
+    /// Parses a lesson like [`Lesson::parse`], and also returns the [`StepExtras`] of each step.
     pub(super) fn parse_with_extras(text: &str) -> Result<(Lesson, Vec<StepExtras>), ScriptErrors> {
         let size = text.len();
         if size > MAX_LESSON_BYTES {

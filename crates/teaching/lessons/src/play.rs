@@ -27,13 +27,14 @@ pub struct PlayedStep {
     pub stop: Position,
     /// The position at which the next step starts.
     pub end: Position,
-    /// The microseconds after `from` for which the step's text stays accurate: no member changes its role, term or log.
+    /// The time for which the step's text stays accurate: from `from` until a member would change its role, term or
+    /// log.
     #[doc(alias = "stable_duration_us")]
     pub calm_us: u64,
     /// The positions between `from` and `end` at which a `wait until` statement was satisfied. The UI may slow playback
     /// just before each one.
     pub moments: Vec<Position>,
-    /// The script's actions between `from` and `stop`. For a task, they are the solution that *Show me* plays.
+    /// The script's actions between `from` and `stop`. In a step with a task, they are the reference solution.
     pub actions: Vec<RecordedAction>,
     /// The resolved highlights of the step's main text.
     pub text: Vec<Highlight>,
@@ -41,7 +42,7 @@ pub struct PlayedStep {
     pub question: Vec<Highlight>,
     /// The resolved highlights of each of the task's hints.
     pub hints: Vec<Vec<Highlight>>,
-    /// The highlights of each quiz answer's feedback, resolved at `stop`.
+    /// The highlights of each quiz answer's feedback, resolved against the cluster's state at the position `stop`.
     #[doc(alias = "feedback")]
     pub replies: Vec<Vec<Highlight>>,
     /// The members bound to the script's `let` names at `from`.
@@ -86,7 +87,7 @@ pub enum Highlight {
 }
 
 /// Plays a lesson's script to its end and rewinds the session to the first step. If the lesson uses several clusters,
-/// the session holds the first step's.
+/// the returned session simulates the cluster of the first step.
 ///
 /// # Errors
 /// Returns the first failing statement, with its line number in the lesson's Markdown file.
@@ -94,7 +95,7 @@ pub fn play(lesson: &Lesson) -> Result<(Session, PlayedLesson), Failure> {
     play_for_step(lesson, 0)
 }
 
-/// Plays a lesson like [`play`], but returns the session of step `wanted`'s cluster, rewound to that step.
+/// Plays a lesson like [`play`], but rewinds to step `wanted`. The returned session simulates that step's cluster.
 pub(super) fn play_for_step(
     lesson: &Lesson,
     wanted: usize,
@@ -121,7 +122,7 @@ pub(super) fn play_for_step(
     Ok((session, PlayedLesson { branch, steps }))
 }
 
-/// Plays only the cluster that the given step uses, to its end. Returns `None` if the script fails.
+/// Plays only the part of a lesson's script that runs on the given step's cluster. Returns `None` if the script fails.
 pub(super) fn play_step_cluster(lesson: &Lesson, step: usize) -> Option<Session> {
     let start = lesson.cluster_start(step);
     let mut steps = lesson.steps.iter().enumerate();
@@ -204,7 +205,7 @@ fn play_step(
     })
 }
 
-/// Returns the microseconds for which all members keep their role, term and log without input, up to `LOOKAHEAD_US`.
+/// Returns the microseconds until a member would change its role, term or log if nobody acted, at most `LOOKAHEAD_US`.
 fn stable_duration_us(session: &Session) -> u64 {
     const LOOKAHEAD_US: u64 = 3_000_000;
     let state = |world: &World| -> Vec<_> {

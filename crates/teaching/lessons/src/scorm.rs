@@ -23,8 +23,8 @@ pub struct PackagedLesson {
 /// The static files that every SCORM package needs: the single-file app and the script that reports progress.
 pub const SCORM_ASSETS: [&str; 2] = ["quorum.html", "scorm.js"];
 
-/// Builds a SCORM package as a ZIP archive. `files` holds the names and contents of the [`SCORM_ASSETS`] and of any
-/// lessons that are not built into the app, the latter named as in `lessons`.
+/// Builds a SCORM package as a ZIP archive. `files` holds (name, content) pairs for the [`SCORM_ASSETS`] and for each
+/// lesson that is not built into the app. A lesson's file name must equal its [`PackagedLesson::name`].
 ///
 /// # Errors
 /// Fails if a file name is too long for a ZIP archive.

@@ -19,7 +19,8 @@ const MAX_NAME_CHARS: usize = 80;
 /// The characters to percent-encode in a link parameter: all except ASCII letters, digits, `-`, `_` and `.`.
 const ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 
-/// The maximum number of simulation steps in a submitted run after its task starts: a few minutes of a busy cluster.
+/// The maximum number of simulation steps in a submitted run, counted from the start of the task. A busy cluster takes
+/// this many steps in a few simulated minutes.
 const MAX_REPLAY_STEPS: u64 = 500_000;
 
 /// A student's solution to one lesson task, with the simulation run to replay for grading.
@@ -192,7 +193,8 @@ impl Submission {
         }
     }
 
-    /// Grades the run against one version of the lesson. Also returns whether the graded position is the run's end.
+    /// Grades the run against one version of the lesson. The `bool` is `false` if the run continues after solving the
+    /// task, which suggests that it was recorded for another version.
     fn grade_against(
         &self,
         lesson: &Lesson,

@@ -6,8 +6,8 @@ use super::highlight::HighlightTarget;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Text {
     pub blocks: Vec<Block>,
-    /// The targets to highlight while the text is shown, taken from its links and its `look` block. There are at most
-    /// [`MAX_HIGHLIGHTS`](super::MAX_HIGHLIGHTS), and [`Link::Mark`] indexes into this list.
+    /// The elements to highlight while the text is shown: those that it links to, plus any listed in a fenced `look`
+    /// block. There are at most [`MAX_HIGHLIGHTS`](super::MAX_HIGHLIGHTS), and [`Link::Mark`] indexes into this list.
     #[doc(alias = "highlight_targets")]
     pub marks: Vec<HighlightTarget>,
 }

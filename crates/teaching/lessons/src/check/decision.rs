@@ -1,5 +1,7 @@
-//! Lints decision questions: disabling an answer's Raft rule must first affect the deciding member, and translations
-//! must name the same member and rules.
+//! Lints decision questions: quiz questions that the student answers as one Raft member.
+//!
+//! A wrong answer may disable a Raft rule, and that member must be the first to behave differently as a result. All
+//! translations must name the same member and rules.
 
 use super::check_highlights;
 use crate::decision::{Divergence, RuleOffRun};
@@ -9,7 +11,7 @@ use crate::play::PlayedStep;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-/// Lints a decision question by playing each answer in its own simulation run.
+/// Lints a quiz question that the student answers as one Raft member, by simulating the outcome of each answer.
 pub(super) fn check_decision(
     step: &Step,
     played: &PlayedStep,
@@ -41,8 +43,8 @@ pub(super) fn check_decision(
     lints
 }
 
-/// Returns an error message unless the first effect of disabling a Raft rule is an action of `member` after the
-/// question is asked. `prior_events` is the number of trace events before the question.
+/// Checks that disabling a Raft rule changes `member`'s behavior before anything else, and only after the quiz question
+/// is asked. Returns an error message otherwise. `prior_events` is the number of trace events before the question.
 fn divergence_error(
     first: Option<&Divergence>,
     member: NodeId,
@@ -65,7 +67,8 @@ fn divergence_error(
     ))
 }
 
-/// Clears the feedback highlights of every answer except `choice`, since other answers are shown in other runs.
+/// Clears the feedback highlights of every quiz answer except `choice`. Each answer may have its own simulation run, so
+/// its highlights must be checked against that run only.
 fn keep_choice_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
     for (other, highlights) in played.replies.iter_mut().enumerate() {
         highlights.retain(|_| other == choice);
@@ -73,7 +76,8 @@ fn keep_choice_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
     played
 }
 
-/// Reports decision questions that differ between two translations of a lesson. Line numbers refer to `lesson`.
+/// Reports quiz questions answered as a Raft member that differ between two translations of a lesson, for example in
+/// the member or the Raft rules that they name. Line numbers refer to `lesson`.
 pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Lint> {
     let key = |extras: &StepExtras| {
         let decision = extras.decision.clone()?;

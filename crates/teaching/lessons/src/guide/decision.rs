@@ -9,7 +9,8 @@ use quorum_script::Target;
 use quorum_timeline::{Position, Session};
 
 impl Guide {
-    /// Returns the current step's decision point if the step is a decision question, whether answered or not.
+    /// Returns the member that the student answers as in the current quiz question, and the moment it decides. Returns
+    /// `None` if the step has no such question. Answering does not change the result.
     pub fn decision(&self) -> Option<&PlayedDecision> {
         self.decision.as_ref()
     }
@@ -20,12 +21,12 @@ impl Guide {
         self.rule_off.as_ref().map(|(rule, _)| *rule)
     }
 
-    /// Returns the closing takeaway of the given step, if the step is a decision question that has one.
+    /// Returns the given step's closing takeaway, if any. Only questions answered as a Raft member can have one.
     pub fn moral(&self, step: usize) -> Option<&Moral> {
         self.extras.get(step)?.decision.as_ref()?.moral.as_ref()
     }
 
-    /// Returns whether any step of the lesson is a decision question.
+    /// Returns whether the lesson has a quiz question that the student answers as one Raft member.
     pub fn has_decisions(&self) -> bool {
         self.extras.iter().any(|step| step.decision.is_some())
     }
@@ -34,7 +35,8 @@ impl Guide {
         self.extras.get(self.step)?.decision.as_ref()
     }
 
-    /// Returns the current step's deciding member and the Raft rule that each answer breaks, for detecting changes.
+    /// Returns the member that the student answers as in the current quiz question, and the Raft rule that each answer
+    /// breaks. [`Guide::load_extras`] compares this value to detect that the question has changed.
     pub(super) fn decision_key(&self) -> Option<(Target, Vec<Option<Rule>>)> {
         let decision = self.parsed_decision()?;
         Some((decision.member.clone(), decision.broken_rules.clone()))
@@ -48,7 +50,8 @@ impl Guide {
         }
     }
 
-    /// Sets `self.decision` to the decision point of the newly opened step, or to `None` if it has none.
+    /// Updates `self.decision` for a newly opened step. If the student answers its quiz question as a Raft member,
+    /// finds the moment at which that member decides; otherwise clears the field.
     pub(super) fn locate_decision(&mut self, session: &mut Session) {
         self.decision = None;
         if self.phase == StepPhase::Asking && self.parsed_decision().is_some() {
@@ -59,7 +62,7 @@ impl Guide {
         }
     }
 
-    /// Replaces the session with a run in which the Raft rule that answer `choice` breaks, if any, is disabled.
+    /// If quiz answer `choice` breaks a Raft rule, replaces the session with a run in which that rule is disabled.
     pub(super) fn switch_to_rule_off_run(&mut self, choice: usize, session: &mut Session) {
         let parsed = self.decision.as_ref().and(self.parsed_decision());
         if let Some(rule) = parsed.and_then(|decision| *decision.broken_rules.get(choice)?)
@@ -70,7 +73,8 @@ impl Guide {
         }
     }
 
-    /// Recomputes the feedback highlights in the run with a Raft rule disabled, since their order depends on language.
+    /// Recomputes the highlights of the quiz feedback if the chosen answer has disabled a Raft rule. Highlights are
+    /// stored in text order, which can change when the lesson is translated.
     pub(super) fn refresh_rule_off_highlights(&mut self) {
         if let Some(rule) = self.broken_rule()
             && let Some(mut run) = self.play_without_rule(rule)

@@ -80,7 +80,7 @@ impl Guide {
         is_student.then(|| (session.current_branch(), session.position()))
     }
 
-    /// Returns whether the current step offers a way back to the run in which the student worked on the previous task.
+    /// Returns whether the UI should offer to return to the student's own simulation run from the previous task.
     pub fn has_student_run(&self) -> bool {
         self.student_run.is_some() && !self.has_step_started()
     }

@@ -7,11 +7,11 @@ pub enum StepPhase {
     Reading,
     /// A quiz question is waiting for the student's answer.
     Asking,
-    /// The step's script is playing up to its stop position.
+    /// The step's first script block is playing.
     Playing,
-    /// Playback has paused at the step's stop position, and the feedback for the quiz answer, if any, is shown.
+    /// Playback has paused after the step's first script block. The feedback for the quiz answer, if any, is shown.
     Stopped,
-    /// The rest of the step's script is playing, from the stop position to the next step.
+    /// The step's second script block is playing, after which the next step opens.
     #[doc(alias = "Continuing")]
     GoingOn,
     /// The student is working on the step's task.
@@ -22,7 +22,7 @@ pub enum StepPhase {
     Showing,
     /// The step's task is complete.
     Done {
-        /// Whether the student solved the task, as opposed to watching *Show me*.
+        /// Whether the student solved the task, as opposed to watching the reference solution.
         #[doc(alias = "by_student")]
         by_learner: bool,
     },
@@ -44,7 +44,7 @@ pub enum ForwardLabel {
     Next,
     /// *Skip*: skips a quiz question, a task or the current playback.
     Skip,
-    /// *Continue*: resumes playback from the step's stop position.
+    /// *Continue*: resumes playback after the pause that follows the step's first script block.
     #[doc(alias = "Continue")]
     GoOn,
     /// Opens the next lesson.
@@ -54,9 +54,10 @@ pub enum ForwardLabel {
 /// A change detected by [`Guide::poll`](super::Guide::poll). The UI announces it and may pause the simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GuideEvent {
-    /// Playback has reached the step's stop position, which shows the outcome of the quiz question.
+    /// Playback has paused after the step's first script block, to show the outcome of the quiz question.
     Stopped,
-    /// The run has auto-paused while the student was reading, before the cluster stops matching the step's text.
+    /// The simulation has paused itself while the student was reading, because the cluster was about to change and
+    /// would no longer match the step's text.
     #[doc(alias = "AutoPaused")]
     Rested,
     /// The next step has opened, or the lesson has finished.

@@ -48,7 +48,8 @@ impl Guide {
         self.seek_lesson_run(from, session);
     }
 
-    /// Seeks to the moment that the step's text describes and forks a sandbox branch on which the student can act.
+    /// Seeks to the position at which the current phase pauses, and forks a branch there. The student can act on this
+    /// sandbox branch without changing the lesson's own run.
     pub(super) fn pause_in_sandbox(&mut self, session: &mut Session) {
         self.seek_lesson_run(self.target_position(), session);
         session.fork();
@@ -57,7 +58,8 @@ impl Guide {
         self.maybe_freeze(session);
     }
 
-    /// Switches the session to the lesson's own branch and seeks to `to`. Deletes the sandbox branch if it is unused.
+    /// Switches the session to the lesson's own branch and seeks to `to`. Deletes the branch that was forked for the
+    /// student's experiments, unless the student has acted on it.
     pub(super) fn seek_lesson_run(&mut self, to: Position, session: &mut Session) {
         if session.switch_branch(self.played.branch).is_err() {
             // The student has deleted the lesson's branch.
@@ -69,7 +71,8 @@ impl Guide {
         }
     }
 
-    /// Replaces the session with a newly played run of the current step's cluster.
+    /// Replaces the session with a fresh one, by replaying the part of the lesson's script that runs on the current
+    /// step's cluster. A Raft rule that the chosen quiz answer has disabled stays disabled.
     pub(super) fn rebuild_session(&mut self, session: &mut Session) {
         let run = match &self.rule_off {
             Some((rule, _)) => self.play_without_rule(*rule).map(|run| run.session),

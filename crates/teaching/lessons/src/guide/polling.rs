@@ -1,4 +1,4 @@
-//! [`Guide::poll`]: detects stop positions, reached goals and free exploration as simulated time advances.
+//! [`Guide::poll`]: detects when playback should pause, a goal is reached or the student strays from the lesson.
 
 use super::{Guide, GuideEvent, StepPhase};
 use crate::play::PlayedStep;
@@ -27,7 +27,7 @@ impl Guide {
     }
 
     /// Updates the guide after the session has advanced, and returns the resulting event, if any. If playback has
-    /// passed its stop position, moves the playhead back to it.
+    /// overshot the position at which it should pause, moves the playhead back to that position.
     pub fn poll(&mut self, session: &mut Session) -> Option<GuideEvent> {
         if self.is_exploring(session) {
             return None;
@@ -64,7 +64,7 @@ impl Guide {
         }
     }
 
-    /// Checks goals, hints and the time freeze while the student is working on a task.
+    /// Updates the reached goals and revealed hints while the student works on a task, and freezes or unfreezes time.
     fn poll_task(&mut self, session: &mut Session) -> Option<GuideEvent> {
         let unfrozen = self.maybe_unfreeze(session);
         let hints = self.next_goal_hints();
@@ -99,8 +99,8 @@ impl Guide {
         })
     }
 
-    /// Returns the microseconds until the next key moment of the step's playback (a `wait until` is satisfied or the
-    /// quiz outcome shows), or `None` if nothing is playing or no such moment remains.
+    /// Returns the microseconds until playback next satisfies a `wait until` statement or shows a quiz question's
+    /// outcome. Returns `None` if nothing is playing or the step has no such moment left.
     pub fn us_to_next_moment(&self, session: &Session) -> Option<u64> {
         let (now, played) = (session.position(), self.played_step());
         // The stop position shows the outcome of a quiz question.
@@ -110,7 +110,7 @@ impl Guide {
         Some(next.min()?.time.since(now.time))
     }
 
-    /// Updates the goal progress of the *Show me* demonstration.
+    /// Updates the goals reached so far by the playback of the task's reference solution (the *Show me* button).
     pub(super) fn update_demo_goals(&mut self, session: &Session) {
         let task = self.lesson.steps[self.step].task.as_ref();
         if let (Some(task), Some(demo)) = (task, &mut self.demo_goals) {

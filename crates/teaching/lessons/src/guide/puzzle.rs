@@ -1,4 +1,4 @@
-//! [`Guide`] methods for puzzles: restarting, near misses and hints that depend on the cluster's state.
+//! [`Guide`] methods for puzzles: restarting, explaining almost correct attempts, and choosing hints that still apply.
 
 use super::{Guide, StepPhase};
 use crate::lesson::Puzzle;

@@ -42,7 +42,8 @@ impl SandboxBranch {
         }
     }
 
-    /// Moves the sandbox to the session's current branch, a fresh fork of `old`, before `old` is deleted.
+    /// Replaces references to the branch `old` with the session's current branch, which must be a fresh fork of `old`.
+    /// Call this before deleting `old`.
     pub(super) fn follow_fork(&mut self, old: BranchId, session: &Session) {
         if self.branch == old {
             self.branch = session.current_branch();

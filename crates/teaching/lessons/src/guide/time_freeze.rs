@@ -6,7 +6,7 @@ use quorum_script::Condition;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 
-/// The simulated time at which a task was frozen, and the number of actions recorded by then.
+/// A pause of simulated time that lasts until the student acts. Holds its start time and the action count at that time.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TimeFreeze {
     frozen_at: SimTime,
@@ -14,13 +14,15 @@ pub(super) struct TimeFreeze {
 }
 
 impl Guide {
-    /// Returns whether simulated time is frozen, so that all of the student's actions happen at the same instant. A
-    /// puzzle freezes until the next move at its start and at each goal, unless waiting alone reaches the next goal.
+    /// Returns whether simulated time is frozen, so that all of the student's actions happen at the same instant.
+    ///
+    /// A puzzle freezes time at its start and after each goal, until the student's next move. It skips the freeze after
+    /// a goal if waiting alone reaches the next one.
     pub fn is_frozen(&self) -> bool {
         self.freeze.is_some()
     }
 
-    /// Freezes time at the playhead if the current task is a puzzle or has a `still until` condition.
+    /// Freezes simulated time at the playhead if the current task is a puzzle or asks for a freeze with `still until`.
     pub(super) fn maybe_freeze(&mut self, session: &Session) {
         let freezes = match self.phase {
             StepPhase::Doing => self.unfreeze_condition().is_some() || self.is_puzzle(),
@@ -49,15 +51,15 @@ impl Guide {
         unfreezes
     }
 
-    /// Returns the task's `still until` condition, which ends the time freeze. Returns `None` if any action ends the
-    /// freeze, as in a puzzle after its first goal.
+    /// Returns the condition that unfreezes simulated time, from the task's `still until` line. Returns `None` if any
+    /// action unfreezes it: the task has no such line, or is a puzzle whose first goal has been reached.
     fn unfreeze_condition(&self) -> Option<&Condition> {
         let until = self.task()?.still_until.as_ref();
         until.filter(|_| !self.is_puzzle() || self.goals_reached() == 0)
     }
 
-    /// Rewinds a puzzle to `at`, where a goal was reached, and freezes time so that the cluster matches the goal's
-    /// description. Does nothing if the student has acted since then or the playhead is in the past.
+    /// Rewinds to `at`, where a puzzle goal was reached, and freezes time so that the student sees the cluster in the
+    /// goal state. Does nothing if the student has acted since `at` or has rewound the playhead.
     pub(super) fn freeze_at_goal(&mut self, at: Position, session: &mut Session) {
         let last = session.last_action();
         if last.is_some_and(|action| action.step > at.step) || !session.is_live() {

@@ -16,8 +16,8 @@ const CHOICE_HELP: &str =
     "for example: - All writes fail. | The other members still have a quorum.";
 
 impl Parser<'_> {
-    /// Parses an `ask` block (quiz question). The feedback is returned as unparsed byte ranges, since it can use names
-    /// bound by the script that follows.
+    /// Parses an `ask` block (quiz question). Each answer's feedback is returned as a byte range to parse later, since
+    /// it can use member names that the script below the block defines with `let`.
     pub(super) fn parse_question(&mut self, fence: &Fence) -> (Question, Vec<AnswerRanges>) {
         let (mut choices, mut answers) = (Vec::new(), Vec::new());
         let errors = self.errors.len();
@@ -159,7 +159,8 @@ impl Parser<'_> {
         Some((task, fence.is_puzzle.then_some(puzzle)))
     }
 
-    /// Parses an `explain` block (free-text question). Links are rejected, since it is also shown at the lesson's end.
+    /// Parses an `explain` block (free-text question). Links are errors, because the question is also shown outside its
+    /// step, at the end of the lesson.
     pub(super) fn parse_explain(&mut self, fence: &Fence) -> Text {
         let blocks = self.parse_linkless_blocks(fence.body.clone());
         if blocks.is_empty() {
@@ -173,7 +174,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses the rest of a puzzle's `almost` line: `CONDITION | TEXT`.
+    /// Parses the `CONDITION | TEXT` of a puzzle's `almost` line, which describes an almost correct attempt.
     fn parse_near_miss(&mut self, goal: usize, bytes: Range<usize>) -> Option<NearMiss> {
         let parsed = self.parse_goal(bytes.clone())?;
         if parsed.text.is_empty() {
@@ -228,8 +229,8 @@ impl Parser<'_> {
     }
 }
 
-/// Returns the index range of a goal's hints: those written between it and the next goal. If all hints are written
-/// together, they apply to every goal. `above` holds the number of goals written above each hint.
+/// Returns the index range of a goal's hints: those written between that goal and the next. If no goal line separates
+/// the task's hints, all of them apply to every goal. `above[i]` is the number of goals written above hint `i`.
 fn goal_hint_range(goal: usize, above: &[usize]) -> Range<usize> {
     if above.first() == above.last() {
         0..above.len()

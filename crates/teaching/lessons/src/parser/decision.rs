@@ -1,4 +1,5 @@
-//! Parses the syntax of decision questions: `as infra3`, `without RULE` and the closing takeaway ([`Moral`]).
+//! Parses quiz questions that the student answers as one Raft member: the member (`as infra3`), the Raft rule that an
+//! answer breaks (`without RULE`) and the closing takeaway ([`Moral`]).
 
 use super::{FIELD_SEPARATOR, Parser};
 use crate::lesson::{Decision, Moral, Question};
@@ -14,8 +15,8 @@ pub(super) struct AnswerRanges {
 }
 
 impl Parser<'_> {
-    /// Returns the byte range of the second word if `bytes` holds exactly `first` and one more word, and does not end
-    /// like a sentence.
+    /// Returns the byte range of `WORD` if the text at `bytes` is exactly `{first} WORD`, as in `as infra3`. Returns
+    /// `None` if `WORD` ends with `?` or `.`, since the text is then ordinary prose.
     fn word_after(&self, first: &str, bytes: Range<usize>) -> Option<Range<usize>> {
         let text = self.source.text[bytes.clone()].trim_end();
         let word = text.trim_start().strip_prefix(first)?;
@@ -32,7 +33,7 @@ impl Parser<'_> {
         self.word_after("as", self.source.line_range(first))
     }
 
-    /// Returns the byte range of the deciding member's name, or `None` if the step is not a decision question.
+    /// Returns the byte range of `MEMBER` if the step's quiz question starts with the line `as MEMBER`.
     pub(super) fn decider_range(&self, section: &Section<'_>) -> Option<Range<usize>> {
         self.as_member_range(section.fences_tagged("ask").next()?)
     }
@@ -52,7 +53,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses a step's decision data, if the step is a decision question. `text` is the step's main text.
+    /// Parses a step's [`Decision`] if its quiz question starts with `as MEMBER`. `text` is the step's main text.
     pub(super) fn parse_decision(
         &mut self,
         section: &Section<'_>,
@@ -105,7 +106,8 @@ impl Parser<'_> {
         })
     }
 
-    /// Parses the takeaway paragraph below the last script block of a decision question.
+    /// Parses the [`Moral`]: the paragraph below the step's last script block, which states a Raft rule and its
+    /// purpose.
     fn parse_moral(&mut self, section: &Section<'_>) -> Option<Moral> {
         let from = section.fences_tagged("quorum").next_back()?.bytes.end;
         let at = section.text_after(from)?;

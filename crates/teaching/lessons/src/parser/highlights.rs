@@ -1,4 +1,4 @@
-//! Parses the links and highlight targets in a lesson's text and `look` blocks.
+//! Parses the links in a lesson's text, and the elements to highlight that those links or a `look` block name.
 
 use super::Parser;
 use crate::highlight::{HighlightTarget, UiPart};
