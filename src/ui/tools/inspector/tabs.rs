@@ -10,11 +10,11 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct TabsProps {
     pub active_page: ViewId,
-    /// The label of the first tab: the name of the selected member, client or other target.
+    /// The label of the inspector's first tab, which shows the selected object: a member's name, for example.
     pub selection_label: String,
 }
 
-/// The inspector's tab bar. It also reports whether the inspector is visible, since it has no width in a closed drawer.
+/// The inspector's tab bar. It also reports the inspector as hidden while the bar's width is 0 (its drawer is closed).
 #[function_component]
 pub fn Tabs(props: &TabsProps) -> Html {
     let node = use_node_ref();

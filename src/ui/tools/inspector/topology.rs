@@ -20,7 +20,7 @@ pub enum Message {
     SelectOrigin(Region),
     /// Sends a write from a client in the given region.
     WriteFrom(Region),
-    /// Restores the latencies between regions after the links were reset.
+    /// Restores the simulation run's initial latencies between regions, which a network reset clears.
     RestoreLatencies,
 }
 
@@ -83,8 +83,8 @@ impl State {
         }
     }
 
-    /// Renders the request latencies from each region, with a breakdown for the selected region. The default selection
-    /// is the region with the slowest writes among those that contain members.
+    /// Renders a table of request latencies by client region, and a breakdown of the selected region's write latency.
+    /// By default, the slowest region that hosts a member is selected.
     fn view_latencies(
         &self,
         table: Option<LatencyTable>,

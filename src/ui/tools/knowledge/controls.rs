@@ -15,7 +15,7 @@ use crate::words::{key, tr};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// Renders the dropdown that switches the single-member view to another member that the current one knows of.
+/// Renders the dropdown that selects whose knowledge is displayed. It lists only members known to the displayed member.
 pub fn view_member_picker(state: &State, player: &Player) -> Html {
     let Some(known) = &state.knowledge else {
         return Html::default();

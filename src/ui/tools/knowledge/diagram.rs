@@ -9,7 +9,7 @@ use crate::view::{RoleView, names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The radius of a member's disc, in the units of its own 100 × 100 SVG.
+/// The radius of the circle that represents a member. Each member is a separate SVG with a 100 × 100 view box.
 const MEMBER_RADIUS: f64 = 30.0;
 const TIMER_RADIUS: f64 = 38.0;
 
@@ -72,7 +72,8 @@ fn member_position(member: usize, count: usize) -> Point {
     Point::new(at.x / edge, at.y / edge)
 }
 
-/// Returns the `data-place` value that the style sheet uses to keep a member's name clear of the message card.
+/// Returns the `data-place` attribute that positions the name of the member drawn at `at`, so that the name doesn't
+/// overlap the message shown in the diagram's center.
 fn label_side(at: Point) -> &'static str {
     match (at.x.abs(), at.y) {
         (..0.01, ..0.0) => "top",

@@ -1,6 +1,6 @@
 //! The single-member view: shows only what one member knows, namely its own state and what it has heard from its peers.
 //!
-//! Everything is rendered from [`Knowledge`], never from the frame, which describes the whole cluster.
+//! To avoid revealing more, everything is rendered from [`Knowledge`], never from the view model of the whole cluster.
 
 mod controls;
 mod diagram;
@@ -31,7 +31,8 @@ pub enum Message {
     Seek(SimTime),
 }
 
-/// The inputs of a cached [`MessageHistory`]: the member, the player's generation, the branch, and the edit count.
+/// The cache key of a [`MessageHistory`]: the member, the simulation run's number ([`Player::generation`]), the
+/// timeline branch, and the number of edits made to the run.
 type HistoryCacheKey = (NodeId, u64, BranchId, u64);
 
 #[derive(Default)]

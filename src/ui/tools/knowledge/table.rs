@@ -1,4 +1,4 @@
-//! The table of one member's state: its own log among placeholders for its peers' logs, its role, vote and timer.
+//! The table of one member's log, role, vote and timer. Its peers' logs, which it cannot see, are placeholders.
 
 use super::diagram::view_line;
 use super::{CROWDED_MEMBER_COUNT, Message, State};

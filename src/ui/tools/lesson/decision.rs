@@ -1,5 +1,5 @@
-//! Decision steps, in which the student acts as a member: the prompt, the curtain animation, the outcome, and the
-//! summary of Raft rules at the end of the lesson.
+//! Renders decision steps, in which the student decides what a member does next: the prompt, the animation that reveals
+//! the cluster afterwards, the outcome, and the summary of Raft rules at the end of the lesson.
 
 use super::{OpenLesson, State};
 use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
@@ -35,7 +35,8 @@ pub fn view_decision_prompt() -> Html {
     html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
-/// Renders the notice that replaces the status line when a run with a disabled Raft rule has stopped.
+/// Renders a notice that names the Raft rule that the student's decision broke. It replaces the status line once the
+/// consequences have played out; otherwise the result is `None`.
 pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html> {
     let guide = state.guide()?;
     let is_stopped = guide.phase() == StepPhase::Stopped && !state.is_exploring(player);

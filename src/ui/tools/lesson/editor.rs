@@ -14,8 +14,8 @@ pub const DRAFT_NAME: &str = "own";
 /// The initial text of the lesson editor.
 pub const EXAMPLE_LESSON: &str = include_str!("example.md");
 
-/// Reads a draft lesson from the files that the user chose: either a single file, or one file per language, named after
-/// the language code as in the course's folders (`en.md`, `pt.md`).
+/// Reads a draft lesson from the files that the user chose: either a single file, or one file per language (`en.md`,
+/// `pt.md`, …).
 pub fn read_lesson_files(files: &[File]) {
     let too_long = tr!("lesson.too-long");
     let read = |file: &File, on_load| read_file(file, MAX_LESSON_BYTES, too_long, on_load);

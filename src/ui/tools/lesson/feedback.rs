@@ -13,7 +13,8 @@ pub struct FeedbackProps {
     pub children: Html,
 }
 
-/// Scrolls the lesson text to its children when they appear or change, and when the text area is resized.
+/// A wrapper for the feedback on a task. It scrolls into view when it appears or changes, and when the lesson's text
+/// pane is resized.
 #[function_component]
 pub fn Feedback(props: &FeedbackProps) -> Html {
     use_effect_with(props.text.clone(), |_| {

@@ -1,4 +1,4 @@
-//! The lesson's footer with the *Back* and *Next* buttons, and the notices that lead back to the lesson or a saved run.
+//! The lesson's *Back* and *Next* buttons, the *Back to the lesson* notice, and the link to the student's own solution.
 
 use super::next_button::{NextButton, view_arrow};
 use super::{Message, State};

@@ -1,4 +1,4 @@
-//! Tracks which legend symbols the student knows, so that a lesson explains each one when it first appears.
+//! Tracks which symbols of the cluster diagram the student knows, so that a lesson explains each when it first appears.
 
 use crate::lessons::UiPart;
 use crate::raft::Role;
@@ -40,7 +40,8 @@ impl KnownSymbols {
         self.known.append(&mut self.introduced);
     }
 
-    /// Chooses the symbols that a new lesson step introduces: the first few that are visible and not yet known.
+    /// Chooses the diagram symbols that a new lesson step explains: the first few on screen that are new to the
+    /// student.
     pub fn start_step(&mut self, session: &Session, parts: &[UiPart]) {
         let all = LegendSymbol::ALL.into_iter();
         let new = all.filter(|s| !self.known.contains(s) && is_visible(*s, session, parts));

@@ -17,7 +17,8 @@ use crate::words::{language, tr};
 use std::collections::BTreeSet;
 
 impl State {
-    /// Opens a lesson, fetching it first if necessary. `name` is a lesson's name or link, or empty for the draft.
+    /// Opens a lesson, fetching it first if necessary. `name` is the lesson's name or path, a share link's encoded
+    /// lesson text, or empty for the user's draft.
     pub(super) fn load(&mut self, name: String, player: &mut Player) {
         self.is_editing = name.is_empty();
         if self.is_editing {
@@ -70,7 +71,8 @@ impl State {
         }
     }
 
-    /// Adds one translation of a multi-file draft lesson. Opens it if it is in the UI language or is the first to load.
+    /// Stores one translation of the user's draft lesson; `code` is its language. Also displays the translation if it
+    /// is in the UI language or is the first to load.
     pub(super) fn open_translation(
         &mut self,
         code: String,
@@ -86,8 +88,8 @@ impl State {
         }
     }
 
-    /// Handles the response from the URL `from`, unless another lesson has been requested since. If the preferred URL
-    /// failed, tries the fallback URL.
+    /// Opens the lesson fetched from the URL `from`, unless another lesson has been requested since. If a translation
+    /// could not be fetched, fetches the lesson in its default language instead.
     pub(super) fn handle_loaded(
         &mut self,
         from: &str,

@@ -1,7 +1,7 @@
-//! The lesson tool: a lesson's text, navigation buttons, timeline and table of keys.
+//! The lesson panel: a lesson's text, navigation buttons, timeline and key-value table.
 //!
-//! [`Guide`] tracks the student's position in the lesson and decides where each button leads. This module controls
-//! playback to match: paused, in slow motion at key moments, and fast-forwarded while nothing happens.
+//! [`Guide`] tracks the student's position in the lesson and decides where each button leads. This module adapts
+//! playback to that position: it pauses, slows down before important events, and fast-forwards while nothing happens.
 
 mod decision;
 mod editor;
@@ -72,7 +72,8 @@ pub enum Message {
     SelectLesson(String),
     /// Delivers the result of fetching a lesson: its URL, and its text or an error.
     Loaded(String, Result<String, String>),
-    /// Advances to the lesson's next phase or step.
+    /// Advances the lesson (*Next*): to the next phase of the current step, such as playing its script, or to the next
+    /// step.
     Next,
     /// Skips the rest of the step's playback. Does nothing if playback has ended since the button was rendered.
     Skip,
@@ -109,7 +110,8 @@ pub enum Message {
 
 struct OpenLesson {
     name: String,
-    /// The lesson's identifier in a URL: its name, its whole encoded text if it came in a link, or empty for the draft.
+    /// The string that identifies the lesson in a URL. It is the lesson's name, the whole encoded text of a lesson
+    /// shared as a link, or empty for the user's draft.
     locator: String,
     /// The lesson's Markdown source.
     source: String,
@@ -118,16 +120,17 @@ struct OpenLesson {
     leader_intervals: Vec<LeaderChange>,
     /// The furthest position in the scripted run that the student has seen.
     furthest_seen: Position,
-    /// The text after each step's script, shown while the run advances to the next step or once a task is done.
+    /// Each step's closing text, which follows its script in the lesson's source. It is shown during the transition to
+    /// the next step, or once the step's task is done.
     epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
     /// The tasks and explanations that the lesson asks the student to submit.
     assignment: Assignment,
     /// The student's work on `assignment` so far.
     homework: Homework,
-    /// The value of [`Guide::session_generation`] that the app was last notified of.
+    /// The last seen value of [`Guide::session_generation`], used to detect that the guide replaced the simulation run.
     run_generation: u64,
-    /// The consequences of the Raft rule that the student's decision broke. Set once the run has stopped.
+    /// The consequences of the student's decision, if it broke a Raft rule. `None` until they have finished playing.
     rule_violation: Option<RuleImpact>,
     /// The indexes of the steps in which the student's decision broke a Raft rule.
     rule_breaking_steps: BTreeSet<usize>,
@@ -142,7 +145,8 @@ pub struct State {
     pub is_lms_graded: bool,
     /// The text of the ARIA live region, which screen readers announce.
     pub announcement: String,
-    /// The lesson name and step index for which new legend symbols were last chosen.
+    /// The lesson name and step index at the last check for diagram symbols to explain. Limits the check to once a
+    /// step.
     legend_step: Option<(String, usize)>,
     /// The simulation run that the browser saved during the previous visit.
     saved_session: Option<Session>,
@@ -166,7 +170,7 @@ pub struct State {
     page: Option<LessonPage>,
     /// The student's progress in the current puzzle, or `None` if the step is not a puzzle.
     puzzle: Option<PuzzleStatus>,
-    /// Whether the student asked for a hint but only needs to wait for the goal to be reached.
+    /// Whether to show "just wait" as the puzzle's hint, because the next goal will be reached without another move.
     shows_wait_hint: bool,
     timeline: LessonTimeline,
     /// The members, links and UI parts that the lesson currently highlights.
@@ -245,7 +249,8 @@ impl Tool for State {
         is_due.then_some((Message::LintDraft, PAUSE_MS))
     }
 
-    /// Closes the lesson, unless the new simulation run was started to open one.
+    /// Closes the open lesson when the simulation run is replaced. If the new run belongs to a lesson (`pending_open`),
+    /// that lesson opens.
     fn reset(&mut self) {
         *self = State {
             course: self.course.clone(),
@@ -262,7 +267,8 @@ impl Tool for State {
         };
     }
 
-    /// Renders the lesson text for the workbench, which shows a task's tools elsewhere.
+    /// Renders the lesson's text and navigation as a panel of the workbench (the full UI). The controls needed for a
+    /// task are omitted, since the workbench has its own.
     fn view(&self, _: &Player) -> Html {
         html! {
             <div class="words docked">
@@ -282,7 +288,8 @@ impl State {
         self.open.is_some() || self.loading_name.is_some() || self.error.is_some()
     }
 
-    /// Stores the simulation run of the previous visit. The next lesson to open resumes from it if the runs match.
+    /// Stores the simulation run saved during the user's previous visit. The next lesson to open continues that run,
+    /// provided that the run came from the same lesson.
     pub fn set_saved_run(&mut self, saved: Result<Saved, OpenError>) {
         self.saved_session = saved.ok().and_then(|saved| saved.replay().ok());
     }
@@ -302,8 +309,8 @@ impl State {
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
-    /// Returns the URL identifier of the loading or open lesson: its name, its whole encoded text if it came in a link,
-    /// or an empty string for the user's draft.
+    /// Returns the string that identifies the loading or open lesson in a URL. It is the lesson's name, the whole
+    /// encoded text of a lesson shared as a link, or empty for the user's draft.
     pub fn locator(&self) -> Option<&str> {
         let open = self.open.as_ref().map(|open| &open.locator);
         self.loading_name.as_ref().or(open).map(String::as_str)
@@ -338,7 +345,8 @@ impl State {
         guide.is_some_and(|guide| guide.is_exploring(&player.session))
     }
 
-    /// Returns the style sheet's name for the lesson step: `asks` for a quiz question, `does` for a task, else `None`.
+    /// Returns the current lesson step's kind for use in CSS: `asks` for a quiz question, `does` for a task, else
+    /// `None`.
     pub fn step_css_kind(&self) -> Option<&'static str> {
         let guide = self.guide()?;
         match (guide.question(), guide.task()) {
@@ -365,8 +373,8 @@ impl State {
         self.error.as_deref()
     }
 
-    /// Returns whether the current lesson step shows a UI part. A step shows the parts that it lists, and a task also
-    /// keeps most parts from earlier steps.
+    /// Returns whether a UI part (a panel or diagram element) is visible in the current lesson step. A step shows the
+    /// parts that it mentions or needs. A step with a task also shows most parts from earlier steps.
     pub fn shows_part(&self, part: UiPart) -> bool {
         let task = self.guide().filter(|guide| guide.task().is_some());
         let is_kept = task.is_some_and(|guide| match part {
@@ -396,13 +404,13 @@ impl State {
         steps.any(|step| client_requests(&step.actions).any(is_of_kind))
     }
 
-    /// Returns whether the current lesson step or an earlier one lists a UI part.
+    /// Returns whether any lesson step so far mentions or needs `part` (a panel or diagram element).
     pub fn has_introduced_part(&self, part: UiPart) -> bool {
         self.guide()
             .is_some_and(|guide| guide.visible_parts().contains(&part))
     }
 
-    /// Returns whether the current lesson step lists a UI part.
+    /// Returns whether the current lesson step itself mentions or needs `part` (a panel or diagram element).
     pub fn step_lists_part(&self, part: UiPart) -> bool {
         let guide = self.guide();
         // A decision step always shows the Raft logs, where its outcome is visible.
@@ -454,7 +462,8 @@ impl State {
     }
 }
 
-/// Returns the highlights that the lesson step's text refers to, or none while the student is exploring.
+/// Returns the objects to highlight because the lesson step's text mentions them. Nothing is highlighted while the
+/// student explores outside the lesson's script.
 fn text_highlights(guide: &Guide, page: &LessonPage) -> Highlights {
     use StepPhase::{Asking, Reading, Stopped};
     if page.is_exploring {

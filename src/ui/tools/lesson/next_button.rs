@@ -24,7 +24,8 @@ pub struct NextButtonProps {
     pub is_primary: bool,
     /// Whether the button leads back to a decision that the student got wrong.
     pub is_retry: bool,
-    /// The lesson's name and step number. A change of this ID refits the diagram's height.
+    /// The lesson's name and step number. When they change, the diagram above the lesson text is resized for the new
+    /// step.
     pub step_id: String,
     pub phase: StepPhase,
 }
@@ -46,7 +47,7 @@ pub enum ButtonMessage {
 
 #[derive(Default)]
 pub struct NextButton {
-    /// The ID of the lesson step that the diagram's height was last fitted to.
+    /// The lesson name and step number for which the diagram above the lesson text was last resized.
     step_id: String,
     has_hidden_choices: bool,
     choices_observer: Option<InViewObserver>,
@@ -148,8 +149,9 @@ fn fit_diagram_height(is_asking: bool) {
     }
 }
 
-/// Scrolls the lesson text after the element with the selector `focused` has received the focus. An answered quiz
-/// question is scrolled to the top, or further if its feedback needs the space. Other text is scrolled to its start.
+/// Scrolls the lesson text after a focus change; `focused` is the CSS selector of the newly focused element. If a quiz
+/// question has been answered, shows the question and its feedback, preferring the feedback if both don't fit.
+/// Otherwise scrolls to the start of the text.
 pub fn scroll_after_focus(focused: &str) {
     if !["#lesson-question", "#lesson-words", "#lesson-next"].contains(&focused) {
         return;

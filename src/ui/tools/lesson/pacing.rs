@@ -6,20 +6,22 @@ use crate::timeline::{Position, Session};
 use crate::ui::player::{Highlights, Player, Speed, Wait};
 use std::mem::discriminant;
 
-/// A lesson's normal playback speed. All speeds in this module are steps on the [`Speed`] scale.
+/// A lesson's normal playback speed. Like all speeds in this module, it is a [`Speed`] level; higher is faster.
 const DEFAULT_SPEED: usize = 4;
-/// The simulated time before a key moment that plays in slow motion, and the speed for it.
+/// The simulated time before an important event of a lesson during which playback slows to `SLOW_MOTION_SPEED`.
 const SLOW_MOTION_US: u64 = 25_000;
 const SLOW_MOTION_SPEED: usize = 2;
-/// The simulated duration of a lesson step above which slow motion is one speed faster, to limit the student's wait.
+/// The simulated duration above which a lesson step counts as long. In long steps, slow motion is one speed level
+/// faster, to limit the student's wait.
 const LONG_PLAYBACK_US: u64 = 75_000;
-/// Pairs of a minimum distance to the next key moment, in simulated microseconds, and the speed to use until then.
+/// The fast-forward speeds, as `(gap, speed level)` pairs. A speed applies while the lesson's next important event is
+/// at least `gap` simulated microseconds away; the first match wins.
 const FAST_FORWARD_TIERS: [(u64, usize); 2] = [(300_000, 8), (120_000, 7)];
-/// Playback speeds up while no message is in flight. This close to a key moment it speeds up less, by
-/// `IDLE_SLOWDOWN_STEPS`, so that the student can watch the election timers expire.
+/// The simulated time before an important event during which idle playback (no message in flight) is slowed by
+/// `IDLE_SLOWDOWN_STEPS` speed levels. It would otherwise be too fast to watch the election timers expire.
 const IDLE_SLOWDOWN_US: u64 = 120_000;
 const IDLE_SLOWDOWN_STEPS: usize = 2;
-/// The wall-clock time without progress before each further hint, or before the offer to show the solution.
+/// The wall-clock time that a student must be stuck before the lesson gives the next hint or offers the solution.
 const HINT_DELAY_US: u64 = 20_000_000;
 /// The time for which *Show me* highlights a control before the lesson operates it.
 const CONTROL_HIGHLIGHT_US: u64 = 1_600_000;
@@ -36,12 +38,14 @@ pub struct Pacer {
     idle_us: u64,
     /// Whether the lesson offers the *Show me* button, which plays the task's solution.
     pub offers_solution: bool,
-    /// The number of actions on the current branch at the last check for off-track moves.
+    /// The number of actions on the current timeline branch when `is_off_track` last ran, so that it checks only new
+    /// ones.
     last_action_count: usize,
     was_paused: bool,
-    /// The time left to highlight the solution's first control, before the solution plays.
+    /// The time until the task's solution (*Show me*) starts playing. Meanwhile, the first control it uses is
+    /// highlighted.
     highlight_left_us: Option<u64>,
-    /// The playhead at the last check for script events.
+    /// The playhead position when `pause_after_events` last ran, so that each scripted event causes only one pause.
     last_position: Option<Position>,
     action_highlights: Vec<Highlight>,
     /// The number of speed steps by which the user has overridden the lesson's speed. Positive is faster.
@@ -72,8 +76,8 @@ impl Pacer {
         is_new || !offered
     }
 
-    /// Returns whether the student just did something that the task's solution doesn't do, or paused playback in a task
-    /// that is about pausing a member.
+    /// Returns whether the student's latest action is of a kind that the task's solution doesn't use. Pausing playback
+    /// also counts if the task is to pause a member, since the two are easily confused.
     pub fn is_off_track(&mut self, guide: &Guide, player: &Player) -> bool {
         if !gives_automatic_hints(guide, &player.session) {
             return false;
@@ -98,7 +102,7 @@ impl Pacer {
         self.highlight_left_us = Some(CONTROL_HIGHLIGHT_US);
     }
 
-    /// Counts down the highlight before a *Show me* solution. Returns `true` once, when the time is up.
+    /// Counts down the delay before the task's solution (*Show me*) plays. Returns `true` once, when the time is up.
     pub fn tick_highlight(&mut self, wall_us: u64) -> bool {
         if let Some(left) = &mut self.highlight_left_us {
             *left = left.saturating_sub(wall_us);
@@ -106,7 +110,8 @@ impl Pacer {
         self.highlight_left_us.take_if(|left| *left == 0).is_some()
     }
 
-    /// Returns highlights for the control that *Show me* is about to operate, or for the script's latest actions.
+    /// Returns the UI controls to highlight, if any: the control that the task's solution (*Show me*) is about to use,
+    /// or else the controls that correspond to the script's latest actions.
     pub fn highlights(&self, guide: &Guide) -> Option<Highlights> {
         let first = guide.played_step().actions.first();
         let items = match self.highlight_left_us {
@@ -135,8 +140,8 @@ impl Pacer {
         };
     }
 
-    /// Pauses playback briefly if the script acted or reached a key moment since the last frame, so that the student
-    /// sees each event. Returns whether a re-render is needed.
+    /// Pauses playback briefly if the lesson's script has just acted on the cluster or finished a `wait until`, so that
+    /// the student sees each event. Returns whether a re-render is needed.
     pub fn pause_after_events(&mut self, guide: &Guide, player: &mut Player) -> bool {
         let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Showing);
         if !plays || player.playback.is_waiting() || guide.is_exploring(&player.session) {
@@ -207,10 +212,11 @@ fn gives_automatic_hints(guide: &Guide, session: &Session) -> bool {
     guide.phase() == StepPhase::Doing && !guide.is_exploring(session) && !guide.is_puzzle()
 }
 
-/// Returns the speed step to use while the script's next key moment is `left_us` away.
+/// Returns the playback speed level to use `left_us` before a key moment (an event that the lesson's script waits for).
 ///
-/// Slow motion before every key moment would be tedious, so a lesson step has at most one: the last before a question's
-/// feedback or the end of a task, or else the step's only moment. The transition to the next step has none.
+/// Slow motion before every key moment would be tedious. It is used throughout a step in which the student decides for
+/// a member, for the last key moment of a quiz or task, and in a step with only one key moment. It is never used during
+/// the transition to the next step.
 fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> usize {
     let played = guide.played_step();
     let mut moments = played.moments.iter().filter(|at| **at <= played.stop);

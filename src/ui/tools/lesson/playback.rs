@@ -84,8 +84,8 @@ impl State {
         }));
     }
 
-    /// Pauses or resumes playback as the lesson's current phase requires, and updates the screen reader announcement.
-    /// Must be called after every change of step or phase.
+    /// Pauses or resumes playback for the lesson step's current phase (reading, answering, watching, …), and updates
+    /// the screen reader announcement. Must be called after every change of step or phase.
     pub fn enter_phase(&mut self, player: &mut Player) {
         let Some(open) = &mut self.open else {
             return;
@@ -150,7 +150,8 @@ impl State {
     }
 }
 
-/// Returns whether the lesson step plays a script or highlights something, and no chart replaces the cluster diagram.
+/// Returns whether the lesson step draws attention to the cluster diagram by playing a script or highlighting
+/// something. Always `false` if the step shows a chart in place of the diagram.
 fn is_about_cluster_diagram(guide: &Guide) -> bool {
     let step = guide.step();
     let has_chart = step.parts().any(|part| CERTAINTY_PARTS.contains(&part));

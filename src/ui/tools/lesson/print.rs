@@ -21,9 +21,10 @@ pub struct PrintedStep {
     pub player: Player,
     /// Whether the step has a quiz question, whose answer the printed diagram must not reveal.
     pub has_question: bool,
-    /// The UI parts that the step lists.
+    /// The panels and diagram elements that the lesson step mentions or needs.
     pub parts: Vec<UiPart>,
-    /// For a decision step, the member that the student acts as, and the message that has just reached it.
+    /// The member that the student decides for, and the message (if any) that it must react to. `None` if the lesson
+    /// step asks for no such decision.
     pub decision: Option<(NodeId, Option<TraceEvent>)>,
 }
 

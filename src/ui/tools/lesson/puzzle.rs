@@ -18,7 +18,7 @@ pub struct PuzzleStatus {
     moves_and_par: (usize, usize),
     /// Whether another hint is available.
     has_hint: bool,
-    /// The reason why the current attempt doesn't count, if it only looks like a solution.
+    /// The explanation to show when the student's attempt looks like a solution to the puzzle but isn't one.
     near_miss: Option<Vec<StyledSpan>>,
     /// Whether the student has moved to a time or branch where moves don't count.
     is_exploring: bool,
@@ -41,7 +41,8 @@ fn spans_to_text(line: &[StyledSpan]) -> String {
 }
 
 impl State {
-    /// Recomputes the puzzle's status, and has screen readers announce a new near miss.
+    /// Recomputes the puzzle's status. If the attempt has just become a near miss (it looks like a solution but isn't),
+    /// has screen readers announce why.
     pub(super) fn refresh_puzzle(&mut self, session: &Session) {
         let guide = self.open.as_ref().map(|open| &open.guide);
         let puzzle = guide.and_then(|guide| PuzzleStatus::from_guide(guide, session));
@@ -54,7 +55,7 @@ impl State {
         self.puzzle = puzzle;
     }
 
-    /// Reveals the next puzzle hint, or tells the student that they only need to wait.
+    /// Reveals the next puzzle hint. If the next goal will be reached without another move, tells the student to wait.
     pub(super) fn give_hint(&mut self, player: &Player) {
         let Some(open) = &mut self.open else {
             return;

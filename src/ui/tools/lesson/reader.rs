@@ -116,8 +116,8 @@ fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
     }
 }
 
-/// Returns the quiz question's state for the style sheet, which shows less text beside the choices, or `None` if the
-/// step shows no question.
+/// Returns the quiz question's state (`open`, `plays` or `answered`), or `None` if no question is shown. The style
+/// sheet uses the state to dim the step's text once the question is answered.
 fn question_css_state(page: &LessonPage) -> Option<&'static str> {
     page.question.as_ref()?;
     match page.phase {

@@ -1,4 +1,4 @@
-//! Renders a lesson's formatted text. Phrases that refer to a highlighted object are styled and select it on click.
+//! Renders a lesson's formatted text. A phrase can refer to an object in the diagram; clicking it selects the object.
 
 use super::terms::view_with_tooltips;
 use crate::cluster::Address;
@@ -10,7 +10,8 @@ use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, PageText, resolve_link};
 use yew::prelude::*;
 
-/// Renders paragraphs, lists, tables and code. `from` is the lesson's locator, used to resolve relative links.
+/// Renders a lesson's paragraphs, lists, tables and code. Links are relative to the lesson whose name or path is
+/// `from`.
 pub fn view_text(rich: &PageText, from: &str) -> Html {
     let blocks = rich.text.blocks.iter().map(|block| match block {
         Block::Paragraph(line) => html! { <p>{view_spans(line, rich, from)}</p> },
@@ -30,7 +31,8 @@ pub fn view_text(rich: &PageText, from: &str) -> Html {
     blocks.collect()
 }
 
-/// Renders lesson text that refers to no highlights. `from` is the lesson's locator, used to resolve relative links.
+/// Renders lesson text that highlights nothing in the UI. Links are relative to the lesson whose name or path is
+/// `from`.
 pub fn view_unhighlighted(text: Text, from: &str) -> Html {
     let rich = PageText {
         text,
@@ -50,7 +52,7 @@ fn view_table(rows: &[Vec<Vec<StyledSpan>>], rich: &PageText, from: &str) -> Htm
     html! { <table><thead><tr>{for head}</tr></thead><tbody>{for rows}</tbody></table> }
 }
 
-/// Renders one line of styled text. `from` is the lesson's locator, used to resolve relative links.
+/// Renders one line of styled lesson text. Links are relative to the lesson whose name or path is `from`.
 pub fn view_spans(line: &[StyledSpan], rich: &PageText, from: &str) -> Html {
     const PUNCTUATION: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
     let (mut taken, mut terms) = (0, Vec::new());
@@ -141,7 +143,7 @@ fn view_emphasis(span: &StyledSpan, text: Html) -> Html {
     }
 }
 
-/// Splits plain text in which backticks mark code, such as the front matter's `learn`.
+/// Splits text at backticks into alternating plain and code spans. No other Markdown is recognized.
 pub fn parse_code_spans(text: &str) -> Vec<StyledSpan> {
     let spans = text.split('`').enumerate().map(|(index, part)| StyledSpan {
         text: part.to_owned(),

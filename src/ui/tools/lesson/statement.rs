@@ -1,12 +1,12 @@
-//! Runs a single script statement on behalf of the host page (`act`).
+//! Implements the `act` command, with which a page that embeds the app runs one script statement in the simulation.
 
 use crate::script::{Progress, Runner, Script, StatementKind, Verdict};
 use crate::ui::player::Player;
 
-/// Executes a statement of the script language in the current simulation run.
+/// Executes one statement of a `.quorum` script in the current simulation run.
 ///
 /// # Errors
-/// Returns an error if the statement doesn't parse, is impossible in the current state, or would wait.
+/// Returns an error if the statement doesn't parse, is impossible in the current state, or advances time (like `wait`).
 pub fn run_statement(statement: &str, player: &mut Player) -> Result<(), String> {
     // A script must begin by starting a cluster, although the run already has one.
     let members = player.frame.member_ids.len().clamp(1, 9);

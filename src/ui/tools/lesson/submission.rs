@@ -131,7 +131,8 @@ impl State {
         open.save_homework(player);
     }
 
-    /// Builds the submission link. It opens the teacher's grading table, so clicking it shows what was submitted.
+    /// Builds the link that the student hands in as homework, or returns `None` if no lesson is open. The link opens
+    /// the teacher's grading table, so the student can also use it to check the submission.
     fn build_submission_link(&self) -> Option<Result<String, String>> {
         let open = self.open.as_ref()?;
         let mut homework = open.homework.clone();
@@ -145,7 +146,7 @@ impl State {
     }
 }
 
-/// Renders the lesson step's free-text question and its answer field, once the student has seen what it asks about.
+/// Renders the lesson step's free-text question and its answer field. Both are hidden until the step has played out.
 pub fn view_step_explanation(open: &OpenLesson) -> Html {
     use StepPhase::{Done, Reading, Stopped};
     let guide = &open.guide;

@@ -20,7 +20,8 @@ const COLUMN_PX: u32 = 59;
 const WIDE_COLUMN_PX: u32 = 84;
 /// The minimum matrix width for using wide columns: the member names plus five columns.
 const MIN_WIDE_LAYOUT_PX: i32 = 92 + 5 * 84;
-/// The width of the member names when cells show values. Must match the style sheet, as must `MIN_VALUE_COLUMN_PX`.
+/// The width of the member name column when cells show the values that clients wrote. This width and
+/// `MIN_VALUE_COLUMN_PX` must match the style sheet.
 const VALUE_ROW_HEADER_PX: i32 = 52;
 const MIN_VALUE_COLUMN_PX: i32 = 44;
 
@@ -40,10 +41,10 @@ struct LogMatrixProps {
     pub highlighted: Vec<(Index, Option<Term>)>,
     /// Whether to use wide columns if at least five fit.
     pub prefers_wide: bool,
-    /// Whether cells show the written values, as in the playground. See [`render_values`].
+    /// Whether each cell shows the value that its log entry writes. See [`render_values`].
     #[prop_or_default]
     pub shows_values: bool,
-    /// The cells whose entries were just overwritten.
+    /// The cells, by member and log index, whose entry was just overwritten by a conflicting entry from the leader.
     #[prop_or_default]
     pub overwritten: Vec<(NodeId, Index)>,
 }
@@ -80,7 +81,7 @@ struct LogMatrix {
     column_width: u32,
     /// Whether the matrix scrolls automatically to keep the latest entries visible.
     follows_tail: bool,
-    /// The scroll container's `scrollWidth` and `clientWidth` at the last resize, in pixels.
+    /// The scroll container's `scrollWidth` at the last resize, in pixels.
     scroll_width: i32,
     client_width: i32,
     resize_observers: Option<[SizeObserver; 2]>,
@@ -123,8 +124,8 @@ pub fn render_values(player: &Player) -> Html {
     }
 }
 
-/// Returns the index of each log entry that the lesson highlights. If exactly one member is highlighted too, the term
-/// of that member's entry is included, so that only its replicas match.
+/// Returns the index and term of each log entry that the lesson highlights. If the lesson also highlights exactly one
+/// member, the term comes from that member's log. Otherwise it is `None`, which matches any entry at the index.
 fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
     let frame = &player.panel_frame;
     let members = frame.log_rows.iter().map(|row| row.member);

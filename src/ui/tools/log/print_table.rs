@@ -5,8 +5,8 @@ use crate::ui::player::Player;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the last `max_entries` log entries of each member, or starts at the first highlighted entry if it is
-/// earlier.
+/// Renders the members' logs as a printable table of at most `max_entries` log indexes. The table shows the latest
+/// entries, unless it must start earlier to include the first highlighted entry.
 pub fn render_print_table(player: &Player, max_entries: u64) -> Html {
     let frame = &player.frame;
     let (first, last) = (frame.log_range.0.0, frame.log_range.1.0);

@@ -7,8 +7,8 @@ use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Returns the inline CSS for a row of `count` cells, each `column` pixels wide, with padding in place of the first
-/// `from`.
+/// Returns the inline CSS for a row of `count` cells, each `column` pixels wide. The first `from` cells are not
+/// rendered, so left padding takes their place.
 pub fn cells_style(from: usize, count: usize, column: u32) -> String {
     let (left, width) = (from * column as usize, count * column as usize);
     format!("padding-left:{left}px;width:{width}px")
@@ -30,7 +30,7 @@ pub struct LogRowProps {
     pub explained: Option<Index>,
     /// The log entries that the lesson highlights, by index and term. A term of `None` matches any term.
     pub highlighted: Vec<(Index, Option<Term>)>,
-    /// Whether cell labels are written values, which are shown verbatim.
+    /// Whether each cell's label is the value that a client wrote, which must be shown verbatim.
     pub shows_values: bool,
     /// The indexes of the entries that were just overwritten.
     pub overwritten: Vec<Index>,

@@ -129,7 +129,8 @@ fn view_number_picker(
     }
 }
 
-/// Returns text about the chosen cluster size: an even size tolerates no more failures than the odd size below it.
+/// Returns a paragraph that compares the chosen cluster size with a neighboring size. Its point is that an even size,
+/// such as 4, tolerates no more failures than the odd size below it.
 fn explain_cluster_size(plan: State) -> String {
     let members = plan.members;
     let half = members / 2;

@@ -126,7 +126,8 @@ fn render_rewind_slider(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Renders the current playback speed over an invisible `<select>`, which by itself could only show the chosen option.
+/// Renders the speed menu as a label combined with an invisible `<select>`. The label shows the actual playback speed,
+/// whereas a plain `<select>` could only show the chosen option, such as automatic speed.
 fn render_speed_menu(player: &Player) -> Html {
     let playback = &player.playback;
     let fixed = (!playback.is_auto_speed()).then_some(playback.speed);

@@ -44,7 +44,7 @@ pub enum Message {
     Reset,
     /// Starts a new cluster with one more member (`true`), or one fewer.
     ResizeCluster(bool),
-    /// Starts a new cluster with the tour at its first step.
+    /// Starts a new cluster and restarts the guided tour from its first step.
     RestartTour,
     PlayOrPause,
     /// Moves the playhead. Pauses playback, unless the playhead is then at the end of the run.
@@ -62,9 +62,10 @@ pub struct State {
     tour: Option<Tour>,
     /// Whether the user has finished the guided tour, in this visit or an earlier one.
     pub has_finished_tour: bool,
-    /// The cached write outcomes, keyed by [`Player::generation`] and branch.
+    /// A cache of the outcomes of client writes, with its key: the simulation run's number and the timeline branch.
     outcomes: (Option<(u64, BranchId)>, WriteTracker),
-    /// [`Player::generation`] and the session's edit count at the last call of [`State::resume_after_action`].
+    /// The simulation run's number and edit count when [`State::resume_after_action`] last ran. A change in either
+    /// means that the user has acted.
     seen_edits: (u64, u64),
     /// The time that the current error has been shown, in wall-clock microseconds.
     error_age_us: u64,
@@ -144,7 +145,8 @@ impl Tool for State {
 }
 
 impl State {
-    /// Starts the playground on the player's recorded session. Returns `false` if the playground doesn't support it.
+    /// Continues the already loaded simulation run in the playground. Returns `false` and does nothing if the run uses
+    /// features that the playground has no controls for.
     pub(crate) fn resume_recording(&mut self, player: &mut Player) -> bool {
         let can_continue = playground::supports_session(&player.session);
         if can_continue {
@@ -172,8 +174,8 @@ impl State {
         self.status.advance_timer(wall_us) || has_expired
     }
 
-    /// Resumes playback after a user action to show its result, unless the guided tour is waiting for a write. Returns
-    /// whether the user has acted since the last call.
+    /// Resumes playback if the user has acted since the last call, and returns whether they have. Time still stands
+    /// while the guided tour is waiting for the user to send a write.
     pub fn resume_after_action(&mut self, player: &mut Player) -> bool {
         let edits = (player.generation, player.session.edits());
         let has_acted = std::mem::replace(&mut self.seen_edits, edits) != edits;

@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 /// The minimum time that a status message stays on screen, in microseconds.
 const MIN_DISPLAY_US: u64 = 1_500_000;
-/// The minimum time that a commit message stays on screen while the cluster is idle, in microseconds. Users often act
-/// right after a commit, and an idle message shown in between would delay the message for that action.
+/// The minimum time, in microseconds, before a status about a committed write gives way to the idle cluster's status.
+/// Users often act right after a commit. Had the idle status just appeared, it would delay the status for their action.
 const COMMIT_DISPLAY_US: u64 = 8_000_000;
 
 /// The state of the status line. A newer message waits until the displayed one has been shown long enough to read.
@@ -25,7 +25,7 @@ pub struct StatusLine {
 }
 
 impl StatusLine {
-    /// Returns the status line for a new cluster. Its first message isn't news, so it can be replaced without delay.
+    /// Returns the status line for a new cluster. Its first message is unimportant, so it has no minimum display time.
     pub fn for_new_cluster() -> StatusLine {
         StatusLine {
             age_us: MIN_DISPLAY_US,
@@ -33,7 +33,8 @@ impl StatusLine {
         }
     }
 
-    /// Records the latest status, and displays it if it is due. `immediate` skips the minimum display time.
+    /// Records the latest status. It replaces the displayed status if that has been shown long enough to read, or if
+    /// `immediate` is set.
     pub fn set_latest(&mut self, status: PlaygroundStatus, immediate: bool) {
         self.latest = status;
         if self.displayed.is_none() {
@@ -49,8 +50,8 @@ impl StatusLine {
         self.is_outdated() && self.is_shown_long_enough()
     }
 
-    /// Returns the client that the displayed message suggests retrying, as long as the latest status still suggests a
-    /// retry.
+    /// Returns the client whose lost write the user should retry, according to the latest status. Returns `None` unless
+    /// the status on screen, which may lag behind, also suggests a retry.
     pub fn client_to_retry(&self) -> Option<ClientId> {
         let displayed = self.displayed.as_ref()?;
         displayed.retry_client.and(self.latest.retry_client)

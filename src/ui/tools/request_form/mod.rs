@@ -38,7 +38,7 @@ pub struct State {
     pub serializable: bool,
     pub responses: Shared<ResponseList>,
     write_states: Shared<WriteStates>,
-    /// The cached write outcomes, keyed by [`Player::generation`] and branch.
+    /// A cache of the outcomes of client writes, with its key: the simulation run's number and the timeline branch.
     outcomes: (Option<(u64, BranchId)>, WriteTracker),
 }
 

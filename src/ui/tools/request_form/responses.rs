@@ -19,7 +19,7 @@ use yew::prelude::*;
 const SLOW_RESPONSE_US: u64 = 1_000_000;
 /// The maximum number of rows rendered while playback is too fast to read, when users don't scroll back.
 const MAX_ROWS_WHEN_FAST: usize = 16;
-/// The largest number of voters whose quorum dots fit on one line.
+/// The largest number of voters for which a write's replication progress, drawn as one dot per voter, fits on one line.
 const MAX_VOTER_DOTS: usize = 9;
 
 #[derive(PartialEq)]
@@ -125,7 +125,8 @@ impl ResponseRowProps {
         }
     }
 
-    /// Renders a button for a pending request that resumes playback or skips to the response.
+    /// Renders the button beside a pending request. The button resumes paused playback, or skips ahead to a slow
+    /// response.
     fn render_wait_hint(&self) -> Html {
         let (text, button) = match self.wait_reason {
             Some(WaitReason::Paused) => (tr!("write.stands"), resume_button()),

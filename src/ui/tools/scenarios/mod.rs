@@ -18,9 +18,9 @@ use yew::Html;
 pub enum Message {
     Open(&'static Scenario),
     ShowList,
-    /// Returns to the scenario's branch, seeks to the start of a script step, and pauses.
+    /// Seeks to the start of a script step and pauses, first switching to the timeline branch that the script recorded.
     Seek(Position),
-    /// Plays to the next script step or the end of the script. If playback is already heading there, jumps there.
+    /// Plays until the next script step or the end of the script. A second click during that playback skips to its end.
     NextStep,
     /// Seeks to the start of the previous script step.
     PreviousStep,
@@ -122,7 +122,8 @@ impl Tool for State {
         }
     }
 
-    /// Activates the pending scenario when the run is replaced. Any other new run has no scenario.
+    /// Handles the replacement of the simulation run: the `pending` scenario becomes active, or none if none is
+    /// pending.
     fn reset(&mut self) {
         (self.active, self.shows_list) = (self.pending.take(), false);
     }

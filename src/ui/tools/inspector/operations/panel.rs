@@ -64,7 +64,7 @@ fn empty_state_text(state: &State) -> &'static str {
     }
 }
 
-/// Renders the chart's legend, limited to the shape styles that are currently drawn.
+/// Renders the operations chart's legend, which lists only the symbols that the chart currently contains.
 fn view_legend(diagram: Option<&Diagram>) -> Html {
     let samples = [
         (ShapeStyle::Write, tr!("clients.legend.write")),

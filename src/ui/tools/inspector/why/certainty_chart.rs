@@ -1,4 +1,5 @@
-//! The certainty chart: the failure scenarios that a write survives over time, and when it can no longer be lost.
+//! The certainty chart, which shows when a write becomes impossible to lose. It plots over time which failure scenarios
+//! (a power outage after which some members never restart) the write would survive.
 
 use super::Message;
 use crate::raft::NodeId;
@@ -20,7 +21,7 @@ const CHART_WIDTH: f64 = 312.0;
 const PLOT_LEFT: f64 = 46.0;
 const ROW_HEIGHT: f64 = 16.0;
 const BAR_HEIGHT: f64 = 11.0;
-/// The space above the rows, for the counts of failure scenarios.
+/// The space above the chart's rows, for labels that count the failure scenarios that the write survives.
 const TOP_MARGIN: f64 = 18.0;
 /// The space below the rows, for the labels of the time markers.
 const BOTTOM_MARGIN: f64 = 38.0;
@@ -30,8 +31,8 @@ const AREA_HEIGHT: f64 = 96.0;
 const LABEL_SPACING: f64 = 48.0;
 const CHAR_WIDTH: f64 = 6.1;
 
-/// Renders the certainty chart of a log entry with its verdict. `question` is the heading of the *Why?* query, given
-/// only if the chart is the entire explanation.
+/// Renders whether a log entry can still be lost, as a sentence and a chart. `question` is a heading to put above them,
+/// or `None` if they are part of a longer *Why?* explanation.
 pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
     let verdict = match certainty.verdict {
         CertaintyStatus::Certain => "certain",
@@ -110,8 +111,8 @@ pub fn view_chart(certainty: &Certainty) -> Html {
     }
 }
 
-/// Renders a label for each change in the number of failure scenarios that the write survives. The labels are placed
-/// from right to left, because the last one matters most.
+/// Renders a label at each time when the number of failure scenarios that the write survives changes. Labels are placed
+/// from right to left, so that the latest count, which matters most, always fits.
 fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Html> {
     let mut max_x = CHART_WIDTH;
     let mut labels = Vec::new();
@@ -139,9 +140,10 @@ fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Htm
     labels
 }
 
-/// Renders the row of one failure scenario: a line while the write would be lost, and a bar while it would survive.
-/// `certain_x` is where the write becomes certain. Clicking the row simulates a power failure at the clicked time, or
-/// at `default_time` if the row is activated without pointing at a time.
+/// Renders the chart row of one failure scenario, with a bar over the times when the write would survive it. The bar
+/// changes style at `certain_x`, the x coordinate from which the write can no longer be lost.
+///
+/// A click on the row simulates a power failure at the clicked time. Keyboard activation uses `default_time`.
 fn view_scenario(
     scenario: &FailureScenario,
     axis: &LogTimeAxis,

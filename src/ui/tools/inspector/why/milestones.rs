@@ -1,4 +1,4 @@
-//! The milestones of a write, shown in lessons: its events, split at the time when it could no longer be lost.
+//! A lesson's list of the events in a write's life, grouped into before and after the write became impossible to lose.
 
 use super::State;
 use crate::ui::components::view_spans;

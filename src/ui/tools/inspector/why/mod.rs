@@ -27,7 +27,8 @@ pub enum Message {
     SeekPosition(Position),
     /// Seeks to the time of an event in a log entry's life, without recomputing the *Why?* explanation.
     SeekTime(SimTime),
-    /// Returns to the position where the *Why?* query was made, leaving the branch of a failure scenario if necessary.
+    /// Returns to the time when the user asked *Why?*. If the user has since played a failure scenario, also switches
+    /// back to the original timeline branch.
     ReturnToQueryTime,
     /// Plays a failure scenario: all members lose power at the given time, and the listed members never restart.
     PlayScenario(SimTime, Vec<NodeId>),
@@ -59,7 +60,7 @@ impl CachedCertainty {
 
 #[derive(Default)]
 pub struct State {
-    /// The queries suggested at the playhead. Empty while a query is open.
+    /// The *Why?* questions to suggest for the state at the playhead. Empty while an explanation is shown.
     suggestions: Vec<SuggestedQuestion>,
     explanation: Option<Explanation>,
     /// Whether the open query is about a log entry (rather than a client request, for example).
@@ -68,12 +69,14 @@ pub struct State {
     queried_entry: CachedCertainty,
     /// The failure scenario analysis of the latest write, refreshed only while a lesson displays it.
     latest_write: CachedCertainty,
-    /// The open query and its branch, once the explanation is final. Saves rescanning the trace on every refresh.
+    /// The topic and timeline branch of the *Why?* explanation, set once the explanation can no longer change. A
+    /// refresh can then skip rescanning the trace.
     finalized_query: Option<(Topic, BranchId)>,
-    /// The position that the explanation was computed for.
+    /// The playhead position that the *Why?* explanation was computed for.
     asked_at: Position,
     pub(super) playhead: Position,
-    /// The branch on which the explanation is frozen because the user is following its links into the past.
+    /// The timeline branch on which the user clicked a timestamp in the *Why?* explanation. The explanation is not
+    /// recomputed while the playhead is on that branch and before `asked_at`.
     frozen_branch: Option<BranchId>,
     /// The branch and position to return to after playing a failure scenario.
     return_position: Option<(BranchId, Position)>,
@@ -113,7 +116,8 @@ impl State {
         }
     }
 
-    /// Recomputes the *Why?* explanation, unless it is final or the user is following its links into the past.
+    /// Recomputes the *Why?* explanation for the playhead. Keeps the current explanation if it can no longer change, or
+    /// if the user has rewound by clicking one of its timestamps.
     pub fn refresh(&mut self, player: &Player) {
         let (session, topic) = (&player.session, player.why_topic);
         let branch = session.current_branch();
