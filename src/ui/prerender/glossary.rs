@@ -1,4 +1,4 @@
-//! The glossary page: all terms in alphabetical order, each with a link to the step that introduces it.
+//! The glossary page: all terms in alphabetical order, each with a link to the lesson step that introduces the term.
 
 use super::content::{LessonDocument, SiteContent};
 use super::faq::draw_plain_cluster;

@@ -1,4 +1,4 @@
-//! Fills in the `index.html` template. The result contains every text in all languages, and CSS shows only one.
+//! Fills in the `index.html` template. The result contains all translations, and CSS shows one language at a time.
 
 use super::content::{Group, LessonDocument, SiteContent};
 use super::first_frame::render_first_frame;
@@ -8,7 +8,8 @@ use crate::ui::components::render_to_string;
 use crate::words::{Key, Language, language, tr};
 use yew::prelude::*;
 
-/// Replaces the template's `<!-- The … -->` placeholder comments, and translates its elements with a `say` attribute.
+/// Fills in the `index.html` template. Replaces placeholder comments such as `<!-- The course -->` with generated HTML,
+/// and puts translated text into each element that has a `say="key"` attribute.
 pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Result<String, String> {
     let mut frames = String::new();
     for language in Language::ALL {
@@ -73,7 +74,8 @@ fn language_switch_label() -> Html {
     })
 }
 
-/// Splits the course into `(lessons, puzzles)`. The puzzles are its last group.
+/// Splits the course into `(lessons, puzzles)`. The course is divided into groups, and the last group holds the
+/// puzzles.
 fn split_puzzles(content: &SiteContent) -> (Vec<&LessonDocument>, Vec<&LessonDocument>) {
     let mut lessons: Vec<_> = content.lessons().collect();
     let count = content.course.last().map_or(0, |group| group.items.len());
@@ -108,7 +110,8 @@ fn first_lesson_link(first: &LessonDocument) -> Html {
     }
 }
 
-/// Renders collapsible groups, of which the first is open. `note` is shown beside a group's title.
+/// Renders each group of lessons or FAQ entries as a collapsible list of links. Only the first list starts expanded.
+/// `note` returns the text beside a group's title.
 fn view_groups<T>(
     groups: &[Group<T>],
     note: impl Fn(&[T]) -> String,

@@ -16,7 +16,8 @@ pub(super) fn remove_between(html: &str, start: &str, end: &str) -> String {
     std::iter::once(first).chain(rest).collect()
 }
 
-/// Applies `edit` to each tag, from `<` to `>`. Yew escapes both characters in text and in attribute values.
+/// Applies `edit` to each HTML tag. Tags are found by searching for `<` and `>`, which is safe because Yew escapes
+/// these characters in text and in attribute values.
 pub(super) fn map_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
     let mut edited = String::new();
     for part in html.split_inclusive('>') {
@@ -47,7 +48,8 @@ fn split_at_value(tag: &str) -> Option<(&str, &str, &str)> {
     Some((before, value, after))
 }
 
-/// Disables the controls that can't work until the app has loaded, which is all except those with `data-press`.
+/// Disables the buttons and form fields in `html`, since they can't work until the app has loaded. Buttons with a
+/// `data-press` attribute stay enabled: a script records the click for the app to handle later.
 pub(super) fn disable_controls(html: &str) -> String {
     map_tags(html, |tag| {
         let is_field = ["<input ", "<select ", "<textarea "]
@@ -64,8 +66,8 @@ pub(super) fn disable_controls(html: &str) -> String {
     })
 }
 
-/// A deduplicated list of HTML fragments. Animations and previews refer to fragments by index, since consecutive states
-/// share most of their markup.
+/// A deduplicated list of HTML fragments. Prerendered animation frames and lesson steps repeat most of their markup, so
+/// each is stored as a list of indexes into this list.
 #[derive(Default, Serialize)]
 pub(super) struct HtmlInterner(Vec<String>);
 

@@ -44,7 +44,7 @@ struct Output {
     /// The SVG for the home page's link preview.
     home_picture: String,
     pages: Vec<StaticPage>,
-    /// The contents of the files in `previews/`, keyed by site path.
+    /// The JSON files with snapshots of the app, which are shown while the Wasm module loads. Keyed by site path.
     previews: Files,
 }
 

@@ -14,7 +14,7 @@ use crate::words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
 
-/// Renders the JSON files of `previews/`, keyed by site path.
+/// Renders the snapshots of the app that are shown while the Wasm module loads. Returns JSON files, keyed by site path.
 pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, String> {
     let course = Shared::new(lesson_list(content));
     let mut files = Files::new();
@@ -56,7 +56,8 @@ fn lesson_list(content: &SiteContent) -> Vec<ListedLesson> {
     lessons.collect()
 }
 
-/// Opens a lesson as `?lesson=NAME&step=N` would, and renders a snapshot of each step and of the end screen.
+/// Renders an HTML snapshot of each step of a lesson and of its end screen, and returns the snapshots as JSON. The
+/// lesson is opened as `?lesson=NAME&step=N` would open it. Adds the snapshots' layout files to `files`.
 async fn lesson_preview(
     name: &str,
     document: &LessonDocument,
@@ -87,8 +88,10 @@ async fn lesson_preview(
     Ok(json!({ "source": source, "steps": steps, "parts": parts }))
 }
 
-/// Renders one preview of `page`, and adds its ring layout table to `files`. The stage (cluster diagram) has no size at
-/// build time, so a placeholder replaces it.
+/// Renders a static snapshot of `page` as JSON, storing its HTML fragments in `parts`.
+///
+/// The stage (cluster diagram) has no size at build time, so a placeholder replaces it. Adds a file to `files` that
+/// gives the placeholder's geometry for a range of sizes.
 async fn render_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
     let html = render_to_string(page.view()).await;
     let html = html.replace(&base_url(), "./");

@@ -1,4 +1,4 @@
-//! A static placeholder for the stage (cluster diagram) that scales to any size, for embed posters and previews.
+//! A static, scalable stand-in for the stage (cluster diagram), shown until the app or an embedded app has loaded.
 
 use crate::raft::NodeId;
 use crate::ui::tools::stage::{PageKind, layout_members, zoom_factor};
@@ -7,11 +7,12 @@ use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use serde_json::json;
 use yew::prelude::*;
 
-/// The largest cluster whose members are at the same angles regardless of the stage's size.
+/// The most members that the placeholder diagram supports. In larger clusters, each member's angle on the ring depends
+/// on the diagram's size, which is unknown at build time.
 pub(super) const MAX_MEMBERS: usize = 9;
 
-/// Draws the members on an ellipse that fills the `<svg>`. `roles` has one letter per member, as in the `poster` URL
-/// parameter.
+/// Draws the members on an ellipse that fills the `<svg>`. `roles` has one letter per member: `L` (leader), `f`
+/// (follower), `c` (candidate) or `x` (crashed).
 pub(super) fn draw_placeholder(roles: &str) -> Html {
     let count = roles.len();
     // Coordinates are percentages of the `<svg>`'s size.
@@ -55,11 +56,11 @@ pub(super) fn draw_posters() -> Html {
     posters.collect()
 }
 
-/// Samples the ring layout of the stage (cluster diagram) over a grid of sizes, as JSON. The actual size is known only
-/// in the browser, where `start/preview.js` interpolates between the samples.
+/// Computes the ellipse on which the stage (cluster diagram) places the members, for a grid of stage sizes, as JSON.
+/// The actual size is known only in the browser, where `start/preview.js` interpolates between these samples.
 ///
-/// `rings[i][j]` holds the centre's y, the two semi-axes and the member radius in pixels for `widths[i]` ×
-/// `heights[j]`.
+/// `rings[i][j]` is for a stage of `widths[i]` × `heights[j]`. It holds the y of the ellipse's centre, the two
+/// semi-axes and the radius of a member, in pixels.
 pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
     // Sample small sizes densely, because the layout changes in steps there. At large sizes it is nearly linear.
     let sizes = |min: u32| {

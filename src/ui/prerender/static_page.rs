@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 /// The content of a static page in the current language, before it is rendered to strings.
 pub(super) struct PageDraft {
-    /// The page type, which selects the style sheets and script: `question`, `still-question`, `list`, `lesson` or
-    /// `glossary`.
+    /// The page type, which selects the style sheets and script: `question` (an animated FAQ entry), `still-question`
+    /// (an FAQ entry without animation), `list` (the FAQ index), `lesson` or `glossary`.
     pub kind: &'static str,
     /// The page's folder in the site, such as `questions/ports`.
     pub folder: String,

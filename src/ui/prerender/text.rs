@@ -1,4 +1,5 @@
-//! Renders lesson text for the static pages, where links lead to other static pages and nothing selects a member.
+//! Renders lesson text for the static pages. Links to lessons lead to their static pages, and links that would
+//! highlight part of the simulation become bold text.
 
 use super::urls::page_file_name;
 use crate::lessons::{Block, Link, StyledSpan, Text};
@@ -85,7 +86,7 @@ fn view_code(text: &str) -> Html {
     html! { <code>{nowrap_cli_options(text)}</code> }
 }
 
-/// Renders plain text in which backticks mark code, such as the front matter's `learn`.
+/// Renders plain text in which backticks mark code, such as a lesson's learning objective.
 pub(super) fn view_backticked(text: &str) -> Html {
     view_spans(&parse_code_spans(text))
 }

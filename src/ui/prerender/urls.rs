@@ -2,7 +2,8 @@
 
 use crate::words::{Language, language};
 
-/// Returns the file name of a static page in `language`. It is empty for English, which is the directory index.
+/// Returns the file name in the URL of a static page in `language`, such as `pt.html`. Returns an empty string for
+/// English, because the English page is its directory's `index.html`.
 pub(super) fn page_file_name(language: Language) -> String {
     match language {
         Language::English => String::new(),

@@ -1,7 +1,8 @@
 //! The frame clock: a timer that sends the root component a [`Tick`] a few times per second during playback. The
 //! browser animates moving elements between ticks. No timer runs while playback is paused.
 //!
-//! It avoids `requestAnimationFrame`: starting an animation while the browser produces a frame forces another frame.
+//! The clock uses `setTimeout`, because starting an animation from a `requestAnimationFrame` callback makes the browser
+//! produce an extra frame.
 
 use super::{Animator, FrameSchedule};
 use crate::sim::SimTime;
@@ -12,7 +13,8 @@ use yew::Callback;
 /// The delay between advancing the simulation and re-rendering: long enough for the browser to paint a frame.
 const RENDER_DELAY_MS: u32 = 16;
 
-/// The most wall-clock time that a lagging simulation catches up on. Any more is dropped, which slows playback.
+/// The limit on how far the simulation may lag behind the wall clock. Lag beyond it is never made up, so playback
+/// slows.
 const MAX_LAG_MS: f64 = 250.0;
 
 /// A message from the [`FrameClock`] to the root component.
@@ -33,7 +35,8 @@ pub struct PlaybackState {
     pub end: SimTime,
     /// Simulated microseconds per wall-clock millisecond; 0 while paused.
     pub rate: f64,
-    /// Whether playback is on but holding. The clock keeps measuring wall-clock time, so that a timed hold can end.
+    /// Whether playback is on but simulated time is frozen, for example to let the user look at an event. The clock
+    /// keeps measuring wall-clock time, so that a freeze of fixed length can end.
     pub is_waiting: bool,
     /// The delay until the next [`Tick::Advance`]; `None` if none is needed.
     pub next_frame_ms: Option<u32>,
@@ -46,13 +49,13 @@ pub struct FrameClock {
     render_timer: Option<Timeout>,
     /// The wall-clock time up to which the simulation has advanced; `None` while paused.
     advanced_to_ms: Option<f64>,
-    /// Whether the last time slice ended before the simulation had caught up with the wall clock.
+    /// Whether the simulation was still behind the wall clock at the end of the last tick.
     is_late: bool,
     /// The time spent advancing the simulation since the last render.
     busy_ms: f64,
-    /// The value of `busy_ms` up to which a lagging simulation may postpone rendering.
+    /// The time that a lagging simulation may spend catching up before the app must render again.
     catch_up_budget_ms: f64,
-    /// The wall-clock time for which the animations were last updated.
+    /// The wall-clock time that was last passed to the [`Animator`] to update the animations.
     animated_at_ms: f64,
     render_start_ms: f64,
 }
@@ -82,8 +85,8 @@ impl FrameClock {
         Some((elapsed_ms * 1_000.0) as u64)
     }
 
-    /// Carries `left_us`, the part of [`FrameClock::take_elapsed_us`] that wasn't simulated, over to the next tick.
-    /// `took_ms` is the time spent simulating. Returns the microseconds dropped because the lag is too large.
+    /// Adds `left_us` to the next tick: the elapsed wall-clock time that this tick was too slow to simulate. `took_ms`
+    /// is the time that this tick spent simulating. Returns the microseconds discarded because the lag is too large.
     pub fn carry_over(&mut self, left_us: u64, took_ms: f64) -> u64 {
         self.busy_ms += took_ms;
         self.is_late = left_us > 0;
@@ -129,8 +132,8 @@ impl FrameClock {
         self.render_timer.is_some()
     }
 
-    /// Updates the animations, and schedules the next [`Tick::Advance`] during playback. `rendered` is whether a
-    /// re-render follows. Input between two ticks doesn't disturb running animations.
+    /// Updates the animations to match `state`, and schedules the next [`Tick::Advance`] during playback. `rendered` is
+    /// whether a re-render follows. A call between two ticks, as after user input, doesn't disturb running animations.
     pub fn sync(&mut self, state: PlaybackState, rendered: bool) {
         let wall = self.advanced_to_ms.unwrap_or_else(now_ms);
         if rendered || state.rate == 0.0 || wall != self.animated_at_ms && !self.is_catching_up() {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VComp};
 
-/// Props that render themselves. Passed to [`memo()`], they re-render only when they differ from the previous props.
+/// A props struct with its own `view` method. [`memo()`] calls `view` again only when the props have changed.
 pub trait Memo: PartialEq + 'static {
     fn view(&self) -> Html;
 }

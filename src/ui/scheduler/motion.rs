@@ -50,7 +50,7 @@ impl MessagePath {
 pub enum MotionKind {
     /// Text that shows the time at the playhead.
     ClockText,
-    /// Text that shows a prefix, followed by the time elapsed since the given moment.
+    /// Text that consists of the `String`, followed by the simulated time elapsed since the `SimTime`.
     ElapsedText(String, SimTime),
     /// An SVG arc with the given radius that shows the elapsed part of a timer.
     TimerArc(TimerView, f64),
@@ -58,7 +58,8 @@ pub enum MotionKind {
     Playhead(Window, u32),
     /// An element that follows the end of the current branch on a timeline of the given width in pixels.
     BranchEnd(Window, u32),
-    /// An element that has been moving right since the given moment, at the given pixels per simulated microsecond.
+    /// Scrolling chart content, which moves right at a constant speed. The fields are the time at which its offset is
+    /// 0, and the speed in pixels per simulated microsecond.
     Scroll(SimTime, f64),
     /// A network message in flight.
     Message(MessagePath),
@@ -83,7 +84,8 @@ impl Timing {
         wall + (at - since.0 as f64) / self.rate
     }
 
-    /// Builds a movement between two CSS positions and two simulated times in microseconds.
+    /// Builds a movement from the CSS position `from` to `to`. It starts at the simulated time `since` and ends at
+    /// `until`, both in microseconds.
     fn linear_motion(self, from: String, to: String, (since, until): (f64, f64)) -> LinearMotion {
         LinearMotion {
             from,
@@ -175,7 +177,7 @@ impl MotionKind {
 /// The highest speed at which a chart scrolls smoothly between two clock ticks.
 const MAX_SCROLL_PX_PER_MS: f64 = 0.12;
 
-/// The simulated time that one animation of an endless scroll covers.
+/// The simulated duration of a chart's scroll animation. The scrolling has no set end, but a Web Animation needs one.
 const SCROLL_DURATION_US: f64 = 60e6;
 
 fn format_px(at: Point) -> String {
@@ -241,7 +243,7 @@ pub struct Animator {
     generation: u64,
 }
 
-/// The drift between Web Animations and simulated time, in wall-clock time, at which the animations restart.
+/// The most that the Web Animations may run ahead of or behind the simulation before they are restarted.
 const MAX_DRIFT_MS: f64 = 25.0;
 
 thread_local! {
@@ -254,8 +256,9 @@ impl Animator {
         ANIMATOR.with_borrow_mut(work)
     }
 
-    /// Moves all elements to their positions at the simulated time `now`, on a timeline branch that ends at `end`. From
-    /// the wall-clock time `wall` (in milliseconds), playback advances `rate` microseconds per millisecond.
+    /// Moves all animated elements to their positions at the simulated time `now`. `end` is the end of the current
+    /// timeline branch, and `wall` is the wall-clock time in milliseconds that corresponds to `now`. `rate` is the
+    /// playback speed in simulated microseconds per wall-clock millisecond.
     pub fn update(&mut self, now: SimTime, end: SimTime, wall: f64, rate: f64) {
         let before = self.timing;
         let (at, since) = before.anchor;

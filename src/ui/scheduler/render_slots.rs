@@ -1,8 +1,8 @@
 //! Spreads the re-rendering of panels over alternate frames.
 //!
 //! Under steady load, the simulation changes faster than users can follow, and a full render takes longer than one
-//! display refresh. So the stage (cluster diagram), the status line and the logs render in every frame, and the other
-//! panels, in two halves, in every second frame.
+//! display refresh. So only the stage (cluster diagram), the status line and the logs render in every frame. The
+//! remaining panels are split into two halves, which take turns.
 
 use std::cell::RefCell;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// A part of the page that re-renders only in every second frame under steady load.
 #[derive(Clone, Copy)]
 pub enum Slot {
-    /// The inspector, which is the first half. All other slots are the second half.
+    /// The inspector panel. Under load, it re-renders in one frame, and all other slots re-render in the next.
     Inspector,
     TopBar,
     /// The write form or the console.
@@ -21,14 +21,15 @@ pub enum Slot {
 
 const SLOT_COUNT: usize = 5;
 
-/// A cache of each [`Slot`]'s last `Html`, and the choice of which half of the slots re-renders in this frame.
+/// A cache of each [`Slot`]'s last `Html`. Under load, the slots are split into two halves that re-render in alternate
+/// frames, and the skipped half is served from this cache.
 #[derive(Default)]
 pub struct RenderSlots {
     is_alternating: bool,
     is_second_half: bool,
     /// Whether the result of user input has yet to be rendered.
     has_pending_input: bool,
-    /// Whether one half of the slots has yet to render the latest changes.
+    /// Whether the last frame skipped some slots although the state had changed, so that another frame is needed.
     has_stale_half: bool,
     cache: RefCell<[Html; SLOT_COUNT]>,
 }
@@ -45,8 +46,8 @@ impl RenderSlots {
         self.has_pending_input = false;
     }
 
-    /// Starts a frame, which re-renders only half of the slots if `busy`. Returns whether to re-render at all: if the
-    /// state has `changed`, or a half is still stale.
+    /// Starts a frame. Returns `true` if a re-render is needed, because the state has `changed` or some slots still
+    /// show old state. If `busy`, only half of the slots re-render in this frame, and the rest in the next.
     pub fn begin_frame(&mut self, busy: bool, changed: bool) -> bool {
         let busy = busy && !self.has_pending_input;
         let should_render = changed || self.has_stale_half;

@@ -6,27 +6,31 @@
 
 /// The most wall-clock time that one frame advances playback by, so that it doesn't jump after the tab was suspended.
 pub const MAX_FRAME_US: u64 = 1_500_000;
-/// The minimum time between two frames with look-ahead, and the maximum without.
+/// The minimum time between two frames while the browser animates messages between frames. When it doesn't, as during
+/// fast playback, this is the maximum time instead.
 const MIN_DELAY_MS: u32 = 95;
 /// The duration of one display refresh, which is the lower limit for any delay between frames.
 const SCREEN_FRAME_MS: u32 = 16;
 /// The time between two frames as a multiple of the average render time, before clamping.
 const DELAY_PER_RENDER_TIME: f64 = 26.0;
-/// The maximum time between two frames: `(fast machine, slow machine)`. The longer one keeps input responsive.
+/// The time between two regular frames on a `(fast, slow)` machine. A slow machine renders less often, to leave time
+/// for handling input.
 const MAX_DELAY_MS: (u32, u32) = (295, 795);
-/// [`MAX_DELAY_MS`] for the sequence diagram, where new messages appear only after they were sent.
+/// The equivalent of [`MAX_DELAY_MS`] for the sequence diagram. It is shorter, because that diagram doesn't prepare
+/// messages in advance: a new message appears only with the next frame.
 const MAX_SEQUENCE_DELAY_MS: (u32, u32) = (195, 395);
-/// The wall-clock time by which the look-ahead extends past the next frame, in case that frame is late.
+/// A wall-clock margin in case the next frame is late. Message animations are precomputed this far past that frame.
 const LOOK_AHEAD_MARGIN_MS: u32 = 65;
 /// The refresh interval of the side panels under steady load. Users can't read faster.
 const PANEL_INTERVAL_US: u64 = 240_000;
 /// The refresh interval of expensive data, such as *Why?* explanations and tables.
 const DETAILS_INTERVAL_US: u64 = 250_000;
-/// The size of the token bucket that limits early frames. Each frame without a log change adds 1, and each frame that
-/// is rendered early for a log change costs `EARLY_FRAME_COST`.
+/// The size of the token bucket that limits how often a frame is rendered early to show progress in a Raft log or a
+/// client command. An early frame costs `EARLY_FRAME_COST` tokens. A frame with no such progress ahead adds one token.
 const EARLY_FRAME_BUDGET: u32 = 36;
 const EARLY_FRAME_COST: u32 = 3;
-/// The highest playback rate with look-ahead. Above it, messages move too fast to follow.
+/// The highest playback speed at which message animations are precomputed, in simulated microseconds per wall-clock
+/// millisecond. Above it, messages move too fast to follow.
 const MAX_LOOK_AHEAD_RATE: f64 = 200.0;
 // Every regular (not early) frame also refreshes the side panels, and no time is dropped between two frames.
 const _: () = assert!(
@@ -43,23 +47,24 @@ pub struct NextChanges {
     pub log_change_ms: Option<f64>,
 }
 
-/// The policy for when to re-render during playback. The default throttles nothing and has no look-ahead.
+/// The policy for when to re-render during playback. The `Default` value throttles nothing and never simulates past the
+/// playhead to precompute animations.
 #[derive(Clone, Debug, Default)]
 pub struct FrameSchedule {
     /// Whether the sequence diagram is shown instead of the cluster diagram.
     pub is_sequence_view: bool,
-    /// Whether the app runs live in a browser, which enables throttling and look-ahead.
+    /// Whether the app runs live in a browser. Only then are refreshes throttled and animations precomputed.
     is_interactive: bool,
     reduced_motion: bool,
     avg_render_ms: f64,
-    /// The tokens left for early frames: see [`EARLY_FRAME_BUDGET`].
+    /// The tokens left for rendering a frame ahead of schedule when a Raft log changes: see [`EARLY_FRAME_BUDGET`].
     early_frame_budget: u32,
     since_panels_us: u64,
     since_details_us: u64,
 }
 
 impl FrameSchedule {
-    /// Creates the schedule for the live app, with throttling and look-ahead.
+    /// Creates the schedule for the live app, which throttles refreshes and precomputes animations.
     pub fn interactive(reduced_motion: bool) -> FrameSchedule {
         FrameSchedule {
             is_interactive: true,
@@ -97,8 +102,9 @@ impl FrameSchedule {
         self.max_delay_ms() > 2 * MAX_DELAY_MS.0
     }
 
-    /// Returns the look-ahead during an idle period of `idle_us` that plays at the increased `rate`: past its end (at
-    /// `base_rate`) if it ends before the next frame, and otherwise 0.
+    /// Returns how far to simulate past the playhead while an idle period is fast-forwarded at `rate`. `idle_us` is the
+    /// idle time that remains. If it ends before the next frame, the result is `idle_us` plus [`Self::look_ahead_us`]
+    /// for the normal speed `base_rate`. Otherwise the result is 0.
     pub fn idle_look_ahead_us(&self, idle_us: u64, rate: f64, base_rate: f64) -> u64 {
         let reach_us = f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate;
         if idle_us as f64 <= reach_us {
@@ -108,8 +114,8 @@ impl FrameSchedule {
         }
     }
 
-    /// Returns the simulated time to look ahead, which reaches just past the next frame. It is 0 while paused, with
-    /// reduced motion, or if playback is too fast to follow messages.
+    /// Returns how far to simulate past the playhead in order to precompute message animations: to just after the next
+    /// frame. Returns 0 while paused, with reduced motion, or if playback is too fast to follow messages.
     pub fn look_ahead_us(&self, rate: f64) -> u64 {
         if self.is_interactive && !self.reduced_motion && rate <= MAX_LOOK_AHEAD_RATE {
             (f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate) as u64
@@ -118,7 +124,7 @@ impl FrameSchedule {
         }
     }
 
-    /// Returns whether the Raft logs change too often to render each change early. They then wait for a regular frame.
+    /// Returns whether the Raft logs change too often for each change to get its own frame.
     pub fn is_busy(&self, rate: f64) -> bool {
         self.early_frame_budget < EARLY_FRAME_COST && self.look_ahead_us(rate) > 0
     }
@@ -128,8 +134,9 @@ impl FrameSchedule {
         rate == 0.0 || self.look_ahead_us(rate) > 0 && !self.is_busy(rate)
     }
 
-    /// Returns the delay until the next frame. A role change brings the frame forward. So does a log change, while the
-    /// early-frame budget lasts: under steady load, a frame per change would be expensive and too fast to follow.
+    /// Returns the delay until the next frame. The delay is shortened if a member's role is about to change. It is also
+    /// shortened if a Raft log is about to change, but that is rate-limited: under steady load, a frame per log change
+    /// would be expensive and too fast to follow.
     pub fn next_delay_ms(&mut self, rate: f64, next: NextChanges) -> u32 {
         if self.look_ahead_us(rate) == 0 {
             let role_ms = next.role_change_ms;
@@ -167,7 +174,8 @@ impl FrameSchedule {
         self.since_panels_us = 0;
     }
 
-    /// Returns whether expensive data is due for a refresh, and if so restarts its throttle interval.
+    /// Returns whether data that is expensive to compute, such as explanations and tables, is due for a refresh. If so,
+    /// restarts the interval until the next refresh.
     pub fn take_details_due(&mut self, rate: f64) -> bool {
         let due =
             !self.is_interactive || rate == 0.0 || self.since_details_us >= DETAILS_INTERVAL_US;

@@ -18,8 +18,9 @@ pub enum Message {
     Download,
 }
 
-/// The inputs of the cached export: [`Player::generation`], branch, step of the last action before the playhead, member
-/// count, export target and UI language.
+/// The inputs that the exported files were generated from. In order: the run's [`Player::generation`], the timeline
+/// branch, the simulation step of the last action before the playhead, the member count, the export target and the UI
+/// language.
 type CacheKey = (u64, BranchId, u64, usize, ExportTarget, Language);
 
 #[derive(Default)]

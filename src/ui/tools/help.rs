@@ -10,7 +10,8 @@ use yew::prelude::*;
 /// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
 pub type Shortcut = (Vec<&'static str>, Key);
 
-/// Renders the help dialog. `can_act` adds a hint on mouse gestures; `has_kubernetes` adds the Kubernetes symbols.
+/// Renders the help dialog. If the user `can_act` on the cluster, it includes a hint about mouse gestures. With
+/// `has_kubernetes`, its legend includes the Kubernetes symbols.
 pub fn render_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
     let (title, close) = (tr!("top.keys"), Navigation::Close(ViewId::Help));
     let rows = keys.iter().map(|(keys, label)| {

@@ -16,7 +16,7 @@ pub struct ConsoleCommand {
     command_line: String,
     /// The simulated client that sends the command's requests.
     pub client: ClientId,
-    /// The client programs that the command has started in the simulated cluster.
+    /// The processes that the command has started on its simulated client to send requests to the cluster.
     pub programs: Vec<ProcessId>,
     /// The simulation step at which the command started.
     pub start_step: u64,
@@ -68,8 +68,8 @@ impl ConsoleCommand {
         self.command_line.lines().next().unwrap_or_default()
     }
 
-    /// Formats the command's line in the output of `jobs`. `latest` is the highest job number, which is marked with
-    /// `+`.
+    /// Formats the command's line in the output of `jobs`. The line is marked with `+` if the command's job number is
+    /// `latest`, the highest one in use.
     pub fn job_line(&self, latest: Option<usize>, state: JobState) -> String {
         let number = self.job_number.unwrap_or(0);
         job_line(number, self.job_number == latest, state, self.first_line())

@@ -35,8 +35,8 @@ impl State {
         }
     }
 
-    /// Selects the latest history line that contains the input, skipping the `newer` most recent lines. Changes nothing
-    /// if there is no match or the input is empty.
+    /// Searches the history backwards for a line that contains the input, and makes that line the match. `newer` is the
+    /// number of recent lines to skip. Changes nothing if no line matches or the input is empty.
     fn find_in_history(&mut self, newer: usize) {
         let older = self.shell.history().iter().rev().enumerate().skip(newer);
         let mut older = older.filter(|(_, line)| line.contains(&self.input));

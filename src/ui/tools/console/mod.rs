@@ -67,7 +67,8 @@ pub struct State {
     background: Vec<ConsoleCommand>,
     /// Lines submitted while the foreground command was not reading input. They run after it ends.
     typeahead: VecDeque<String>,
-    /// The simulation step and exit code of the last finished command, held until the whole command line has run.
+    /// The simulation step and exit code of the last finished command. The code is printed only after all commands on
+    /// the line (as in `a; b`) have run.
     pending_exit: Option<(u64, u8)>,
     /// The timeline branch that the console last synced with.
     branch: Option<BranchId>,
@@ -182,8 +183,8 @@ impl State {
         self.handle_line_result(entered, Some(player.session.steps()), player);
     }
 
-    /// Handles the shell's result for one command of a command line. `typed_at` is the simulation step at which the
-    /// line was submitted, or `None` for every command after the first.
+    /// Handles the shell's result for one command on a line such as `a; b`. For the first command, `typed_at` is the
+    /// simulation step at which the line was submitted. For later commands it is `None`.
     fn handle_line_result(
         &mut self,
         result: LineResult,
@@ -300,8 +301,8 @@ impl State {
     }
 }
 
-/// Returns whether a command's first `reaction` performs an action in the simulation. Actions that the simulation would
-/// reject don't count.
+/// Returns whether a newly started command will change the simulation, by starting a client program or a member, or by
+/// changing a member's data. `reaction` holds the command's initial requests. Invalid requests don't count.
 fn will_act(reaction: &Reaction, world: &World) -> bool {
     let change = reaction.changes.first().map(|change| Action::Data {
         change: Box::new(change.clone()),

@@ -48,7 +48,8 @@ struct ConsoleProps {
     output: Shared<Vec<OutputBlock>>,
     has_kubernetes: bool,
     prompt: String,
-    /// The matching line or a hint during a history search; `None` if no search is active.
+    /// The text shown during a Ctrl-R history search: the matching history line, a usage hint or a "not found" message.
+    /// `None` if no search is active.
     search_text: Option<String>,
     input: String,
     is_busy: bool,

@@ -25,8 +25,8 @@ pub struct OutputBlock {
     pub text: String,
 }
 
-/// Merges each stdout or stderr block that lacks a final newline, as after `echo -n`, with the next block if that has
-/// the same style.
+/// Merges consecutive stdout blocks if the first doesn't end in a newline, as after `echo -n`. Does the same for
+/// stderr.
 pub fn join_partial_lines(blocks: &[OutputBlock]) -> Vec<OutputBlock> {
     let mut lines: Vec<OutputBlock> = Vec::with_capacity(blocks.len());
     for block in blocks {
@@ -95,7 +95,7 @@ impl Screen {
         }
     }
 
-    /// Moves the last output block printed up to simulation step `step` to the step `later`.
+    /// Finds the last output block printed at or before simulation step `step`, and changes its step to `later`.
     pub fn postpone_last(&mut self, step: u64, later: u64) {
         let until = self.count_up_to(step);
         if let Some(last) = self.scrollback[..until].last_mut() {

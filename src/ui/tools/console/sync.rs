@@ -1,5 +1,5 @@
-//! Keeps the console in sync with the simulation run: delivers trace events to running commands, applies their
-//! reactions, and handles branch switches.
+//! Keeps the console in sync with the simulation run: delivers trace events to running commands, applies the output and
+//! actions that the commands produce, and handles switches between timeline branches.
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
@@ -11,8 +11,8 @@ use crate::words::tr;
 use std::mem::take;
 
 impl State {
-    /// Delivers new trace events to the running commands, applies their reactions, and shows the output up to the
-    /// playhead.
+    /// Delivers new trace events to the running commands, and applies the output and actions that the commands produce.
+    /// Then shows the console's output up to the playhead.
     pub fn sync(&mut self, player: &mut Player) {
         self.sync_branch(player);
         for (step, program, event) in self.take_new_events(&player.session) {

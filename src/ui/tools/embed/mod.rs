@@ -26,7 +26,7 @@ pub enum Message {
     TogglePanel(usize),
     /// Grants or revokes the permission at this index of [`Permission::ALL`].
     TogglePermission(usize),
-    /// Sets the text of the field for the lesson step to start at. Empty means the first step.
+    /// Sets the text of the field that selects the embedded lesson's starting step. Empty means the first step.
     SetStep(String),
     /// Sets the text of the width field, in pixels. Empty means the full available width.
     SetWidth(String),
@@ -86,7 +86,7 @@ pub struct State {
     package_result: Option<Result<(), String>>,
 }
 
-/// Whether each embeddable panel is shown by default. An iframe of the default height has no space for more.
+/// The default visibility of each panel in [`ViewId::EMBEDDABLE`]. Only two panels fit an iframe of the default height.
 const DEFAULT_PANELS: [bool; ViewId::EMBEDDABLE.len()] = [true, true, false, false];
 const MIN_HEIGHT_PX: u32 = 320;
 const DEFAULT_HEIGHT_PX: u32 = 500;
@@ -119,7 +119,8 @@ impl Tool for State {
 }
 
 impl State {
-    /// Captures the current simulation run and the open lesson when the dialog opens. `embeds_run` preselects the run.
+    /// Captures the current simulation run and the open lesson when the dialog opens. If `embeds_run`, the dialog
+    /// starts out set to embed the run rather than the lesson.
     pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
         self.link = Some(player.share_fragment());
         self.embeds_run = embeds_run;

@@ -219,7 +219,8 @@ fn view_number_input(
     }
 }
 
-/// Renders a labelled `<select>` of `(value, label)` choices, preceded by an option that uses the visitor's setting.
+/// Renders a labelled `<select>` of `(value, label)` choices for the embed's language or theme. An extra first option,
+/// with an empty value, leaves the choice to whoever views the embed.
 fn view_select(
     id: &'static str,
     name: &str,

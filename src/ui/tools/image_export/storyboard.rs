@@ -72,8 +72,8 @@ pub fn view_figures(
     html! { <div class="figures">{for figures}</div> }
 }
 
-/// Renders the storyboard's time range on a timeline that shows `window`. Returns the outline over the lanes, with a
-/// tick for each panel, and the two drag handles that go below the lanes.
+/// Renders the storyboard's time range on the timeline, whose visible part is `window`. Returns `[outline, handles]`.
+/// The outline overlays the timeline and has a tick per storyboard image. The two drag handles go below the timeline.
 pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
     let percent = |at: SimTime| f64::from(window.x_at(at, 10_000)) / 100.0;
     let handle = |id: &'static str, name: &'static str, is_end: bool, at: SimTime| {

@@ -7,7 +7,7 @@ use crate::ui::browser::{AbortHandle, FileEvent};
 pub enum Message {
     /// Reports that reading of the chosen or dropped files has started, with their total size in bytes.
     ReadStarted(AbortHandle, u64),
-    /// Delivers the next event from the file read that the handle identifies.
+    /// Reports progress in reading the user's files. The `AbortHandle` identifies the read operation.
     FileRead(AbortHandle, FileEvent),
     /// Reads pasted text as an etcd log or a saved incident.
     Paste(String),

@@ -1,6 +1,7 @@
 //! The incident tool, which analyses the logs of the user's own etcd cluster in the browser. Nothing is uploaded.
 //!
-//! This module renders the findings. The stage, the timeline and the sequence diagram are shared by all scenes.
+//! This module renders the findings. The cluster diagram, the timeline and the sequence diagram of an incident are
+//! rendered by the same code as for a simulation.
 
 mod excerpt;
 mod file_input;
@@ -23,7 +24,7 @@ use crate::words::tr;
 use excerpt::LogExcerpt;
 use std::mem;
 
-/// The simulated client's write rate in a replay, if the logs don't show the real one.
+/// The client's write rate when an incident is replayed in the simulator, if the logs don't show the real rate.
 const DEFAULT_WRITES_PER_SEC: u64 = 4;
 /// The cap on the simulated client's write rate. A higher rate would show nothing more.
 const MAX_WRITES_PER_SEC: u64 = 50;
@@ -41,7 +42,7 @@ pub struct State {
     active_read: Option<ActiveRead>,
     /// The etcd logs read so far. They are kept only in memory.
     log_reader: Box<Reader>,
-    /// The number of log files loaded before the active read. Cancelling the read rolls back to it.
+    /// The number of log files that were loaded before the current file read began. Cancelling keeps only these files.
     prior_file_count: usize,
     /// The bytes read so far, if the file being read is a saved incident rather than a log.
     incident_file_bytes: Vec<u8>,
@@ -326,7 +327,8 @@ impl State {
         incident
     }
 
-    /// Rebuilds the drawn incident with the current member names, and discards the outdated link and report.
+    /// Rebuilds the incident's display data with the current member names, and discards the outdated share link and
+    /// report.
     fn refresh_drawn(&mut self, player: &mut Player) {
         self.drawn = Shared::new(DrawnIncident::new(self.renamed_incident()));
         (self.link, self.report) = (None, None);

@@ -97,7 +97,8 @@ impl Memo for IncidentProps {
 }
 
 impl IncidentProps {
-    /// Renders a finding, or a group of similar ones. Clicking it seeks to its time and shows the supporting log lines.
+    /// Renders a finding, or a group of similar ones. Clicking it seeks to its time and expands the supporting log
+    /// lines. If `is_advised`, the advice on what to do next is shown even while the finding is collapsed.
     fn view_finding(&self, group: &Group, is_advised: bool) -> Html {
         const MAX_QUOTED_LINES: usize = 6;
         let incident = &self.drawn.incident;
@@ -156,7 +157,7 @@ impl IncidentProps {
         }
     }
 
-    /// Renders a button for each occurrence in a group of similar findings, which seeks to its time.
+    /// Renders a button for each finding in a group of similar ones. Each button moves the playhead to its finding.
     fn view_occurrences(&self, group: &Group) -> Html {
         const MAX_OCCURRENCES: usize = 50;
         if group.findings.len() < 2 {

@@ -1,4 +1,5 @@
-//! The inspector's fault injection form: a fault's duration and start time, and the commands with their parameters.
+//! The inspector's fault injection form: inputs for a fault's duration, start time and parameters, and a button for
+//! each kind of fault.
 
 use super::Message;
 use crate::ui::components::{button, command_button, labeled_number_input};

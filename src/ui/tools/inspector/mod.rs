@@ -42,7 +42,7 @@ pub enum Message {
     SetVisible(bool),
     /// Selects a client that has not sent a request yet.
     NewClient,
-    /// Resets the setting that the command changes to its value at the start of the simulation run.
+    /// Restores a setting to the value it had at the start of the simulation run. The `Command` identifies the setting.
     RestoreDefault(Command),
     /// Sets the text of a command parameter's input in the fault form.
     SetParameter(Parameter, String),
@@ -186,7 +186,7 @@ fn unused_client(player: &Player) -> ClientId {
     ids.find(|id| !used(id)).unwrap_or(ClientId(0))
 }
 
-/// Resets the setting that `command` changes to its value at the start of the simulation run.
+/// Restores a setting to the value it had at the start of the simulation run. `command` identifies the setting.
 fn restore_default(command: Command, player: &mut Player) {
     let world = player.session.world();
     let (target, direction) = (player.selection.target, player.selection.direction);

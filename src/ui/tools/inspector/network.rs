@@ -1,4 +1,5 @@
-//! The inspector page for the network: commands for all links, the faulty links, and temporary and scheduled faults.
+//! The inspector page for the network. It has commands that affect all links, a list of faulty links, and a list of
+//! temporary and scheduled faults.
 
 use super::fault_form::view_form;
 use super::faults::view_faults;

@@ -1,4 +1,4 @@
-//! The virtualized list of keys. It has the height of all rows, but only the rows near the viewport are in the DOM.
+//! The virtualized list of keys. Its scroll height covers all rows, but only the rows near the viewport are in the DOM.
 
 use super::Message;
 use super::labels::{describe_lag, lag_symbol};

@@ -130,7 +130,8 @@ impl State {
         }
     }
 
-    /// Seeks to the clicked operation, action marker or point on the time axis. A clicked operation is also selected.
+    /// Handles a click in the chart by moving the playhead to the clicked item: a client operation, the marker of a
+    /// user action, or a point on the time axis. A clicked operation is also selected.
     fn handle_click(&mut self, at: Point, player: &mut Player) {
         let diagram = self.diagram.as_ref();
         let hit = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
