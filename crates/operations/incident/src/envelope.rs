@@ -164,7 +164,7 @@ fn find_label(object: &str) -> Option<String> {
             RawValue::String(name) => {
                 let key = key.trim_start_matches("kubernetes.");
                 let is_key =
-                    |name: &str| name == key || name.split_once('.') == Some((within, key));
+                    |field: &str| field == key || field.split_once('.') == Some((within, key));
                 Some((LABEL_FIELDS.split(' ').position(is_key)?, name))
             }
             RawValue::NonString(inner) => best_label(inner, key, depth.checked_sub(1)?),

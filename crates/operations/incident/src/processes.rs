@@ -72,13 +72,11 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
     }
     let ends = starts.iter().copied().chain([records.len()]);
     let spans = [0].into_iter().chain(starts.iter().copied()).zip(ends);
-    let mut processes = Vec::new();
-    for (index, (first, after)) in spans
-        .enumerate()
-        .filter(|(_, (first, after))| first != after)
-    {
-        let (records, has_start) = (&records[first..after], index > 0);
-        processes.push(ProcessLog { records, has_start });
-    }
+    let processes = spans.enumerate().map(|(index, (first, after))| ProcessLog {
+        records: &records[first..after],
+        has_start: index > 0,
+    });
     processes
+        .filter(|process| !process.records.is_empty())
+        .collect()
 }

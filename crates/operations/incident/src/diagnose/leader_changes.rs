@@ -122,10 +122,12 @@ impl LeaderLoss<'_> {
             kind if !kind.makes_unavailable() => false,
             _ => window.contains(&cause.from) || window.contains(&cause.from_latest),
         };
-        let causes = (0..found.len()).filter(|index| explains(&found[*index]));
+        let causes = found
+            .iter()
+            .enumerate()
+            .filter(|(_, cause)| explains(cause));
         // Prefer a process exit to an earlier slow disk, and the first exit to later ones.
-        let index =
-            causes.min_by_key(|index| (found[*index].what.is_slow(), found[*index].from))?;
+        let (index, _) = causes.min_by_key(|(_, cause)| (cause.what.is_slow(), cause.from))?;
         let mut cause = found.remove(index);
         let is_next = self.next.is_some_and(|next| next.term == old.term + 1);
         // The leaderless period starts with its cause, or at the last contact with the leader.
@@ -147,10 +149,8 @@ impl LeaderLoss<'_> {
     fn infer_cause(&self) -> Option<Finding> {
         let (evidence, old) = (self.evidence, self.old);
         // A follower that rejects its own leader's vote requests must have been paused, and missed what happened.
-        let (mut ignored, tenure) = (
-            evidence.episodes(Symptom::Ignored),
-            old.from..=self.ended_at,
-        );
+        let mut ignored = evidence.episodes(Symptom::Ignored);
+        let tenure = old.from..=self.ended_at;
         let woken =
             ignored.find(|votes| votes.subject == Some(old.leader) && tenure.contains(&votes.from));
         let woken = woken.filter(|_| old.step_down_line.is_none());

@@ -16,8 +16,9 @@ pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Findin
             continue;
         }
         let same = groups.iter_mut().find(|group| {
-            let mut others = group.iter();
-            others.all(|other| other.observers != episode.observers)
+            group
+                .iter()
+                .all(|other| other.observers != episode.observers)
                 && episode.from - group[0].from < 3 * evidence.election_us + SECOND
                 && group[0].earliest_end() > episode.from
         });

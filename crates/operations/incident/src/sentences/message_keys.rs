@@ -36,11 +36,13 @@ pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
 
 /// Returns the translation key for stating when `finding` occurred and how long it lasted.
 pub(super) fn duration_key(finding: &Finding) -> Key {
-    match finding.until.and(finding.earliest_end()) {
-        None => key!("incident.during-lasts"),
-        Some(end) if end - finding.from < SECOND / 10 => key!("incident.when"),
-        Some(_) if finding.until_earliest.is_some() => key!("incident.during-least"),
-        Some(_) => key!("incident.during"),
+    match (finding.until, finding.until_earliest) {
+        (None, _) => key!("incident.during-lasts"),
+        (Some(until), earliest) if earliest.unwrap_or(until) - finding.from < SECOND / 10 => {
+            key!("incident.when")
+        }
+        (_, Some(_)) => key!("incident.during-least"),
+        (_, None) => key!("incident.during"),
     }
 }
 

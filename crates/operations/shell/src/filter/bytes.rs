@@ -176,7 +176,11 @@ pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
                 (true, None) => second[second.len() - 1],
                 (false, _) => c,
             };
-            let repeats = second.is_empty() && in_set || second.contains(&c);
+            let repeats = if second.is_empty() {
+                in_set
+            } else {
+                second.contains(&c)
+            };
             if !(squeezes && repeats && prev == Some(c)) {
                 out.push(c);
             }

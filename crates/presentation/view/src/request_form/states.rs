@@ -31,15 +31,19 @@ impl WriteStates {
         }
         // A rejected write already shows its error, and a workload has too many writes to track.
         let has_state = |operation: &&Operation| {
-            operation.request().is_some_and(|r| r.is_write())
+            operation
+                .request()
+                .is_some_and(|request| request.is_write())
                 && world.workload_of(operation.client).is_none()
                 && !matches!(operation_view(operation).outcome, OutcomeView::Failed(_))
         };
         let operations = recent_operations(session.operations()).filter(has_state);
         let mut writes = tracker.write_views(session, operations.collect());
         // A write is also in no log while its member or the leader is paused. Don't report that as "no leader".
-        writes.retain(|w| {
-            w.state != WriteState::NoLeader || w.replicas > 0 || has_no_leader(world, w.via)
+        writes.retain(|write| {
+            write.state != WriteState::NoLeader
+                || write.replicas > 0
+                || has_no_leader(world, write.via)
         });
         let latest = writes.last();
         let lost = latest.filter(|write| matches!(write.state, WriteState::Lost(_)));
@@ -53,7 +57,9 @@ impl WriteStates {
     }
 
     pub fn get(&self, operation: OperationId) -> Option<&WriteView> {
-        self.writes.iter().find(|w| w.operation == operation)
+        self.writes
+            .iter()
+            .find(|write| write.operation == operation)
     }
 }
 

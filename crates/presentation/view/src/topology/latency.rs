@@ -155,7 +155,11 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
     let disk = |id: NodeId| {
         let disk = world.member(id)?.settings().disk;
         let write = LatencyRange::new(disk.write_us.saturating_add(disk.sync_us), disk.jitter_us);
-        Some(if with_disk { write } else { Default::default() })
+        Some(if with_disk {
+            write
+        } else {
+            LatencyRange::default()
+        })
     };
     let reachable = voters
         .iter()
