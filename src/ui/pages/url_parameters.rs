@@ -128,8 +128,8 @@ fn is_tracking_parameter(name: &str) -> bool {
 
 /// Parses a comma- or space-separated list of `known` names. Skips `play` and `stage`, which are always included.
 fn parse_list<T: Copy>(name: &str, value: &str, known: &[(&str, T)]) -> Result<Vec<T>, String> {
-    let is_optional = |word: &&str| !["", "play", "stage"].contains(word);
-    let words = value.split([',', ' ']).filter(is_optional);
+    let needs_lookup = |word: &&str| !["", "play", "stage"].contains(word);
+    let words = value.split([',', ' ']).filter(needs_lookup);
     let find = |word: &str| known.iter().find(|(name, _)| *name == word);
     let found: Option<Vec<T>> = words.map(|word| Some(find(word)?.1)).collect();
     found.ok_or_else(|| {

@@ -9,7 +9,7 @@ use crate::words::{Key, Language, language, tr};
 use yew::prelude::*;
 
 /// Fills in the `index.html` template. Replaces placeholder comments such as `<!-- The course -->` with generated HTML,
-/// and puts translated text into each element that has a `say="key"` attribute.
+/// and puts translated text into each element that has a `say` attribute.
 pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Result<String, String> {
     let mut frames = String::new();
     for language in Language::ALL {
@@ -39,7 +39,7 @@ pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Resu
     Ok(page)
 }
 
-/// Expands each empty element with `say="key"` into one copy per language, filled with that catalogue message.
+/// Expands each empty element with a `say` attribute into one copy per language, filled with the message that it names.
 async fn fill_translations(template: &str) -> Result<String, String> {
     let (mut page, mut rest) = (String::new(), template);
     while let Some((before, after)) = rest.split_once(" say=\"") {
@@ -128,8 +128,9 @@ fn view_groups<T>(
 
 fn view_course(content: &SiteContent) -> Html {
     let (lessons, _) = split_puzzles(content);
-    let minutes = total_minutes(lessons.iter().copied());
-    let sum = per_language(|| tr!("welcome.sum", lessons = lessons.len(), minutes = minutes));
+    // A translation has its own front matter, so the total is computed per language.
+    let minutes = || total_minutes(lessons.iter().copied());
+    let sum = per_language(|| tr!("welcome.sum", lessons = lessons.len(), minutes = minutes()));
     let mut number = 0;
     let link = |lesson: &LessonDocument| {
         number += 1;

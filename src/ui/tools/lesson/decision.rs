@@ -86,7 +86,10 @@ pub(super) fn view_outcome(open: &OpenLesson) -> Html {
     let Some((heading, sentence)) = describe_outcome(open) else {
         return Html::default();
     };
-    let clients = open.rule_violation.iter().flat_map(|rule| &rule.clients);
+    let clients = open
+        .rule_violation
+        .iter()
+        .flat_map(|impact| &impact.clients);
     let clients: Vec<Html> = clients.map(view_client_exchange).collect();
     html! {
         <section class="consequence" data-harm={open.rule_violation.is_some().to_string()} data-testid="outcome">
@@ -111,7 +114,10 @@ pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
         return String::new();
     };
     let sentence: String = sentence.iter().map(|span| &span.text[..]).collect();
-    let clients = open.rule_violation.iter().flat_map(|rule| &rule.clients);
+    let clients = open
+        .rule_violation
+        .iter()
+        .flat_map(|impact| &impact.clients);
     let clients = clients.map(|c| format!(" {}, {}: {}.", c.client, c.command, c.answer));
     format!(" {heading}: {sentence}{}", clients.collect::<String>())
 }
