@@ -24,13 +24,13 @@ pub enum Message {
     SetProfile(usize),
     /// Disables the Raft rule at this index of [`Rule::ALL`]. An out-of-range index leaves all rules enabled.
     DisableRule(usize),
-    /// Sets the text of the failure condition to search for.
+    /// Sets the text of the condition to search for. A simulation run fails when the condition holds.
     SetCondition(String),
     Start,
     /// Polls the Web Workers for progress or, without workers, advances the search on the main thread.
     Advance,
     Stop,
-    /// Loads the failing run that was found into the player.
+    /// Replaces the current simulation run with the failing run that the search found.
     OpenCounterexample,
 }
 
@@ -38,7 +38,7 @@ pub enum Message {
 struct Form {
     /// The search parameters. The `condition` is only updated from `condition_text` when a search starts.
     query: SearchQuery,
-    /// The failure condition as typed. If it is empty, all properties are checked.
+    /// The condition that marks a run as failed, as typed. If it is empty, the search looks for property violations.
     condition_text: String,
     /// The error from parsing `condition_text`.
     error: Option<String>,
@@ -125,7 +125,8 @@ impl State {
         self.search.as_ref().is_some_and(|search| search.has_more())
     }
 
-    /// Loads the failing run into the player. If it loses a write, also opens that write's *Why?* explanation.
+    /// Replaces the current simulation run with the failing run. If that run lost a write, also opens the panel that
+    /// explains what happened to the write.
     fn open_counterexample(&self, player: &mut Player) {
         let Some(search) = &self.search else { return };
         let Some(session) = search.session() else {

@@ -52,8 +52,8 @@ struct ResultsProps {
     children: Html,
 }
 
-/// A wrapper for the search button, progress and result. They follow a long form, so it scrolls them into view when a
-/// search starts, finds a failing run, or ends.
+/// A wrapper for the search button, progress and result, which may be off screen below the long form. The wrapper
+/// scrolls into view when a search starts, finds a failing run, or ends.
 #[function_component]
 fn Results(props: &ResultsProps) -> Html {
     let element = use_node_ref();

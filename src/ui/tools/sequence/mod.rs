@@ -29,7 +29,7 @@ const CHART_CONFIG: &ChartConfig = &ChartConfig {
     can_export: true,
 };
 
-/// The chart configuration for an incident (the logs of a real cluster), which has no simulation run to export.
+/// The chart configuration for the logs of a real cluster. Export is disabled, since there is no simulation run.
 const INCIDENT_CHART_CONFIG: &ChartConfig = &ChartConfig {
     can_export: false,
     ..*CHART_CONFIG
@@ -41,7 +41,7 @@ pub struct State {
     /// The laid-out sequence diagram, or `None` until the chart has been measured.
     pub diagram: Option<Shared<Diagram>>,
     pub pane: ChartViewport,
-    /// The branch, step, member names and options that `diagram` was computed for.
+    /// The cache key of `diagram`: the history branch, simulation step, member names and diagram options.
     cache_key: Option<(BranchId, u64, Names, DiagramOptions)>,
     /// The playhead time when `diagram` was computed.
     drawn_at: SimTime,
@@ -133,7 +133,8 @@ impl Tool for State {
 }
 
 impl State {
-    /// Returns the clicked message as the target to select. A click on the time axis seeks to that time instead.
+    /// Handles a click on the diagram, and returns the clicked message for the caller to select. A click on the time
+    /// axis, or on a message from a real cluster's logs, moves the playhead instead.
     fn handle_click(&mut self, at: Point, player: &mut Player) -> Option<CommandTarget> {
         let plot = self.pane.plot();
         if at.y < plot.vertical_extent().0 {
@@ -181,7 +182,7 @@ pub fn export_svg(state: &State, player: &Player) -> String {
     svg(&diagram, EXPORT_SIZE_PX, &name)
 }
 
-/// Returns the network message that is selected, or else the one that the open *Why?* query is about.
+/// Returns the selected network message, falling back to the message that the *Why?* panel is explaining.
 fn selected_message(player: &Player) -> Option<FlightId> {
     match (player.selection.target, player.why_topic) {
         (CommandTarget::Message(flight), _) | (_, Some(Topic::Message(flight))) => Some(flight),
@@ -189,7 +190,7 @@ fn selected_message(player: &Player) -> Option<FlightId> {
     }
 }
 
-/// Returns the target that clicking an item in the sequence diagram selects, if any.
+/// Converts a clicked diagram item to a selection. Returns `None` unless the item is a network message.
 fn selection_target(item: Selectable) -> Option<CommandTarget> {
     match item {
         Selectable::Message(flight) => Some(CommandTarget::Message(flight)),

@@ -44,7 +44,7 @@ pub enum Message {
     /// Enables or disables a Raft rule.
     ToggleRule(Rule),
     EnableAllRules,
-    /// Toggles setting up the cluster with kubeadm, and turns off the Kubernetes demo.
+    /// Toggles whether the new cluster is configured as kubeadm would do it. Clears the Kubernetes demo option.
     ToggleKubeadm,
     /// Toggles running the Kubernetes demo on the cluster, and turns off kubeadm.
     ToggleKubernetesDemo,
@@ -55,7 +55,7 @@ pub enum Message {
     /// Raises the Raft timers to what etcd's tuning guide recommends for the latencies between members.
     UseAdvisedTimers,
     Start,
-    /// Opens a what-if comparison of the current run with these settings.
+    /// Reruns the current simulation with the form's settings, and opens a comparison of the two runs.
     Compare,
 }
 
@@ -98,7 +98,7 @@ impl NumberInput {
     }
 }
 
-/// The options that choosing an arrangement of regions resets: four link delay options, then the timers and timeouts.
+/// The options to reset when the user picks a region layout: four link delays, then the timers and timeouts.
 const TOPOLOGY_FIELDS: [Field; 9] = [
     Field::Latency,
     Field::Jitter,
@@ -264,7 +264,8 @@ impl State {
         Ok(session)
     }
 
-    /// Applies a preset arrangement of regions and zones, with matching link delays and timers. `None` removes them.
+    /// Spreads the members over a preset's regions and zones, and sets link delays and timers to match. `None` removes
+    /// the members' locations and resets the delays and timers.
     fn set_arrangement(&mut self, arrangement: Option<Arrangement>) {
         self.overrides
             .retain(|field, _| !TOPOLOGY_FIELDS.contains(field));
@@ -300,8 +301,8 @@ impl State {
         }
     }
 
-    /// Raises the Raft timers to etcd's recommendation for the latencies, and sets the request timeouts to match. Does
-    /// nothing if the timers are already long enough.
+    /// Raises the heartbeat interval and election timeout to what etcd recommends for the latencies between members,
+    /// and sets the request timeouts to match. Does nothing if both timers are already long enough.
     fn use_advised_timers(&mut self) {
         let (options, _) = self.parse_options();
         let Ok(distances) = self.distances(&options) else {
@@ -354,8 +355,8 @@ impl State {
         (options, errors)
     }
 
-    /// Returns whether the form has an explicit maximum election timeout. Otherwise, as in etcd, the maximum is twice
-    /// the minimum. An explicit one comes from the current run, and is dropped when the user edits the minimum.
+    /// Returns whether the form overrides the maximum election timeout, which defaults to twice the minimum as in etcd.
+    /// The override is copied from the current run, and is dropped when the user edits the minimum.
     fn has_custom_election_range(&self) -> bool {
         self.overrides.contains_key(&Field::ElectionMost)
     }

@@ -26,7 +26,8 @@ pub fn view(state: &State, player: &Player) -> Html {
 #[derive(PartialEq)]
 struct PanelProps {
     state: State,
-    /// Whether the form's member placement and Kubernetes demo setting match the current run, as a comparison requires.
+    /// Whether the form's settings can be compared with the current run. Both must have the same member locations, and
+    /// both or neither must run the Kubernetes demo.
     can_compare: bool,
     /// The error from the last attempt to start a cluster.
     start_error: Option<String>,

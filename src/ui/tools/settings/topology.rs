@@ -32,7 +32,8 @@ pub fn view_arrangement_select(state: &State) -> Html {
     }
 }
 
-/// Renders each member's region and zone, and the round-trip time inputs. `invalid` is a rejected pair and its error.
+/// Renders each member's region and zone, and a round-trip time input for each pair of regions. `invalid` identifies an
+/// input with an invalid value, and gives its error message.
 pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -> Html {
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(index, (id, location))| {

@@ -1,8 +1,8 @@
 //! The share tool, which shares and opens simulation runs as links and files, and shares the open lesson.
 //!
-//! A long run is replayed in slices to keep the UI responsive. The current run stays until the new one is ready, and
-//! can be restored afterwards. Cancelling loses nothing: the run from the user's last visit stays in browser storage
-//! until another run is stored, and then becomes the previous run.
+//! Opening a run replays it, in slices to keep the UI responsive. The current run stays until the replay is complete,
+//! so cancelling loses nothing. A replaced run is saved as the "previous run", which the user can restore. The run from
+//! the user's last visit stays in browser storage until a newer run is stored, and then becomes the previous run.
 
 mod dialogs;
 mod panel;
@@ -39,7 +39,7 @@ pub enum Message {
     OpenRun(String),
     /// Delivers the text of a chosen or dropped file, or the read error.
     FileRead(Result<String, String>),
-    /// Replays about this many more steps of the run that is being opened.
+    /// Continues to replay the saved run that is being opened, by roughly the given number of simulation steps.
     ContinueOpening(u64),
     /// Stops opening a run and keeps the current one.
     CancelOpening,
@@ -47,7 +47,7 @@ pub enum Message {
     DismissError,
     /// Downloads the stored run that could not be opened, so that it isn't lost.
     SaveFailedRun,
-    /// Reopens the run from the last visit, or else the run that the current one replaced.
+    /// Reopens the run from the user's last visit if it is waiting to be resumed, and otherwise the last replaced run.
     RestorePrevious,
 }
 
@@ -63,7 +63,7 @@ enum RunSource {
 
 #[derive(Default)]
 pub struct State {
-    /// The target of the share link, or the error from creating it.
+    /// The simulation run or lesson that the share link opens, or the error from creating the link.
     link: Option<Result<EmbedContent, String>>,
     /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     link_copied: Option<bool>,
@@ -77,10 +77,10 @@ pub struct State {
     failed_run: Option<Rc<str>>,
     /// The encoded simulation run that the current one replaced.
     previous_run: Option<Rc<str>>,
-    /// The encoded simulation run from the user's last visit, until it is resumed or replaced. In the meantime the app
-    /// shows an untouched new run.
+    /// The encoded simulation run from the user's last visit, which the user can resume. Cleared once the user opens
+    /// any run or acts in the new run that the app started with.
     last_visit_run: Option<Rc<str>>,
-    /// Whether the session that is about to replace the current one is the run from the last visit.
+    /// Whether the run being loaded is from the user's last visit. If so, the run it replaces isn't worth saving.
     is_resuming: bool,
     pending_replay: Option<(Box<Replayer>, RunSource)>,
 }
@@ -150,7 +150,7 @@ impl Tool for State {
         }
     }
 
-    /// Makes the last visit's run the previous run as soon as the user acts in the new one.
+    /// Moves `last_visit_run` to `previous_run` once the user has started to work in a new simulation run.
     fn refresh(&mut self, player: &Player) {
         if !player.is_untouched() {
             self.demote_last_visit_run();
@@ -190,8 +190,8 @@ impl State {
         self.last_visit_run.is_some()
     }
 
-    /// Keeps the run from the last visit without opening it. `text` is the stored text, and `saved` the result of
-    /// parsing it.
+    /// Remembers the simulation run from the user's last visit, so that it can be resumed later. `text` is the run as
+    /// read from browser storage, and `saved` is the result of parsing `text`.
     pub fn set_last_visit_run(&mut self, text: String, saved: &Result<Saved, OpenError>) {
         let text = saved.as_ref().map_or(text, Saved::to_base64url);
         self.last_visit_run = Some(text.into());
@@ -218,7 +218,7 @@ impl State {
         self.previous_run = Some(text.into());
     }
 
-    /// Turns the run from the last visit, if it is still pending, into the previous run.
+    /// Moves `last_visit_run`, if set, to `previous_run`, overwriting the run there.
     fn demote_last_visit_run(&mut self) {
         self.previous_run = self.last_visit_run.take().or(self.previous_run.take());
     }
@@ -233,8 +233,8 @@ impl State {
         self.error = Some(error);
     }
 
-    /// Creates the link when the share panel opens. It points to the open `lesson`, or to the simulation run if there
-    /// is no lesson or the student `is_exploring` on their own.
+    /// Creates the share link when the panel opens. The link points to `lesson`, unless that is `None` or the student
+    /// has left the lesson's script (`is_exploring`). In those cases it points to the simulation run.
     pub fn on_open(
         &mut self,
         player: &Player,
@@ -263,8 +263,8 @@ impl State {
         });
     }
 
-    /// Saves the run that is being replaced as the previous run, so that the user can restore it. A run in which the
-    /// user has done nothing (`is_untouched`) never overwrites an older one.
+    /// Saves the run that is being replaced in `previous_run`, so that the user can restore it. If the user did nothing
+    /// in the outgoing run (`is_untouched`), it is saved only if `previous_run` is empty.
     pub fn store_outgoing_run(&mut self, outgoing: &Session, is_untouched: bool) {
         self.demote_last_visit_run();
         let is_resuming = std::mem::take(&mut self.is_resuming);

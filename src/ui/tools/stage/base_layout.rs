@@ -1,4 +1,4 @@
-//! The expensive part of the stage's layout, which changes only with its size, the members or a partition.
+//! The expensive part of the cluster diagram's layout, cached until the diagram's size, members or partition change.
 
 use super::StageProps;
 use crate::raft::NodeId;
@@ -13,11 +13,11 @@ const NARROW_WIDTH_PX: f64 = 520.0;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum PageKind {
     Lesson,
-    /// The corners hold the view switcher and the network buttons.
+    /// The main simulator page. The view switcher and the network buttons cover the diagram's upper corners.
     Workbench,
-    /// The right corner holds the partition buttons.
+    /// A cluster embedded in another site. The partition buttons cover the diagram's upper right corner.
     Embed,
-    /// The corners hold the two client cards.
+    /// The playground page. A card for one client covers each upper corner of the diagram.
     Playground,
 }
 
@@ -31,7 +31,8 @@ impl PageKind {
         }
     }
 
-    /// Returns the areas that controls cover on a stage scaled by `zoom`. The sizes must match the style sheets.
+    /// Returns the rectangles in the cluster diagram's upper corners that are hidden behind this page's controls.
+    /// `zoom` is the diagram's scale factor. The hard-coded sizes must match the style sheets.
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             PageKind::Lesson => return Vec::new(),
@@ -53,7 +54,7 @@ impl PageKind {
     }
 }
 
-/// Lays out the members on a stage without the Kubernetes demo.
+/// Lays out a cluster diagram that shows only etcd members, with no Kubernetes components above them.
 pub(crate) fn layout_members(
     ids: &[NodeId],
     size: (f64, f64),
@@ -73,7 +74,7 @@ pub struct LayoutInputs {
     worker_nodes: Option<usize>,
     /// The groups of members that partition lines separate. At most one group if there is no partition.
     partition_sides: Vec<Vec<NodeId>>,
-    /// The members that the playground's clients are connected to.
+    /// The member that each client is connected to, on the playground page.
     client_endpoints: Vec<NodeId>,
 }
 
@@ -104,7 +105,7 @@ impl LayoutInputs {
 
 pub struct BaseLayout {
     pub inputs: LayoutInputs,
-    /// The layout of the Kubernetes demo, if shown. It lies above the stage's origin, at negative y.
+    /// The layout of the Kubernetes demo, if shown. The demo is drawn above the etcd members, at negative y.
     pub kubernetes: Option<KubernetesLayout>,
     pub layout: StageLayout,
     /// The areas in the stage's upper corners that controls or cards cover.

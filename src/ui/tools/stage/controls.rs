@@ -1,5 +1,5 @@
-//! The stage's buttons: partition, heal, and the action bar for the selection. They overlay the cluster diagram, except
-//! in lessons, which have a separate toolbar.
+//! The cluster diagram's buttons: partition, heal, and a bar of actions for the selected item. They overlay the
+//! diagram, except in lessons, which have a separate toolbar.
 
 use super::positions::Positions;
 use super::{Message, StageProps, State};
@@ -14,7 +14,7 @@ use crate::view::stage::geometry::{Point, format_coord};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the network, partition, start-member and heal buttons in the corner of the stage.
+/// Renders the buttons in the cluster diagram's corner: inspect the network, partition it, start a member, and heal.
 pub fn render_corner_buttons(props: &StageProps) -> Html {
     let has_network = props.frame.member_ids.len() > 1 && props.can_cut;
     html! {
@@ -69,8 +69,8 @@ pub(crate) fn has_action_bar(state: &State, player: &Player) -> bool {
     shows_action_bar(state.is_bar_open, &player.selection)
 }
 
-/// Renders the toolbar next to a lesson's stage, or returns `None` if it would be empty. `cuts` offers the partition
-/// button.
+/// Renders the toolbar next to a lesson's cluster diagram, or returns `None` if it would be empty. `cuts` is whether
+/// the toolbar may include the button that opens the partition panel.
 pub fn render_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Option<Html> {
     let frame = &player.frame;
     // While the lesson focuses on a highlight or the student plays a member, only the action bar is offered.
@@ -97,7 +97,7 @@ pub fn render_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Opti
     })
 }
 
-/// Renders the error of the last failed stage action. Lessons show it outside the stage.
+/// Renders the error from the user's last failed action on the cluster diagram. Lessons show it outside the diagram.
 pub fn render_error(player: &Player) -> Html {
     error_alert("stage-error", player.error_for(ViewId::Stage))
 }
@@ -141,7 +141,8 @@ pub fn render_action_bar(props: &StageProps, positions: &Positions, zoom: f64) -
     }
 }
 
-/// Returns the action bar's size in pixels, which must match the style sheet. `has_view_button` adds a row.
+/// Returns the pixel size of the bar of action buttons for the selected `target`. It must match the style sheet.
+/// `has_view_button` adds a row for the *Be this member* button.
 fn action_bar_size(target: CommandTarget, buttons: usize, has_view_button: bool) -> (f64, f64) {
     // Add the button that opens the inspector.
     let buttons = buttons + 1;

@@ -28,7 +28,7 @@ use yew::prelude::*;
 /// The largest stage that is drawn at scale 1, in pixels. On a larger stage, everything is scaled up.
 const MAX_UNSCALED_SIZE: (f64, f64) = (1_000.0, 620.0);
 
-/// The minimum stage height for the Kubernetes demo plus the members. On a shorter stage, everything is scaled down.
+/// The height that the diagram needs to show the Kubernetes demo above the members. A shorter diagram is scaled down.
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
 
 /// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
@@ -44,7 +44,7 @@ pub(crate) fn zoom_factor((width, height): (f64, f64), has_kubernetes: bool) -> 
 pub enum StageEvent {
     /// The stage's container has a new width and height, in pixels.
     Resized(f64, f64),
-    /// `pointerdown` on the background or on a member, which may start drawing a line.
+    /// `pointerdown` on the background or on a member. The user may be starting to draw a partition line.
     PointerDown(PointerEvent),
     /// `pointerdown` on the partition line with the given index, which may start a drag.
     GrabCut(usize, PointerEvent),
@@ -171,7 +171,8 @@ impl StageDiagram {
         zoom_factor(self.size, self.has_kubernetes)
     }
 
-    /// Recomputes the stage's layout if its inputs have changed, and refreshes the quorum meters and message labels.
+    /// Recomputes the diagram's layout if its inputs have changed. Also updates the message labels and the quorum
+    /// meters (vote and acknowledgement counters).
     fn update_layout(&mut self, props: &StageProps) {
         self.has_kubernetes = props.kubernetes.is_some();
         let measured = self.size.0 > 0.0 && self.size.1 > 0.0;
@@ -297,7 +298,8 @@ impl StageDiagram {
         }
     }
 
-    /// Returns the props of each quorum meter, with the index of its partition region.
+    /// Returns the props of each quorum meter (vote or acknowledgement counter), with the index of the partition side
+    /// on which it is drawn.
     fn meter_props(
         &self,
         props: &StageProps,
@@ -315,7 +317,7 @@ impl StageDiagram {
         })
     }
 
-    /// Returns the bounding boxes of the visible quorum meters.
+    /// Returns the bounding boxes of the visible quorum meters (cards that count votes or acknowledgements).
     fn meter_areas(&self, props: &StageProps, positions: &Positions) -> Vec<Rect> {
         self.meter_props(props, positions)
             .filter(|(_, card)| card.is_shown)
@@ -364,7 +366,7 @@ impl StageDiagram {
     }
 }
 
-/// Returns the sides of the partition to tint, or none if that would give away a quiz answer.
+/// Returns the partition's sides, to be coloured by whether they have a quorum. Empty while that is a quiz answer.
 fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     if props.hides_spoilers {
         &[]
@@ -373,7 +375,7 @@ fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     }
 }
 
-/// Renders the caption that names the displayed key, if the key doesn't fit in the members' circles.
+/// Renders a caption naming the etcd key whose value each member shows, if the key doesn't fit in the members' circles.
 fn render_key_caption(key: &str, positions: &Positions) -> Html {
     let shows_values = !key.is_empty() && positions.layout.fits_values();
     let Some(at) = positions.key_caption.filter(|_| shows_values) else {
@@ -450,7 +452,8 @@ fn render_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
     clients.collect()
 }
 
-/// Renders a cross for each lost message, labelled if the label overlaps neither `meters` nor other items on the stage.
+/// Renders a cross for each lost message. Its label is omitted if it would overlap another item in the diagram or one
+/// of `meters`, the bounding boxes of the vote and acknowledgement counters.
 fn render_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rect>) -> Html {
     if props.frame.losses.is_empty() {
         return Html::default();

@@ -40,8 +40,8 @@ pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     }
 }
 
-/// Renders the disk badge: a gap in the outline for unsynced writes (as in the log matrix), two bars for a stalled
-/// disk, and a wave for a slow disk (as on a slow link).
+/// Renders a member's disk badge: an outline with a gap for unsynced writes, two bars for a stalled disk, and a wave
+/// for a slow disk. The gap and the wave match the symbols for unsynced log entries and slow links.
 fn render_disk_badge(machine: &MachineView, at: String) -> Html {
     if machine.unsynced == 0 && !machine.disk_stalled && !machine.disk_slow {
         return Html::default();
@@ -91,7 +91,7 @@ fn render_clock_badge(machine: &MachineView, at: String) -> Html {
     }
 }
 
-/// Renders the process badge: the number of queued messages and the processing delay.
+/// Renders the badge of a slow or paused member: its number of queued messages and its processing delay.
 fn render_process_badge(machine: &MachineView, at: String) -> Html {
     if machine.delay_us == 0 && machine.inbox == 0 {
         return Html::default();

@@ -22,7 +22,7 @@ pub enum Gesture {
     DragCut(usize, Point, Point),
 }
 
-/// Returns the members on the two sides of a drawn line, the larger group first.
+/// Returns the members on each side of a line that the user drew, larger group first. `None` if the line is too short.
 fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
     let (near, far) = cut::split_by_stroke(&positions.layout, stroke)?;
     Some(if far.len() <= near.len() {
@@ -78,8 +78,8 @@ impl Gesture {
         }
     }
 
-    /// Returns the members that a dragged partition `line` would enclose: the side with more of `from_members`, or the
-    /// smaller side on a tie.
+    /// Returns the members that a partition line encloses after being dragged to `line`. `from_members` are those it
+    /// enclosed before. Picks the side of `line` that contains more of `from_members`, or the smaller side on a tie.
     fn enclosed_members(
         positions: &Positions,
         from_members: &[NodeId],
@@ -96,8 +96,8 @@ impl Gesture {
         })
     }
 
-    /// Ends the gesture on `pointerup` and returns the resulting stage message, if any. A click within `radius` pixels
-    /// of a link dispatches its selection instead.
+    /// Ends the gesture on `pointerup` and returns the `Message` that applies it, if any. If the gesture was a click
+    /// within `radius` pixels of a network link, selects that link and returns `None`.
     pub fn finish(self, positions: &Positions, radius: f64) -> Option<Message> {
         match &self {
             Gesture::DrawLine(stroke) => {

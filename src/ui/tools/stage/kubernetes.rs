@@ -1,5 +1,5 @@
-//! The Kubernetes demo at the top of the stage: worker nodes with their Pods and customers, and the API server as a
-//! horizontal band between them and the etcd members.
+//! Renders the Kubernetes demo above the etcd members: worker nodes, their Pods, and icons for the customers that the
+//! Pods serve. The API server is a horizontal band between the worker nodes and the members.
 
 use super::StageProps;
 use super::positions::Positions;

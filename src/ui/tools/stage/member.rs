@@ -20,7 +20,7 @@ const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 #[derive(PartialEq)]
 pub struct MemberProps {
     pub member: Shared<MemberView>,
-    /// The abbreviated name, shown in the circle when it has no value to show.
+    /// The member's abbreviated name, shown in its circle when no etcd value is shown there.
     pub short_name: String,
     pub positions: Shared<Positions>,
     pub is_selected: bool,
@@ -30,9 +30,9 @@ pub struct MemberProps {
     pub is_student: bool,
     /// The letter of the member's side of the partition, or `None` if there is no partition.
     pub side_letter: Option<char>,
-    /// Whether the member's side of the partition has a quorum, or `None` if the sides aren't tinted.
+    /// Whether the member's side of the partition has a quorum. `None` if there is no partition, or a quiz hides this.
     pub side_has_quorum: Option<bool>,
-    /// The member's replica of the displayed key, or `None` for a member of a real cluster.
+    /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
     pub value: Option<KeyValueProps>,
     pub hides_spoilers: bool,
     /// Whether heartbeats reset the member's election timer too often to animate it.
@@ -139,13 +139,13 @@ impl MemberProps {
         !self.hides_spoilers && self.value.as_ref().is_some_and(|v| v.value.is_stale_leader)
     }
 
-    /// Returns the value to show in the member's circle, or `None` if no key is displayed or the circle is too small.
+    /// Returns the key and value to show in the member's circle. `None` if there is no key or the circle is too small.
     fn shown_value(&self) -> Option<&KeyValueProps> {
         let value = self.value.as_ref().filter(|v| !v.key.is_empty());
         value.filter(|_| self.positions.layout.fits_values())
     }
 
-    /// Returns the text that says what a click on the member does in the playground: crash or restart it.
+    /// Returns the label for clicking the member on the playground page: "restart" if it has crashed, else "crash".
     fn click_action_label(&self) -> String {
         match self.member.role {
             RoleView::Crashed => tr!("value.restart", member = self.member.name),

@@ -1,5 +1,5 @@
-//! Renders a member's replica of the displayed key: the applied value, a chip for an unapplied write, and the *stale*
-//! badge.
+//! Renders one member's copy of an etcd key in the cluster diagram: the applied value, a small tag for a write that is
+//! logged but not yet applied, and a *stale* badge if the member is out of date.
 
 use crate::ui::components::term_style;
 use crate::view::replication::{MemberValue, display_width, truncate};
@@ -9,7 +9,7 @@ use crate::view::stage::geometry::{
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The maximum width of the value on an unapplied write's chip, in character columns.
+/// The maximum width, in character columns, of a not yet applied value in the small tag beside a member.
 const MAX_CHIP_COLUMNS: usize = 5;
 /// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
 const MAX_TOOLTIP_COLUMNS: usize = 2_000;
@@ -17,13 +17,14 @@ const MAX_TOOLTIP_COLUMNS: usize = 2_000;
 /// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
 pub struct KeyValueProps {
-    /// Empty if no key is shown.
+    /// The etcd key whose value is shown in each member's circle, or an empty string if there is none.
     pub key: String,
     pub value: MemberValue,
 }
 
 impl KeyValueProps {
-    /// Renders the chip of an unapplied write and, unless `hides_spoilers` is set, the *stale* badge.
+    /// Renders a member's badges: a tag with the value of a logged but unapplied write, and *stale* if the member is
+    /// out of date. `hides_spoilers` omits *stale*, which could give away a quiz answer.
     pub fn render_badges(
         &self,
         pos: &MemberPlace,
@@ -76,7 +77,8 @@ impl KeyValueProps {
         }
     }
 
-    /// Renders the *stale* badge for a stale value, or for a stale leader whose label doesn't already say so.
+    /// Renders the *stale* badge on a member that has an outdated value or is a deposed leader. A deposed leader gets
+    /// no badge if it has a label below its circle, because that label already says "stale".
     fn render_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (is_shown, title) = if self.value.is_stale_leader {
             (pos.label != LabelPlace::Below, tr!("word.stale-leader"))

@@ -19,12 +19,13 @@ pub struct MessageProps {
     pub message: Shared<FlightView>,
     pub path: MessagePath,
     pub is_selected: bool,
-    /// `Some(true)` if the lesson highlights the message, `Some(false)` if it only highlights its sender or receiver.
+    /// `Some(true)` if the lesson highlights this message, `Some(false)` if the lesson highlights only the message's
+    /// sender or receiver, and `None` otherwise.
     pub highlight: Option<bool>,
     /// The part of the path along which the label is shown, or `None` if it is never shown.
     pub label_path: Option<MessagePath>,
     pub metrics: MemberMetrics,
-    /// The scale factor for dots and unlabelled cards, from 0 to 1.
+    /// The scale factor, at most 1, at which the message is drawn when it has no label.
     pub scale: f64,
 }
 
@@ -105,7 +106,8 @@ pub struct LostMessageProps {
 }
 
 impl LostMessageProps {
-    /// Returns the position and label width of a lost message's cross. The label prefers the sender's side.
+    /// Returns the marker for a lost message: the position of its cross, the width of its label, and the label's
+    /// preferred side (left or right, towards the sender).
     pub fn marker(loss: &LossView, path: &MessagePath) -> StageMarker {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);

@@ -1,8 +1,9 @@
 //! The stage (SVG cluster diagram): the members in a ring, the clients outside it, and the messages between them.
 //!
-//! Geometry comes from [`crate::view::stage`], and data from the player's frame. `diagram` is the Yew component that
-//! assembles the members, links, clients, messages and Kubernetes demo. `gesture` interprets drags and clicks, and
-//! `partition` turns them into network actions. Units are CSS pixels, since the SVG has the size of its container.
+//! Geometry comes from [`crate::view::stage`], and the cluster's current state from `Player::frame`. `diagram` is the
+//! Yew component that assembles the members, links, clients, messages and Kubernetes demo. `gesture` interprets drags
+//! and clicks, and `partition` turns them into network actions. Units are CSS pixels, since the SVG has the size of its
+//! container.
 
 mod base_layout;
 mod client;
@@ -60,17 +61,17 @@ pub enum Message {
         /// The members that the partition line will enclose. An empty list heals the partition.
         to: Vec<NodeId>,
     },
-    /// Moves a member to the next group of the draft partition.
+    /// Moves a member to the next group in the partition panel, without changing the network yet.
     CycleGroup(NodeId),
-    /// Sets the number of groups in the draft partition.
+    /// Sets the number of groups into which the partition panel divides the members.
     SetGroupCount(usize),
-    /// Sets the direction of the links to cut between the draft partition's first group and the others.
+    /// Sets which traffic the partition panel affects: from its first group of members, to that group, or both.
     SetDirection(Direction),
-    /// Applies the draft partition to the network.
+    /// Partitions the network into the groups of members chosen in the partition panel.
     ApplyPartition,
-    /// Applies a fault to the links between the draft partition's groups.
+    /// Applies a fault to the links between the groups of members chosen in the partition panel.
     ApplyLinkFault(GroupLinkFault),
-    /// Heals all cut links. The `ViewId` is the view that sent the message, where any error is shown.
+    /// Heals all cut links. If that fails, the error is shown in the given view.
     Heal(ViewId),
     /// Starts a member that was added to the cluster but isn't running yet.
     StartMember(NodeId),
@@ -83,7 +84,7 @@ pub struct State {
     pub is_bar_open: bool,
     /// The partition that the user is setting up in the partition panel.
     pub draft: Shared<CutDraft>,
-    /// The direction of the links that the draft partition cuts.
+    /// The traffic that the partition panel affects: from its first group of members, to that group, or both.
     pub direction: Direction,
 }
 
@@ -130,7 +131,7 @@ impl Tool for State {
         }
     }
 
-    /// Replaces the draft partition if the partition panel is open and the membership has changed.
+    /// Resets the groups in the open partition panel if the cluster's membership has changed.
     fn refresh(&mut self, player: &Player) {
         let is_panel_open = player.open_views.contains(&ViewId::Cut);
         if is_panel_open && !self.draft.is_for(&player.frame.member_ids) {
@@ -144,7 +145,8 @@ impl Tool for State {
 }
 
 impl State {
-    /// Opens the action bar, unless `target` is the whole network. Must be called after every selection, in any tool.
+    /// Opens the bar of action buttons for the newly selected `target`, or closes it if `target` is the whole network.
+    /// Must be called whenever the user selects something, even outside the cluster diagram.
     pub fn on_select(&mut self, target: CommandTarget) {
         self.is_bar_open = target != CommandTarget::Network;
     }
@@ -154,7 +156,7 @@ impl State {
         std::mem::take(&mut self.is_bar_open)
     }
 
-    /// Resets the draft partition to a suggested one. Called when the partition panel opens.
+    /// Fills the partition panel with the current partition, or else a suggested one. Called when the panel opens.
     pub fn propose_partition(&mut self, player: &Player) {
         let learners = player.frame.members.iter().filter(|member| member.learner);
         let learners: Vec<NodeId> = learners.map(|member| member.id).collect();
@@ -185,7 +187,7 @@ pub struct StageProps {
     pub can_cut: bool,
     /// Whether a member's action bar has the *Be this member* button, which shows what that member knows.
     pub offers_member_view: bool,
-    /// Whether the page renders the stage's controls itself, as lessons and the playground do.
+    /// Whether the diagram is in a lesson or the playground. Those pages supply the buttons, so the diagram has none.
     pub in_lesson: bool,
     pub is_cut_panel_open: bool,
     /// An error to show over the stage.
@@ -194,19 +196,20 @@ pub struct StageProps {
     pub fixed_size: Option<(f64, f64)>,
     pub(crate) is_embedded: bool,
     pub(crate) replication: Shared<Replication>,
-    /// Whether to hide the quorum meters, partition tints and *stale* badges, which would give away a quiz answer.
+    /// Whether to hide clues to a quiz answer: vote and acknowledgement counts, quorum colours and *stale* badges.
     pub(crate) hides_spoilers: bool,
     /// Whether heartbeats are too frequent to draw individually, so that their links glow instead.
     pub(crate) has_fast_heartbeats: bool,
     /// The time of the playhead while playback is paused, or `None` while it advances.
     pub(crate) paused_at: Option<SimTime>,
-    /// Whether automatic speed is briefly pausing on a commit or an election win.
+    /// Whether playback has paused itself briefly to show a commit or an election win (in automatic speed mode).
     pub(crate) is_auto_paused: bool,
-    /// The connections of the playground's two clients. `None` on other pages, where the stage draws the client cards.
+    /// The member connections of the two clients on the playground page, which renders those clients itself. `None` on
+    /// all other pages, where the diagram draws the clients.
     pub(crate) client_links: Option<Vec<ClientLink>>,
 }
 
-/// The connection from a playground client, whose card overlays an upper corner of the stage, to its endpoint.
+/// A line from a client on the playground page to its endpoint. The client sits in an upper corner of the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct ClientLink {
     pub client: ClientId,
@@ -215,8 +218,8 @@ pub(crate) struct ClientLink {
     pub is_waiting: bool,
 }
 
-/// Renders the playground's stage, on which a click crashes or restarts a member. The upper corners are left free for
-/// the client cards. If `size` is `None`, the stage fills its container.
+/// Renders the cluster diagram for the playground page, where clicking a member crashes or restarts it. The upper
+/// corners are left free for the page's two clients. If `size` is `None`, the diagram fills its container.
 pub(crate) fn render_for_playground(
     player: &Player,
     client_links: Vec<ClientLink>,
@@ -241,7 +244,7 @@ pub fn view(state: &State, player: &Player, offers_member_view: bool) -> Html {
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage (cluster diagram) of an embedded cluster, which has fewer controls.
+/// Renders the cluster diagram with a reduced set of controls, for embedding in another site.
 pub(crate) fn render_for_embed(state: &State, player: &Player) -> Html {
     let props = StageProps {
         is_embedded: true,

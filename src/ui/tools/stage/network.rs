@@ -25,7 +25,7 @@ pub fn member_side_letter(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
     Some(side_letter(side))
 }
 
-/// Returns the letter for a side of a partition: X, Y, Z, then backwards from W, since clients are lettered from A.
+/// Returns the letter that names a side of a partition: X, Y, Z, W, V and so on. A, B, C… are the names of clients.
 pub fn side_letter(side: usize) -> char {
     char::from(match side as u8 {
         side @ 0..3 => b'X' + side,
@@ -41,7 +41,8 @@ pub struct LinksProps {
     pub names: Shared<Names>,
     /// The link under the pointer.
     pub hovered: Option<CommandTarget>,
-    /// The links that carry heartbeats, and whether they glow instead of showing individual heartbeats.
+    /// `(links, glow)`: the pairs of members that exchange heartbeats, and whether their links glow because the
+    /// heartbeats are too frequent to draw individually.
     pub heartbeats: (Vec<(NodeId, NodeId)>, bool),
 }
 
@@ -114,8 +115,8 @@ fn is_cut_both_ways(link: &LinkView, faulty: &[&LinkView]) -> bool {
     is_only_cut(link) && links.find(is_reverse).is_some_and(is_only_cut)
 }
 
-/// Renders a link that is cut both ways as one line with a cross. Returns `None` for one direction, to draw it only
-/// once.
+/// Renders a link that is cut both ways as one line with a cross. Both directions are passed in turn, so this returns
+/// `None` if `link.to < link.from` to avoid drawing the line twice.
 fn render_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Option<Html> {
     if link.to < link.from {
         return None;
@@ -138,8 +139,8 @@ fn render_cross(at: Point) -> Html {
     html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
 }
 
-/// Returns whether a link's label is redundant: the reverse link shows the same label further from the central quorum
-/// meter.
+/// Returns whether to omit a link's label because the reverse link has the same one. Of the two labels, the one nearer
+/// the diagram's centre is omitted, since the vote and acknowledgement counter is drawn there.
 fn has_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]) -> bool {
     let is_twin = |other: &&LinkView| {
         (other.to, other.from, &other.label) == (link.from, link.to, &link.label)

@@ -1,4 +1,4 @@
-//! Turns partition gestures and the partition panel's draft into network actions.
+//! Cuts, heals and degrades network links, as the user requests by drawing on the diagram or in the partition panel.
 
 use crate::cluster::{Action, ActionError, Address, LinkFault, Links};
 use crate::raft::NodeId;
@@ -26,7 +26,8 @@ pub enum GroupLinkFault {
     Lossy,
 }
 
-/// Applies a fault to the links between the draft's groups as a single action. Returns `false` on failure.
+/// Applies `fault` to the links between the groups of members in `draft`, as one undoable action. Returns `false` on
+/// failure.
 pub fn apply_link_fault(
     draft: &CutDraft,
     direction: Direction,
@@ -66,7 +67,8 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     repartition(groups, player);
 }
 
-/// Moves the partition line that encloses the members `around` so that it encloses `to`. An empty `to` heals it.
+/// Updates the partition after the user drags a partition line. The line enclosed the members in `around`, and now
+/// encloses those in `to`. If `to` is empty, the line is removed and its links are healed.
 pub fn move_cut(around: &[NodeId], to: &[NodeId], player: &mut Player) {
     repartition(cut::regrouped(&player.frame.sides, around, to), player);
 }

@@ -14,7 +14,8 @@ use crate::view::{FlightView, LinkView};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// The fraction of its path that a message travels on a cut link that no partition line crosses.
+/// The point at which a message is dropped on a cut link, as a fraction of the link's length. If a partition line
+/// crosses the link, the crossing point is used instead.
 pub const DEFAULT_CUT_FRACTION: f64 = 0.5;
 
 /// The width and height of a client's card, in pixels.
@@ -22,7 +23,7 @@ pub const CLIENT_CARD_SIZE: (f64, f64) = (108.0, 36.0);
 /// The distance from the centre of a client's card at which messages start and end, in pixels.
 const CLIENT_RADIUS_PX: f64 = 40.0;
 
-/// The width and height of the caption that names the displayed key, in pixels.
+/// The pixel width and height of the caption that names the etcd key whose value each member shows.
 pub const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
 
 /// The complete layout of the stage: the cached [`BaseLayout`] plus the positions of the clients.
@@ -31,13 +32,15 @@ pub struct Positions {
     groups: Shared<Vec<Vec<NodeId>>>,
     pub faulty_links: Shared<Vec<LinkView>>,
     client_endpoints: Vec<(Address, NodeId)>,
-    /// The members that have a quorum meter. Empty unless the network is partitioned.
+    /// The leaders and candidates that show a vote or acknowledgement counter. Empty unless there is a partition.
     meter_members: Vec<NodeId>,
-    /// The fully isolated groups of members. Other groups are left empty, so that indexes match `groups`.
+    /// For each group in the frame's `groups`: its members if all its links to other groups are cut both ways, and
+    /// otherwise an empty list. The first group is the main cluster, so its list is always empty.
     pub isolated_groups: Vec<Vec<NodeId>>,
     /// The positions of the clients' cards.
     pub clients: Vec<Point>,
-    /// The position of the caption that names the displayed key, used when the key doesn't fit in the members' circles.
+    /// The position of a caption naming the etcd key whose value each member shows. `None` if the key fits in the
+    /// members' circles, or there is no room for the caption.
     pub key_caption: Option<Point>,
     /// The areas that labels and buttons must not cover: members, clients and controls.
     pub occupied: Vec<Rect>,
@@ -61,7 +64,8 @@ fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId
     all.map(|(client, member)| (Address::Client(client), member))
 }
 
-/// Returns the members whose quorum meters affect the layout. Meters compete with client cards only during a partition.
+/// Returns the members whose quorum meters (vote or acknowledgement counters) need space in the layout. Empty without a
+/// partition, since only a partition can move a meter to where a client is drawn.
 fn meter_members(props: &StageProps) -> impl Iterator<Item = NodeId> {
     let is_partitioned = props.frame.groups.len() > 1;
     let meters = props.replication.meters.iter();
@@ -152,7 +156,7 @@ impl Positions {
         Some(message_path(end(from, to)?, end(to, from)?, card))
     }
 
-    /// Returns the distance from the top of the stage to its origin: the height of the Kubernetes demo, or 0.
+    /// Returns the height of the Kubernetes demo, which is drawn above y = 0. Returns 0 if the demo isn't shown.
     pub fn top_offset(&self) -> f64 {
         self.kubernetes.as_ref().map_or(0.0, |demo| demo.height)
     }

@@ -9,13 +9,13 @@ use crate::view::{Names, TextSpan};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The maximum width of a value in the meter's heading, in character columns.
+/// The maximum width, in character columns, of the written value in the heading of a write's acknowledgement counter.
 const MAX_VALUE_COLUMNS: usize = 6;
-/// The minimum diameter at which a slot shows its member's number, in pixels.
+/// The minimum pixel diameter at which a voter's circle in the quorum meter is labelled with the member's number.
 const MIN_NUMBERED_SLOT_PX: f64 = 12.0;
 
-/// The quorum meter of each partition region, and whether it is active. An inactive meter is kept so that it can fade
-/// out.
+/// The quorum meter (vote or acknowledgement counter) for each side of a partition, or for the whole diagram if there
+/// is no partition. The `bool` is whether the meter is visible; a hidden meter is kept so that it can fade out.
 #[derive(Default)]
 pub struct RegionMeters(Vec<Option<(Meter, bool)>>);
 
@@ -33,7 +33,7 @@ impl RegionMeters {
         }
     }
 
-    /// Returns each meter with its region's index and whether it is active.
+    /// Returns `(index of the partition side, meter, whether it is visible)` for each quorum meter.
     pub fn iter(&self) -> impl Iterator<Item = (usize, &Meter, bool)> {
         let all = self.0.iter().enumerate();
         all.filter_map(|(region, slot)| slot.as_ref().map(|(meter, shown)| (region, meter, *shown)))

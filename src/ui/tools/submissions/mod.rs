@@ -101,7 +101,8 @@ impl State {
         (self.table_copied, self.file_error, self.last_played) = (None, None, None);
     }
 
-    /// Adds a fetched lesson to the grade book. If there is no valid translation, requests the English version instead.
+    /// Adds a fetched lesson to the grade book. If the fetch failed (`text` is `None`) or the lesson is invalid,
+    /// fetches the English version instead. If that fails too, marks the lesson as missing.
     fn on_lesson_loaded(&mut self, url: &str, text: Option<String>, player: &mut Player) {
         let is_requested = |name: &&str| source_urls(name).iter().any(|known| known == url);
         let name = self.gradebook.pending_lessons().find(is_requested);

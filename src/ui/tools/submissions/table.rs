@@ -9,7 +9,8 @@ use crate::view::submissions::{Cell, Column, GradeTable, StudentRow, TaskGrade, 
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the grade table at index `number`. `played` is the cell whose button regains focus after playback.
+/// Renders the grade table at index `number`. `copied` is whether copying it to the clipboard succeeded, if tried.
+/// `played` is the cell whose run was last played back; its button regains the focus.
 pub fn view_table(
     number: usize,
     table: &GradeTable,

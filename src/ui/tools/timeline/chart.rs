@@ -13,13 +13,13 @@ use crate::view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The number of most recent branches drawn below the timeline. The branches panel lists all of them.
+/// The number of history branches drawn below the timeline. Older ones are only listed in the branches panel.
 const MAX_BRANCHES_SHOWN: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub struct TimelineChartProps {
     pub timeline: Shared<TimelineView>,
-    /// The marks of failed request attempts that the client retried.
+    /// The plotted points of the failed request attempts that a client retried.
     pub retried: Shared<Vec<RequestMark>>,
     /// The height of the plot area (request marks and member lanes), in pixels.
     pub height: u32,
@@ -29,13 +29,14 @@ pub struct TimelineChartProps {
     pub is_over_request: bool,
     /// The mark of the selected request.
     pub selected: Option<RequestMark>,
-    /// The status message about the last step, undo or new branch.
+    /// The status message about the user's last operation, such as stepping or undoing.
     pub status: Option<String>,
     /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
     /// A description of the playhead's position. Empty during playback.
     pub playhead_text: String,
-    /// The slider's `aria-valuenow` and `aria-valuemax`: the playhead and the end of the branch, while paused.
+    /// The slider's `(aria-valuenow, aria-valuemax)`. While paused, these are the playhead's time and the run's end
+    /// time. During playback, they are zero and the end of the visible range.
     pub aria_times: (SimTime, SimTime),
     /// Extra content drawn on top of the lanes.
     pub overlay: Html,
@@ -130,7 +131,7 @@ fn tooltip_style(x: u32, width: u32) -> String {
     }
 }
 
-/// Returns the branches to draw: the most recent ones, plus the current branch if it is older.
+/// Returns the branches of the run's history to draw: the latest `MAX_BRANCHES_SHOWN`, and always the current one.
 fn visible_branches(branches: &[BranchView]) -> impl Iterator<Item = &BranchView> {
     let left_out = branches.len().saturating_sub(MAX_BRANCHES_SHOWN);
     let (early, late) = branches.split_at(left_out);

@@ -11,7 +11,7 @@ const COMPACT_BELOW_PX: u32 = 120;
 const MIN_LANE_HEIGHT_PX: u32 = 3;
 /// The space above the request marks, reserved for outage labels.
 const OUTAGE_LABEL_HEIGHT_PX: u32 = 20;
-/// The gap between the lowest request mark and the lanes, and above the highest mark in the compact layout.
+/// The margin between the latency plot and the member lanes below it. The compact layout also has it above the plot.
 const MARGIN_PX: u32 = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,8 +55,8 @@ impl VerticalLayout {
         bottom - (bottom - top) * u32::from(height.0) / u32::from(LatencyBucket::MAX.0)
     }
 
-    /// Returns the latency bucket at `y`, and the distance `pixels` converted to buckets. `None` if `y` is in the lanes
-    /// or the chart has no request marks.
+    /// Converts a pointer position and hit radius (`y` and `pixels`) to units of latency buckets, as
+    /// `(bucket, radius)`. Returns `None` if `y` is below the latency plot, or the chart has no such plot.
     pub fn y_to_latency(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
         let (top, bottom) = self.marks_y?;
         let scale = f64::from(LatencyBucket::MAX.0) / f64::from(bottom.saturating_sub(top).max(1));

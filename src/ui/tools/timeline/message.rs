@@ -6,14 +6,14 @@ use crate::ui::components::chart::Gesture;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     TogglePlay,
-    /// Sets a fixed playback speed, given as a step of the speed scale.
+    /// Sets a fixed playback speed, by index into the list of speeds (0 is the slowest).
     SetSpeed(usize),
     SetAutoSpeed,
     Slower,
     Faster,
     /// Moves the playhead to the next (`true`) or previous (`false`) simulation step that matches the filter.
     Step(StepFilter, bool),
-    /// Moves the playhead to the next (`true`) or previous (`false`) step that matches the selected step filter.
+    /// Moves the playhead to the next (`true`) or previous (`false`) event of the kind chosen in the step dropdown.
     StepWithCurrentFilter(bool),
     /// Selects the kind of event that the step buttons jump to.
     SetStepFilter(StepFilter),
@@ -35,8 +35,8 @@ pub enum Message {
 }
 
 impl Message {
-    /// Returns whether the message needs permission to control playback. Play/pause, resizing and ending a gesture
-    /// don't.
+    /// Returns whether to ignore the message when the page locks the playback controls, as an embedding site can.
+    /// Play/pause, resizing and ending a gesture are always allowed.
     pub fn needs_time_permission(&self) -> bool {
         use Gesture::{PointerCancel, PointerLeave, PointerUp, Resize};
         !matches!(

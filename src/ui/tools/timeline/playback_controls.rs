@@ -12,8 +12,8 @@ use crate::ui::scheduler::{Memo, memo};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// Renders the playback controls, followed by `panel_buttons`, which open panels on small screens. `has_lesson` removes
-/// the automatic speed option, since a lesson sets the speed.
+/// Renders the playback controls and appends `panel_buttons`, the buttons that open panels on small screens. If
+/// `has_lesson` is set, the speed menu has no automatic option, since the lesson sets the speed.
 pub fn render_playback_controls(
     state: &State,
     player: &Player,
@@ -39,7 +39,7 @@ pub fn render_playback_controls(
 #[derive(PartialEq)]
 struct ControlsProps {
     is_playing: bool,
-    /// The fixed speed; `None` for automatic speed.
+    /// The playback speed that the user selected, or `None` if the speed adapts automatically.
     fixed_speed: Option<Speed>,
     /// The label of the actual playback speed, which is below the selected speed if the computer can't keep up.
     actual_speed_label: String,

@@ -16,13 +16,13 @@ use crate::words::tr;
 
 /// The maximum distance from the pointer at which a request mark counts as hovered, in pixels.
 const HIT_RADIUS_PX: u32 = 5;
-/// The interval at which the chart is recomputed during playback when only time advances, in simulated microseconds.
+/// The simulated microseconds between chart updates during playback, unless an event forces an earlier update.
 const REDRAW_INTERVAL_US: u64 = 100_000;
 
 #[derive(Default)]
 pub struct State {
     pub timeline: Shared<TimelineView>,
-    /// The marks of failed request attempts that the client retried.
+    /// The plotted points of the failed request attempts that a client retried.
     pub retried: Shared<Vec<RequestMark>>,
     /// The tooltip's x position in pixels, and its text.
     pub tooltip: Option<(u32, String)>,
@@ -30,7 +30,7 @@ pub struct State {
     pub height: u32,
     /// The request whose mark is under the pointer.
     pub hovered_request: Option<OperationId>,
-    /// The mark of the request whose *Why?* explanation is open.
+    /// The plotted point of the selected request, which the *Why?* panel is explaining.
     pub selected_mark: Option<RequestMark>,
     /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
@@ -56,11 +56,12 @@ pub struct State {
 #[derive(Clone, Copy, PartialEq)]
 struct CacheKey {
     branch: BranchId,
-    /// The number of changes to the branch's `RunSummary`.
+    /// A counter that increases whenever the `RunSummary` (the data that the timeline plots) changes.
     change_count: u64,
-    /// The session's edit count, which also counts renaming and deleting branches.
+    /// A counter that increases with each user action, and when a history branch is created, renamed or deleted.
     edit_count: u64,
-    /// The end time of the branch in redraw intervals, or `None` if nothing in the chart grows with time.
+    /// The run's end time, divided by `REDRAW_INTERVAL_US` during playback to limit recomputation. `None` if the chart
+    /// doesn't change as time passes.
     end: Option<u64>,
     window: Window,
     width: u32,
@@ -243,8 +244,8 @@ impl State {
         }
     }
 
-    /// Selects the marked request after or before the selected request, or relative to the playhead if none is
-    /// selected.
+    /// Selects the next (`forward`) or previous request plotted on the timeline. The search starts at the selected
+    /// request, or at the playhead if no request is selected.
     fn select_adjacent_request(&self, forward: bool, player: &mut Player) {
         let summary = player.scene().outline();
         // Requests are numbered from 1, in the order in which they were sent.
@@ -331,8 +332,8 @@ impl State {
     }
 }
 
-/// Opens a request's *Why?* explanation. Explanations cover only the past, so this first seeks forward to the response,
-/// or to the end of the branch if there is none.
+/// Opens the panel that explains a request's outcome. The panel covers only events before the playhead, so this first
+/// seeks forward to the response, or to the end of the run if the request got no response.
 fn select_request(id: OperationId, player: &mut Player) {
     let request = player.session.summary().request(id);
     let returned = request.and_then(|request| request.returned);

@@ -128,7 +128,7 @@ impl LanePainter<'_> {
         }
     }
 
-    /// Draws a dashed outline around the time ranges whose status was inferred, not stated by an etcd log line.
+    /// Draws a dashed outline on a member's lane wherever real etcd logs only imply its status rather than state it.
     fn draw_inferred_ranges(&mut self) {
         for (member, from, to) in &self.timeline.concluded {
             let mut lanes = self.timeline.lanes.iter();

@@ -22,13 +22,13 @@ pub enum Message {
     OpenEncoded(String),
     /// Simulates the next slice of steps, or polls the Web Workers for results.
     Advance,
-    /// Extends the comparison to [`MAX_SEEDS`] seeds.
+    /// Repeats the comparison with more random seeds, up to [`MAX_SEEDS`] in total.
     RunManySeeds,
     /// Stops the comparison and keeps the results of the finished seeds.
     Stop,
-    /// Loads the variant run into the player, at the current playhead time.
+    /// Replaces the current simulation run with its rerun under the changed settings, at the same playhead time.
     OpenVariant,
-    /// Loads the original run back into the player.
+    /// Switches back to the user's original simulation run, after they viewed another run from the comparison.
     ReturnToOriginal,
     /// Seeks to a safety violation, first switching to the run in which it occurred.
     GoToViolation(ViolationMoment),
@@ -49,18 +49,18 @@ pub struct State {
     link: Option<Result<String, String>>,
     /// Whether copying the share link succeeded. `None` until the browser reports the result.
     is_link_copied: Option<bool>,
-    /// The Web Workers that simulate the seeds after the first.
+    /// The Web Workers that repeat the comparison with additional seeds. The first seed runs on the main thread.
     workers: Option<WorkerPool>,
     /// Whether Web Workers are unavailable, so that the main thread simulates every seed.
     is_main_thread_only: bool,
-    /// The player of the variant run, for the side-by-side view.
+    /// The playback state of the rerun with changed settings, shown next to the original in the side-by-side view.
     variant: Option<Box<Player>>,
     /// The session's edit count when the comparison started, used to detect that the comparison is out of date.
     edits_at_comparison: u64,
-    /// The original run, saved while the player shows another run of the comparison.
+    /// The user's original simulation run, saved while they view a run with other settings or another seed.
     original: Option<Box<Session>>,
-    /// Whether the next run loaded into the player belongs to this comparison, so that `reset` must keep the
-    /// comparison.
+    /// Whether this panel requested the upcoming switch of simulation run. If so, `reset` keeps the comparison instead
+    /// of discarding it.
     is_switching_run: bool,
 }
 
@@ -115,7 +115,7 @@ impl Tool for State {
         }
     }
 
-    /// Keeps the variant in sync with the playhead while the side-by-side view is open.
+    /// Keeps the rerun with changed settings at the playhead's time, while the side-by-side view shows both runs.
     fn refresh(&mut self, player: &Player) {
         if player.open_views.contains(&ViewId::SideBySide) {
             self.sync_variant(player);
@@ -172,7 +172,7 @@ impl State {
         self.variant = None;
     }
 
-    /// Loads another run of the comparison into the player, and saves the original run to return to.
+    /// Replaces the current simulation run with `other` and shows `status`. Saves the original run to return to.
     fn switch_to_run(&mut self, other: Session, status: &str, player: &mut Player) {
         self.original
             .get_or_insert_with(|| Box::new(player.session.clone()));
@@ -232,7 +232,8 @@ impl State {
         self.sync_variant(player);
     }
 
-    /// Syncs the variant's time, selection and look-ahead with `player`. Restarts the comparison if the run was edited.
+    /// Copies the time, selected member and `look_ahead_us` from `player` to the rerun with changed settings. Restarts
+    /// the comparison if the user has edited the original run.
     fn sync_variant(&mut self, player: &Player) {
         let Some(other) = &mut self.variant else {
             return;

@@ -119,7 +119,8 @@ fn view_table(report: &ComparisonReport) -> Html {
     }
 }
 
-/// Renders a strip plot with one tick per seed, from 0 to the maximum: the baseline on top and the variant below.
+/// Renders a strip plot of one metric, with a tick for each seed's value on an axis from 0 to the largest value. The
+/// top row is for the original settings, and the bottom row for the changed settings.
 fn view_distribution(row: &ComparisonRow) -> Html {
     let strokes = |values: &[u32], top: u32| {
         let strokes = values.iter().map(|x| format!("M{x} {top}v7"));

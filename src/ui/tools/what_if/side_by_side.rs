@@ -5,8 +5,8 @@ use crate::ui::player::Player;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the `baseline` and `variant` cluster diagrams side by side. `other` is the variant's player; it takes no
-/// input.
+/// Renders two cluster diagrams side by side: the original run (`baseline`) and its rerun with changed settings
+/// (`variant`). The rerun's diagram ignores user input, and its caption comes from `other`, the rerun's state.
 pub fn view_side_by_side(baseline: Html, variant: Html, other: &Player) -> Html {
     html! {
         <div class="both" data-testid="both">
