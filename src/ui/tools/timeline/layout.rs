@@ -84,8 +84,12 @@ mod tests {
             lanes: vec![lane.clone(); members],
             ..TimelineView::default()
         };
-        let compact = (64, 5, COMPACT_MARKS_HEIGHT_PX);
-        for (height, members, lanes) in [(166, 5, 117), (166, 25, 91), compact, (0, 5, 0)] {
+        for (height, members, lanes) in [
+            (166, 5, 117),
+            (166, 25, 91),
+            (64, 5, COMPACT_MARKS_HEIGHT_PX),
+            (0, 5, 0),
+        ] {
             let layout = VerticalLayout::new(height, &timeline(true, members));
             assert_eq!(layout.lanes_y, (lanes, height));
             let highest = layout.latency_to_y(LatencyBucket::MAX);

@@ -44,7 +44,11 @@ fn paused_process_is_idle_but_its_disk_syncs() {
     let shown = &frame.members[f.0 as usize - 1];
     assert!(shown.machine.paused && shown.machine.inbox > 10);
     assert_eq!((shown.note, &shown.timer), ("paused", &None));
-    assert_eq!(frame.vitals.fault_tolerance(), Some(1), "paused is down");
+    assert_eq!(
+        frame.vitals.fault_tolerance(),
+        Some(1),
+        "a paused member counts as down"
+    );
 }
 
 #[test]
