@@ -23,6 +23,17 @@ export function growingEnums({ index }) {
 }
 
 /**
+ * Looks up the current name of a released type, which the report uses. The old name is a `pub use New as Old`.
+ * @param {string} name
+ * @param {{ index: Record<string, { inner: { use?: { name: string, source: string } } }> }} rustdoc The crate's current rustdoc JSON.
+ * @returns {string}
+ */
+export function currentName(name, { index }) {
+  const sources = Object.values(index).flatMap(({ inner }) => (inner.use?.name === name ? inner.use.source.split('::').slice(-1) : []));
+  return sources.find((source) => source !== name) ?? name;
+}
+
+/**
  * Extracts the breaking changes from a report of cargo-semver-checks.
  * @param {Result} report
  * @param {string[]} growing The enums that may get new variants.
@@ -109,7 +120,8 @@ export async function checkPublicApi(stage) {
     }
     const report = await stage.run(['cargo-semver-checks', 'semver-checks', '--release-type=minor', `--baseline-rustdoc=${before}`, `--current-rustdoc=${after}`]);
     // The documentation of the release counts: programs were written against that.
-    const growing = growingEnums(baseline);
+    const rustdoc = JSON.parse(readFileSync(after, 'utf8'));
+    const growing = growingEnums(baseline).map((name) => currentName(name, rustdoc));
     changes.push(...breakingChanges(report, growing).map((change) => `${crate}: ${change}`));
   }
   return { ok: changes.length === 0, output: `These changes can break a program written for ${RELEASE}:\n${changes.join('\n')}` };

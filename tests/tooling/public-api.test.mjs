@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { breakingChanges, growingEnums, splitCrate } from '../../scripts/testing/public-api.mjs';
+import { breakingChanges, currentName, growingEnums, splitCrate } from '../../scripts/testing/public-api.mjs';
 
 const section = (lint, ...items) => `--- failure ${lint}: title ---\n\nDescription:\nSome text.\n\nFailed in:\n${items.map((item) => `  ${item}\n`).join('')}\n`;
 
@@ -35,4 +35,9 @@ test('a module that has become a crate is compared with that crate', () => {
   const index = { 0: module('view', 1, 2, 3), 1: module('lesson', 4), 2: module('stage'), 3: { name: 'lesson', inner: { function: {} } } };
   const crates = Object.values(splitCrate({ root: 0, index }, { lesson: 'lesson_view' })).map((crate) => crate.index[crate.root]);
   assert.deepEqual(crates.map(({ name, inner }) => [name, inner.module.items]), [['view', [2, 3]], ['lesson_view', [4]]]);
+});
+
+test('an enum that may grow keeps that right when it is renamed', () => {
+  const index = { 1: { inner: { enum: {} } }, 2: { inner: { use: { name: 'Part', source: 'crate::UiPart' } } } };
+  assert.deepEqual(['Part', 'Action'].map((name) => currentName(name, { index })), ['UiPart', 'Action']);
 });
