@@ -1,5 +1,5 @@
-//! Parses the URL query parameters that configure the app, as listed in `docs/embedding.md`. An invalid parameter is
-//! reported without affecting the others.
+//! The URL parser for the query parameters that configure the app, as listed in `docs/embedding.md`. An invalid
+//! parameter is reported without affecting the others. `browser/url.rs` reads the fragment.
 
 use crate::script::closest_match;
 use crate::sim::SimTime;

@@ -1,4 +1,4 @@
-//! Renders messages in flight on the stage, and the crosses that mark lost messages.
+//! Draws a message in flight (a Raft RPC or a client request) on the stage, and the cross that marks a lost one.
 
 use crate::ui::components::{on_click, term_style};
 use crate::ui::player::Navigation;
