@@ -10,7 +10,7 @@ use quorum::script::SCENARIOS;
 use quorum::timeline::OpenError;
 use quorum::view::scenarios::translate_comment;
 use quorum::view::{Wording, rules};
-use quorum::words::{self, Key, Language, catalogue_entries, glossary, translation};
+use quorum::words::{self, Key, Language, catalogue_entries, glossary, translation_or_english};
 use std::collections::{BTreeMap, BTreeSet};
 use support::sources;
 
@@ -201,7 +201,7 @@ fn inline_texts() -> Vec<InlineText> {
         add(
             key.to_owned(),
             english,
-            Box::new(move || translation(key, english).to_owned()),
+            Box::new(move || translation_or_english(key, english).to_owned()),
         );
     }
     for english in error_payload_texts() {

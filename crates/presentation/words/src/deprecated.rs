@@ -96,8 +96,15 @@ pub fn is_known(_: Language) -> bool {
 }
 
 quorum_base::deprecated_aliases! {
+    "TemplatePart" => pub use crate::TemplatePart as Piece;
+    "catalogue_entries" => pub fn lines(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> { crate::catalogue_entries(file) }
+    "key_index" => pub const fn place(key: &str) -> usize { crate::key_index(key) }
+    "set_language" => pub fn speak(language: Language) { crate::set_language(language) }
+    "template_parts" => pub fn pieces(key: crate::Key) -> impl Iterator<Item = crate::TemplatePart> { crate::template_parts(key) }
     "tr" => pub fn say(key: crate::Key) -> &'static str { crate::tr(key) }
+    "tr_by_index" => pub fn say_at(index: usize) -> &'static str { crate::tr_by_index(index) }
     "tr_with" => pub fn tell(key: crate::Key, values: &[(&str, &dyn std::fmt::Display)]) -> String { crate::tr_with(key, values) }
+    "translation_or_english" => pub fn translation(key: &str, english: &'static str) -> &'static str { crate::translation_or_english(key, english) }
 }
 
 #[doc(hidden)]
@@ -109,12 +116,3 @@ macro_rules! say { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
 #[deprecated = "renamed to `tr!`"]
 #[macro_export]
 macro_rules! tell { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
-
-quorum_base::deprecated_aliases! {
-    "TemplatePart" => pub use crate::TemplatePart as Piece;
-    "catalogue_entries" => pub fn lines(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> { crate::catalogue_entries(file) }
-    "key_index" => pub const fn place(key: &str) -> usize { crate::key_index(key) }
-    "set_language" => pub fn speak(language: Language) { crate::set_language(language) }
-    "template_parts" => pub fn pieces(key: crate::Key) -> impl Iterator<Item = crate::TemplatePart> { crate::template_parts(key) }
-    "tr_at" => pub fn say_at(index: usize) -> &'static str { crate::tr_at(index) }
-}

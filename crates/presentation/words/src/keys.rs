@@ -8,7 +8,7 @@ const SORTED_KEYS: &[(&str, (u16, &str))] = include!(concat!(env!("OUT_DIR"), "/
 pub(super) const KEY_NAMES: &str = include_str!(concat!(env!("OUT_DIR"), "/names.txt"));
 
 /// Returns the catalogue index and English message for `key`. Panics if the key doesn't exist.
-pub(super) const fn find(key: &str) -> (u16, &'static str) {
+pub(super) const fn lookup_key(key: &str) -> (u16, &'static str) {
     let (mut from, mut to) = (0, SORTED_KEYS.len());
     while from < to {
         let middle = from.midpoint(to);

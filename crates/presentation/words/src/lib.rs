@@ -9,7 +9,7 @@
 //! the copies after the language's BCP 47 tag, and translate them. Missing messages fall back to English;
 //! `cargo test --no-default-features --test words` fails until none is missing, and prints the lines to fill in. Don't
 //! start from `en.txt`: it lacks errors, rules, properties and scenario comments, whose English source text is next to
-//! their definitions (see [`translation`]).
+//! their definitions (see [`translation_or_english`]).
 //!
 //! Static text that is shown before the Wasm module loads is in the catalogue too. `index.html` refers to it by key, as
 //! in `<p say="welcome.tagline"></p>`.
@@ -61,7 +61,7 @@ impl Catalogue {
     }
 
     fn get(&self, key: Key) -> &'static str {
-        self.by_index[usize::from(key.key_index)].unwrap_or(key.english)
+        self.by_index[usize::from(key.key_index)].unwrap_or(key.english_text)
     }
 }
 
@@ -95,14 +95,17 @@ pub fn catalogue_entries(file: &'static str) -> impl Iterator<Item = (&'static s
 pub struct Key {
     /// The key's position in the English catalogue.
     key_index: u16,
-    english: &'static str,
+    english_text: &'static str,
 }
 
 impl Key {
     /// Looks up a key by name, and panics if it doesn't exist. Prefer `key!`, which does the search at compile time.
     pub const fn named(name: &str) -> Key {
-        let (key_index, english) = keys::find(name);
-        Key { key_index, english }
+        let (key_index, english) = keys::lookup_key(name);
+        Key {
+            key_index,
+            english_text: english,
+        }
     }
 }
 
@@ -142,23 +145,23 @@ macro_rules! placeholder {
 
 /// Returns the message for `key` in the current language, falling back to English.
 pub fn tr(key: Key) -> &'static str {
-    Catalogue::current().map_or(key.english, |texts| texts.get(key))
+    Catalogue::current().map_or(key.english_text, |texts| texts.get(key))
 }
 
-/// Returns a key's index in the catalogue, for use with [`tr_at`]. Intended to be evaluated at compile time.
+/// Returns a key's index in the catalogue, for use with [`tr_by_index`]. Intended to be evaluated at compile time.
 pub const fn key_index(key: &str) -> usize {
     Key::named(key).key_index as usize
 }
 
 /// Returns the translated message at a catalogue index from [`key_index`], or `""` if the index is out of range.
-pub fn tr_at(index: usize) -> &'static str {
+pub fn tr_by_index(index: usize) -> &'static str {
     let name = keys::KEY_NAMES.lines().nth(index);
     name.map_or("", |name| tr(Key::named(name)))
 }
 
 /// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English text is
 /// not in `en.txt`, but in Rust source or a scenario script.
-pub fn translation(key: &str, english: &'static str) -> &'static str {
+pub fn translation_or_english(key: &str, english: &'static str) -> &'static str {
     let translated = Catalogue::current().and_then(|texts| texts.by_key.get(key));
     translated.unwrap_or(&english)
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
     if is_bold && let Some(term) = lookup(text) {
         seen.push(term.key);
-        return inline_term(term.tooltip, text);
+        return inline_term(term.name_and_definition, text);
     }
     let (mut parts, mut end) = (Vec::new(), 0);
     for (range, term) in find_mentions(text) {
@@ -17,7 +17,7 @@ pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str
             seen.push(term.key);
             parts.push(html! { {text[end..range.start].to_owned()} });
             end = range.end;
-            parts.push(inline_term(term.tooltip, &text[range]));
+            parts.push(inline_term(term.name_and_definition, &text[range]));
         }
     }
     parts.push(html! { {text[end..].to_owned()} });

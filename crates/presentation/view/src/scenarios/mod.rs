@@ -14,7 +14,7 @@ pub use keyword_search::found;
 use crate::wording::Wording;
 use quorum_script::{SCENARIOS, Scenario, Theme};
 use quorum_timeline::{BranchId, Position, Saved, Session};
-use quorum_words::translation;
+use quorum_words::translation_or_english;
 
 /// The names of the scenarios that the app lists. The others are unlisted because lessons and FAQ pages cover their
 /// topics. They open only when a saved simulation run refers to them.
@@ -97,7 +97,7 @@ fn statement_lines(script: &str) -> impl Iterator<Item = usize> {
 
 /// Translates the English comment on `line` (1-based) of a scenario's script into the current UI language.
 pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
-    translation(&format!("script.{}.{line}", scenario.name), english)
+    translation_or_english(&format!("script.{}.{line}", scenario.name), english)
 }
 
 impl ScriptTimeline {
