@@ -4,7 +4,7 @@ pub struct OptionSpec {
     /// The letters of the short options that take no value.
     pub flags: &'static str,
     /// The letters of the short options that take a value, either attached (`-n3`) or as the next argument (`-n 3`).
-    pub with_value: &'static str,
+    pub flags_with_value: &'static str,
     /// Each long option's name, with the letter of the equivalent short option.
     pub long: &'static [(&'static str, char)],
 }
@@ -13,7 +13,7 @@ pub struct OptionSpec {
 pub const fn flags_only(flags: &'static str, long: &'static [(&'static str, char)]) -> OptionSpec {
     OptionSpec {
         flags,
-        with_value: "",
+        flags_with_value: "",
         long,
     }
 }
@@ -50,7 +50,7 @@ impl OptionSpec {
                 };
                 let known = self.long.iter().find(|(known, _)| *known == name);
                 let (_, letter) = known.ok_or_else(unknown)?;
-                let value = if self.with_value.contains(*letter) {
+                let value = if self.flags_with_value.contains(*letter) {
                     let value = attached.or_else(|| args.next());
                     value.ok_or_else(|| missing(word))?
                 } else {
@@ -61,7 +61,7 @@ impl OptionSpec {
             }
             for (at, letter) in letters.char_indices() {
                 let attached = &letters[at + letter.len_utf8()..];
-                if self.with_value.contains(letter) {
+                if self.flags_with_value.contains(letter) {
                     let value = Some(attached).filter(|attached| !attached.is_empty());
                     let value = value.or_else(|| args.next());
                     let value = value.ok_or_else(|| missing(word))?;

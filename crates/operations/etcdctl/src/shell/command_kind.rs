@@ -1,6 +1,6 @@
 //! The kinds of shell command after word expansion: simple command, `for` loop and subshell.
 
-use quorum_shell::filter::FILTERS;
+use quorum_shell::filter::FILTER_NAMES;
 use quorum_shell::grammar::CommandList;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,7 +29,7 @@ impl CommandKind {
     /// Returns whether the command is a text filter such as `grep`, which can consume piped output as it arrives.
     pub fn is_filter(&self) -> bool {
         matches!(self, CommandKind::Simple(words, _)
-            if words.first().is_some_and(|name| FILTERS.contains(&&name[..])))
+            if words.first().is_some_and(|name| FILTER_NAMES.contains(&&name[..])))
     }
 
     /// Returns whether the command is a `for` loop, a subshell or `xargs`. The output of such a command reaches a pipe

@@ -7,7 +7,7 @@ use crate::command::all_flags;
 use crate::kubectl;
 use crate::v3;
 use quorum_base::SharedSort;
-use quorum_shell::filter::FILTERS;
+use quorum_shell::filter::FILTER_NAMES;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Completion {
@@ -49,7 +49,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     }
     let mut words: Vec<String> = Vec::new();
     if before.last().is_some_and(|word| word == "|") {
-        let readers = FILTERS.iter().chain(&["etcdctl", "tee", "xargs"]);
+        let readers = FILTER_NAMES.iter().chain(&["etcdctl", "tee", "xargs"]);
         words.extend(readers.map(|name| (*name).to_owned()));
     } else if is_engine(&before) {
         let next: &[&str] = match exec_args(&before[1..]) {

@@ -11,7 +11,7 @@ pub(super) const ENGINES: [&str; 5] = ["docker", "crictl", "podman", "nerdctl", 
 
 const EXEC_OPTIONS: OptionSpec = OptionSpec {
     flags: "itTs",
-    with_value: "eu",
+    flags_with_value: "eu",
     long: &[
         ("interactive", 'i'),
         ("tty", 't'),
@@ -24,7 +24,7 @@ const EXEC_OPTIONS: OptionSpec = OptionSpec {
 
 const PS_OPTIONS: OptionSpec = OptionSpec {
     flags: "qa",
-    with_value: "fNLS",
+    flags_with_value: "fNLS",
     long: &[
         ("quiet", 'q'),
         ("all", 'a'),

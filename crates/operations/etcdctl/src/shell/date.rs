@@ -5,7 +5,7 @@ use quorum_shell::options::OptionSpec;
 
 const OPTIONS: OptionSpec = OptionSpec {
     flags: "uR",
-    with_value: "d",
+    flags_with_value: "d",
     long: &[
         ("utc", 'u'),
         ("universal", 'u'),

@@ -3,7 +3,9 @@
 use super::MAX_WORDS;
 use crate::env::Env;
 use crate::paths::HOME;
-use quorum_shell::grammar::{CommandList, Word, WordPart, is_name, unsupported_parameter};
+use quorum_shell::grammar::{
+    CommandList, Word, WordPart, is_variable_name, unsupported_parameter_error,
+};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ExpandError {
@@ -46,7 +48,7 @@ impl Expander<'_> {
         for word in words {
             if assigns && let Some(WordPart::Unquoted(prefix)) = word.first() {
                 let name = prefix.split_once('=').map(|(name, _)| name);
-                if name.is_some_and(is_name) {
+                if name.is_some_and(is_variable_name) {
                     all.push(self.expand_unsplit(word)?);
                     continue;
                 }
@@ -84,7 +86,7 @@ impl Expander<'_> {
             WordPart::Parameter(name, _) => match self.env.shell_var(name) {
                 Some(value) => value.to_owned(),
                 None if name.starts_with(|c: char| c.is_ascii_digit()) => {
-                    return Err(ExpandError::Invalid(unsupported_parameter(name)));
+                    return Err(ExpandError::Invalid(unsupported_parameter_error(name)));
                 }
                 None => String::new(),
             },

@@ -8,7 +8,7 @@ use super::wrappers::strip_wrappers;
 use super::{EXIT_USAGE, JobCommand, LineResult, Shell};
 use crate::env::Variables;
 use crate::output::{Output, Stream};
-use quorum_shell::grammar::{CommandList, Pipeline, RunWhen};
+use quorum_shell::grammar::{CommandList, Pipeline, RunCondition};
 use std::collections::VecDeque;
 
 /// The maximum nesting depth of command substitutions, subshells and loops.
@@ -266,16 +266,16 @@ impl Shell {
 
     /// Expands and runs a pipeline, unless the preceding `&&` or `||` short-circuits it.
     fn expand_and_run(&mut self, pipeline: Pipeline) -> Option<LineResult> {
-        let should_run = match pipeline.when {
-            RunWhen::Always => true,
-            RunWhen::Success => self.status == 0,
-            RunWhen::Failure => self.status != 0,
+        let should_run = match pipeline.run_condition {
+            RunCondition::Always => true,
+            RunCondition::Success => self.status == 0,
+            RunCondition::Failure => self.status != 0,
         };
         if !should_run {
             return None;
         }
         let last = self.status;
-        if pipeline.when == RunWhen::Failure
+        if pipeline.run_condition == RunCondition::Failure
             && let Some(scope) = self.substitution_scope()
         {
             // `||` handles the failure of an unsupported command, as in `$(hostname || echo here)`.
@@ -302,8 +302,11 @@ impl Shell {
             Err(ExpandError::NeedsSubstitution(list)) => {
                 self.scopes.last_mut()?.substitutions = values;
                 // `&&` and `||` are already evaluated; the exit status of the `$(…)` must not affect the retry.
-                let when = RunWhen::Always;
-                self.prepend_step(ScopeStep::Pipeline(Pipeline { when, ..pipeline }));
+                let when = RunCondition::Always;
+                self.prepend_step(ScopeStep::Pipeline(Pipeline {
+                    run_condition: when,
+                    ..pipeline
+                }));
                 self.push_scope(Scope {
                     capture: Capture::Substitution,
                     saved_variables: Some(self.env.variables.clone()),

@@ -268,7 +268,7 @@ pub(super) fn split_words(line: &str) -> Option<Vec<String>> {
 /// Splits a `NAME=value` word into its name and value.
 pub(super) fn parse_assignment(word: &str) -> Option<(&str, &str)> {
     word.split_once('=')
-        .filter(|(name, _)| grammar::is_name(name))
+        .filter(|(name, _)| grammar::is_variable_name(name))
 }
 
 /// Returns the name and value of each `NAME=value` word.

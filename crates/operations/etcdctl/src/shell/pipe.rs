@@ -50,7 +50,7 @@ impl Pipe {
     /// Returns whether the first filter reads standard input.
     pub(super) fn awaits_input(&self) -> bool {
         let first = self.filters.first();
-        first.is_some_and(|(filter, _)| filter.awaits_input())
+        first.is_some_and(|(filter, _)| filter.reads_stdin())
     }
 
     /// Passes a command's output through the filters. If the command has exited (`exit` is `Some`), also flushes them

@@ -1,7 +1,7 @@
 //! The shell's command list and help text, and the utilities `echo`, `printf`, `seq`, `sleep` and `xargs`.
 
 use crate::output::{Output, Stream};
-use quorum_shell::filter::FILTERS;
+use quorum_shell::filter::FILTER_NAMES;
 use std::collections::VecDeque;
 
 /// The command names offered by tab completion and listed in the "command not found" message.
@@ -35,7 +35,7 @@ pub(super) fn is_on_path(name: &str) -> bool {
     let is_builtin = ["export", "unset", "jobs", "fg", "bg", "history", "help"].contains(&name);
     let others = ["true", "false", "kubeadm"];
     let shells = ["sh", "bash", "/bin/sh", "/bin/bash"];
-    let mut known = (PROGRAMS.iter().chain(&FILTERS)).chain(others.iter().chain(&shells));
+    let mut known = (PROGRAMS.iter().chain(&FILTER_NAMES)).chain(others.iter().chain(&shells));
     !is_builtin && known.any(|known| *known == name)
 }
 

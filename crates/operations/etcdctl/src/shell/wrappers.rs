@@ -5,7 +5,7 @@ use super::containers::{self, ENGINES, exec_args};
 use super::programs::is_on_path;
 use super::{assignments, count_assignments};
 use crate::env::Env;
-use quorum_shell::filter::FILTERS;
+use quorum_shell::filter::FILTER_NAMES;
 use quorum_shell::grammar::{SyntaxError, parse};
 
 /// The `sudo` options that take a value.
@@ -45,7 +45,7 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
                 continue;
             }
             // The simulated filters ignore environment variables, so the assignments are dropped.
-            filter if leading > 0 && FILTERS.contains(&filter) => {
+            filter if leading > 0 && FILTER_NAMES.contains(&filter) => {
                 return Ok(CommandKind::Simple(rest.to_vec(), clean_env));
             }
             "sudo" => {

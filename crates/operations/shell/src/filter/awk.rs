@@ -8,7 +8,7 @@ use regex_lite::Regex;
 
 const OPTIONS: OptionSpec = OptionSpec {
     flags: "",
-    with_value: "F",
+    flags_with_value: "F",
     long: &[("field-separator", 'F')],
 };
 
@@ -226,7 +226,7 @@ impl Awk {
         }
     }
 
-    fn selects(&self, line: &str, fields: &[&str]) -> bool {
+    fn matches_condition(&self, line: &str, fields: &[&str]) -> bool {
         match &self.condition {
             Condition::Always => true,
             Condition::Matches(value, pattern, wanted) => {
@@ -263,7 +263,7 @@ impl Filter for Awk {
             return;
         }
         let fields = self.split_fields(line);
-        if self.selects(line, &fields) {
+        if self.matches_condition(line, &fields) {
             self.print(line, &fields, out);
         }
     }

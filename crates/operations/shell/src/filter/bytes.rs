@@ -1,6 +1,6 @@
 //! Filters that aren't line-based: `cat`, `wc`, `tr`, `base64` and `hexdump`.
 
-use super::{ExitStatus, Filter, FilterProcess, spawn};
+use super::{ExitCodeAndError, Filter, FilterProcess, spawn};
 use crate::options::{OptionSpec, flags_only};
 use base64ct::{Base64, Encoding};
 
@@ -23,19 +23,19 @@ impl Filter for Cat {
 /// A filter that buffers all of its input and processes it at end of file.
 struct Buffered {
     input: String,
-    run: Box<FilterFn>,
-    status: ExitStatus,
+    filter_fn: Box<FilterFn>,
+    status: ExitCodeAndError,
 }
 
-type FilterFn = dyn Fn(&str, &mut String) -> ExitStatus;
+type FilterFn = dyn Fn(&str, &mut String) -> ExitCodeAndError;
 
 pub(super) fn buffered(
     files: &[&str],
-    run: impl Fn(&str, &mut String) -> ExitStatus + 'static,
+    run: impl Fn(&str, &mut String) -> ExitCodeAndError + 'static,
 ) -> Result<FilterProcess, String> {
     let filter = Buffered {
         input: String::new(),
-        run: Box::new(run),
+        filter_fn: Box::new(run),
         status: (0, None),
     };
     spawn(filter, files)
@@ -51,10 +51,10 @@ impl Filter for Buffered {
     }
 
     fn finish(&mut self, out: &mut String) {
-        self.status = (self.run)(&self.input, out);
+        self.status = (self.filter_fn)(&self.input, out);
     }
 
-    fn exit_status(&self) -> ExitStatus {
+    fn exit_status(&self) -> ExitCodeAndError {
         self.status.clone()
     }
 }
@@ -194,7 +194,7 @@ pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
 pub(super) fn base64(args: &[String]) -> Result<FilterProcess, String> {
     const BASE64: OptionSpec = OptionSpec {
         flags: "diD",
-        with_value: "w",
+        flags_with_value: "w",
         long: &[("decode", 'd'), ("wrap", 'w'), ("ignore-garbage", 'i')],
     };
     let options = BASE64.parse("base64", args)?;

@@ -5,7 +5,7 @@ use crate::options::OptionSpec;
 
 const OPTIONS: OptionSpec = OptionSpec {
     flags: "s",
-    with_value: "dfcb",
+    flags_with_value: "dfcb",
     long: &[
         ("delimiter", 'd'),
         ("fields", 'f'),

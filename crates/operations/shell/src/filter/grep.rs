@@ -1,14 +1,14 @@
 //! The `grep`, `egrep` and `fgrep` filters.
 
 use super::regex::{Syntax, compile_regex};
-use super::{ExitStatus, Filter, FilterProcess, print_line, spawn};
+use super::{ExitCodeAndError, Filter, FilterProcess, print_line, spawn};
 use crate::options::OptionSpec;
 use regex_lite::Regex;
 use std::collections::VecDeque;
 
 const OPTIONS: OptionSpec = OptionSpec {
     flags: "vicEFPGowqnxsha",
-    with_value: "emABC",
+    flags_with_value: "emABC",
     long: &[
         ("invert-match", 'v'),
         ("ignore-case", 'i'),
@@ -52,7 +52,7 @@ struct Grep {
     before_context: VecDeque<(u64, String)>,
     after_remaining: usize,
     /// The line number of the last printed line, or 0 if there is none.
-    last_printed: u64,
+    last_printed_line_number: u64,
 }
 
 pub(super) fn grep(name: &str, args: &[String]) -> Result<FilterProcess, String> {
@@ -126,12 +126,15 @@ impl Grep {
         found
     }
 
-    fn print_match(&mut self, number: u64, line: &str, separator: char, out: &mut String) {
+    fn print_output_line(&mut self, number: u64, line: &str, separator: char, out: &mut String) {
         let has_context = self.lines_before > 0 || self.lines_after > 0;
-        if has_context && self.last_printed > 0 && number > self.last_printed + 1 {
+        if has_context
+            && self.last_printed_line_number > 0
+            && number > self.last_printed_line_number + 1
+        {
             print_line("--", out);
         }
-        self.last_printed = number;
+        self.last_printed_line_number = number;
         if self.line_numbers {
             out.push_str(&format!("{number}{separator}"));
         }
@@ -147,7 +150,7 @@ impl Filter for Grep {
         if self.match_count >= self.max_count || found.is_empty() != self.invert_match {
             if self.after_remaining > 0 && !silent && !self.only_matching {
                 self.after_remaining -= 1;
-                self.print_match(self.line_number, line, '-', out);
+                self.print_output_line(self.line_number, line, '-', out);
             } else if self.lines_before > 0 && self.match_count < self.max_count {
                 self.before_context
                     .push_back((self.line_number, line.to_owned()));
@@ -163,14 +166,14 @@ impl Filter for Grep {
         }
         if self.only_matching {
             for found in found.into_iter().filter(|found| !found.is_empty()) {
-                self.print_match(self.line_number, found, ':', out);
+                self.print_output_line(self.line_number, found, ':', out);
             }
             return;
         }
         for (number, line) in std::mem::take(&mut self.before_context) {
-            self.print_match(number, &line, '-', out);
+            self.print_output_line(number, &line, '-', out);
         }
-        self.print_match(self.line_number, line, ':', out);
+        self.print_output_line(self.line_number, line, ':', out);
         self.after_remaining = self.lines_after;
     }
 
@@ -180,7 +183,7 @@ impl Filter for Grep {
         }
     }
 
-    fn exit_status(&self) -> ExitStatus {
+    fn exit_status(&self) -> ExitCodeAndError {
         (u8::from(self.match_count == 0), None)
     }
 }

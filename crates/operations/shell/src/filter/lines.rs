@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 const HEAD_TAIL_OPTIONS: OptionSpec = OptionSpec {
     flags: "q",
-    with_value: "n",
+    flags_with_value: "n",
     long: &[("lines", 'n'), ("quiet", 'q')],
 };
 
@@ -80,7 +80,7 @@ impl Filter for HeadTail {
 
 const SORT_OPTIONS: OptionSpec = OptionSpec {
     flags: "rnuV",
-    with_value: "kt",
+    flags_with_value: "kt",
     long: &[
         ("reverse", 'r'),
         ("numeric-sort", 'n'),

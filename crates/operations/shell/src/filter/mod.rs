@@ -17,7 +17,7 @@ pub use process::FilterProcess;
 use process::spawn;
 
 /// The names of the text filters, which can read from a pipe.
-pub const FILTERS: [&str; 17] = [
+pub const FILTER_NAMES: [&str; 17] = [
     "grep", "egrep", "fgrep", "head", "tail", "wc", "sort", "uniq", "cat", "cut", "awk", "sed",
     "tr", "base64", "hexdump", "jq", "paste",
 ];
@@ -43,13 +43,13 @@ trait Filter {
     /// Handles the end of input, writing any remaining output.
     fn finish(&mut self, _out: &mut String) {}
 
-    fn exit_status(&self) -> ExitStatus {
+    fn exit_status(&self) -> ExitCodeAndError {
         (0, None)
     }
 }
 
 /// A filter's exit status and optional error message.
-type ExitStatus = (u8, Option<String>);
+type ExitCodeAndError = (u8, Option<String>);
 
 fn print_line(line: &str, out: &mut String) {
     out.push_str(line);
@@ -79,7 +79,7 @@ pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartErr
         "jq" => Ok(jq::jq(rest)?),
         other => Err(format!(
             "{other}: command not found. Available after |: {}",
-            FILTERS.join(", ")
+            FILTER_NAMES.join(", ")
         )),
     };
     let opened = process.and_then(|process| process.open_files(name, read));

@@ -5,7 +5,7 @@ use crate::options::OptionSpec;
 
 const OPTIONS: OptionSpec = OptionSpec {
     flags: "s",
-    with_value: "d",
+    flags_with_value: "d",
     long: &[("serial", 's'), ("delimiters", 'd')],
 };
 

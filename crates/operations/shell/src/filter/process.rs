@@ -1,6 +1,6 @@
 //! `FilterProcess`: a running text filter, such as `grep`, that reads from standard input or from files.
 
-use super::{ExitStatus, Filter, ReadFile};
+use super::{ExitCodeAndError, Filter, ReadFile};
 use std::fmt;
 
 /// Filters for which this shell accepts only one file. It handles multiple files by concatenating them, which would be
@@ -21,9 +21,9 @@ pub struct FilterProcess {
     /// The names of the input files. If the list is empty or has only `-`, standard input is processed as it arrives.
     file_names: Vec<String>,
     /// The contents or read error of each file operand; `None` stands for standard input (`-`).
-    files: Vec<Option<Result<String, String>>>,
+    file_contents: Vec<Option<Result<String, String>>>,
     /// Standard input, buffered until it closes if there are file operands.
-    stdin: String,
+    stdin_buffer: String,
     /// The start of an input line whose newline hasn't arrived yet.
     partial_line: String,
     /// The error messages for files that couldn't be read.
@@ -44,8 +44,8 @@ pub(super) fn spawn(
         name: String::new(),
         filter: Box::new(filter),
         file_names: names.iter().map(|name| (*name).to_owned()).collect(),
-        files: Vec::new(),
-        stdin: String::new(),
+        file_contents: Vec::new(),
+        stdin_buffer: String::new(),
         partial_line: String::new(),
         read_errors: Vec::new(),
     })
@@ -66,21 +66,21 @@ impl FilterProcess {
         }
         let files = self.file_names.iter();
         let files = files.map(|file| (file != "-").then(|| read(file)));
-        self.files = files.collect();
+        self.file_contents = files.collect();
         Ok(self)
     }
 
     /// Returns whether the filter reads standard input, rather than only files.
-    pub fn awaits_input(&self) -> bool {
-        self.files.is_empty() || self.files.contains(&None)
+    pub fn reads_stdin(&self) -> bool {
+        self.file_contents.is_empty() || self.file_contents.contains(&None)
     }
 
     /// Writes `text` to the filter's standard input, and appends any resulting output to `out`.
     pub fn write_stdin(&mut self, text: &str, out: &mut String) {
-        if self.files.is_empty() {
+        if self.file_contents.is_empty() {
             self.feed(text, out)
         } else {
-            self.stdin.push_str(text)
+            self.stdin_buffer.push_str(text)
         }
     }
 
@@ -98,11 +98,11 @@ impl FilterProcess {
     /// Closes standard input, processes any file operands, and appends the remaining output to `out`.
     pub fn close_stdin(&mut self, out: &mut String) {
         let mut texts = Vec::new();
-        for file in std::mem::take(&mut self.files) {
+        for file in std::mem::take(&mut self.file_contents) {
             match file {
                 Some(Ok(text)) => texts.push(text),
                 Some(Err(why)) => self.read_errors.push(format!("{}: {why}", self.name)),
-                None => texts.push(self.stdin.clone()),
+                None => texts.push(self.stdin_buffer.clone()),
             }
         }
         let aborts = texts.is_empty() || ABORT_ON_READ_ERROR.contains(&&self.name[..]);
@@ -127,7 +127,7 @@ impl FilterProcess {
         self.filter.finish(out);
     }
 
-    pub fn exit_status(&self) -> ExitStatus {
+    pub fn exit_status(&self) -> ExitCodeAndError {
         let (code, why) = self.filter.exit_status();
         if self.read_errors.is_empty() {
             return (code, why);

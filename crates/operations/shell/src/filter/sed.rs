@@ -8,7 +8,7 @@ use regex_lite::Regex;
 
 const OPTIONS: OptionSpec = OptionSpec {
     flags: "nEr",
-    with_value: "e",
+    flags_with_value: "e",
     long: &[
         ("quiet", 'n'),
         ("silent", 'n'),

@@ -5,7 +5,7 @@ mod redirects;
 mod words;
 
 use std::sync::Arc;
-pub use words::{is_name, unsupported_parameter};
+pub use words::{is_variable_name, unsupported_parameter_error};
 
 /// A list of pipelines that run in sequence.
 pub type CommandList = Arc<[Pipeline]>;
@@ -13,7 +13,7 @@ pub type CommandList = Arc<[Pipeline]>;
 /// A sequence of commands joined by `|`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pipeline {
-    pub when: RunWhen,
+    pub run_condition: RunCondition,
     /// The commands, from left to right. Never empty.
     pub commands: Vec<ShellCommand>,
     /// Whether the pipeline runs in the background (`&`).
@@ -22,7 +22,7 @@ pub struct Pipeline {
 
 /// The condition for running a pipeline: always (`;`), if the previous one succeeded (`&&`), or if it failed (`||`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RunWhen {
+pub enum RunCondition {
     Always,
     Success,
     Failure,
@@ -115,7 +115,7 @@ enum ListEnd {
     DoneKeyword,
 }
 
-fn invalid<T>(why: impl Into<String>) -> Result<T, SyntaxError> {
+fn syntax_error<T>(why: impl Into<String>) -> Result<T, SyntaxError> {
     Err(SyntaxError::Invalid(why.into()))
 }
 
@@ -191,7 +191,7 @@ impl<'a> Parser<'a> {
 impl Parser<'_> {
     fn parse_list(&mut self, end: ListEnd) -> Result<CommandList, SyntaxError> {
         let mut pipelines = Vec::new();
-        let mut when = RunWhen::Always;
+        let mut when = RunCondition::Always;
         loop {
             self.skip_newlines();
             let ends = match end {
@@ -200,23 +200,23 @@ impl Parser<'_> {
                 ListEnd::DoneKeyword => self.peek_word() == "done",
             };
             match when {
-                RunWhen::Always if ends => return Ok(pipelines.into()),
+                RunCondition::Always if ends => return Ok(pipelines.into()),
                 _ if self.rest().is_empty() => return Err(SyntaxError::Incomplete),
-                _ if ends => return invalid("expected a command after && or ||"),
+                _ if ends => return syntax_error("expected a command after && or ||"),
                 _ => {}
             }
             let commands = self.parse_pipeline()?;
             self.skip_blanks();
             let (next, background) = match self.peek() {
-                None | Some('\n' | ')') => (RunWhen::Always, false),
-                _ if self.eat("&&") => (RunWhen::Success, false),
-                _ if self.eat("||") => (RunWhen::Failure, false),
-                _ if self.eat("&") => (RunWhen::Always, true),
-                _ if self.eat(";") => (RunWhen::Always, false),
-                Some(other) => return invalid(format!("unexpected `{other}`")),
+                None | Some('\n' | ')') => (RunCondition::Always, false),
+                _ if self.eat("&&") => (RunCondition::Success, false),
+                _ if self.eat("||") => (RunCondition::Failure, false),
+                _ if self.eat("&") => (RunCondition::Always, true),
+                _ if self.eat(";") => (RunCondition::Always, false),
+                Some(other) => return syntax_error(format!("unexpected `{other}`")),
             };
             pipelines.push(Pipeline {
-                when,
+                run_condition: when,
                 commands,
                 background,
             });
@@ -232,7 +232,7 @@ impl Parser<'_> {
                 return Ok(commands);
             }
             if self.peek() == Some('&') {
-                return invalid("use 2>&1 | instead of |&");
+                return syntax_error("use 2>&1 | instead of |&");
             }
             self.skip_newlines();
             if self.rest().is_empty() {
@@ -247,16 +247,16 @@ impl Parser<'_> {
         let mut kind = match self.peek_word() {
             "for" => self.parse_for_loop()?,
             "" if self.rest().starts_with("((") => {
-                return invalid("this console has no arithmetic; replace ((…)) with a number");
+                return syntax_error("this console has no arithmetic; replace ((…)) with a number");
             }
             "" if self.eat("(") => ShellCommandKind::Subshell(self.parse_subshell()?),
             word if UNSUPPORTED_KEYWORDS.contains(&word) => {
-                return invalid(format!(
+                return syntax_error(format!(
                     "this console supports command lists and `for`, but not `{word}`"
                 ));
             }
             word if CONTINUATION_KEYWORDS.contains(&word) => {
-                return invalid(format!("unmatched `{word}`"));
+                return syntax_error(format!("unmatched `{word}`"));
             }
             _ => ShellCommandKind::Simple(Vec::new()),
         };
@@ -268,16 +268,16 @@ impl Parser<'_> {
             }
             match (self.peek(), &mut kind) {
                 (None | Some('\n' | ';' | '&' | '|' | ')'), _) => break,
-                (Some('('), _) => return invalid("put `(` in quotes to use it literally"),
+                (Some('('), _) => return syntax_error("put `(` in quotes to use it literally"),
                 (_, ShellCommandKind::Simple(words)) => words.push(self.parse_word()?),
-                _ => return invalid(format!("unexpected `{}`", self.peek_word())),
+                _ => return syntax_error(format!("unexpected `{}`", self.peek_word())),
             }
         }
         if matches!(&kind, ShellCommandKind::Simple(words) if words.is_empty())
             && redirects.is_empty()
         {
             let suffix = self.peek().map(|next| format!(" before `{next}`"));
-            return invalid(format!("expected a command{}", suffix.unwrap_or_default()));
+            return syntax_error(format!("expected a command{}", suffix.unwrap_or_default()));
         }
         let heredocs = std::mem::replace(&mut self.heredoc_text, outer);
         let text = self.text[start..self.pos].trim_end().to_owned() + &heredocs;
@@ -302,11 +302,11 @@ impl Parser<'_> {
         let name = self.peek_word().to_owned();
         self.pos += name.len();
         self.skip_blanks();
-        if !is_name(&name) || self.peek_word() != "in" {
+        if !is_variable_name(&name) || self.peek_word() != "in" {
             return if self.rest().is_empty() {
                 Err(SyntaxError::Incomplete)
             } else {
-                invalid(SYNTAX_HINT)
+                syntax_error(SYNTAX_HINT)
             };
         }
         self.pos += "in".len();
@@ -315,7 +315,7 @@ impl Parser<'_> {
             self.skip_blanks();
             match self.peek() {
                 None | Some('\n' | ';') => break,
-                Some('&' | '|' | '<' | '>' | '(' | ')') => return invalid(SYNTAX_HINT),
+                Some('&' | '|' | '<' | '>' | '(' | ')') => return syntax_error(SYNTAX_HINT),
                 _ => words.push(self.parse_word()?),
             }
         }
@@ -324,12 +324,12 @@ impl Parser<'_> {
         match self.peek_word() {
             "do" => self.pos += "do".len(),
             "" if self.rest().is_empty() => return Err(SyntaxError::Incomplete),
-            _ => return invalid("expected `do`, as in: for i in 1 2; do …; done"),
+            _ => return syntax_error("expected `do`, as in: for i in 1 2; do …; done"),
         }
         let body = self.parse_list(ListEnd::DoneKeyword)?;
         self.pos += "done".len();
         if body.is_empty() {
-            return invalid("expected a command between `do` and `done`");
+            return syntax_error("expected a command between `do` and `done`");
         }
         Ok(ShellCommandKind::For(name, words, body))
     }

@@ -1,6 +1,6 @@
 //! Parses redirections and here-documents.
 
-use super::{Parser, Redirect, SyntaxError, Word, WordPart, invalid};
+use super::{Parser, Redirect, SyntaxError, Word, WordPart, syntax_error};
 
 impl Parser<'_> {
     /// Parses a redirection at the current position and appends it to `all`. Returns whether there was one.
@@ -18,7 +18,7 @@ impl Parser<'_> {
             "2" if !reads => 2,
             "0" if reads => 0,
             other => {
-                return invalid(format!(
+                return syntax_error(format!(
                     "only file descriptors 1 and 2 can be redirected, not {other}"
                 ));
             }
@@ -36,7 +36,7 @@ impl Parser<'_> {
         } else if !both && self.eat(">&") {
             let to = self.peek_word();
             let Ok(to @ 1..=2) = to.parse() else {
-                return invalid("expected 1 or 2 after >&, as in 2>&1");
+                return syntax_error("expected 1 or 2 after >&, as in 2>&1");
             };
             self.pos += 1;
             all.push(Redirect::Duplicate(fd, to));
@@ -57,7 +57,7 @@ impl Parser<'_> {
         self.skip_blanks();
         let word = self.parse_word()?;
         if word.is_empty() {
-            return invalid("expected a file name after < or >");
+            return syntax_error("expected a file name after < or >");
         }
         Ok(word)
     }
@@ -70,7 +70,7 @@ impl Parser<'_> {
         self.pos += raw.len();
         let end = raw.replace(['\'', '"', '\\'], "");
         if end.is_empty() {
-            return invalid("expected a delimiter after <<, as in <<EOF");
+            return syntax_error("expected a delimiter after <<, as in <<EOF");
         }
         let line = self.rest().find('\n').ok_or(SyntaxError::Incomplete)? + self.pos;
         let (line, mut at) = self.heredoc_span.unwrap_or((line, line + 1));

@@ -1,6 +1,6 @@
 //! Parses shell words: quoting, tilde prefixes, parameter expansions and command substitutions.
 
-use super::{METACHARS, Parser, SyntaxError, Word, WordPart, invalid, parse};
+use super::{METACHARS, Parser, SyntaxError, Word, WordPart, parse, syntax_error};
 use crate::HOME;
 
 impl Parser<'_> {
@@ -34,7 +34,7 @@ impl Parser<'_> {
     fn is_tilde_prefix(&self, before: &Word) -> bool {
         let at_start = match &before[..] {
             [] => true,
-            [WordPart::Unquoted(name)] => name.strip_suffix('=').is_some_and(is_name),
+            [WordPart::Unquoted(name)] => name.strip_suffix('=').is_some_and(is_variable_name),
             _ => false,
         };
         let next = self.rest()[1..].chars().next();
@@ -103,7 +103,7 @@ impl Parser<'_> {
             return Ok(());
         }
         if self.rest().starts_with("$((") {
-            return invalid("this console has no arithmetic; replace $((…)) with a number");
+            return syntax_error("this console has no arithmetic; replace $((…)) with a number");
         }
         if self.eat("$(") {
             let list = self.parse_subshell()?;
@@ -116,8 +116,10 @@ impl Parser<'_> {
             Some('{') => {
                 self.pos += 1;
                 let name = self.take_until('}')?;
-                if !is_name(name) && name != "?" {
-                    return invalid(format!("this console supports ${{NAME}}, not ${{{name}}}"));
+                if !is_variable_name(name) && name != "?" {
+                    return syntax_error(format!(
+                        "this console supports ${{NAME}}, not ${{{name}}}"
+                    ));
                 }
                 name
             }
@@ -126,14 +128,14 @@ impl Parser<'_> {
                 self.pos += 1;
                 &rest[..1]
             }
-            Some(c) if is_name(&c.to_string()) => {
+            Some(c) if is_variable_name(&c.to_string()) => {
                 let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
                 let name = &rest[..end.unwrap_or(rest.len())];
                 self.pos += name.len();
                 name
             }
             Some(c) if "@*#$!-".contains(c) || !quoted && "'\"".contains(c) => {
-                return invalid(unsupported_parameter(&c.to_string()));
+                return syntax_error(unsupported_parameter_error(&c.to_string()));
             }
             _ => {
                 word.push(WordPart::Quoted("$".to_owned()));
@@ -146,12 +148,12 @@ impl Parser<'_> {
 }
 
 /// Returns the error message for an unsupported shell parameter, such as `$@`.
-pub fn unsupported_parameter(name: &str) -> String {
+pub fn unsupported_parameter_error(name: &str) -> String {
     format!("this console does not support ${name}; write '$' for a literal $")
 }
 
 /// Returns whether `name` is a valid shell variable name.
-pub fn is_name(name: &str) -> bool {
+pub fn is_variable_name(name: &str) -> bool {
     let valid = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     valid && name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
 }

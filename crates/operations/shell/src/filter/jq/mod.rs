@@ -7,7 +7,7 @@ mod run;
 mod value;
 
 use super::StartError;
-use super::{ExitStatus, Filter, FilterProcess, spawn};
+use super::{ExitCodeAndError, Filter, FilterProcess, spawn};
 use crate::options::{OptionSpec, flags_only};
 use parse::parse;
 use run::run;
@@ -68,7 +68,7 @@ pub(super) fn jq(words: &[String]) -> Result<FilterProcess, StartError> {
 }
 
 /// Applies a filter to a value, and prints the results.
-type Apply = dyn Fn(&Value, &mut String) -> ExitStatus;
+type Apply = dyn Fn(&Value, &mut String) -> ExitCodeAndError;
 
 struct Jq {
     apply: Box<Apply>,
@@ -114,7 +114,7 @@ impl Filter for Jq {
         }
     }
 
-    fn exit_status(&self) -> ExitStatus {
+    fn exit_status(&self) -> ExitCodeAndError {
         let why = (!self.errors.is_empty()).then(|| self.errors.join("\n"));
         (self.code, why)
     }
