@@ -388,11 +388,11 @@ proptest! {
             let keys = ["a".to_owned(), "Grüße".to_owned()];
             let completion = shell.complete(line, &keys);
             prop_assert!(line.is_char_boundary(completion.from));
-            let _ = completion.common();
+            let _ = completion.common_prefix();
             if let LineResult::Begun(mut process, _) = shell.enter(line) {
-                let _ = process.input("a\n\nput a b\n\n\n");
+                let _ = process.write_stdin("a\n\nput a b\n\n\n");
                 for line in input {
-                    let _ = process.input(&format!("{line}\n"));
+                    let _ = process.write_stdin(&format!("{line}\n"));
                 }
                 let _ = process.close_input();
                 let _ = process.interrupt();

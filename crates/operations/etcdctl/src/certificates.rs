@@ -1,8 +1,8 @@
 //! TLS on a kubeadm cluster: the `--cert`, `--key` and `--cacert` flags, trust checks, and `kubeadm certs`.
 
-use super::command::Call;
+use super::command::Invocation;
 use super::env::Env;
-use super::output::{Output, Stop, exit, fail};
+use super::output::{Output, StopReason, exit, fail};
 use super::paths::{CERT_PATH_STEMS, absolute};
 use quorum_cluster::{Certificates, DataChange, Security};
 
@@ -21,7 +21,7 @@ pub(super) struct TlsConfig {
 
 impl TlsConfig {
     /// Reads the TLS flags, checking the `--cert`, `--key` and `--cacert` files in the same order as etcdctl.
-    pub fn from_flags(call: &Call) -> Result<TlsConfig, Stop> {
+    pub fn from_flags(call: &Invocation) -> Result<TlsConfig, StopReason> {
         let [cert, key, ca] = ["cert", "key", "cacert"].map(|flag| call.flag_text(flag));
         if cert.is_empty() != key.is_empty() {
             let message =
@@ -39,8 +39,8 @@ impl TlsConfig {
             Ok(stem)
         };
         let mut tls = TlsConfig {
-            uses_tls: !(cert.is_empty() && ca.is_empty() && call.flag_on("insecure-transport")),
-            trusts_server: call.flag_on("insecure-skip-tls-verify"),
+            uses_tls: !(cert.is_empty() && ca.is_empty() && call.flag_bool("insecure-transport")),
+            trusts_server: call.flag_bool("insecure-skip-tls-verify"),
             is_client_trusted: false,
         };
         if !cert.is_empty() {
@@ -57,7 +57,7 @@ impl TlsConfig {
     }
 
     /// Returns whether a connection to `endpoint` uses TLS and, if so, whether both sides trust each other.
-    pub fn security_for(self, endpoint: &str) -> Security {
+    pub fn connection_security(self, endpoint: &str) -> Security {
         let with_tls = match endpoint.split_once("://") {
             Some((scheme, _)) => scheme.eq_ignore_ascii_case("https"),
             None => self.uses_tls,
@@ -107,14 +107,16 @@ pub(super) fn run_kubeadm(
             } else {
                 format!("{}d", env.cert_days_left())
             };
-            out.line("CERTIFICATE               EXPIRES        RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED");
+            out.println("CERTIFICATE               EXPIRES        RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED");
             for (name, _) in RENEWABLE_CERTS {
-                out.line(&format!(
+                out.println(&format!(
                     "{name:<26}no date here   {left:<16}etcd-ca                 no      "
                 ));
             }
-            out.line("\nCERTIFICATE AUTHORITY   EXPIRES        RESIDUAL TIME   EXTERNALLY MANAGED");
-            out.line("etcd-ca                 no date here   years           no      ");
+            out.println(
+                "\nCERTIFICATE AUTHORITY   EXPIRES        RESIDUAL TIME   EXTERNALLY MANAGED",
+            );
+            out.println("etcd-ca                 no date here   years           no      ");
             Ok(Vec::new())
         }
         ["certs", "renew", target, ..] => {
@@ -126,10 +128,10 @@ pub(super) fn run_kubeadm(
                 return Err(format!("kubeadm certs renew: choose from all, {names}"));
             }
             for (_, description) in &renewed {
-                out.line(&format!("{description} renewed"));
+                out.println(&format!("{description} renewed"));
             }
             if target == "all" {
-                out.line("\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.");
+                out.println("\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.");
             }
             // Only renewing the server certificate makes connections work again.
             let renews_server = renewed.len() == RENEWABLE_CERTS.len() || *target == *"etcd-server";
@@ -173,7 +175,8 @@ mod tests {
 
     fn stdout_of(shell: &mut Shell, line: &str) -> String {
         match shell.enter(line) {
-            LineResult::Done(output, _) | LineResult::Begun(_, crate::Reaction { output, .. }) => {
+            LineResult::Done(output, _)
+            | LineResult::Begun(_, crate::ProcessEffects { output, .. }) => {
                 output.stream_text(Stream::Out)
             }
             other => panic!("{other:?}"),
@@ -230,7 +233,10 @@ etcd-ca                 no date here   years           no
             let LineResult::Begun(mut process, _) = control_plane_shell(expired).enter(line) else {
                 panic!("the command should start a process");
             };
-            let errors = process.event(0, &timeout).output.stream_text(Stream::Err);
+            let errors = process
+                .handle_event(0, &timeout)
+                .output
+                .stream_text(Stream::Err);
             let found = errors.contains("x509: certificate has expired or is not yet valid");
             assert_eq!(found, expected, "{line}: {errors}");
             assert!(errors.ends_with("Error: context deadline exceeded\n"));

@@ -1,12 +1,12 @@
 //! Command lookup and dispatch as in cobra 1.1.3, the Go CLI library of the v3 etcdctl: prefix matching, suggestions,
 //! usage errors and help.
 
-use super::command::{Call, Command, CommandPath, NextStep, Stdin, all_flags};
+use super::command::{Command, CommandPath, Invocation, NextStep, Stdin, all_flags};
 use super::env::Env;
 use super::flags::{Flag, FlagKind, ParsedArgs};
 use super::go;
 use super::help;
-use super::output::{Output, Stop, Stream, exit, fail};
+use super::output::{Output, StopReason, Stream, exit, fail};
 
 /// Resolves the subcommand names in `words`. Returns the command path and the remaining flags and arguments.
 pub(crate) fn find_command(root: &'static Command, words: &[String]) -> (CommandPath, Vec<String>) {
@@ -71,34 +71,35 @@ pub(crate) fn execute(
     words: &[String],
     env: &Env,
     input: Stdin<'_>,
-) -> (Output, Result<NextStep, Stop>) {
+) -> (Output, Result<NextStep, StopReason>) {
     let (path, rest) = find_command(root, &words[1..]);
-    let mut call = Call::new(path, words, env, input);
+    let mut call = Invocation::new(path, words, env, input);
     let result = parse_and_run(&mut call, &rest);
     (call.out, result)
 }
 
-fn parse_and_run(call: &mut Call, rest: &[String]) -> Result<NextStep, Stop> {
-    if let Err(message) = check_known_command(&call.path, rest) {
-        call.out.error(&format!("Error: {message}"));
-        let root = call.path[0].name();
-        call.out.error(&format!("Run '{root} --help' for usage."));
+fn parse_and_run(call: &mut Invocation, rest: &[String]) -> Result<NextStep, StopReason> {
+    if let Err(message) = check_known_command(&call.command_path, rest) {
+        call.out.eprintln(&format!("Error: {message}"));
+        let root = call.command_path[0].name();
+        call.out
+            .eprintln(&format!("Run '{root} --help' for usage."));
         return fail(exit::ERROR, message);
     }
-    let usage = help::usage(&call.path);
-    match ParsedArgs::parse(rest, &call.flags) {
+    let usage = help::usage(&call.command_path);
+    match ParsedArgs::parse(rest, &call.accepted_flags) {
         Ok(values) => call.parsed = values,
         Err(message) => {
-            call.out.error(&format!("Error: {message}"));
+            call.out.eprintln(&format!("Error: {message}"));
             call.out.print(Stream::Out, &usage);
-            call.out.error("");
+            call.out.eprintln("");
             return fail(exit::ERROR, message);
         }
     }
-    match call.command().run {
-        Some(run) if !call.flag_on("help") => run(call).or_else(|stop| match stop {
-            Stop::Usage(message) => {
-                call.out.error(&format!("Error: {message}"));
+    match call.command().handler {
+        Some(run) if !call.flag_bool("help") => run(call).or_else(|stop| match stop {
+            StopReason::Usage(message) => {
+                call.out.eprintln(&format!("Error: {message}"));
                 call.out.print(Stream::Err, &usage);
                 fail(exit::ERROR, message)
             }

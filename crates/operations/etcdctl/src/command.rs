@@ -1,13 +1,13 @@
-//! CLI command definitions (`Command`), invocations (`Call`), standard input, and a command's outcome (`NextStep`).
+//! CLI command definitions (`Command`), invocations (`Invocation`), standard input, and a command's outcome (`NextStep`).
 
 use super::env::Env;
-use super::flags::{Flag, HELP, ParsedArgs};
+use super::flags::{Flag, HELP_FLAG, ParsedArgs};
 use super::go;
-use super::output::{Format, Output, Stop, exit, fail};
+use super::output::{Format, Output, StopReason, exit, fail};
 use super::printer::Printer;
 use quorum_cluster::{DataChange, Program};
 
-pub(crate) type CommandFunction = fn(&mut Call) -> Result<NextStep, Stop>;
+pub(crate) type CommandFunction = fn(&mut Invocation) -> Result<NextStep, StopReason>;
 
 /// The definition of a CLI command, used for parsing and for the help text.
 #[derive(Debug)]
@@ -23,7 +23,7 @@ pub(crate) struct Command {
     /// The subcommands, in the order in which etcdctl registers them.
     pub subcommands: &'static [Command],
     /// The handler, or `None` if the command only groups subcommands and prints its help.
-    pub run: Option<CommandFunction>,
+    pub handler: Option<CommandFunction>,
 }
 
 impl Command {
@@ -35,26 +35,26 @@ impl Command {
             flags: &[],
             persistent_flags: &[],
             subcommands: &[],
-            run: None,
+            handler: None,
         }
     }
 
-    pub const fn run(mut self, run: CommandFunction) -> Command {
-        self.run = Some(run);
+    pub const fn with_handler(mut self, run: CommandFunction) -> Command {
+        self.handler = Some(run);
         self
     }
 
-    pub const fn flags(mut self, flags: &'static [Flag]) -> Command {
+    pub const fn with_flags(mut self, flags: &'static [Flag]) -> Command {
         self.flags = flags;
         self
     }
 
-    pub const fn persistent_flags(mut self, flags: &'static [Flag]) -> Command {
+    pub const fn with_persistent_flags(mut self, flags: &'static [Flag]) -> Command {
         self.persistent_flags = flags;
         self
     }
 
-    pub const fn subcommands(mut self, sub: &'static [Command]) -> Command {
+    pub const fn with_subcommands(mut self, sub: &'static [Command]) -> Command {
         self.subcommands = sub;
         self
     }
@@ -68,10 +68,10 @@ impl Command {
 pub(crate) type CommandPath = Vec<&'static Command>;
 
 /// One invocation of a CLI command: its parsed arguments, environment, input and output.
-pub(crate) struct Call<'a> {
-    pub path: CommandPath,
+pub(crate) struct Invocation<'a> {
+    pub command_path: CommandPath,
     /// All flags that the command accepts, including inherited ones.
-    pub flags: Vec<&'static Flag>,
+    pub accepted_flags: Vec<&'static Flag>,
     pub parsed: ParsedArgs,
     /// The whole command line, starting with the program name.
     pub argv: &'a [String],
@@ -80,12 +80,17 @@ pub(crate) struct Call<'a> {
     pub out: Output,
 }
 
-impl<'a> Call<'a> {
+impl<'a> Invocation<'a> {
     /// Creates an invocation of the last command in `path`, with no arguments parsed yet.
-    pub fn new(path: CommandPath, argv: &'a [String], env: &'a Env, stdin: Stdin<'a>) -> Call<'a> {
-        Call {
-            flags: all_flags(&path),
-            path,
+    pub fn new(
+        path: CommandPath,
+        argv: &'a [String],
+        env: &'a Env,
+        stdin: Stdin<'a>,
+    ) -> Invocation<'a> {
+        Invocation {
+            accepted_flags: all_flags(&path),
+            command_path: path,
             parsed: ParsedArgs::default(),
             argv,
             env,
@@ -96,15 +101,15 @@ impl<'a> Call<'a> {
 
     /// Returns the invoked command, which is the last one in `path`.
     pub fn command(&self) -> &'static Command {
-        self.path[self.path.len() - 1]
+        self.command_path[self.command_path.len() - 1]
     }
 
     /// Returns a flag's value, or its default if the flag wasn't given.
     pub fn flag_text(&self, name: &str) -> &str {
-        self.parsed.flag_text(&self.flags, name)
+        self.parsed.flag_text(&self.accepted_flags, name)
     }
 
-    pub fn flag_on(&self, name: &str) -> bool {
+    pub fn flag_bool(&self, name: &str) -> bool {
         go::parse_bool(self.flag_text(name)).unwrap_or_default()
     }
 
@@ -114,12 +119,12 @@ impl<'a> Call<'a> {
 
     /// Returns a duration flag such as `--command-timeout=5s` in microseconds, or 0 if it is negative.
     pub fn flag_micros(&self, name: &str) -> u64 {
-        let us = go::parse_duration(self.flag_text(name)).unwrap_or_default();
+        let us = go::parse_duration_us(self.flag_text(name)).unwrap_or_default();
         u64::try_from(us).unwrap_or(0)
     }
 
     /// Parses the `--write-out` flag.
-    pub fn output_format(&self) -> Result<Format, Stop> {
+    pub fn output_format(&self) -> Result<Format, StopReason> {
         let format = Format::from_name(self.flag_text("write-out"));
         format.map_or_else(|| fail(exit::BAD_FEATURE, "unsupported output format"), Ok)
     }
@@ -135,7 +140,7 @@ pub(crate) fn all_flags(path: &[&'static Command]) -> Vec<&'static Flag> {
     let local = path.last().map_or(&[][..], |command| command.flags);
     let innermost_first = path.iter().rev();
     let inherited = innermost_first.flat_map(|command| command.persistent_flags);
-    local.iter().chain(inherited).chain([&HELP]).collect()
+    local.iter().chain(inherited).chain([&HELP_FLAG]).collect()
 }
 
 /// A command's standard input: the unread text, and whether the user can still type more.
@@ -147,11 +152,11 @@ pub(crate) struct Stdin<'a> {
 
 impl<'a> Stdin<'a> {
     /// Reads the next line, including its newline if it has one. Returns `None` at the end of input, and
-    /// [`Stop::NeedsInput`] if the input is still open and has no complete line.
-    pub fn read_line(&mut self) -> Result<Option<&'a str>, Stop> {
+    /// [`StopReason::NeedsInput`] if the input is still open and has no complete line.
+    pub fn read_line(&mut self) -> Result<Option<&'a str>, StopReason> {
         let end = match self.text.find('\n') {
             Some(at) => at + 1,
-            None if self.is_open => return Err(Stop::NeedsInput),
+            None if self.is_open => return Err(StopReason::NeedsInput),
             None => self.text.len(),
         };
         let (line, rest) = self.text.split_at(end);
@@ -159,10 +164,10 @@ impl<'a> Stdin<'a> {
         Ok((!line.is_empty()).then_some(line))
     }
 
-    /// Reads all remaining input. Fails with [`Stop::NeedsInput`] if the input is still open.
-    pub fn read_to_end(&mut self) -> Result<&'a str, Stop> {
+    /// Reads all remaining input. Fails with [`StopReason::NeedsInput`] if the input is still open.
+    pub fn read_to_end(&mut self) -> Result<&'a str, StopReason> {
         if self.is_open {
-            return Err(Stop::NeedsInput);
+            return Err(StopReason::NeedsInput);
         }
         Ok(std::mem::take(&mut self.text))
     }
@@ -172,8 +177,8 @@ impl<'a> Stdin<'a> {
 pub(crate) enum NextStep {
     /// The command has finished without contacting the cluster.
     Done,
-    /// Apply the `DataChange` to a member's data directory, then end the command. The [`Stop`] gives its exit status.
-    ChangeDataDir(DataChange, Stop),
+    /// Apply the `DataChange` to a member's data directory, then end the command. The [`StopReason`] gives its exit status.
+    ModifyDataDir(DataChange, StopReason),
     /// Run the `Program` (a parsed client command) against the cluster, and print the responses with the `Printer`.
     RunClient(Box<Program>, Box<Printer>),
 }

@@ -2,7 +2,7 @@
 
 use super::manifest::{self, render_manifest};
 use super::paths::{self, HOME, STANDARD_DIRS, absolute, is_within, split_parent};
-use super::snapshot_file::SavedFile;
+use super::snapshot_file::SnapshotFile;
 use quorum_base::CollectByInsert;
 use quorum_base::calendar::{SIMULATION_START, Timestamp};
 use quorum_cluster::{Directory, Member, World, WorldOptions};
@@ -23,12 +23,12 @@ pub struct Env {
     /// The default endpoint as `host:port`, or `None` for etcdctl's built-in default.
     endpoint: Option<String>,
     /// Whether the time in `world` is out of date, so that `time_of_day` must return `None`. Set by
-    /// [`Env::without_clock`].
+    /// [`Env::with_stale_clock`].
     is_clock_stale: bool,
     /// A copy of the simulated cluster as of the last [`Env::sync_with`].
-    world: Option<Arc<World>>,
+    world_copy: Option<Arc<World>>,
     /// The number of database records that each member uses to store the cluster's membership, by member ID.
-    member_record_counts: BTreeMap<u64, u64>,
+    membership_record_counts: BTreeMap<u64, u64>,
 }
 
 /// Two environments are equal if commands see the same variables and files in both.
@@ -43,7 +43,7 @@ impl PartialEq for Env {
         self.variables == other.variables
             && self.files == other.files
             && self.endpoint == other.endpoint
-            && self.member_record_counts == other.member_record_counts
+            && self.membership_record_counts == other.membership_record_counts
             && visible(self) == visible(other)
     }
 }
@@ -55,7 +55,7 @@ impl Eq for Env {}
 enum FsEntry {
     Directory,
     Text(String),
-    Snapshot(SavedFile),
+    Snapshot(SnapshotFile),
 }
 
 pub(crate) type Variables = BTreeMap<String, Variable>;
@@ -66,7 +66,7 @@ pub(crate) struct Variable {
     exported: bool,
     /// Whether a command-line flag may override this variable. If `false`, etcdctl fails when both the variable and the
     /// matching flag are set.
-    is_overridable: bool,
+    flag_may_override: bool,
 }
 
 impl Env {
@@ -81,8 +81,10 @@ impl Env {
         Some(&self.variables.get(name)?.value)
     }
 
-    pub(crate) fn is_overridable(&self, name: &str) -> bool {
-        self.variables.get(name).is_some_and(|v| v.is_overridable)
+    pub(crate) fn flag_may_override(&self, name: &str) -> bool {
+        self.variables
+            .get(name)
+            .is_some_and(|v| v.flag_may_override)
     }
 
     /// Sets the endpoint (`host:port`) that commands use unless a flag or an environment variable overrides it.
@@ -105,7 +107,7 @@ impl Env {
 
     /// Sets an exported variable as a default that the matching command-line flag may override. For ordinary variables,
     /// etcdctl rejects such a flag as a conflict.
-    pub fn export_default(&mut self, name: &str, value: &str) {
+    pub fn export_overridable(&mut self, name: &str, value: &str) {
         self.set_var(name, value, true, true);
     }
 
@@ -123,7 +125,7 @@ impl Env {
         let variable = Variable {
             value: value.to_owned(),
             exported,
-            is_overridable,
+            flag_may_override: is_overridable,
         };
         self.variables.insert(name.to_owned(), variable);
     }
@@ -139,41 +141,44 @@ impl Env {
     }
 
     /// Returns the snapshot file or the member's database file (`member/snap/db`) at `path`, if there is one.
-    pub(crate) fn snapshot_file(&self, path: &str) -> Option<SavedFile> {
+    pub(crate) fn snapshot_file(&self, path: &str) -> Option<SnapshotFile> {
         if let Some(FsEntry::Snapshot(file)) = self.files.get(&absolute(path)) {
             return Some(file.clone());
         }
         let (_, _, data) = self.find_data_dir_by_db(path)?;
-        let records = self.member_record_count(data.owner.member);
-        let content = data.store(self.world.as_ref()?.options()).save();
-        Some(SavedFile::new(content, records, false))
+        let records = self.membership_record_count(data.owner.member);
+        let content = data.store(self.world_copy.as_ref()?.options()).save();
+        Some(SnapshotFile::new(content, records, false))
     }
 
     /// Refreshes the copy of the cluster from which commands read data directories, certificates and the time.
     pub fn sync_with(&mut self, world: &World) {
-        self.world = Some(Arc::new(world.clone()));
+        self.world_copy = Some(Arc::new(world.clone()));
         let running = world.members().filter_map(|member| {
             let membership = member.server()?.membership();
             Some((member.data_dir_owner().member, membership.record_count()))
         });
         // A stopped member keeps its last count, because its files don't change.
-        self.member_record_counts.extend(running);
+        self.membership_record_counts.extend(running);
     }
 
     /// Returns the simulation's options if a Kubernetes cluster is being simulated on top of etcd, and `None`
     /// otherwise.
     pub(crate) fn kubernetes_options(&self) -> Option<&WorldOptions> {
-        let world = self.world.as_ref().filter(|world| world.has_kubernetes())?;
+        let world = self
+            .world_copy
+            .as_ref()
+            .filter(|world| world.has_kubernetes())?;
         Some(world.options())
     }
 
     pub(crate) fn members(&self) -> impl Iterator<Item = &Member> {
-        self.world.iter().flat_map(|world| world.members())
+        self.world_copy.iter().flat_map(|world| world.members())
     }
 
     /// Returns whether the shell runs on a kubeadm control plane node, which is assumed if any member uses TLS.
     pub(crate) fn is_control_plane(&self) -> bool {
-        self.members().any(uses_tls)
+        self.members().any(member_uses_tls)
     }
 
     /// Returns the machine that the shell runs on. This is the machine of the member at the default endpoint, or
@@ -187,13 +192,13 @@ impl Env {
 
     /// Returns the member that is running on `machine`, or that last ran there.
     pub(crate) fn member_on_machine(&self, machine: NodeId) -> Option<&Member> {
-        self.world.as_ref()?.member_on_machine(machine)
+        self.world_copy.as_ref()?.member_on_machine(machine)
     }
 
     /// Returns a copy of the environment in which `time_of_day` returns `None`. A command run by
     /// `etcdctl watch -- CMD`, for example, starts long after the last `sync_with`, and would otherwise see an outdated
     /// time.
-    pub(crate) fn without_clock(&self) -> Env {
+    pub(crate) fn with_stale_clock(&self) -> Env {
         Env {
             is_clock_stale: true,
             ..self.clone()
@@ -202,7 +207,7 @@ impl Env {
 
     /// Returns the time on the current machine's clock, or `None` if it is unknown.
     pub(crate) fn time_of_day(&self) -> Option<Timestamp> {
-        let elapsed = self.world.as_ref().map_or(0, |world| {
+        let elapsed = self.world_copy.as_ref().map_or(0, |world| {
             let member = world.member_on_machine(self.current_machine());
             member.map_or(world.now().0, |member| member.clock().read(world.now()))
         });
@@ -210,21 +215,27 @@ impl Env {
     }
 
     pub(crate) fn has_expired_certs(&self, machine: NodeId) -> bool {
-        let world = self.world.as_ref();
+        let world = self.world_copy.as_ref();
         world.is_some_and(|world| world.has_expired_certificates(machine))
     }
 
     /// Returns etcd's static Pod manifest on the current machine, or `None` if it isn't a control plane node.
     fn etcd_manifest(&self) -> Option<String> {
-        let world = self.world.as_ref().filter(|_| self.is_control_plane())?;
+        let world = self
+            .world_copy
+            .as_ref()
+            .filter(|_| self.is_control_plane())?;
         render_manifest(world, self.current_machine())
     }
 
     /// Returns the number of records in `member`'s database that store the cluster's membership: one per current or
     /// removed member, and one for the cluster version.
-    pub(crate) fn member_record_count(&self, member: u64) -> u64 {
+    pub(crate) fn membership_record_count(&self, member: u64) -> u64 {
         // A member that has never run has a record for itself, but none for the cluster version.
-        self.member_record_counts.get(&member).copied().unwrap_or(1)
+        self.membership_record_counts
+            .get(&member)
+            .copied()
+            .unwrap_or(1)
     }
 
     /// Returns the members whose client URL has the same port as `endpoint`.
@@ -237,7 +248,7 @@ impl Env {
     }
 
     /// Returns whether a TLS connection to `endpoint` would find an expired server certificate.
-    pub(crate) fn has_expired_certs_at(&self, endpoint: &str) -> bool {
+    pub(crate) fn endpoint_certs_expired(&self, endpoint: &str) -> bool {
         let is_plain = endpoint.to_ascii_lowercase().starts_with("http://");
         let mut listeners = self.members_listening_at(endpoint);
         !is_plain && listeners.any(|member| self.has_expired_certs(member.machine()))
@@ -246,18 +257,18 @@ impl Env {
     /// Returns whether a running member listens at `endpoint` and accepts only TLS connections.
     pub(crate) fn requires_tls_at(&self, endpoint: &str) -> bool {
         let mut listeners = self.members_listening_at(endpoint);
-        listeners.any(|member| uses_tls(member) && member.server().is_some())
+        listeners.any(|member| member_uses_tls(member) && member.server().is_some())
     }
 
     /// Returns the number of whole days until the certificates expire. kubeadm issues them for one year.
     pub(crate) fn cert_days_left(&self) -> u64 {
-        let now = self.world.as_ref().map_or(0, |world| world.now().0);
+        let now = self.world_copy.as_ref().map_or(0, |world| world.now().0);
         364_u64.saturating_sub(now / 86_400_000_000)
     }
 
     /// Returns all etcd data directories, as `(name in the simulation, whether a process has locked it, contents)`.
     fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
-        let world = self.world.as_ref();
+        let world = self.world_copy.as_ref();
         world.map_or(Vec::new(), |world| world.data_dirs())
     }
 
@@ -343,7 +354,7 @@ impl Env {
     }
 
     /// Returns the error message, usually Linux's, for writing a file to `path`, or `None` if the write would succeed.
-    pub(crate) fn write_error(&self, path: &str) -> Option<&'static str> {
+    pub(crate) fn unwritable_reason(&self, path: &str) -> Option<&'static str> {
         let (tree, absolute) = (self.file_tree(), absolute(path));
         match (tree.get(split_parent(&absolute).0), tree.get(&absolute)) {
             (None, _) => Some("No such file or directory"),
@@ -408,7 +419,7 @@ impl Env {
     }
 
     /// Saves a snapshot file at `path`, replacing any existing file.
-    pub fn save_snapshot(&mut self, path: &str, file: SavedFile) {
+    pub fn save_snapshot(&mut self, path: &str, file: SnapshotFile) {
         self.files.insert(absolute(path), FsEntry::Snapshot(file));
     }
 }
@@ -418,6 +429,6 @@ fn client_address(member: &Member) -> Option<&str> {
     Some(member.client_url().split_once("://")?.1)
 }
 
-fn uses_tls(member: &Member) -> bool {
+fn member_uses_tls(member: &Member) -> bool {
     member.client_url().starts_with("https://")
 }

@@ -3,7 +3,7 @@
 use super::env::Env;
 use super::flags::{FlagKind, parse_go_flags};
 use super::go;
-use super::version::{BUILD_INFO, VERSION};
+use super::version::{BUILD_INFO, ETCD_VERSION};
 use quorum_cluster::{Launch, check_url, default_data_dir, machine_listening_at};
 use quorum_raft::NodeId;
 use std::net::IpAddr;
@@ -12,7 +12,7 @@ use std::net::IpAddr;
 const MAX_ELECTION_MS: u64 = 50_000;
 
 /// The exit code and error message with which `etcd` fails at startup.
-pub type Exit = (u8, String);
+pub type ExitError = (u8, String);
 
 /// Flags of etcd 3.5.16 that have no effect in the simulation.
 const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
@@ -140,7 +140,8 @@ const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
 
 /// Substrings that suppress the warning for a flag that has no effect in the simulation. A flag whose name contains one
 /// of them makes no difference to a healthy real etcd either.
-const SILENTLY_IGNORED: [&str; 5] = ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
+const SILENT_FLAG_SUBSTRINGS: [&str; 5] =
+    ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
 
 /// The flags that set listen addresses, in the order in which etcd validates them.
 const LISTEN_FLAGS: [&str; 4] = [
@@ -170,20 +171,20 @@ fn with_env_flags(args: &[String], env: &Env) -> Vec<String> {
 
 /// Parses the arguments and environment variables of an `etcd` command, and picks the machine to run on. Fails with
 /// etcd's exit code and message, or with the reason why the command can't be simulated.
-pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, Exit> {
+pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, ExitError> {
     let args = &with_env_flags(args, env)[..];
     let has_flag = |flag: &str| {
         let mut flags = args.iter().filter_map(|word| word.strip_prefix('-'));
         flags.any(|word| word.trim_start_matches('-') == flag)
     };
     if has_flag("version") {
-        let version = format!("etcd Version: {VERSION}\n{BUILD_INFO}");
+        let version = format!("etcd Version: {ETCD_VERSION}\n{BUILD_INFO}");
         return Ok(EtcdCommand::Print(version));
     }
     if has_flag("help") || has_flag("h") {
         return Ok(EtcdCommand::Print(HELP.to_owned()));
     }
-    let mut launch = read_flags(Launch::default_flags(), args)?;
+    let mut launch = apply_etcd_flags(Launch::default_flags(), args)?;
     let mut given = Vec::new();
     let _ = parse_go_flags(args, flag_kind, |name, value| {
         given.push((name.to_owned(), value.to_owned()));
@@ -226,7 +227,11 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
         );
         return Err((1, why));
     };
-    let matters = |flag: &String| !SILENTLY_IGNORED.iter().any(|silent| flag.contains(silent));
+    let matters = |flag: &String| {
+        !SILENT_FLAG_SUBSTRINGS
+            .iter()
+            .any(|silent| flag.contains(silent))
+    };
     let given = given.into_iter().map(|(flag, _)| flag).filter(matters);
     let ignored = given.filter(|flag| ignored_flag_kind(flag).is_some());
     let launch = Box::new(launch);
@@ -260,7 +265,7 @@ fn ignored_flag_kind(name: &str) -> Option<FlagKind> {
 ///
 /// # Errors
 /// Returns etcd's exit code and error message if a flag or value is invalid.
-pub fn read_flags(mut launch: Launch, words: &[String]) -> Result<Launch, Exit> {
+pub fn apply_etcd_flags(mut launch: Launch, words: &[String]) -> Result<Launch, ExitError> {
     let mut listen_urls = LISTEN_FLAGS.map(|_| String::new());
     let args = parse_go_flags(words, flag_kind, |name, value| {
         if let Some(index) = LISTEN_FLAGS.iter().position(|flag| *flag == name) {
@@ -370,9 +375,9 @@ fn validate_timeouts(launch: &Launch) -> Result<(), String> {
 mod tests {
     use super::*;
 
-    fn parse(line: &str) -> Result<Launch, Exit> {
+    fn parse(line: &str) -> Result<Launch, ExitError> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-        read_flags(Launch::default(), &words)
+        apply_etcd_flags(Launch::default(), &words)
     }
 
     #[test]

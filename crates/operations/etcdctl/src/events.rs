@@ -3,7 +3,7 @@
 
 use super::formatting;
 use super::go;
-use super::output::{Format, Stop, exit, fail};
+use super::output::{Format, StopReason, exit, fail};
 use super::printer::{ChildCommand, HealthRow, Printer, Subcommand};
 use quorum_cluster::{
     CallResponse, CallResponseBody, ClientError, Header, ProgramError, ProgramEvent, ProgramExit,
@@ -16,7 +16,7 @@ const ERR_WATCH_CANCELED: &str = "watch is canceled by the server";
 impl Printer {
     /// Prints the output for one event of the running command, such as a response. Returns `Ok` while the command is
     /// still running, and `Err(Stop)` once it has ended, whether or not it succeeded.
-    pub fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), Stop> {
+    pub fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), StopReason> {
         if let Subcommand::V2(printer) = &mut self.subcommand {
             let result = printer.handle_event(event, &mut self.out);
             self.pending_spawns.append(&mut printer.pending_spawns);
@@ -63,7 +63,7 @@ impl Printer {
                     return fail(exit::ERROR, "elect: session expired");
                 }
                 Subcommand::KeepAlive if self.format == Format::Simple => {
-                    self.out.line(&format!("lease {id} expired or revoked."));
+                    self.out.println(&format!("lease {id} expired or revoked."));
                 }
                 _ => {}
             },
@@ -77,7 +77,7 @@ impl Printer {
             }
             ProgramEvent::Ended(end) => {
                 self.on_exit(end)?;
-                return Err(Stop::Exit(0));
+                return Err(StopReason::Exit(0));
             }
         }
         Ok(())
@@ -88,7 +88,7 @@ impl Printer {
         index: usize,
         header: &Header,
         watch: &WatchResponse,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StopReason> {
         let Subcommand::Watch { commands, .. } = &self.subcommand else {
             return Ok(());
         };
@@ -96,10 +96,10 @@ impl Printer {
             return Ok(());
         }
         if let Some(why) = &watch.canceled {
-            self.out.error(&format!("watch was canceled ({why})"));
+            self.out.eprintln(&format!("watch was canceled ({why})"));
         } else if watch.events.is_empty() {
             let revision = header.revision;
-            self.out.line(&format!("progress notify: {revision}"));
+            self.out.println(&format!("progress notify: {revision}"));
         }
         if let Some(command) = commands.get(index).filter(|command| !command.is_empty()) {
             self.pending_spawns
@@ -124,10 +124,10 @@ impl Printer {
             }
             _ => return,
         };
-        self.out.error(&format!("Failed to {action} ({why})"));
+        self.out.eprintln(&format!("Failed to {action} ({why})"));
     }
 
-    fn on_lock_acquired(&mut self, reply: &CallResponse, key: &[u8]) -> Result<(), Stop> {
+    fn on_lock_acquired(&mut self, reply: &CallResponse, key: &[u8]) -> Result<(), StopReason> {
         let Subcommand::Lock { command, held } = &mut self.subcommand else {
             return Ok(());
         };
@@ -151,19 +151,22 @@ impl Printer {
 
     /// Handles the end of the simulated client: prints output that was held back until the end, such as the rows of
     /// `endpoint status`, and determines the exit code.
-    fn on_exit(&mut self, end: &ProgramExit) -> Result<(), Stop> {
+    fn on_exit(&mut self, end: &ProgramExit) -> Result<(), StopReason> {
         match (end, &mut self.subcommand) {
             (ProgramExit::Done, _) => self.print_final_results(),
             (
                 ProgramExit::Interrupted,
                 Subcommand::Lock { held: true, .. }
-                | Subcommand::Elect { held: true, .. }
+                | Subcommand::Elect {
+                    has_printed_leader: true,
+                    ..
+                }
                 | Subcommand::Elect { listen: true, .. },
             ) => Ok(()),
             (ProgramExit::Interrupted, Subcommand::Lock { .. } | Subcommand::Elect { .. }) => {
                 fail(exit::ERROR, "context canceled")
             }
-            (ProgramExit::Interrupted, _) => Err(Stop::Exit(exit::KILLED)),
+            (ProgramExit::Interrupted, _) => Err(StopReason::Exit(exit::KILLED)),
             // etcdctl logs in to each endpoint separately, so each one gets its own error row.
             (
                 ProgramExit::Failed(error @ ProgramError::Login(_)),
@@ -181,7 +184,7 @@ impl Printer {
         }
     }
 
-    fn print_final_results(&mut self) -> Result<(), Stop> {
+    fn print_final_results(&mut self) -> Result<(), StopReason> {
         let (format, out) = (self.format, &mut self.out);
         match &mut self.subcommand {
             Subcommand::Health { rows, .. } => {
@@ -193,7 +196,7 @@ impl Printer {
             Subcommand::Status { rows, failed } => {
                 formatting::print_status(format, rows, out)?;
                 if *failed {
-                    return Err(Stop::Exit(exit::ERROR));
+                    return Err(StopReason::Exit(exit::ERROR));
                 }
             }
             Subcommand::HashKv { rows, error } => {
@@ -202,12 +205,12 @@ impl Printer {
                     return fail(exit::ERROR, error);
                 }
             }
-            Subcommand::Defrag { failed: true } => return Err(Stop::Exit(exit::ERROR)),
+            Subcommand::Defrag { failed: true } => return Err(StopReason::Exit(exit::ERROR)),
             Subcommand::AlarmDisarm(alarms) => {
                 let alarms = std::mem::take(alarms);
                 return self.print_alarms(None, &alarms);
             }
-            Subcommand::FixedMessage(text) => out.line(text),
+            Subcommand::FixedMessage(text) => out.println(text),
             Subcommand::Watch { .. } => return fail(exit::INTERRUPTED, ERR_WATCH_CANCELED),
             _ => {}
         }
@@ -215,7 +218,7 @@ impl Printer {
     }
 
     /// Maps a client error to the subcommand's error message and exit code.
-    fn fail_command(&self, error: &ProgramError) -> Result<(), Stop> {
+    fn fail_command(&self, error: &ProgramError) -> Result<(), StopReason> {
         let text = self.format_error(error);
         let (code, text) = match (&self.subcommand, error) {
             (Subcommand::SnapshotSave { .. }, ProgramError::Login(_)) => (exit::INTERRUPTED, text),
@@ -229,7 +232,7 @@ impl Printer {
             (Subcommand::LeaseRevoke(_), _) => {
                 (exit::ERROR, format!("failed to revoke lease ({text})"))
             }
-            (Subcommand::LeaseQuery { .. } | Subcommand::KeepAlive, _) => {
+            (Subcommand::LeaseReadOrRenew { .. } | Subcommand::KeepAlive, _) => {
                 (exit::BAD_CONNECTION, text)
             }
             (Subcommand::SnapshotSave { .. }, _) => (exit::INTERRUPTED, text),

@@ -40,7 +40,7 @@ impl FlagKind {
             FlagKind::Bool => go::parse_bool(value).map(|_| ()),
             FlagKind::Int => go::parse_int(value, 0).map(|_| ()),
             FlagKind::Uint => go::parse_uint(value, 0).map(|_| ()),
-            FlagKind::Duration => go::parse_duration(value).map(|_| ()),
+            FlagKind::Duration => go::parse_duration_us(value).map(|_| ()),
             FlagKind::List => parse_csv(value).map(|_| ()),
             FlagKind::Text => Ok(()),
         }
@@ -90,13 +90,13 @@ impl Flag {
         Flag::new(name, FlagKind::Duration, "", about)
     }
 
-    pub const fn default(mut self, value: &'static str) -> Flag {
+    pub const fn with_default(mut self, value: &'static str) -> Flag {
         self.default = value;
         self
     }
 
     /// Adds a one-letter shorthand, such as `-w`.
-    pub const fn short(mut self, letter: char) -> Flag {
+    pub const fn with_short(mut self, letter: char) -> Flag {
         self.short = Some(letter);
         self
     }
@@ -120,12 +120,12 @@ impl Flag {
 }
 
 /// The `--help` flag, which every command accepts.
-pub(crate) static HELP: Flag = Flag::bool_off("help", "show help").short('h');
+pub(crate) static HELP_FLAG: Flag = Flag::bool_off("help", "show help").with_short('h');
 
 /// A parsed command line: the flags with their values, in order, and the positional arguments.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct ParsedArgs {
-    flags: Vec<(&'static Flag, String)>,
+    flag_values: Vec<(&'static Flag, String)>,
     /// The positional arguments.
     pub args: Vec<String>,
 }
@@ -187,29 +187,36 @@ impl ParsedArgs {
             given.extend(find(name).map(|flag| (flag, value.to_owned())));
             Ok(())
         })?;
-        Ok(ParsedArgs { flags: given, args })
+        Ok(ParsedArgs {
+            flag_values: given,
+            args,
+        })
     }
 
     /// Sets a flag, overriding any earlier value. Fails with pflag's error message if the value is invalid.
     pub fn set(&mut self, flag: &'static Flag, value: String) -> Result<(), String> {
         flag.validate(&value)?;
-        self.flags.push((flag, value));
+        self.flag_values.push((flag, value));
         Ok(())
     }
 
     /// Appends the flags and arguments of `other`. Its flags take precedence.
     pub fn extend(&mut self, other: ParsedArgs) {
-        self.flags.extend(other.flags);
+        self.flag_values.extend(other.flag_values);
         self.args.extend(other.args);
     }
 
     pub fn has_flag(&self, name: &str) -> bool {
-        self.flags.iter().any(|(flag, _)| flag.name == name)
+        self.flag_values.iter().any(|(flag, _)| flag.name == name)
     }
 
     /// Returns the last value given for the flag `name`, or else its default from `flags`.
     pub fn flag_text<'a>(&'a self, flags: &[&'a Flag], name: &str) -> &'a str {
-        let given = self.flags.iter().rev().find(|(flag, _)| flag.name == name);
+        let given = self
+            .flag_values
+            .iter()
+            .rev()
+            .find(|(flag, _)| flag.name == name);
         if let Some((_, value)) = given {
             return value;
         }
@@ -219,7 +226,10 @@ impl ParsedArgs {
 
     /// Returns the items from all occurrences of a comma-separated list flag.
     pub fn flag_list(&self, name: &str) -> Vec<String> {
-        let given = self.flags.iter().filter(|(flag, _)| flag.name == name);
+        let given = self
+            .flag_values
+            .iter()
+            .filter(|(flag, _)| flag.name == name);
         given
             .flat_map(|(_, value)| parse_csv(value).unwrap_or_default())
             .collect()
@@ -306,10 +316,10 @@ fn split_name_value(text: &str) -> (&str, Option<String>) {
     }
 }
 
-pub(crate) const WRITE_OUT: Flag =
+pub(crate) const WRITE_OUT_FLAG: Flag =
     Flag::text("write-out", "output format: simple, fields, json, table")
-        .default("simple")
-        .short('w');
+        .with_default("simple")
+        .with_short('w');
 
 #[cfg(test)]
 mod tests {
@@ -317,13 +327,13 @@ mod tests {
 
     static LIMIT: Flag = Flag::new("limit", FlagKind::Int, "0", "");
     static PREFIX: Flag = Flag::bool_off("prefix", "");
-    static OUT: Flag = Flag::new("write-out", FlagKind::Text, "simple", "").short('w');
-    static ALL: Flag = Flag::bool_off("all", "").short('a');
+    static OUT: Flag = Flag::new("write-out", FlagKind::Text, "simple", "").with_short('w');
+    static ALL: Flag = Flag::bool_off("all", "").with_short('a');
     static ENDPOINTS: Flag = Flag::new("endpoints", FlagKind::List, "", "");
     static WAIT: Flag = Flag::new("wait", FlagKind::Duration, "5s", "");
 
     fn flags() -> [&'static Flag; 7] {
-        [&LIMIT, &PREFIX, &OUT, &ALL, &ENDPOINTS, &WAIT, &HELP]
+        [&LIMIT, &PREFIX, &OUT, &ALL, &ENDPOINTS, &WAIT, &HELP_FLAG]
     }
 
     fn parse(line: &str) -> Result<ParsedArgs, String> {

@@ -120,7 +120,7 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
 }
 
 /// Parses a duration such as `1.5s` or `2m30s` like Go's `time.ParseDuration`, truncated to microseconds.
-pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
+pub(crate) fn parse_duration_us(text: &str) -> Result<i64, String> {
     let quoted = quote(text.as_bytes());
     let invalid = || format!("time: invalid duration {quoted}");
     let mut rest = text.strip_prefix(['-', '+']).unwrap_or(text);
@@ -170,11 +170,11 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
 /// Formats microseconds like Go's `time.Duration`: `1.25ms`, `5.001s`, `2m0.5s`.
 pub(crate) fn format_duration(us: u64) -> String {
     let (hours, minutes) = (us / 3_600_000_000, us / 60_000_000 % 60);
-    let seconds = format_decimal(us % 60_000_000, 6);
+    let seconds = format_fixed_point(us % 60_000_000, 6);
     match us {
         0 => "0s".to_owned(),
         1..1_000 => format!("{us}µs"),
-        1_000..1_000_000 => format!("{}ms", format_decimal(us, 3)),
+        1_000..1_000_000 => format!("{}ms", format_fixed_point(us, 3)),
         1_000_000..60_000_000 => format!("{seconds}s"),
         60_000_000..3_600_000_000 => format!("{minutes}m{seconds}s"),
         _ => format!("{hours}h{minutes}m{seconds}s"),
@@ -182,7 +182,7 @@ pub(crate) fn format_duration(us: u64) -> String {
 }
 
 /// Formats `value / 10^places` as a decimal number without trailing zeros.
-fn format_decimal(value: u64, places: usize) -> String {
+fn format_fixed_point(value: u64, places: usize) -> String {
     let unit = 10u64.pow(places as u32);
     let text = format!("{}.{:0places$}", value / unit, value % unit);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
@@ -264,14 +264,14 @@ mod tests {
             ("-1s", -1_000_000),
             ("7ns", 0),
         ] {
-            assert_eq!(parse_duration(text), Ok(us), "{text}");
+            assert_eq!(parse_duration_us(text), Ok(us), "{text}");
         }
         let error = r#"time: missing unit in duration "5""#;
-        assert_eq!(parse_duration("5"), Err(error.to_owned()));
+        assert_eq!(parse_duration_us("5"), Err(error.to_owned()));
         let error = r#"time: unknown unit "x" in duration "5x""#;
-        assert_eq!(parse_duration("5x"), Err(error.to_owned()));
+        assert_eq!(parse_duration_us("5x"), Err(error.to_owned()));
         for bad in ["", "x", ".", "s", "-", "99999999999h"] {
-            let error = parse_duration(bad).unwrap_err();
+            let error = parse_duration_us(bad).unwrap_err();
             assert!(error.contains("invalid duration"), "{bad}");
         }
         for (us, text) in [

@@ -1,7 +1,7 @@
 //! Usage text, printed for `--help` and after a usage error.
 
 use super::command::Command;
-use super::flags::{Flag, FlagKind, HELP};
+use super::flags::{Flag, FlagKind, HELP_FLAG};
 use std::fmt::Write;
 
 /// Returns the help text for the last command in `path`.
@@ -21,7 +21,7 @@ pub(crate) fn usage(path: &[&'static Command]) -> String {
     collect_command_rows(current, "", &mut rows);
     write_section(&mut text, "COMMANDS", &rows);
     let local = current.flags.iter().chain(current.persistent_flags);
-    write_flags(&mut text, "OPTIONS", local.chain([&HELP]));
+    write_flags(&mut text, "OPTIONS", local.chain([&HELP_FLAG]));
     let inherited = parents.iter().flat_map(|command| command.persistent_flags);
     write_flags(&mut text, "GLOBAL OPTIONS", inherited);
     text.push('\n');
@@ -32,7 +32,7 @@ pub(crate) fn usage(path: &[&'static Command]) -> String {
 fn collect_command_rows(command: &Command, prefix: &str, rows: &mut Vec<(String, String)>) {
     for sub in command.subcommands {
         let name = format!("{prefix}{}", sub.name());
-        if sub.run.is_some() {
+        if sub.handler.is_some() {
             rows.push((name.clone(), sub.about.to_owned()));
         }
         collect_command_rows(sub, &format!("{name} "), rows);

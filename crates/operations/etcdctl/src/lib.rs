@@ -11,6 +11,7 @@
 mod certificates;
 mod cobra;
 mod command;
+mod command_summary;
 mod deprecated;
 mod env;
 mod etcd_flags;
@@ -20,7 +21,6 @@ mod flags;
 mod formatting;
 mod go;
 mod help;
-mod inspection;
 mod json;
 mod kubectl;
 mod manifest;
@@ -37,18 +37,18 @@ mod v3;
 mod version;
 mod writer;
 
+pub use command_summary::{CommandSummary, summarize_command};
 pub use deprecated::*;
 pub use env::Env;
-pub use etcd_flags::{Exit, read_flags};
-pub use inspection::{Inspection, inspect};
-pub use kubectl::read_kubectl;
+pub use etcd_flags::{ExitError, apply_etcd_flags};
+pub use kubectl::parse_kubectl_command;
 pub use output::{Output, Stream};
 /// The former name of [`LineResult`]. It isn't marked deprecated because Rust can't deprecate a re-export, and variants
 /// can't be imported through a type alias.
 pub use shell::LineResult as Entered;
 pub use shell::{
-    Completion, JobCommand, JobSignal, JobState, LineResult, Process, Reaction, SIGKILL_EXIT_CODE,
-    Shell, is_ready_or_ended, job_line, was_interrupted,
+    Completion, JobCommand, JobSignal, JobState, LineResult, Process, ProcessEffects,
+    SIGKILL_EXIT_CODE, Shell, is_ready_or_ended, job_line, was_interrupted,
 };
-pub use snapshot_file::SavedFile;
-pub use table::draw_table;
+pub use snapshot_file::SnapshotFile;
+pub use table::render_unwrapped_table;

@@ -78,6 +78,6 @@ spec:
       type: DirectoryOrCreate
     name: etcd-data
 ",
-        version = super::version::VERSION
+        version = super::version::ETCD_VERSION
     ))
 }

@@ -29,13 +29,13 @@ impl Output {
     }
 
     /// Prints a line to standard output.
-    pub fn line(&mut self, text: &str) {
+    pub fn println(&mut self, text: &str) {
         self.print(Stream::Out, text);
         self.print(Stream::Out, "\n");
     }
 
     /// Prints a line to standard error.
-    pub fn error(&mut self, text: &str) {
+    pub fn eprintln(&mut self, text: &str) {
         self.print(Stream::Err, text);
         self.print(Stream::Err, "\n");
     }
@@ -105,7 +105,7 @@ impl Format {
 
 /// The reason why a command stops running.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Stop {
+pub(crate) enum StopReason {
     /// Print `Error: ` and the message to standard error, and exit with the code.
     Fail(u8, String),
     /// Exit with the code, without printing anything more.
@@ -118,8 +118,8 @@ pub(crate) enum Stop {
     NeedsInput,
 }
 
-pub(crate) fn fail<T>(code: u8, message: impl Into<String>) -> Result<T, Stop> {
-    Err(Stop::Fail(code, message.into()))
+pub(crate) fn fail<T>(code: u8, message: impl Into<String>) -> Result<T, StopReason> {
+    Err(StopReason::Fail(code, message.into()))
 }
 
 /// etcdctl's exit codes.

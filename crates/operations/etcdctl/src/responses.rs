@@ -1,6 +1,6 @@
 //! Dispatches each v3 API response to the code that prints it.
 
-use super::output::{Stop, exit, fail};
+use super::output::{StopReason, exit, fail};
 use super::printer::{HashKvRow, Printer, Subcommand};
 use quorum_cluster::{CallResponse, CallResponseBody, Header};
 use quorum_kv::{AuthResponse, ResponseBody};
@@ -13,7 +13,11 @@ const EMPTY_STORE_HASH: u32 = 1_084_519_789;
 
 impl Printer {
     /// Prints a response from `endpoint`, or collects it if the command prints all results at the end.
-    pub fn print_response(&mut self, endpoint: &str, reply: &CallResponse) -> Result<(), Stop> {
+    pub fn print_response(
+        &mut self,
+        endpoint: &str,
+        reply: &CallResponse,
+    ) -> Result<(), StopReason> {
         let header = &reply.header;
         match (&reply.body, &mut self.subcommand) {
             (CallResponseBody::Store(response), _) => {
@@ -37,7 +41,7 @@ impl Printer {
             ) => return self.print_ttl(header, *id, *ttl, *granted_ttl, keys),
             (CallResponseBody::Leases(ids), _) => return self.print_leases(header, ids),
             (CallResponseBody::Members { member, members }, _) => {
-                return self.print_members(header, member.as_deref(), members);
+                return self.print_member_response(header, member.as_deref(), members);
             }
             (CallResponseBody::Status(status), Subcommand::Status { rows, .. }) => {
                 rows.push((endpoint.to_owned(), *header, status.clone()));
@@ -64,12 +68,12 @@ impl Printer {
                     );
                     return fail(exit::INTERRUPTED, message);
                 }
-                self.out.line(&format!("Snapshot saved at {path}"));
+                self.out.println(&format!("Snapshot saved at {path}"));
                 self.received_snapshot = Some((path.clone(), bytes.clone(), header.member_id));
             }
             (CallResponseBody::Done, Subcommand::Defrag { .. }) => {
                 let text = format!("Finished defragmenting etcd member[{endpoint}]");
-                self.out.line(&text);
+                self.out.println(&text);
             }
             _ => {}
         }
@@ -77,7 +81,11 @@ impl Printer {
     }
 
     /// Prints a response from the key-value store.
-    pub fn print_kv_response(&mut self, header: &Header, body: &ResponseBody) -> Result<(), Stop> {
+    pub fn print_kv_response(
+        &mut self,
+        header: &Header,
+        body: &ResponseBody,
+    ) -> Result<(), StopReason> {
         match (&mut self.subcommand, body) {
             (
                 Subcommand::Get {
@@ -87,18 +95,22 @@ impl Printer {
                 ResponseBody::Range(_),
             ) => fail(exit::BAD_ARGS, *error),
             (
-                Subcommand::Lock { held, .. } | Subcommand::Elect { held, .. },
+                Subcommand::Lock { held, .. }
+                | Subcommand::Elect {
+                    has_printed_leader: held,
+                    ..
+                },
                 ResponseBody::Range(_),
             ) => {
                 *held = true;
-                self.print_keys(header, body)
+                self.print_get_put_del(header, body)
             }
             (_, ResponseBody::Range(_) | ResponseBody::Put(_) | ResponseBody::DeleteRange(_)) => {
-                self.print_keys(header, body)
+                self.print_get_put_del(header, body)
             }
             (_, ResponseBody::Txn(txn)) => self.print_txn(header, txn),
             (Subcommand::Compaction(revision), ResponseBody::Compaction) => {
-                self.out.line(&format!("compacted revision {revision}"));
+                self.out.println(&format!("compacted revision {revision}"));
                 Ok(())
             }
             (_, ResponseBody::LeaseGrant(lease)) => self.print_lease_grant(header, lease),
@@ -119,21 +131,33 @@ impl Printer {
         }
     }
 
-    fn print_auth(&mut self, header: &Header, response: &AuthResponse) -> Result<(), Stop> {
+    fn print_auth(&mut self, header: &Header, response: &AuthResponse) -> Result<(), StopReason> {
         match (&mut self.subcommand, response) {
             (Subcommand::AuthChange(text), _) => {
                 let text = text.clone();
                 self.print_success(header, &text)
             }
             (_, AuthResponse::Status(status)) => self.print_auth_status(header, status),
-            (Subcommand::UserDetail { name, roles }, AuthResponse::Names(names)) => {
-                self.out.line(&format!("User: {name}"));
+            (
+                Subcommand::UserDetail {
+                    name,
+                    pending_roles: roles,
+                },
+                AuthResponse::Names(names),
+            ) => {
+                self.out.println(&format!("User: {name}"));
                 *roles = names.iter().rev().cloned().collect();
                 Ok(())
             }
-            (Subcommand::UserDetail { roles, .. }, AuthResponse::Permissions(permissions)) => {
+            (
+                Subcommand::UserDetail {
+                    pending_roles: roles,
+                    ..
+                },
+                AuthResponse::Permissions(permissions),
+            ) => {
                 let role = roles.pop().unwrap_or_default();
-                self.out.line("");
+                self.out.println("");
                 self.print_role(header, &role, permissions)
             }
             (Subcommand::RoleGet(role), AuthResponse::Permissions(permissions)) => {

@@ -1,10 +1,10 @@
 //! `snapshot restore`, which creates a new member's data directory from a snapshot file without starting the member.
 //! The checks, their order and their messages match etcd's.
 
-use crate::command::{Call, NextStep};
+use crate::command::{Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
-use crate::output::{Stop, exit, fail};
+use crate::output::{StopReason, exit, fail};
 use bytes::Bytes;
 use quorum_cluster::{DataChange, InitialCluster, Restore, check_url};
 
@@ -13,11 +13,11 @@ pub(crate) const RESTORE_FLAGS: &[Flag] = &[
     Flag::text("data-dir", "the data directory to create"),
     Flag::text("wal-dir", "the WAL directory, if separate"),
     Flag::text("initial-cluster", "the members of the new cluster")
-        .default("default=http://localhost:2380"),
-    Flag::text("initial-cluster-token", "the new cluster's token").default("etcd-cluster"),
+        .with_default("default=http://localhost:2380"),
+    Flag::text("initial-cluster-token", "the new cluster's token").with_default("etcd-cluster"),
     Flag::text("initial-advertise-peer-urls", "this member's peer URLs")
-        .default("http://localhost:2380"),
-    Flag::text("name", "the member's name").default("default"),
+        .with_default("http://localhost:2380"),
+    Flag::text("name", "the member's name").with_default("default"),
     Flag::bool_off("skip-hash-check", "skip the snapshot's integrity check"),
     Flag::uint("bump-revision", "how much to increase the revision"),
     Flag::bool_off("mark-compacted", "mark earlier revisions as compacted"),
@@ -25,14 +25,14 @@ pub(crate) const RESTORE_FLAGS: &[Flag] = &[
 ];
 
 /// Runs `snapshot restore` for etcdctl or etcdutl.
-pub(crate) fn restore(call: &mut Call) -> Result<NextStep, Stop> {
+pub(crate) fn restore(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let [path] = call.args() else {
         let message = "snapshot restore requires exactly one argument";
         return fail(exit::BAD_ARGS, message);
     };
     let path = path.clone();
     let bump = go::parse_uint(call.flag_text("bump-revision"), 0).unwrap_or_default();
-    if (bump > 0) != call.flag_on("mark-compacted") {
+    if (bump > 0) != call.flag_bool("mark-compacted") {
         let message = "--mark-compacted required if --revision-bump > 0";
         return fail(exit::BAD_ARGS, message);
     }
@@ -64,18 +64,18 @@ pub(crate) fn restore(call: &mut Call) -> Result<NextStep, Stop> {
         token: call.flag_text("initial-cluster-token").to_owned(),
         bump_revision: bump,
     };
-    let mut stop = Stop::Exit(0);
-    if !file.hashed && !call.flag_on("skip-hash-check") {
+    let mut stop = StopReason::Exit(0);
+    if !file.hashed && !call.flag_bool("skip-hash-check") {
         // etcd leaves a data directory with an empty store behind.
         restore.snapshot = Bytes::new();
         let why = "snapshot missing hash but --skip-hash-check=false".to_owned();
-        stop = Stop::Fail(exit::ERROR, why);
+        stop = StopReason::Fail(exit::ERROR, why);
     }
-    Ok(NextStep::ChangeDataDir(DataChange::Restore(restore), stop))
+    Ok(NextStep::ModifyDataDir(DataChange::Restore(restore), stop))
 }
 
 /// Checks that `--initial-cluster` lists the member `name` with its advertised peer URLs, and has no duplicates.
-fn check_initial_cluster(call: &Call, name: &str) -> Result<(), String> {
+fn check_initial_cluster(call: &Invocation, name: &str) -> Result<(), String> {
     let advertised = call.flag_text("initial-advertise-peer-urls").split(',');
     let advertised: Vec<String> = advertised.map(|url| url.trim().to_owned()).collect();
     advertised.iter().try_for_each(|url| check_url(url))?;

@@ -5,7 +5,7 @@ use quorum_kv::Store;
 
 /// A snapshot backup file, with the statistics that `snapshot status` prints.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SavedFile {
+pub struct SnapshotFile {
     pub hash: u32,
     /// The store's latest revision, or 0 if no key has ever been written.
     pub revision: u64,
@@ -20,9 +20,9 @@ pub struct SavedFile {
     pub hashed: bool,
 }
 
-impl SavedFile {
+impl SnapshotFile {
     /// Creates a snapshot file from a serialized store. `member_records` is the number of membership records.
-    pub(crate) fn new(content: Bytes, member_records: u64, hashed: bool) -> SavedFile {
+    pub(crate) fn new(content: Bytes, member_records: u64, hashed: bool) -> SnapshotFile {
         let store = Store::restore(&content)
             .unwrap_or_default()
             .into_restored_from_backup(0);
@@ -31,7 +31,7 @@ impl SavedFile {
         // etcd reports the revision of the last key, so an empty store has revision 0. A revision raised with
         // `--bump-revision` has its own record.
         let is_bumped = latest.is_some_and(|latest| latest < revision);
-        SavedFile {
+        SnapshotFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),
             revision: if revision == 1 { 0 } else { revision },
             keys: store.db_record_count() + member_records + u64::from(is_bumped),

@@ -5,7 +5,7 @@
 const MAX_CELL_CHARS: usize = 30;
 
 /// Renders a table, wrapping long cells. The heading is rendered even if there are no rows.
-pub(crate) fn render(heading: &[&str], rows: &[Vec<String>]) -> String {
+pub(crate) fn render_wrapped(heading: &[&str], rows: &[Vec<String>]) -> String {
     let heading = heading.iter().map(|name| name.to_ascii_uppercase());
     let heading: Vec<String> = heading.collect();
     let mut widths = vec![0; heading.len()];
@@ -20,11 +20,15 @@ pub(crate) fn render(heading: &[&str], rows: &[Vec<String>]) -> String {
             lines.push(line.map(Option::unwrap_or_default).collect());
         }
     }
-    draw_table(&heading, &lines, widths)
+    render_unwrapped_table(&heading, &lines, widths)
 }
 
 /// Renders an ASCII table without wrapping its cells. `widths` gives the minimum width of each column.
-pub fn draw_table(heading: &[String], rows: &[Vec<String>], mut widths: Vec<usize>) -> String {
+pub fn render_unwrapped_table(
+    heading: &[String],
+    rows: &[Vec<String>],
+    mut widths: Vec<usize>,
+) -> String {
     for row in rows.iter().map(Vec::as_slice).chain([heading]) {
         for (column, cell) in widths.iter_mut().zip(row) {
             *column = width(cell).max(*column);
@@ -95,7 +99,7 @@ mod tests {
     fn table_matches_etcdctl() {
         let rows = [vec!["127.0.0.1:2379".to_owned(), "true".to_owned()]];
         assert_eq!(
-            render(&["endpoint", "health"], &rows),
+            render_wrapped(&["endpoint", "health"], &rows),
             "\
 +----------------+--------+
 |    ENDPOINT    | HEALTH |
@@ -108,7 +112,10 @@ mod tests {
 
     #[test]
     fn a_table_without_rows_has_a_heading() {
-        assert_eq!(render(&["id"], &[]), "+----+\n| ID |\n+----+\n+----+\n");
+        assert_eq!(
+            render_wrapped(&["id"], &[]),
+            "+----+\n| ID |\n+----+\n+----+\n"
+        );
     }
 
     #[test]
@@ -118,7 +125,7 @@ mod tests {
         assert_eq!(lines, ["etcdserver: rpc not supported", "for learner"]);
         let rows = [vec![long.to_owned(), "x".to_owned()]];
         assert_eq!(
-            render(&["error", "n"], &rows),
+            render_wrapped(&["error", "n"], &rows),
             "\
 +--------------------------------+---+
 |             ERROR              | N |

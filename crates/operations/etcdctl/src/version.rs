@@ -1,6 +1,6 @@
 //! The version of etcd that members and etcdctl report.
 
-pub(super) const VERSION: &str = "3.5.16";
+pub(super) const ETCD_VERSION: &str = "3.5.16";
 
 /// The build details that `etcd --version` prints in the official Linux release.
 pub(super) const BUILD_INFO: &str =

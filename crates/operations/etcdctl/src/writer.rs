@@ -13,17 +13,17 @@ use serde_json::{Map, Value};
 #[derive(Default)]
 pub(super) struct ResponseWriter {
     /// The JSON object that is currently being written.
-    pub json: Map<String, Value>,
+    pub json_object: Map<String, Value>,
     pub fields_text: String,
     /// The prefix for names in the `fields` format. For example, `Prev` turns `Key` into `PrevKey`.
-    prefix: &'static str,
+    field_name_prefix: &'static str,
 }
 
 impl ResponseWriter {
     /// Returns the finished response in the given format, ending with a newline.
     pub fn finish(self, format: Format) -> String {
         match format {
-            Format::Json => to_go_json(&self.json.into()) + "\n",
+            Format::Json => to_go_json(&self.json_object.into()) + "\n",
             _ => self.fields_text,
         }
     }
@@ -43,12 +43,12 @@ impl ResponseWriter {
             value => self.raw_field(field, &value.to_string()),
         }
         if !json.is_empty() {
-            self.json.insert(json.to_owned(), value);
+            self.json_object.insert(json.to_owned(), value);
         }
     }
 
     /// Writes a byte string: Base64-encoded in `json`, and quoted in `fields`.
-    pub fn bytes(&mut self, json: &str, field: &str, bytes: &[u8]) {
+    pub fn bytes_field(&mut self, json: &str, field: &str, bytes: &[u8]) {
         self.quoted_field(field, bytes);
         self.field(json, "", Base64::encode_string(bytes));
     }
@@ -59,33 +59,33 @@ impl ResponseWriter {
 
     fn raw_field(&mut self, field: &str, value: &str) {
         if !field.is_empty() {
-            self.line(&format!("\"{}{field}\" : {value}", self.prefix));
+            self.push_fields_line(&format!("\"{}{field}\" : {value}", self.field_name_prefix));
         }
     }
 
     /// Writes a raw line to the `fields` format only.
-    pub fn line(&mut self, text: &str) {
+    pub fn push_fields_line(&mut self, text: &str) {
         self.fields_text.push_str(text);
         self.fields_text.push('\n');
     }
 
     /// Writes a nested JSON object with the values that `fill` writes. The `fields` format has no nesting.
     pub fn object(&mut self, name: &str, fill: impl FnOnce(&mut ResponseWriter)) {
-        let outer = std::mem::take(&mut self.json);
+        let outer = std::mem::take(&mut self.json_object);
         fill(self);
-        let object = std::mem::replace(&mut self.json, outer);
-        self.json.insert(name.to_owned(), object.into());
+        let object = std::mem::replace(&mut self.json_object, outer);
+        self.json_object.insert(name.to_owned(), object.into());
     }
 
     /// Writes an array with one object per item. The JSON omits an empty array.
     pub fn list<T>(&mut self, name: &str, items: &[T], fill: impl Fn(&mut ResponseWriter, &T)) {
-        let outer = std::mem::take(&mut self.json);
+        let outer = std::mem::take(&mut self.json_object);
         let mut objects = Vec::new();
         for item in items {
             fill(self, item);
-            objects.push(std::mem::take(&mut self.json));
+            objects.push(std::mem::take(&mut self.json_object));
         }
-        self.json = outer;
+        self.json_object = outer;
         self.field(name, "", objects);
     }
 
@@ -103,13 +103,13 @@ impl ResponseWriter {
 
     /// Writes a key-value pair and its metadata. `prefix` is prepended to the names in the `fields` format.
     pub fn key_value(&mut self, prefix: &'static str, kv: &KeyValue) {
-        self.prefix = prefix;
-        self.bytes("key", "Key", &kv.key);
+        self.field_name_prefix = prefix;
+        self.bytes_field("key", "Key", &kv.key);
         self.field("create_revision", "CreateRevision", kv.create_revision.0);
         self.field("mod_revision", "ModRevision", kv.mod_revision.0);
         self.field("version", "Version", kv.version);
-        self.bytes("value", "Value", &kv.value);
+        self.bytes_field("value", "Value", &kv.value);
         self.field("lease", "Lease", kv.lease.0);
-        self.prefix = "";
+        self.field_name_prefix = "";
     }
 }

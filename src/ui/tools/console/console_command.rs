@@ -2,7 +2,7 @@
 
 use crate::cluster::kubernetes::Kubectl;
 use crate::cluster::{Action, ClientId, ProcessId, Program, ProgramEvent, Signal};
-use crate::etcdctl::{JobSignal, JobState, Process, Reaction, job_line};
+use crate::etcdctl::{JobSignal, JobState, Process, ProcessEffects, job_line};
 use crate::sim::SimTime;
 
 /// Returns the client that must run `program` (`kubectl` has a dedicated one), or `None` if any client can run it.
@@ -76,17 +76,21 @@ impl ConsoleCommand {
     }
 
     /// Writes a line to the command's standard input.
-    pub fn send_input(&mut self, line: &str) -> Reaction {
+    pub fn send_input(&mut self, line: &str) -> ProcessEffects {
         if self.programs.is_empty() {
             self.command_line.push('\n');
             self.command_line.push_str(line);
         }
-        self.process.input(&format!("{line}\n"))
+        self.process.write_stdin(&format!("{line}\n"))
     }
 
     /// Passes an event from `program` to the command. Returns `None` if this command did not start `program`.
-    pub fn handle_event(&mut self, program: ProcessId, event: &ProgramEvent) -> Option<Reaction> {
+    pub fn handle_event(
+        &mut self,
+        program: ProcessId,
+        event: &ProgramEvent,
+    ) -> Option<ProcessEffects> {
         let index = self.programs.iter().position(|known| *known == program)?;
-        Some(self.process.event(index, event))
+        Some(self.process.handle_event(index, event))
     }
 }

@@ -45,7 +45,7 @@ impl State {
         let Some(mut running) = self.foreground.take() else {
             return;
         };
-        self.shell.abandon();
+        self.shell.abort_line();
         self.typeahead.clear();
         if let Err(error) = player.session.act(running.signal_action(Signal::Stop)) {
             let (step, text) = (player.session.steps(), error.to_string());

@@ -18,7 +18,7 @@ pub use panel::view;
 pub use screen::{OutputBlock, OutputStyle, Screen};
 
 use crate::cluster::{Action, World};
-use crate::etcdctl::{LineResult, Reaction, Shell};
+use crate::etcdctl::{LineResult, ProcessEffects, Shell};
 use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::view::{client_views, lossy_text, request_form::choose_client};
@@ -111,7 +111,7 @@ impl Tool for State {
     /// Starts a new terminal, keeping only the shell's history and files.
     fn reset(&mut self) {
         *self = State {
-            shell: std::mem::take(&mut self.shell).reopened(),
+            shell: std::mem::take(&mut self.shell).into_new_terminal(),
             ..State::default()
         };
     }
@@ -240,7 +240,7 @@ impl State {
         let keys = server.into_iter().flat_map(|server| server.store().iter());
         let keys: Vec<String> = keys.map(|kv| lossy_text(&kv.key)).collect();
         let found = self.shell.complete(&self.input, &keys);
-        let common = found.common().to_owned();
+        let common = found.common_prefix().to_owned();
         if common.len() > self.input.len() - found.from {
             self.input.replace_range(found.from.., &common);
         }
@@ -270,7 +270,7 @@ impl State {
     fn interrupt(&mut self, player: &mut Player) {
         let line = std::mem::take(&mut self.input);
         self.echo_input(&format!("{}{line}^C", self.prompt(player)), player);
-        self.shell.abandon();
+        self.shell.abort_line();
         self.typeahead.clear();
         let running = self.foreground.take().or_else(|| self.background.pop());
         if let Some(mut running) = running {
@@ -303,7 +303,7 @@ impl State {
 
 /// Returns whether a newly started command will change the simulation, by starting a client program or a member, or by
 /// changing a member's data. `reaction` holds the command's initial requests. Invalid requests don't count.
-fn will_act(reaction: &Reaction, world: &World) -> bool {
+fn will_act(reaction: &ProcessEffects, world: &World) -> bool {
     let change = reaction.changes.first().map(|change| Action::Data {
         change: Box::new(change.clone()),
     });

@@ -4,7 +4,7 @@
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
 use crate::cluster::{Action, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind};
-use crate::etcdctl::Reaction;
+use crate::etcdctl::ProcessEffects;
 use crate::timeline::{BranchId, BranchInfo, Session};
 use crate::ui::player::Player;
 use crate::words::tr;
@@ -59,7 +59,7 @@ impl State {
         self.screen.truncate_after(shared);
         let is_after_fork = |command: &ConsoleCommand| command.start_step > shared;
         if self.foreground.take_if(|job| is_after_fork(job)).is_some() {
-            self.shell.abandon();
+            self.shell.abort_line();
         }
         self.background.retain(|job| !is_after_fork(job));
         // Binary search for the first trace event after the fork.
@@ -80,13 +80,13 @@ impl State {
     pub(super) fn apply_reaction(
         &mut self,
         running: &mut ConsoleCommand,
-        mut reaction: Reaction,
+        mut reaction: ProcessEffects,
         player: &mut Player,
     ) {
         let step = running.last_event_step.max(running.start_step);
         match running.job_number {
-            Some(_) => self.shell.save_files(&reaction),
-            None => self.shell.record_reaction(&reaction),
+            Some(_) => self.shell.save_snapshot_files(&reaction),
+            None => self.shell.record_effects(&reaction),
         }
         self.screen.print_output(step, &reaction.output);
         let now = player.session.now();
@@ -97,7 +97,7 @@ impl State {
         let start = |program| running.run_action(program);
         let act = |action| player.session.act(action);
         let changes_files = !reaction.changes.is_empty() || reaction.launch.is_some();
-        let refused = reaction.apply(&mut programs, next, start, act);
+        let refused = reaction.apply_to_cluster(&mut programs, next, start, act);
         running.programs = programs;
         for error in refused {
             let text = player.scene().names().localize(&error);

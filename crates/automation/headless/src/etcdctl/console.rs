@@ -10,7 +10,7 @@ use quorum_cluster::{
     Program, ProgramEvent, TraceEventKind, World, WorldOptions, default_data_dir, default_name,
     member_id,
 };
-use quorum_etcdctl::{LineResult, Output, Process, Reaction, Shell, is_ready_or_ended};
+use quorum_etcdctl::{LineResult, Output, Process, ProcessEffects, Shell, is_ready_or_ended};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use regex_lite::{Captures, Regex};
@@ -224,7 +224,7 @@ impl Console {
                     continue;
                 };
                 running.is_ready |= is_ready_or_ended(&event);
-                let reaction = running.process.event(index, &event);
+                let reaction = running.process.handle_event(index, &event);
                 let world = self.world.as_mut().expect("the cluster has started");
                 running.apply_reaction(world, reaction, &mut self.shell);
                 events.extend(world.take_trace());
@@ -293,7 +293,7 @@ impl Console {
                     in_time = self.wait_until(seconds, |console| console.foreground_exited());
                     if !in_time {
                         self.interrupt_foreground();
-                        self.shell.abandon();
+                        self.shell.abort_line();
                         self.wait_until(GRACE_PERIOD_S, |console| console.foreground_exited());
                     }
                     if let Some(running) = self.foreground.take() {
@@ -336,7 +336,7 @@ impl Console {
         &mut self,
         record: CommandRecord,
         process: Box<Process>,
-        reaction: Reaction,
+        reaction: ProcessEffects,
     ) -> RunningCommand {
         let mut running = RunningCommand {
             record,

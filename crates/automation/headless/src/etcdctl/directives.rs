@@ -112,7 +112,7 @@ impl Console {
         };
         let endpoints: Vec<String> = members.into_iter().map(client_endpoint).collect();
         let env = &mut self.shell.env;
-        env.export_default("ETCDCTL_ENDPOINTS", &endpoints.join(","));
+        env.export_overridable("ETCDCTL_ENDPOINTS", &endpoints.join(","));
         Ok(())
     }
 

@@ -6,7 +6,7 @@ use super::session::{CommandRecord, TranscriptItem};
 use quorum_cluster::{
     Action, DataChange, DataCopy, Launch, LogCut, default_data_dir, default_name,
 };
-use quorum_etcdctl::read_flags;
+use quorum_etcdctl::apply_etcd_flags;
 use quorum_raft::NodeId;
 
 /// Time that `@launch` waits for a member to start serving clients.
@@ -76,7 +76,7 @@ impl Console {
         self.advance_by(SECOND_US / 2);
         let mut ended = Vec::new();
         for &machine in &machines {
-            match read_flags(self.default_flags(machine), flags) {
+            match apply_etcd_flags(self.default_flags(machine), flags) {
                 Ok(mut launch) => {
                     swap_cluster_token(&mut launch.token);
                     let launch = launch.into();

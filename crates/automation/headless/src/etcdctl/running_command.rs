@@ -3,7 +3,7 @@
 use super::recorded::swap_cluster_token;
 use super::session::{CommandRecord, split_lines};
 use quorum_cluster::{Action, ClientId, DataChange, ProcessId, World};
-use quorum_etcdctl::{Output, Process, Reaction, Shell, Stream, was_interrupted};
+use quorum_etcdctl::{Output, Process, ProcessEffects, Shell, Stream, was_interrupted};
 use quorum_sim::SimTime;
 use std::mem::take;
 
@@ -24,7 +24,7 @@ pub(super) struct RunningCommand {
 
 impl RunningCommand {
     fn fail(&mut self, code: u8, error: &str) {
-        self.output.error(error);
+        self.output.eprintln(error);
         self.exit_code = Some(code);
     }
 
@@ -37,8 +37,13 @@ impl RunningCommand {
 
     /// Handles the result of one step of the command: appends the new output, and applies the requested effects, such
     /// as starting client processes, to the simulation.
-    pub fn apply_reaction(&mut self, world: &mut World, mut reaction: Reaction, shell: &mut Shell) {
-        shell.record_reaction(&reaction);
+    pub fn apply_reaction(
+        &mut self,
+        world: &mut World,
+        mut reaction: ProcessEffects,
+        shell: &mut Shell,
+    ) {
+        shell.record_effects(&reaction);
         self.output.append(take(&mut reaction.output));
         let now = world.now();
         self.wakes_at = reaction.sleeps.map(|us| now.after(us)).or(self.wakes_at);
@@ -54,7 +59,7 @@ impl RunningCommand {
         };
         let next = world.next_process_id();
         let act = |action| world.act(action);
-        for error in reaction.apply(&mut self.process_ids, next, start, act) {
+        for error in reaction.apply_to_cluster(&mut self.process_ids, next, start, act) {
             self.fail(1, &error.to_string());
         }
         if let Some((machine, launch)) = reaction.launch {

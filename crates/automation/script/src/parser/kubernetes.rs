@@ -11,7 +11,7 @@ use super::cursor::{
 use super::{ParseContext, ParsedPredicate};
 use quorum_cluster::ClientId;
 use quorum_cluster::kubernetes::{MAX_PODS, MAX_WORKERS};
-use quorum_etcdctl::read_kubectl;
+use quorum_etcdctl::parse_kubectl_command;
 
 const START_DEMO_HELP: &str = "start it first: shop 3 workers 6 pods";
 
@@ -59,7 +59,8 @@ pub(super) fn parse_kubectl(
         return Err(error.with_help(START_DEMO_HELP));
     }
     let words: Vec<String> = command_line.split_whitespace().map(str::to_owned).collect();
-    let command = read_kubectl(&words[1..]).map_err(|message| cursor.error_at(span, message))?;
+    let command =
+        parse_kubectl_command(&words[1..]).map_err(|message| cursor.error_at(span, message))?;
     Ok(StatementKind::Kubectl(command, command_line))
 }
 

@@ -1,7 +1,7 @@
 //! Prints the responses to `auth`, `user` and `role` commands.
 
 use crate::go;
-use crate::output::Stop;
+use crate::output::StopReason;
 use crate::printer::{Printer, Subcommand};
 use quorum_cluster::Header;
 use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
@@ -9,11 +9,15 @@ use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
 impl Printer {
     /// Prints the confirmation of a change to a lease, user or role: `text` in the `simple` output format, and only the
     /// response header in the `json` and `fields` formats.
-    pub fn print_success(&mut self, header: &Header, text: &str) -> Result<(), Stop> {
+    pub fn print_success(&mut self, header: &Header, text: &str) -> Result<(), StopReason> {
         self.print(&format!("{text}\n"), |writer| writer.header(header))
     }
 
-    pub fn print_auth_status(&mut self, header: &Header, status: &AuthStatus) -> Result<(), Stop> {
+    pub fn print_auth_status(
+        &mut self,
+        header: &Header,
+        status: &AuthStatus,
+    ) -> Result<(), StopReason> {
         self.reject_fields_format()?;
         let (enabled, revision) = (status.enabled, status.revision);
         let text = format!("Authentication Status: {enabled}\nAuthRevision: {revision}\n");
@@ -25,7 +29,7 @@ impl Printer {
     }
 
     /// Prints the names returned by `user get`, `user list` or `role list`.
-    pub fn print_names(&mut self, header: &Header, names: &[String]) -> Result<(), Stop> {
+    pub fn print_names(&mut self, header: &Header, names: &[String]) -> Result<(), StopReason> {
         let lines = || names.iter().map(|name| format!("{name}\n")).collect();
         let (kind, text) = match &self.subcommand {
             Subcommand::UserGet(user) => {
@@ -43,7 +47,7 @@ impl Printer {
             writer.field(kind, "", names);
             let quoted = names.iter().map(|name| go::quote(name.as_bytes()));
             let quoted: String = quoted.map(|name| format!(" {name}")).collect();
-            writer.line(&format!("\"Roles\" :{quoted}"));
+            writer.push_fields_line(&format!("\"Roles\" :{quoted}"));
         })
     }
 
@@ -52,7 +56,7 @@ impl Printer {
         header: &Header,
         role: &str,
         permissions: &[Permission],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StopReason> {
         let allowed = |excluded: PermissionType| -> String {
             let all = permissions.iter().filter(|perm| perm.kind != excluded);
             all.map(|perm| format!("\t{}\n", format_key_range(perm)))
@@ -66,9 +70,9 @@ impl Printer {
             writer.list("perm", permissions, |writer, permission| {
                 writer.field("permType", "", permission.kind as i64);
                 let name = ["READ", "WRITE", "READWRITE"][permission.kind as usize];
-                writer.line(&format!("\"PermType\" :  {name}"));
-                writer.bytes("key", "Key", &permission.key);
-                writer.bytes("range_end", "RangeEnd", &permission.range_end);
+                writer.push_fields_line(&format!("\"PermType\" :  {name}"));
+                writer.bytes_field("key", "Key", &permission.key);
+                writer.bytes_field("range_end", "RangeEnd", &permission.range_end);
             });
         })
     }

@@ -3,27 +3,27 @@
 use super::{fail_unsupported, print};
 use crate::go;
 use crate::json::to_go_json;
-use crate::output::{Format, Output, Stop, Stream};
+use crate::output::{Format, Output, StopReason, Stream};
 use crate::printer::{HashKvRow, HealthRow, StatusRow};
-use crate::snapshot_file::SavedFile;
+use crate::snapshot_file::SnapshotFile;
 use crate::table;
-use crate::version::VERSION;
+use crate::version::ETCD_VERSION;
 use crate::writer::ResponseWriter;
 
 pub(crate) fn print_health(
     format: Format,
     all: &[HealthRow],
     out: &mut Output,
-) -> Result<(), Stop> {
+) -> Result<(), StopReason> {
     if format == Format::Simple {
         for row in all {
             let (endpoint, took, error) = (&row.endpoint, &row.took, &row.error);
             if error.is_empty() {
-                out.line(&format!(
+                out.println(&format!(
                     "{endpoint} is healthy: successfully committed proposal: took = {took}"
                 ))
             } else {
-                out.error(&format!(
+                out.eprintln(&format!(
                     "{endpoint} is unhealthy: failed to commit proposal: {error}"
                 ))
             }
@@ -41,8 +41,8 @@ pub(crate) fn print_health(
         writer.force_field("health", "Health", row.error.is_empty());
         writer.force_field("took", "", &row.took[..]);
         writer.field("error", "", &row.error[..]);
-        writer.line(&format!("\"Took\" : {}", row.took));
-        writer.line(&format!("\"Error\" : {}\n", row.error));
+        writer.push_fields_line(&format!("\"Took\" : {}", row.took));
+        writer.push_fields_line(&format!("\"Error\" : {}\n", row.error));
     })
 }
 
@@ -55,21 +55,23 @@ fn print_rows<T>(
     heading: &[&str],
     cells: impl Fn(&T) -> Vec<String>,
     fill: impl Fn(&mut ResponseWriter, &T),
-) -> Result<(), Stop> {
+) -> Result<(), StopReason> {
     let write = |row| {
         let mut writer = ResponseWriter::default();
         fill(&mut writer, row);
         writer
     };
     match format {
-        Format::Simple => rows.iter().for_each(|row| out.line(&cells(row).join(", "))),
+        Format::Simple => rows
+            .iter()
+            .for_each(|row| out.println(&cells(row).join(", "))),
         Format::Table => {
             let rows: Vec<Vec<String>> = rows.iter().map(cells).collect();
-            out.print(Stream::Out, &table::render(heading, &rows));
+            out.print(Stream::Out, &table::render_wrapped(heading, &rows));
         }
         Format::Json => {
-            let all: Vec<_> = rows.iter().map(|row| write(row).json).collect();
-            out.line(&to_go_json(&all.into()));
+            let all: Vec<_> = rows.iter().map(|row| write(row).json_object).collect();
+            out.println(&to_go_json(&all.into()));
         }
         Format::Fields => rows
             .iter()
@@ -83,7 +85,7 @@ pub(crate) fn print_status(
     format: Format,
     all: &[StatusRow],
     out: &mut Output,
-) -> Result<(), Stop> {
+) -> Result<(), StopReason> {
     const HEADING: [&str; 10] = [
         "endpoint",
         "ID",
@@ -100,7 +102,7 @@ pub(crate) fn print_status(
         vec![
             endpoint.clone(),
             format!("{:x}", header.member_id),
-            VERSION.to_owned(),
+            ETCD_VERSION.to_owned(),
             go::format_bytes(status.db_size),
             (status.leader == header.member_id).to_string(),
             status.is_learner.to_string(),
@@ -115,7 +117,7 @@ pub(crate) fn print_status(
         writer.field("Endpoint", "", &endpoint[..]);
         writer.object("Status", |writer| {
             writer.header(header);
-            writer.field("version", "Version", VERSION);
+            writer.field("version", "Version", ETCD_VERSION);
             writer.field("dbSize", "DBSize", status.db_size);
             writer.field("leader", "Leader", status.leader);
             writer.field("", "IsLearner", status.is_learner);
@@ -127,9 +129,9 @@ pub(crate) fn print_status(
             writer.field("dbSizeInUse", "", status.db_size_in_use);
             writer.field("isLearner", "", status.is_learner);
         });
-        writer.line(&format!("\"Errors\" : [{}]", status.errors.join(" ")));
+        writer.push_fields_line(&format!("\"Errors\" : [{}]", status.errors.join(" ")));
         writer.field("", "Endpoint", &endpoint[..]);
-        writer.line("");
+        writer.push_fields_line("");
     })
 }
 
@@ -137,7 +139,7 @@ pub(crate) fn print_hash_kv(
     format: Format,
     all: &[HashKvRow],
     out: &mut Output,
-) -> Result<(), Stop> {
+) -> Result<(), StopReason> {
     let cells = |row: &HashKvRow| vec![row.endpoint.clone(), row.hash.to_string()];
     let heading = ["endpoint", "hash"];
     print_rows(format, out, all, &heading, cells, |writer, row| {
@@ -148,15 +150,15 @@ pub(crate) fn print_hash_kv(
             writer.field("hash", "Hash", row.hash);
             writer.field("compact_revision", "", row.compact_revision);
         });
-        writer.line("");
+        writer.push_fields_line("");
     })
 }
 
 pub(crate) fn print_snapshot_status(
     format: Format,
-    file: &SavedFile,
+    file: &SnapshotFile,
     out: &mut Output,
-) -> Result<(), Stop> {
+) -> Result<(), StopReason> {
     let cells = vec![
         format!("{:x}", file.hash),
         file.revision.to_string(),
@@ -165,7 +167,7 @@ pub(crate) fn print_snapshot_status(
     ];
     if format == Format::Table {
         let heading = ["hash", "revision", "total keys", "total size"];
-        out.print(Stream::Out, &table::render(&heading, &[cells]));
+        out.print(Stream::Out, &table::render_wrapped(&heading, &[cells]));
         return Ok(());
     }
     print(format, out, &(cells.join(", ") + "\n"), |writer| {

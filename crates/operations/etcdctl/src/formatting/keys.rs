@@ -1,6 +1,6 @@
 //! Prints the responses to `get`, `put`, `del` and `txn`.
 
-use crate::output::Stop;
+use crate::output::StopReason;
 use crate::printer::{Printer, Subcommand};
 use crate::writer::ResponseWriter;
 use quorum_cluster::Header;
@@ -27,11 +27,15 @@ impl Printer {
     }
 
     /// Prints the response to `get`, `put` or `del`.
-    pub fn print_keys(&mut self, header: &Header, body: &ResponseBody) -> Result<(), Stop> {
+    pub fn print_get_put_del(
+        &mut self,
+        header: &Header,
+        body: &ResponseBody,
+    ) -> Result<(), StopReason> {
         let text = self.format_simple(body);
         self.print(&text, |writer| {
             writer.header(header);
-            write_body(writer, body);
+            write_kv_response_fields(writer, body);
         })
     }
 
@@ -50,7 +54,7 @@ impl Printer {
             .fold(first, |text, kv| text + &self.format_kv(kv))
     }
 
-    pub fn print_txn(&mut self, header: &Header, txn: &TxnResponse) -> Result<(), Stop> {
+    pub fn print_txn(&mut self, header: &Header, txn: &TxnResponse) -> Result<(), StopReason> {
         let outcome = if txn.succeeded { "SUCCESS" } else { "FAILURE" };
         let mut text = format!("{outcome}\n");
         for response in &txn.responses {
@@ -74,7 +78,7 @@ impl Printer {
                 writer.object("Response", |writer| {
                     writer.object(name, |writer| {
                         writer.header(&header);
-                        write_body(writer, &response.body);
+                        write_kv_response_fields(writer, &response.body);
                     });
                 });
             });
@@ -82,7 +86,7 @@ impl Printer {
     }
 }
 
-fn write_body(writer: &mut ResponseWriter, body: &ResponseBody) {
+fn write_kv_response_fields(writer: &mut ResponseWriter, body: &ResponseBody) {
     match body {
         ResponseBody::Range(range) => {
             writer.list("kvs", &range.kvs, |writer, kv| writer.key_value("", kv));

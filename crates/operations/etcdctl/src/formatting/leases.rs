@@ -1,6 +1,6 @@
 //! Prints the responses to `lease` commands.
 
-use crate::output::Stop;
+use crate::output::StopReason;
 use crate::printer::{Printer, Subcommand};
 use base64ct::{Base64, Encoding};
 use bytes::Bytes;
@@ -9,7 +9,7 @@ use quorum_kv::{Lease, LeaseId};
 use serde_json::json;
 
 impl Printer {
-    pub fn print_lease_grant(&mut self, header: &Header, lease: &Lease) -> Result<(), Stop> {
+    pub fn print_lease_grant(&mut self, header: &Header, lease: &Lease) -> Result<(), StopReason> {
         let text = format!("lease {} granted with TTL({}s)\n", lease.id, lease.ttl);
         self.print(&text, |writer| {
             writer.header_fields(header);
@@ -19,7 +19,12 @@ impl Printer {
         })
     }
 
-    pub fn print_keep_alive(&mut self, header: &Header, id: LeaseId, ttl: i64) -> Result<(), Stop> {
+    pub fn print_keep_alive(
+        &mut self,
+        header: &Header,
+        id: LeaseId,
+        ttl: i64,
+    ) -> Result<(), StopReason> {
         let text = format!("lease {id} keepalived with TTL({ttl})\n");
         self.print(&text, |writer| {
             writer.header_fields(header);
@@ -35,9 +40,9 @@ impl Printer {
         ttl: i64,
         granted: i64,
         keys: &[Bytes],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StopReason> {
         let attached = match self.subcommand {
-            Subcommand::LeaseQuery { show_keys: true } => {
+            Subcommand::LeaseReadOrRenew { show_keys: true } => {
                 let keys = keys.iter().map(|key| String::from_utf8_lossy(key));
                 let keys = keys.collect::<Vec<_>>().join(" ");
                 format!(", attached keys([{keys}])")
@@ -53,14 +58,15 @@ impl Printer {
             writer.force_field("id", "ID", id.0);
             writer.force_field("ttl", "TTL", ttl);
             writer.force_field("granted-ttl", "GrantedTTL", granted);
-            keys.iter().for_each(|key| writer.bytes("", "Key", key));
+            keys.iter()
+                .for_each(|key| writer.bytes_field("", "Key", key));
             let keys = keys.iter().map(|key| Base64::encode_string(key));
             let keys: Vec<String> = keys.collect();
             writer.force_field("keys", "", Some(keys).filter(|keys| !keys.is_empty()));
         })
     }
 
-    pub fn print_leases(&mut self, header: &Header, ids: &[LeaseId]) -> Result<(), Stop> {
+    pub fn print_leases(&mut self, header: &Header, ids: &[LeaseId]) -> Result<(), StopReason> {
         let lines: String = ids.iter().map(|id| format!("{id}\n")).collect();
         let text = format!("found {} leases\n{lines}", ids.len());
         self.print(&text, |writer| {

@@ -3,7 +3,7 @@
 use super::simulate_panic;
 use crate::go;
 use crate::json::to_go_json;
-use crate::output::{Format, Stop, Stream};
+use crate::output::{Format, StopReason, Stream};
 use crate::printer::{Printer, Subcommand};
 use crate::table;
 use crate::writer::ResponseWriter;
@@ -12,12 +12,12 @@ use quorum_kv::{AlarmMember, AlarmType};
 use serde_json::{Value, json};
 
 impl Printer {
-    pub fn print_members(
+    pub fn print_member_response(
         &mut self,
         header: &Header,
         member: Option<&MemberInfo>,
         members: &[MemberInfo],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StopReason> {
         let cluster = header.cluster_id;
         let text = match (&self.subcommand, member) {
             (Subcommand::MemberList, _) => return self.print_member_list(header, members),
@@ -53,9 +53,13 @@ impl Printer {
         })
     }
 
-    fn print_member_list(&mut self, header: &Header, members: &[MemberInfo]) -> Result<(), Stop> {
+    fn print_member_list(
+        &mut self,
+        header: &Header,
+        members: &[MemberInfo],
+    ) -> Result<(), StopReason> {
         if self.format == Format::Json && self.hex {
-            self.out.line(&hex_member_list_json(header, members));
+            self.out.println(&hex_member_list_json(header, members));
             return Ok(());
         }
         let cells = |member: &MemberInfo| {
@@ -81,7 +85,8 @@ impl Printer {
                 "Client Addrs",
                 "Is Learner",
             ];
-            self.out.print(Stream::Out, &table::render(&HEADING, &rows));
+            self.out
+                .print(Stream::Out, &table::render_wrapped(&HEADING, &rows));
             return Ok(());
         }
         let text: String = rows.iter().map(|row| row.join(", ") + "\n").collect();
@@ -91,7 +96,7 @@ impl Printer {
         })
     }
 
-    pub fn print_move_leader(&mut self, from: u64, to: u64) -> Result<(), Stop> {
+    pub fn print_move_leader(&mut self, from: u64, to: u64) -> Result<(), StopReason> {
         self.reject_fields_format()?;
         let target = match self.subcommand {
             Subcommand::MoveLeader { target, .. } => target,
@@ -106,7 +111,7 @@ impl Printer {
         &mut self,
         header: Option<&Header>,
         alarms: &[AlarmMember],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StopReason> {
         if header.is_none() && self.format == Format::Fields {
             return simulate_panic("disarmed alarms");
         }
@@ -125,7 +130,7 @@ impl Printer {
             writer.list("alarms", alarms, |writer, alarm| {
                 writer.field("memberID", "MemberID", alarm.member);
                 writer.field("alarm", "", alarm.alarm as i64);
-                writer.line(&format!("\"AlarmType\" : {}\n", name(alarm)));
+                writer.push_fields_line(&format!("\"AlarmType\" : {}\n", name(alarm)));
             });
         })
     }
@@ -155,7 +160,7 @@ fn write_member(writer: &mut ResponseWriter, member: &MemberInfo) {
         writer.field("", "ClientURL", &url[..]);
     }
     writer.field("isLearner", "IsLearner", member.is_learner);
-    writer.line("");
+    writer.push_fields_line("");
 }
 
 /// Formats `member list --hex` as JSON. etcdctl has separate code for this case, so the field names differ.

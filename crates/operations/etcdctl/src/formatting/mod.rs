@@ -15,9 +15,9 @@ pub(super) use endpoints::{print_hash_kv, print_health, print_snapshot_status, p
 pub(super) use members::format_join_env;
 pub(super) use watches::commands_for_events;
 
-use super::output::{Format, Output, Stop, Stream, exit, fail};
+use super::output::{Format, Output, StopReason, Stream, exit, fail};
 use super::printer::Printer;
-use super::version::VERSION;
+use super::version::ETCD_VERSION;
 use super::writer::ResponseWriter;
 
 /// Prints a response: `text` in the `simple` format, or the values that `fill` writes in `json` and `fields`.
@@ -26,7 +26,7 @@ fn print(
     out: &mut Output,
     text: &str,
     fill: impl FnOnce(&mut ResponseWriter),
-) -> Result<(), Stop> {
+) -> Result<(), StopReason> {
     match format {
         Format::Simple => out.print(Stream::Out, text),
         Format::Json | Format::Fields => {
@@ -41,12 +41,16 @@ fn print(
 
 impl Printer {
     /// Prints a response: `text` in the `simple` format, or the values that `fill` writes in `json` and `fields`.
-    fn print(&mut self, text: &str, fill: impl FnOnce(&mut ResponseWriter)) -> Result<(), Stop> {
+    fn print(
+        &mut self,
+        text: &str,
+        fill: impl FnOnce(&mut ResponseWriter),
+    ) -> Result<(), StopReason> {
         print(self.format, &mut self.out, text, fill)
     }
 
     /// Fails if the output format is `fields`. Used for responses that etcdctl prints only as `simple` or `json`.
-    fn reject_fields_format(&self) -> Result<(), Stop> {
+    fn reject_fields_format(&self) -> Result<(), StopReason> {
         match self.format {
             Format::Fields => fail_unsupported(Format::Fields),
             _ => Ok(()),
@@ -54,12 +58,12 @@ impl Printer {
     }
 }
 
-fn fail_unsupported(format: Format) -> Result<(), Stop> {
+fn fail_unsupported(format: Format) -> Result<(), StopReason> {
     let why = format!("{} not supported as output format", format.name());
     fail(exit::BAD_FEATURE, why)
 }
 
-fn simulate_panic(subject: &str) -> Result<(), Stop> {
-    let why = format!("etcdctl {VERSION} cannot print {subject} in this format");
+fn simulate_panic(subject: &str) -> Result<(), StopReason> {
+    let why = format!("etcdctl {ETCD_VERSION} cannot print {subject} in this format");
     fail(2, why)
 }

@@ -1,14 +1,18 @@
 //! Prints watch events, and builds the command that `etcdctl watch KEY -- CMD` runs for each event.
 
 use crate::go;
-use crate::output::Stop;
+use crate::output::StopReason;
 use crate::printer::{ChildCommand, Printer};
 use quorum_cluster::{Header, WatchResponse};
 use quorum_kv::{Event, EventType};
 use serde_json::{Value, json};
 
 impl Printer {
-    pub fn print_watch(&mut self, header: &Header, watch: &WatchResponse) -> Result<(), Stop> {
+    pub fn print_watch(
+        &mut self,
+        header: &Header,
+        watch: &WatchResponse,
+    ) -> Result<(), StopReason> {
         // If a watch is rejected or lost, etcd's client passes on only the reason, without a header.
         let refused = watch.canceled.is_some() && watch.compact_revision == 0;
         let header = if refused { &Header::default() } else { header };
@@ -22,7 +26,7 @@ impl Printer {
             writer.object("Header", |writer| writer.header_fields(header));
             writer.force_field("Events", "", (!refused).then(|| json!([])));
             writer.list("Events", &watch.events, |writer, event| {
-                writer.line(&format!("\"Type\" : {}", event_type_name(event.kind)));
+                writer.push_fields_line(&format!("\"Type\" : {}", event_type_name(event.kind)));
                 writer.field("type", "", event.kind as i64);
                 // Reserve the position of `kv`: it comes before `prev_kv` in `json`, but after it in `fields`.
                 writer.force_field("kv", "", Value::Null);

@@ -5,7 +5,7 @@ mod parse;
 mod print;
 
 pub(crate) use parse::KubectlArgs;
-pub use parse::read_kubectl;
+pub use parse::parse_kubectl_command;
 
 use quorum_cluster::kubernetes::pod_number;
 

@@ -19,7 +19,7 @@ pub(crate) struct KubectlArgs {
 ///
 /// # Errors
 /// Returns a message for the user if the arguments are invalid or not supported.
-pub fn read_kubectl(args: &[String]) -> Result<Kubectl, String> {
+pub fn parse_kubectl_command(args: &[String]) -> Result<Kubectl, String> {
     KubectlArgs::parse(args).map(|parsed| parsed.command)
 }
 

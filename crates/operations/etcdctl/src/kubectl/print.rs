@@ -1,7 +1,7 @@
 //! Prints the output of `kubectl`. Columns whose data isn't simulated, such as `AGE`, are omitted.
 
 use super::KubectlArgs;
-use crate::output::{Output, Stop, exit};
+use crate::output::{Output, StopReason, exit};
 use quorum_cluster::kubernetes::{Kubectl, Objects, Resource, pod_name};
 use quorum_cluster::{
     CallResponse, ClientError, ClientId, ProgramError, ProgramEvent, ProgramExit,
@@ -13,14 +13,16 @@ type Row = Vec<String>;
 impl KubectlArgs {
     /// Prints the output for one event of the running `kubectl` command, such as a response. Returns `Ok` while the
     /// command is still running, and `Err(Stop)` once it has ended, whether or not it succeeded.
-    pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
+    pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), StopReason> {
         let error = match event {
             ProgramEvent::Answered { answer, .. } => match self.print_response(answer, out) {
                 Ok(()) => return Ok(()),
                 Err(error) => error,
             },
-            ProgramEvent::Ended(ProgramExit::Done) => return Err(Stop::Exit(0)),
-            ProgramEvent::Ended(ProgramExit::Interrupted) => return Err(Stop::Exit(exit::KILLED)),
+            ProgramEvent::Ended(ProgramExit::Done) => return Err(StopReason::Exit(0)),
+            ProgramEvent::Ended(ProgramExit::Interrupted) => {
+                return Err(StopReason::Exit(exit::KILLED));
+            }
             ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Call(error))) => {
                 format_error(*error)
             }
@@ -29,8 +31,8 @@ impl KubectlArgs {
             }
             _ => return Ok(()),
         };
-        out.error(&error);
-        Err(Stop::Exit(exit::ERROR))
+        out.eprintln(&error);
+        Err(StopReason::Exit(exit::ERROR))
     }
 
     fn print_response(&self, reply: &CallResponse, out: &mut Output) -> Result<(), String> {
@@ -44,10 +46,10 @@ impl KubectlArgs {
                 if result.deleted == 0 {
                     return Err(not_found_error("pods", name));
                 }
-                out.line(&format!("pod \"{name}\" deleted"));
+                out.println(&format!("pod \"{name}\" deleted"));
             }
             (_, Some(ResponseBody::Txn(txn))) if txn.succeeded => {
-                out.line("deployment.apps/shop scaled");
+                out.println("deployment.apps/shop scaled");
             }
             _ => return Err(not_found_error("deployments.apps", "shop")),
         }
@@ -76,8 +78,8 @@ impl KubectlArgs {
         match &self.object_name {
             _ if !rows.is_empty() => print_table(heading, &rows, out),
             Some(name) => return Err(not_found_error(kind, name)),
-            None if resource == Resource::Nodes => out.error("No resources found"),
-            None => out.error("No resources found in default namespace."),
+            None if resource == Resource::Nodes => out.eprintln("No resources found"),
+            None => out.eprintln("No resources found in default namespace."),
         }
         Ok(())
     }
@@ -139,6 +141,6 @@ fn print_table(heading: &[&str], rows: &[Row], out: &mut Output) {
     let width = |column: usize| all().map(|row| row[column].len()).max().unwrap_or(0);
     for row in all() {
         let cell = |column: usize| format!("{:1$}   ", row[column], width(column));
-        out.line((0..heading.len()).map(cell).collect::<String>().trim_end());
+        out.println((0..heading.len()).map(cell).collect::<String>().trim_end());
     }
 }

@@ -21,7 +21,7 @@ pub(crate) struct Printer {
     pub pending_spawns: Vec<ChildCommand>,
     /// Requests that `watch -i` has already read from standard input, to be sent as soon as the simulated client
     /// starts.
-    pub initial_inputs: Vec<Input>,
+    pub initial_watch_requests: Vec<Input>,
     /// The snapshot that `snapshot save` has received: the file path, the contents, and the sending member's ID.
     pub received_snapshot: Option<(String, Bytes, u64)>,
 }
@@ -58,14 +58,17 @@ pub(crate) enum Subcommand {
     /// `lease revoke`, with the ID of the lease to revoke.
     LeaseRevoke(LeaseId),
     /// `lease timetolive`, `lease list` or `lease keep-alive --once`.
-    LeaseQuery { show_keys: bool },
+    LeaseReadOrRenew { show_keys: bool },
     /// `lease keep-alive` without `--once`.
     KeepAlive,
     /// `lock`, with the child command to run while the lock is held.
     Lock { command: Vec<String>, held: bool },
     /// `elect`. `listen` is the `--listen` flag. `held` is set once the leader's key has been printed; without
     /// `--listen`, that means this client has won the election.
-    Elect { listen: bool, held: bool },
+    Elect {
+        listen: bool,
+        has_printed_leader: bool,
+    },
     /// `endpoint health`, with the endpoints as the user typed them.
     Health {
         endpoints: Vec<String>,
@@ -108,7 +111,10 @@ pub(crate) enum Subcommand {
     /// The `user list` command.
     UserList,
     /// `user get --detail`. `roles` is a stack of the roles still to print.
-    UserDetail { name: String, roles: Vec<String> },
+    UserDetail {
+        name: String,
+        pending_roles: Vec<String>,
+    },
     /// `role get`, with the role's name.
     RoleGet(String),
     /// The `role list` command.

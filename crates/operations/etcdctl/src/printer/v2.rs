@@ -55,7 +55,7 @@ pub(crate) enum V2Subcommand {
 pub(crate) struct HealthProgress {
     pub members: Vec<MemberInfo>,
     /// The index of the member to check next.
-    pub next_index: usize,
+    pub next_member_index: usize,
     pub healthy_count: usize,
 }
 

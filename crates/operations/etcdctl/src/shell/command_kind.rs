@@ -11,18 +11,18 @@ pub(super) enum CommandKind {
     For(String, Vec<String>, CommandList),
     /// A subshell: its commands, and its initial environment if it is an `sh -c`. The environment is `None` for
     /// `( … )`, which inherits all variables.
-    Subshell(CommandList, Option<ChildEnvironment>),
+    Subshell(CommandList, Option<ChildShellEnv>),
 }
 
 /// The initial variables of an `sh -c` child shell: the exported ones, plus the assignments that precede `sh`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct ChildEnvironment {
+pub(super) struct ChildShellEnv {
     /// Whether the exported variables are dropped, as under `sudo`.
     pub clean_env: bool,
     /// The `NAME=value` words that precede `sh`.
     pub assignments: Vec<String>,
     /// The values of `$0`, `$1` and so on.
-    pub args: Vec<String>,
+    pub positional_params: Vec<String>,
 }
 
 impl CommandKind {

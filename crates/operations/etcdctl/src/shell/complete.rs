@@ -1,6 +1,6 @@
 //! Tab completion for the last word of a command line.
 
-use super::containers::{ENGINES, exec_args};
+use super::containers::{CONTAINER_CLIS, exec_args};
 use super::programs::PROGRAMS;
 use crate::cobra::find_command;
 use crate::command::all_flags;
@@ -21,7 +21,7 @@ pub struct Completion {
 
 impl Completion {
     /// Returns the longest common prefix of the candidates.
-    pub fn common(&self) -> &str {
+    pub fn common_prefix(&self) -> &str {
         let Some((first, others)) = self.words.split_first() else {
             return "";
         };
@@ -40,7 +40,8 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     let from = line.len() - last.len();
     let mut before: Vec<String> = line[..from].split_whitespace().map(str::to_owned).collect();
     before.drain(..super::count_assignments(&before));
-    let is_engine = |words: &[String]| matches!(words, [name, ..] if ENGINES.contains(&&name[..]));
+    let is_engine =
+        |words: &[String]| matches!(words, [name, ..] if CONTAINER_CLIS.contains(&&name[..]));
     if is_engine(&before)
         && exec_args(&before[1..]).is_some()
         && let Some(inner) = before.iter().position(|word| word == "etcdctl")
@@ -111,8 +112,8 @@ mod tests {
             assert_eq!(found.from, from, "{line}");
             assert_eq!(found.words, words, "{line}");
         }
-        assert_eq!(complete("etcdctl get f", &keys).common(), "foo");
-        assert_eq!(complete("etcdctl e", &keys).common(), "e");
-        assert_eq!(complete("etcdctl zzz", &[]).common(), "");
+        assert_eq!(complete("etcdctl get f", &keys).common_prefix(), "foo");
+        assert_eq!(complete("etcdctl e", &keys).common_prefix(), "e");
+        assert_eq!(complete("etcdctl zzz", &[]).common_prefix(), "");
     }
 }

@@ -1,13 +1,14 @@
 //! The `ps` and `exec` subcommands of `docker` and `crictl`, which runbooks use to run commands in etcd's container.
 
 use crate::env::{CONTAINER_ENV_VAR, Env};
-use crate::version::VERSION;
+use crate::version::ETCD_VERSION;
 use quorum_cluster::Member;
 use quorum_raft::NodeId;
 use quorum_shell::options::OptionSpec;
 
 /// The names of the supported container CLIs.
-pub(super) const ENGINES: [&str; 5] = ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
+pub(super) const CONTAINER_CLIS: [&str; 5] =
+    ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
 
 const EXEC_OPTIONS: OptionSpec = OptionSpec {
     flags: "itTs",
@@ -177,7 +178,7 @@ pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String,
         } else {
             member.name()
         };
-        let image = format!("etcd:{VERSION}");
+        let image = format!("etcd:{ETCD_VERSION}");
         line(&container_id(member), &image, state, &name)
     });
     Ok(header.into_iter().chain(row).collect())

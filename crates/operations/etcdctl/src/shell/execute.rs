@@ -1,20 +1,20 @@
 //! Executes one expanded shell command: a built-in, a utility, a `for` loop or a subshell.
 
 use super::command_kind::CommandKind;
-use super::containers::{self, ENGINES};
+use super::containers::{self, CONTAINER_CLIS};
 use super::date::date;
+use super::effects::ProcessEffects;
 use super::expanded_command::ExpandedCommand;
 use super::files::{self, FILE_UTILITIES};
 use super::interpreter::{Scope, ScopeStep};
 use super::pipe::Pipe;
 use super::process::Process;
 use super::programs::{self, HELP, PROGRAMS, echo};
-use super::reaction::Reaction;
 use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job};
 use super::{assignments, count_assignments, parse_assignment};
 use crate::certificates;
 use crate::env::Env;
-use crate::etcd_flags::{self, EtcdCommand, Exit};
+use crate::etcd_flags::{self, EtcdCommand, ExitError};
 use crate::output::{Output, Stream};
 use crate::v3;
 use quorum_cluster::DataChange;
@@ -27,7 +27,7 @@ impl Shell {
         mut first: ExpandedCommand,
         mut filters: Vec<ExpandedCommand>,
     ) -> Option<LineResult> {
-        let (streams, outer) = (first.streams, self.effective_streams());
+        let (streams, outer) = (first.redirections, self.effective_streams());
         let input = first.stdin.take();
         if first.kind.is_compound() && input.is_some() {
             // The first inner command that reads standard input consumes all of it.
@@ -40,7 +40,7 @@ impl Shell {
                 let steps = [ScopeStep::ForLoop(name, values.into(), body)].into();
                 return self.push_scope(Scope {
                     steps,
-                    streams,
+                    redirections: streams,
                     ..Scope::default()
                 });
             }
@@ -51,12 +51,12 @@ impl Shell {
                     for (name, value) in assignments(&child.assignments) {
                         self.env.export(name, value);
                     }
-                    for (index, value) in child.args.iter().enumerate() {
+                    for (index, value) in child.positional_params.iter().enumerate() {
                         self.env.assign(&index.to_string(), value);
                     }
                 }
                 return self.push_scope(Scope {
-                    streams,
+                    redirections: streams,
                     saved_variables: variables,
                     ..Scope::from_list(&list)
                 });
@@ -72,7 +72,7 @@ impl Shell {
             return match programs::xargs_commands(&words[1..], &input) {
                 Ok(commands) => self.push_scope(Scope {
                     steps: [ScopeStep::Xargs(commands, None)].into(),
-                    streams,
+                    redirections: streams,
                     ..Scope::default()
                 }),
                 Err(why) => Some(self.fail_unsupported(&why, 1)),
@@ -136,7 +136,7 @@ impl Shell {
         clean_env: bool,
         input: &str,
         open: bool,
-    ) -> Result<LineResult, Exit> {
+    ) -> Result<LineResult, ExitError> {
         let failed = |why: String| (1, why);
         let (assigned, words) = words.split_at(count_assignments(&words));
         let [program, args @ ..] = words else {
@@ -148,7 +148,7 @@ impl Shell {
         if let Some((tool, spec)) = FILE_UTILITIES.iter().find(|(tool, _)| tool == program) {
             let (output, code, changes) =
                 files::run(tool, spec, args, &mut self.env).map_err(failed)?;
-            return Ok(self.finish_with_changes(output, code, changes));
+            return Ok(self.finish_with_data_changes(output, code, changes));
         }
         let mut out = Output::default();
         match program.as_str() {
@@ -157,7 +157,7 @@ impl Shell {
                 let (process, reaction) = Process::start(words.to_vec(), env, input, open);
                 return Ok(match reaction.exit {
                     Some(code) if reaction.changes.is_empty() => {
-                        self.record_reaction(&reaction);
+                        self.record_effects(&reaction);
                         LineResult::Done(reaction.output, code)
                     }
                     _ => LineResult::Begun(Box::new(process), reaction),
@@ -168,16 +168,16 @@ impl Shell {
                     EtcdCommand::Start(machine, launch, ignored) => {
                         if !ignored.is_empty() {
                             let ignored = ignored.join(", --");
-                            out.error(&format!("ignored by the simulator: --{ignored}"));
+                            out.eprintln(&format!("ignored by the simulator: --{ignored}"));
                         }
-                        let reaction = Reaction {
+                        let reaction = ProcessEffects {
                             output: out,
                             launch: Some((machine, launch)),
-                            ..Reaction::default()
+                            ..ProcessEffects::default()
                         };
-                        return Ok(exit_after_reaction(reaction, 0));
+                        return Ok(exit_with_effects(reaction, 0));
                     }
-                    EtcdCommand::Print(text) => out.line(&text),
+                    EtcdCommand::Print(text) => out.println(&text),
                 }
             }
             "tee" => {
@@ -188,11 +188,11 @@ impl Shell {
                     if path.starts_with('-') {
                         return Err((1, format!("tee: this console does not support {path}")));
                     }
-                    match self.env.write_error(path) {
+                    match self.env.unwritable_reason(path) {
                         _ if path == "/dev/null" => {}
                         None => self.env.write_file(path, input, appends),
                         Some(why) => {
-                            out.error(&format!("tee: {path}: {why}"));
+                            out.eprintln(&format!("tee: {path}: {why}"));
                             code = 1;
                         }
                     }
@@ -202,12 +202,12 @@ impl Shell {
             "kubeadm" => {
                 let changes =
                     certificates::run_kubeadm(args, &self.env, &mut out).map_err(failed)?;
-                return Ok(self.finish_with_changes(out, 0, changes));
+                return Ok(self.finish_with_data_changes(out, 0, changes));
             }
             "sleep" => {
-                let reaction = Reaction {
+                let reaction = ProcessEffects {
                     sleeps: Some(programs::parse_sleep_us(args).map_err(failed)?),
-                    ..Reaction::default()
+                    ..ProcessEffects::default()
                 };
                 // The caller ends the process once the time has elapsed.
                 return Ok(LineResult::Begun(Box::default(), reaction));
@@ -220,9 +220,9 @@ impl Shell {
                 let env = self.child_env(clean_env, assigned);
                 let why = "date: not available in a command started by another command";
                 let now = env.time_of_day().ok_or_else(|| failed(why.to_owned()))?;
-                out.line(&date(args, now, env.getenv("TZ")).map_err(failed)?);
+                out.println(&date(args, now, env.getenv("TZ")).map_err(failed)?);
             }
-            engine if ENGINES.contains(&engine) => {
+            engine if CONTAINER_CLIS.contains(&engine) => {
                 let listed = containers::run_ps(engine, args, &self.env).map_err(failed)?;
                 out.print(Stream::Out, &listed);
             }
@@ -230,24 +230,24 @@ impl Shell {
             "printf" => out.print(Stream::Out, &programs::printf(args).map_err(failed)?),
             "seq" => {
                 let numbers = programs::seq(args).map_err(failed)?.take(MAX_WORDS);
-                numbers.for_each(|number| out.line(&number.to_string()));
+                numbers.for_each(|number| out.println(&number.to_string()));
             }
             "export" => self.export(args, &mut out),
             "env" => {
                 for (name, value) in self.env.exported_vars() {
-                    out.line(&format!("{name}={value}"));
+                    out.println(&format!("{name}={value}"));
                 }
             }
             "unset" => args.iter().for_each(|name| self.env.unset(name)),
             "clear" => return Ok(LineResult::Clear),
             "history" => {
                 for (index, line) in self.history.iter().enumerate() {
-                    out.line(&format!("{:5}  {line}", index + 1));
+                    out.println(&format!("{:5}  {line}", index + 1));
                 }
             }
             "true" | ":" => {}
             "false" => return Ok(self.finish(out, 1)),
-            "help" => out.line(HELP),
+            "help" => out.println(HELP),
             other => {
                 let mut commands = v3::ROOT.subcommands.iter();
                 let advice = match commands.any(|command| command.name() == other) {
@@ -267,7 +267,7 @@ impl Shell {
 
     /// Ends a command with `output` and the exit status `code`. If the command changes members' data directories or
     /// certificates, the result carries these `changes` for the shell's caller to apply.
-    fn finish_with_changes(
+    fn finish_with_data_changes(
         &mut self,
         output: Output,
         code: u8,
@@ -276,19 +276,19 @@ impl Shell {
         if changes.is_empty() {
             return self.finish(output, code);
         }
-        let reaction = Reaction {
+        let reaction = ProcessEffects {
             output,
             changes,
-            ..Reaction::default()
+            ..ProcessEffects::default()
         };
-        exit_after_reaction(reaction, code)
+        exit_with_effects(reaction, code)
     }
 
     fn export(&mut self, args: &[String], out: &mut Output) {
         if args.is_empty() {
             for (name, value) in self.env.exported_vars() {
                 let value = value.replace('\'', "'\\''");
-                out.line(&format!("export {name}='{value}'"));
+                out.println(&format!("export {name}='{value}'"));
             }
         }
         for arg in args {
@@ -305,7 +305,7 @@ impl Shell {
 
 /// Returns the result for a command that has already exited with `code`, but whose output and side effects (`reaction`)
 /// the shell's caller must still apply.
-fn exit_after_reaction(reaction: Reaction, code: u8) -> LineResult {
-    let (process, exit) = (Box::new(Process::ended(code)), Some(code));
-    LineResult::Begun(process, Reaction { exit, ..reaction })
+fn exit_with_effects(reaction: ProcessEffects, code: u8) -> LineResult {
+    let (process, exit) = (Box::new(Process::already_exited(code)), Some(code));
+    LineResult::Begun(process, ProcessEffects { exit, ..reaction })
 }

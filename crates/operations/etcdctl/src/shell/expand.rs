@@ -14,7 +14,7 @@ pub(super) enum ExpandError {
     /// An unsupported parameter, a bad redirection or too many words, with the error message.
     Invalid(String),
     /// The command inside a wrapper such as `docker exec` cannot be run, with the error message.
-    CannotRun(String),
+    WrappedCommandFailed(String),
 }
 
 pub(super) struct Expander<'a> {

@@ -2,7 +2,7 @@
 
 use super::command_kind::CommandKind;
 use super::expand::{ExpandError, Expander};
-use super::streams::{Sink, Streams};
+use super::streams::{Redirections, Sink};
 use super::wrappers::strip_wrappers;
 use crate::env::Env;
 use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
@@ -12,7 +12,7 @@ use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
 pub(super) struct ExpandedCommand {
     pub kind: CommandKind,
     /// The destinations of stdout and stderr after redirections such as `2>&1`. For `> FILE`, see `output_file`.
-    pub streams: Streams,
+    pub redirections: Redirections,
     /// The target of `> FILE`, and whether to append to it (`>>`).
     pub output_file: Option<(String, bool)>,
     /// The contents of standard input, if it is redirected or piped.
@@ -31,7 +31,7 @@ pub(super) fn expand_command(
         ShellCommandKind::Simple(words) => {
             let words = expander.expand_words(words)?;
             word_count = words.len();
-            strip_wrappers(words, expander.env).map_err(ExpandError::CannotRun)?
+            strip_wrappers(words, expander.env).map_err(ExpandError::WrappedCommandFailed)?
         }
         ShellCommandKind::For(name, words, body) => {
             CommandKind::For(name.clone(), expander.expand_words(words)?, body.clone())
@@ -50,7 +50,7 @@ pub(super) fn expand_command(
     };
     let mut expanded = ExpandedCommand {
         kind,
-        streams: Streams::default(),
+        redirections: Redirections::default(),
         output_file: None,
         stdin: None,
         text,
@@ -67,7 +67,7 @@ impl ExpandedCommand {
         redirect: &Redirect,
         expander: &mut Expander<'_>,
     ) -> Result<(), ExpandError> {
-        let Streams { out, err } = &mut self.streams;
+        let Redirections { out, err } = &mut self.redirections;
         match redirect {
             Redirect::HereDoc(text) => self.stdin = Some(expander.expand_unsplit(text)?),
             Redirect::Input(file) => {
@@ -90,7 +90,7 @@ impl ExpandedCommand {
                     *if *fd == 2 { err } else { out } = to;
                     return Ok(());
                 }
-                let obstacle = expander.env.write_error(&path);
+                let obstacle = expander.env.unwritable_reason(&path);
                 let why = if *fd == 2 {
                     "stderr can go to a file only together with stdout: > FILE 2>&1".to_owned()
                 } else if *err == Sink::Stdout {

@@ -35,7 +35,7 @@ pub(super) fn run(
         options: &options,
         env,
         out: Output::default(),
-        changes: Vec::new(),
+        data_dir_changes: Vec::new(),
     };
     match (program, names) {
         ("ls", []) => tool.list(&["."]),
@@ -48,15 +48,15 @@ pub(super) fn run(
         ("cp" | "mv", [from @ .., to]) if !from.is_empty() => {
             from.iter().for_each(|from| tool.copy_or_move(from, to));
         }
-        ("cp" | "mv", _) => tool.out.error(&format!("usage: {program} FROM TO")),
-        _ => tool.out.error(&format!("usage: {program} NAME …")),
+        ("cp" | "mv", _) => tool.out.eprintln(&format!("usage: {program} FROM TO")),
+        _ => tool.out.eprintln(&format!("usage: {program} NAME …")),
     }
     let code = match tool.out.stream_text(Stream::Err).is_empty() {
         true => 0,
         false if program == "ls" => 2,
         false => 1,
     };
-    Ok((tool.out, code, tool.changes))
+    Ok((tool.out, code, tool.data_dir_changes))
 }
 
 /// One invocation of `ls`, `mkdir`, `cp`, `mv` or `rm`.
@@ -66,12 +66,12 @@ struct FileUtility<'a> {
     env: &'a mut Env,
     out: Output,
     /// The changes to members' data directories, for the caller to apply.
-    changes: Vec<DataChange>,
+    data_dir_changes: Vec<DataChange>,
 }
 
 impl FileUtility<'_> {
     fn print_error(&mut self, why: &str) {
-        self.out.error(&format!("{}: {why}", self.program));
+        self.out.eprintln(&format!("{}: {why}", self.program));
     }
 
     fn is_recursive(&self) -> bool {
@@ -90,12 +90,12 @@ impl FileUtility<'_> {
         }
         files.shared_sort();
         directories.shared_sort();
-        files.iter().for_each(|file| self.out.line(file));
+        files.iter().for_each(|file| self.out.println(file));
         let all = self.options.has('a');
         for (index, directory) in directories.iter().enumerate() {
             if names.len() > 1 {
                 let gap = if index + files.len() > 0 { "\n" } else { "" };
-                self.out.line(&format!("{gap}{directory}:"));
+                self.out.println(&format!("{gap}{directory}:"));
             }
             let path = absolute(directory);
             let inside = tree.keys().map(|other| split_parent(other));
@@ -103,13 +103,13 @@ impl FileUtility<'_> {
             let inside = inside.map(|(_, name)| name);
             let shown = [".", ".."].into_iter().chain(inside);
             let shown = shown.filter(|name| all || !name.starts_with('.'));
-            shown.for_each(|name| self.out.line(name));
+            shown.for_each(|name| self.out.println(name));
         }
     }
 
     fn make_directory(&mut self, name: &str) {
         let parents = self.options.has('p');
-        let why = match self.env.write_error(name.trim_end_matches('/')) {
+        let why = match self.env.unwritable_reason(name.trim_end_matches('/')) {
             _ if parents && self.env.is_directory(name) => return,
             _ if self.env.path_exists(name) => "File exists",
             Some(why) if !parents || why != NO_SUCH_FILE => why,
@@ -131,7 +131,7 @@ impl FileUtility<'_> {
                 let data = self.env.data_dirs_within(emptied.unwrap_or(&path));
                 self.env.remove_path(name);
                 let is_kept = data.is_empty() && self.env.path_exists(name);
-                self.changes
+                self.data_dir_changes
                     .extend(data.into_iter().map(DataChange::Remove));
                 if !is_kept {
                     return;
@@ -160,7 +160,7 @@ impl FileUtility<'_> {
         let obstacle = if to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
             Some("Not a directory")
         } else {
-            self.env.write_error(&target)
+            self.env.unwritable_reason(&target)
         };
         let why = if !self.env.path_exists(&source) {
             format!("cannot stat '{from}': {NO_SUCH_FILE}")
@@ -196,8 +196,8 @@ impl FileUtility<'_> {
                 from: from.clone(),
                 to,
             };
-            self.changes.push(DataChange::Copy(copy));
-            self.changes
+            self.data_dir_changes.push(DataChange::Copy(copy));
+            self.data_dir_changes
                 .extend(moves.then_some(DataChange::Remove(from)));
         }
         if copied && moves {

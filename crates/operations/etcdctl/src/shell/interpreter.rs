@@ -3,7 +3,7 @@
 use super::command_kind::CommandKind;
 use super::expand::{ExpandError, Expander};
 use super::expanded_command::{ExpandedCommand, expand_command};
-use super::streams::Streams;
+use super::streams::Redirections;
 use super::wrappers::strip_wrappers;
 use super::{EXIT_USAGE, JobCommand, LineResult, Shell};
 use crate::env::Variables;
@@ -25,7 +25,7 @@ pub(super) struct Scope {
     pub capture: Capture,
     pub output: String,
     /// The redirections that apply to all commands in the scope, as in `( … ) 2>&1`.
-    pub streams: Streams,
+    pub redirections: Redirections,
     /// The variables to restore when the scope ends; set for subshells and `$(…)`.
     pub saved_variables: Option<Variables>,
     /// The error message and exit status of the first command in this `$(…)` that the shell doesn't support. Always
@@ -88,8 +88,8 @@ impl Shell {
             };
             let Some(step) = scope.steps.pop_front() else {
                 if let Some((why, code)) = scope.unsupported_command.take() {
-                    self.abandon();
-                    out.error(&format!(
+                    self.abort_line();
+                    out.eprintln(&format!(
                         "skipped the rest of the line: a command in $(…) could not run ({why})"
                     ));
                     return self.finish(out, code);
@@ -185,7 +185,7 @@ impl Shell {
     /// is too deep, aborts the command line and returns the failure.
     pub(super) fn push_scope(&mut self, scope: Scope) -> Option<LineResult> {
         if self.scopes.len() >= MAX_SCOPE_DEPTH {
-            self.abandon();
+            self.abort_line();
             return Some(self.fail("commands are nested too deeply", EXIT_USAGE));
         }
         self.scopes.push(scope);
@@ -207,10 +207,10 @@ impl Shell {
     }
 
     /// Returns the combined redirections of the enclosing scopes, up to the innermost one that captures output.
-    pub(super) fn effective_streams(&self) -> Streams {
-        let mut streams = Streams::default();
+    pub(super) fn effective_streams(&self) -> Redirections {
+        let mut streams = Redirections::default();
         for scope in self.scopes.iter().rev() {
-            streams = streams.nested_in(scope.streams);
+            streams = streams.nested_in(scope.redirections);
             if scope.capture != Capture::Inherit {
                 break;
             }
@@ -254,7 +254,7 @@ impl Shell {
                 };
                 let command = ExpandedCommand {
                     kind,
-                    streams: Streams::default(),
+                    redirections: Redirections::default(),
                     output_file: None,
                     stdin: Some(String::new()),
                     text: typed.unwrap_or_default(),
@@ -298,7 +298,7 @@ impl Shell {
                 self.run_pipeline(commands, pipeline.background)
             }
             Err(ExpandError::Invalid(why)) => Some(self.fail(&why, 1)),
-            Err(ExpandError::CannotRun(why)) => Some(self.fail_unsupported(&why, 1)),
+            Err(ExpandError::WrappedCommandFailed(why)) => Some(self.fail_unsupported(&why, 1)),
             Err(ExpandError::NeedsSubstitution(list)) => {
                 self.scopes.last_mut()?.substitutions = values;
                 // `&&` and `||` are already evaluated; the exit status of the `$(…)` must not affect the retry.

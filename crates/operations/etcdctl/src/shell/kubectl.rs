@@ -3,7 +3,7 @@
 use crate::command::NextStep;
 use crate::env::Env;
 use crate::kubectl::KubectlArgs;
-use crate::output::{Output, Stop, exit};
+use crate::output::{Output, StopReason, exit};
 use crate::printer::{Printer, Subcommand};
 
 const HELP: &str = "\
@@ -11,20 +11,20 @@ kubectl get pods|nodes|deployments [NAME] [-o wide]
 kubectl scale deployment shop --replicas=N
 kubectl delete pod NAME";
 
-const NO_DEMO_ERROR: &str = "kubectl: the Kubernetes demo is not running. Select it under \"New cluster\", or add to your script: shop 3 workers 6 pods";
+const ERR_DEMO_NOT_RUNNING: &str = "kubectl: the Kubernetes demo is not running. Select it under \"New cluster\", or add to your script: shop 3 workers 6 pods";
 
 const EXEC_ONLY_ERROR: &str = "kubectl: Kubernetes itself is not simulated; you can only run commands in etcd's container: kubectl exec etcd-controlplane -- etcdctl …";
 
 /// Parses `kubectl`'s arguments. Returns the text to print at once (help or an error message), and the next step:
 /// starting a simulated client that executes the command, or exiting.
-pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, Stop>) {
+pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopReason>) {
     let mut out = Output::default();
     let is_help = |word: &String| ["help", "--help", "-h"].contains(&word.as_str());
     let parsed = match env.kubernetes_options() {
         None if env.is_control_plane() => Err(EXEC_ONLY_ERROR.to_owned()),
-        None => Err(NO_DEMO_ERROR.to_owned()),
+        None => Err(ERR_DEMO_NOT_RUNNING.to_owned()),
         Some(_) if args.is_empty() || args.iter().any(is_help) => {
-            out.line(HELP);
+            out.println(HELP);
             return (out, Ok(NextStep::Done));
         }
         Some(options) => match KubectlArgs::parse(args) {
@@ -41,8 +41,8 @@ pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, Stop>
             Ok(NextStep::RunClient(Box::new(program), Box::new(printer)))
         }
         Err(why) => {
-            out.error(&why);
-            Err(Stop::Exit(exit::ERROR))
+            out.eprintln(&why);
+            Err(StopReason::Exit(exit::ERROR))
         }
     };
     (out, step)

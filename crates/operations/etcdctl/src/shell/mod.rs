@@ -4,6 +4,7 @@ mod command_kind;
 mod complete;
 mod containers;
 mod date;
+mod effects;
 mod execute;
 mod expand;
 mod expanded_command;
@@ -16,14 +17,13 @@ mod lookalikes;
 mod pipe;
 mod process;
 mod programs;
-mod reaction;
 mod streams;
 mod wrappers;
 
 pub use complete::Completion;
+pub use effects::ProcessEffects;
 pub use job::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, job_line};
 pub use process::{Process, is_ready_or_ended, was_interrupted};
-pub use reaction::Reaction;
 
 use super::env::Env;
 use super::output::Output;
@@ -62,7 +62,7 @@ pub enum LineResult {
     /// A process has started. Holds the process, and its initial output and side effects. The caller must pass events
     /// and input to the process until it exits.
     #[doc(alias = "Started")]
-    Begun(Box<Process>, Reaction),
+    Begun(Box<Process>, ProcessEffects),
     /// The command is incomplete and continues on the next line.
     #[doc(alias = "Incomplete")]
     More,
@@ -83,7 +83,7 @@ impl Shell {
     }
 
     /// Returns the shell for a newly opened terminal, which keeps the history and the files but no variables.
-    pub fn reopened(mut self) -> Shell {
+    pub fn into_new_terminal(mut self) -> Shell {
         self.env.clear_uninherited_vars(true);
         Shell {
             env: self.env,
@@ -124,8 +124,8 @@ impl Shell {
 
     /// Updates the shell with the results of a foreground process: saves the snapshot files that it wrote, collects its
     /// captured stdout, and sets `$?` if it has exited.
-    pub fn record_reaction(&mut self, reaction: &Reaction) {
-        self.save_files(reaction);
+    pub fn record_effects(&mut self, reaction: &ProcessEffects) {
+        self.save_snapshot_files(reaction);
         if let Some(text) = &reaction.captured {
             self.capture_output(text);
         }
@@ -134,8 +134,8 @@ impl Shell {
         }
     }
 
-    /// Stores only the snapshot files in `reaction`. Use it instead of [`Shell::record_reaction`] for background jobs.
-    pub fn save_files(&mut self, reaction: &Reaction) {
+    /// Stores only the snapshot files in `reaction`. Use it instead of [`Shell::record_effects`] for background jobs.
+    pub fn save_snapshot_files(&mut self, reaction: &ProcessEffects) {
         for (path, file) in &reaction.files {
             self.env.save_snapshot(path, file.clone());
         }
@@ -152,7 +152,7 @@ impl Shell {
     }
 
     /// Handles Ctrl-C: discards incomplete input and queued commands, and restores variables that a subshell changed.
-    pub fn abandon(&mut self) {
+    pub fn abort_line(&mut self) {
         self.pending_lines.clear();
         while let Some(scope) = self.scopes.pop() {
             if let Some(variables) = scope.saved_variables {
@@ -221,7 +221,7 @@ impl Shell {
 
     fn fail(&mut self, why: &str, code: u8) -> LineResult {
         let mut out = Output::default();
-        out.error(why);
+        out.eprintln(why);
         self.finish(out, code)
     }
 
@@ -252,7 +252,7 @@ fn join_lines(text: &str) -> String {
 }
 
 /// Expands the first simple command of `line` into words, with no variables set. Returns `None` if it is invalid.
-pub(super) fn split_words(line: &str) -> Option<Vec<String>> {
+pub(super) fn expand_first_command(line: &str) -> Option<Vec<String>> {
     let list = grammar::parse(line).ok()?;
     let first = list.first().map(|pipeline| &pipeline.commands[0].kind);
     let Some(ShellCommandKind::Simple(words)) = first else {

@@ -2,9 +2,9 @@
 
 use super::command_kind::CommandKind;
 use super::expanded_command::{ExpandedCommand, read_file};
-use super::streams::{Sink, Streams};
+use super::streams::{Redirections, Sink};
 use crate::env::Env;
-use crate::etcd_flags::Exit;
+use crate::etcd_flags::ExitError;
 use crate::output::{Output, Stream};
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::filter::{self, FilterProcess};
@@ -12,23 +12,25 @@ use quorum_shell::filter::{self, FilterProcess};
 /// The running filters of a shell pipeline, with the stdout and stderr redirections of each stage.
 #[derive(Debug, Default)]
 pub(crate) struct Pipe {
-    source_streams: Streams,
-    filters: Vec<(FilterProcess, Streams)>,
-    outer_streams: Streams,
+    source_streams: Redirections,
+    filters: Vec<(FilterProcess, Redirections)>,
+    outer_streams: Redirections,
 }
 
 impl Pipe {
     /// Starts the filters in `commands`. `source` holds the redirections of the command that feeds them, and `outer`
     /// those of the whole pipeline.
     pub(super) fn new(
-        source: Streams,
+        source: Redirections,
         commands: &[ExpandedCommand],
-        outer: Streams,
+        outer: Redirections,
         env: &Env,
-    ) -> Result<Pipe, Exit> {
+    ) -> Result<Pipe, ExitError> {
         let read = |path: &str| read_file(path, env);
         let filters = commands.iter().map(|command| match &command.kind {
-            CommandKind::Simple(words, _) => Ok((filter::start(words, &read)?, command.streams)),
+            CommandKind::Simple(words, _) => {
+                Ok((filter::start(words, &read)?, command.redirections))
+            }
             _ => Err((
                 EXIT_USAGE,
                 "only simple commands can read from a pipe".to_owned(),
@@ -36,7 +38,7 @@ impl Pipe {
         });
         Ok(Pipe {
             source_streams: source,
-            filters: filters.collect::<Result<_, Exit>>()?,
+            filters: filters.collect::<Result<_, ExitError>>()?,
             outer_streams: outer,
         })
     }
@@ -44,7 +46,7 @@ impl Pipe {
     /// Returns whether there are no filters or redirections, so that output passes through unchanged.
     pub fn is_passthrough(&self) -> bool {
         let all = [self.source_streams, self.outer_streams];
-        self.filters.is_empty() && all == [Streams::default(); 2]
+        self.filters.is_empty() && all == [Redirections::default(); 2]
     }
 
     /// Returns whether the first filter reads standard input.

@@ -1,9 +1,9 @@
 //! A running `etcdctl`, `etcdutl` or `kubectl` process: its standard input, output, child processes and exit status.
 
+use super::effects::ProcessEffects;
 use super::kubectl;
 use super::pipe::Pipe;
 use super::programs::{echo, is_on_path};
-use super::reaction::Reaction;
 use super::{LineResult, Shell};
 use crate::certificates::CERT_EXPIRED_LOG;
 use crate::cobra;
@@ -11,9 +11,9 @@ use crate::command::{NextStep, Stdin};
 use crate::env::Env;
 use crate::etcdutl;
 use crate::go::quote;
-use crate::output::{Output, Stop, Stream, exit};
+use crate::output::{Output, StopReason, Stream, exit};
 use crate::printer::{ChildCommand, Printer, Subcommand};
-use crate::snapshot_file::SavedFile;
+use crate::snapshot_file::SnapshotFile;
 use crate::v2;
 use crate::v3;
 use quorum_cluster::{self as cluster, ClientError, ProgramError, ProgramEvent, ProgramExit};
@@ -36,9 +36,9 @@ pub struct Process {
     printer: Option<Printer>,
     /// The etcd endpoints that the process's client program connects to.
     endpoints: Vec<String>,
-    /// The ID by which a [`Reaction`] refers to the simulated etcd client that sends this process's requests.
-    program_id: usize,
-    next_program_id: usize,
+    /// The ID by which a [`ProcessEffects`] refers to the simulated etcd client that sends this process's requests.
+    client_program_id: usize,
+    next_client_program_id: usize,
     /// Unhandled events from the simulated etcd client. They wait here while a child command is running, such as the
     /// one that `etcdctl watch` spawns for each change.
     pending_events: VecDeque<ProgramEvent>,
@@ -50,9 +50,9 @@ pub struct Process {
     depth: usize,
     /// Whether the simulated etcd client that sends this process's requests has been told to stop.
     is_stopping: bool,
-    program_ended: bool,
+    has_client_ended: bool,
     /// The exit status and any error message of `etcdctl lock`, held back until its lock has been released.
-    pending_stop: Option<Stop>,
+    pending_stop: Option<StopReason>,
     exit_code: Option<u8>,
     /// The pipeline filters that consume the process's output.
     pipe: Pipe,
@@ -66,7 +66,12 @@ const MAX_SPAWN_DEPTH: usize = 8;
 impl Process {
     /// Starts `etcdctl`, `etcdutl` or `kubectl`, as named by `argv[0]`. `input` is the standard input so far, and
     /// `open` means that more may follow.
-    pub(crate) fn start(argv: Vec<String>, env: Env, input: &str, open: bool) -> (Self, Reaction) {
+    pub(crate) fn start(
+        argv: Vec<String>,
+        env: Env,
+        input: &str,
+        open: bool,
+    ) -> (Self, ProcessEffects) {
         let mut process = Process {
             argv,
             env,
@@ -79,19 +84,19 @@ impl Process {
     }
 
     /// Routes all further output through `pipe`, starting with the output in `reaction`.
-    pub(super) fn pipe_into(&mut self, pipe: Pipe, reaction: Reaction) -> Reaction {
+    pub(super) fn pipe_into(&mut self, pipe: Pipe, reaction: ProcessEffects) -> ProcessEffects {
         self.pipe = pipe;
         self.route_output(reaction)
     }
 
     /// Captures all further stdout for the shell, starting with the output in `reaction`.
-    pub(super) fn capture_output(&mut self, reaction: Reaction) -> Reaction {
+    pub(super) fn capture_output(&mut self, reaction: ProcessEffects) -> ProcessEffects {
         self.is_captured = true;
         reaction.capture_stdout()
     }
 
     /// Passes the output in `reaction` through the pipeline, then captures stdout if the shell reads it.
-    fn route_output(&mut self, mut reaction: Reaction) -> Reaction {
+    fn route_output(&mut self, mut reaction: ProcessEffects) -> ProcessEffects {
         if !self.pipe.is_passthrough() {
             let output = take(&mut reaction.output);
             reaction.output = self.pipe.filter_output(output, &mut reaction.exit);
@@ -104,7 +109,7 @@ impl Process {
     }
 
     /// Creates a process that has already exited with `code`.
-    pub fn ended(code: u8) -> Process {
+    pub fn already_exited(code: u8) -> Process {
         Process {
             exit_code: Some(code),
             ..Process::default()
@@ -121,8 +126,8 @@ impl Process {
     }
 
     /// Runs the command from the start with the standard input received so far, skipping output already shown.
-    fn run_from_start(&mut self) -> Reaction {
-        let mut reaction = Reaction::default();
+    fn run_from_start(&mut self) -> ProcessEffects {
+        let mut reaction = ProcessEffects::default();
         let mut env = self.env.clone();
         let version = env.getenv("ETCDCTL_API").unwrap_or("3").to_owned();
         env.unset("ETCDCTL_API");
@@ -139,38 +144,38 @@ impl Process {
             "2" => v2::execute(&self.argv, &env, input),
             other => {
                 let mut out = Output::default();
-                out.error(&format!("unsupported API version: {other}"));
-                (out, Err(Stop::Exit(exit::ERROR)))
+                out.eprintln(&format!("unsupported API version: {other}"));
+                (out, Err(StopReason::Exit(exit::ERROR)))
             }
         };
         let printed = std::mem::replace(&mut self.printed_bytes, output.len());
         reaction.output.append(output.skip_bytes(printed));
         match result {
-            Ok(NextStep::Done) => self.record_exit(Stop::Exit(0), &mut reaction),
-            Ok(NextStep::ChangeDataDir(change, stop)) => {
+            Ok(NextStep::Done) => self.record_exit(StopReason::Exit(0), &mut reaction),
+            Ok(NextStep::ModifyDataDir(change, stop)) => {
                 reaction.changes.push(change);
                 self.record_exit(stop, &mut reaction);
             }
             Ok(NextStep::RunClient(program, mut printer)) => {
                 self.endpoints.clone_from(&program.endpoints);
-                self.next_program_id = self.program_id + 1;
+                self.next_client_program_id = self.client_program_id + 1;
                 self.stdin.clear();
-                for input in printer.initial_inputs.drain(..) {
-                    reaction.feed.push((self.program_id, input));
+                for input in printer.initial_watch_requests.drain(..) {
+                    reaction.feed.push((self.client_program_id, input));
                 }
                 reaction.start.push(*program);
                 self.printer = Some(*printer);
             }
-            Err(Stop::NeedsInput) => {}
-            Err(Stop::Hang) => self.is_stdin_open = false,
+            Err(StopReason::NeedsInput) => {}
+            Err(StopReason::Hang) => self.is_stdin_open = false,
             Err(stop) => self.record_exit(stop, &mut reaction),
         }
         reaction
     }
 
     /// Writes one or more complete lines to the process's standard input.
-    pub fn input(&mut self, text: &str) -> Reaction {
-        self.with_reaction(|process, reaction| {
+    pub fn write_stdin(&mut self, text: &str) -> ProcessEffects {
+        self.collect_effects(|process, reaction| {
             if !process.awaits_input() {
                 return;
             }
@@ -188,7 +193,7 @@ impl Process {
                         {
                             commands.push(command);
                         }
-                        reaction.feed.push((process.program_id, input));
+                        reaction.feed.push((process.client_program_id, input));
                     }
                     (Err(stop), _) => process.shut_down(stop, reaction),
                     _ => {}
@@ -198,8 +203,8 @@ impl Process {
     }
 
     /// Closes the process's standard input (Ctrl-D).
-    pub fn close_input(&mut self) -> Reaction {
-        self.with_reaction(|process, reaction| {
+    pub fn close_input(&mut self) -> ProcessEffects {
+        self.collect_effects(|process, reaction| {
             if !process.awaits_input() {
                 return;
             }
@@ -209,53 +214,59 @@ impl Process {
                 return;
             }
             let message = "error reading watch request line: EOF";
-            process.shut_down(Stop::Fail(exit::INVALID_INPUT, message.into()), reaction);
+            process.shut_down(
+                StopReason::Fail(exit::INVALID_INPUT, message.into()),
+                reaction,
+            );
         })
     }
 
     /// Interrupts the process and its child (Ctrl-C).
-    pub fn interrupt(&mut self) -> Reaction {
-        self.with_reaction(|process, reaction| {
+    pub fn interrupt(&mut self) -> ProcessEffects {
+        self.collect_effects(|process, reaction| {
             if process.exit_code.is_some() {
                 return;
             }
             if let Some(child) = &mut process.child {
                 let inner = child.interrupt();
-                process.merge_child_reaction(inner, reaction);
+                process.merge_child_effects(inner, reaction);
             }
             process.pending_commands.clear();
             if process.printer.is_none() {
-                process.record_exit(Stop::Exit(exit::KILLED), reaction);
+                process.record_exit(StopReason::Exit(exit::KILLED), reaction);
             } else if !process.is_stopping {
                 process.is_stopping = true;
-                reaction.interrupt.push(process.program_id);
+                reaction.interrupt.push(process.client_program_id);
             }
         })
     }
 
     /// Delivers an event from the client program with ID `program` to this process or to its child.
-    pub fn event(&mut self, program: usize, event: &ProgramEvent) -> Reaction {
-        self.with_reaction(|process, reaction| {
-            if program == process.program_id {
+    pub fn handle_event(&mut self, program: usize, event: &ProgramEvent) -> ProcessEffects {
+        self.collect_effects(|process, reaction| {
+            if program == process.client_program_id {
                 process.pending_events.push_back(event.clone());
             } else if let Some(child) = &mut process.child {
-                let inner = child.event(program, event);
-                process.merge_child_reaction(inner, reaction);
+                let inner = child.handle_event(program, event);
+                process.merge_child_effects(inner, reaction);
             }
         })
     }
 
-    /// Calls `work` with an empty [`Reaction`], then handles the queued events and child commands. Returns the
+    /// Calls `work` with an empty [`ProcessEffects`], then handles the queued events and child commands. Returns the
     /// reaction, with pipes and redirections applied to its output.
-    fn with_reaction(&mut self, work: impl FnOnce(&mut Process, &mut Reaction)) -> Reaction {
-        let mut reaction = Reaction::default();
+    fn collect_effects(
+        &mut self,
+        work: impl FnOnce(&mut Process, &mut ProcessEffects),
+    ) -> ProcessEffects {
+        let mut reaction = ProcessEffects::default();
         work(self, &mut reaction);
         self.drain_pending(&mut reaction);
         self.route_output(reaction)
     }
 
     /// Merges a child process's output and effects (`inner`) into `reaction`, and handles the child's exit.
-    fn merge_child_reaction(&mut self, inner: Reaction, reaction: &mut Reaction) {
+    fn merge_child_effects(&mut self, inner: ProcessEffects, reaction: &mut ProcessEffects) {
         reaction.output.append(inner.output);
         reaction.start.extend(inner.start);
         reaction.feed.extend(inner.feed);
@@ -268,7 +279,7 @@ impl Process {
         if let Some(code) = inner.exit {
             let mut words = Vec::new();
             if let Some(child) = self.child.take() {
-                (self.next_program_id, words) = (child.next_program_id, child.argv);
+                (self.next_client_program_id, words) = (child.next_client_program_id, child.argv);
             }
             let Some((shell, _)) = &mut self.subshell else {
                 return self.on_child_exit(code, &words, reaction);
@@ -280,7 +291,7 @@ impl Process {
     }
 
     /// Runs the nested shell until it has to wait for a child process or has finished.
-    fn drive_subshell(&mut self, mut next: Option<LineResult>, reaction: &mut Reaction) {
+    fn drive_subshell(&mut self, mut next: Option<LineResult>, reaction: &mut ProcessEffects) {
         while let Some((shell, _)) = &mut self.subshell {
             let reason = match next {
                 Some(LineResult::Done(output, _)) => {
@@ -289,12 +300,12 @@ impl Process {
                     continue;
                 }
                 Some(LineResult::Begun(mut child, mut inner)) => {
-                    shell.record_reaction(&inner);
+                    shell.record_effects(&inner);
                     if inner.sleeps.is_none() && inner.launch.is_none() {
-                        child.offset_program_ids(self.next_program_id, &mut inner);
+                        child.offset_program_ids(self.next_client_program_id, &mut inner);
                         child.depth = self.depth + 1;
                         self.child = Some(child);
-                        return self.merge_child_reaction(inner, reaction);
+                        return self.merge_child_effects(inner, reaction);
                     }
                     "cannot sleep or start a member"
                 }
@@ -309,7 +320,7 @@ impl Process {
                 why => {
                     let why =
                         format!("in this console, a command started by another command {why}");
-                    reaction.output.error(&why);
+                    reaction.output.eprintln(&why);
                     exit::ERROR
                 }
             };
@@ -319,17 +330,17 @@ impl Process {
     }
 
     /// Renumbers the simulated etcd clients of this new child process to start at `first`, so that their IDs don't
-    /// collide with the parent's. Also updates the IDs in `inner`, the child's initial [`Reaction`].
-    fn offset_program_ids(&mut self, first: usize, inner: &mut Reaction) {
-        self.program_id += first;
-        self.next_program_id += first;
+    /// collide with the parent's. Also updates the IDs in `inner`, the child's initial [`ProcessEffects`].
+    fn offset_program_ids(&mut self, first: usize, inner: &mut ProcessEffects) {
+        self.client_program_id += first;
+        self.next_client_program_id += first;
         let fed = inner.feed.iter_mut().map(|(number, _)| number);
         let numbers = fed.chain(&mut inner.interrupt);
         numbers.for_each(|number| *number += first);
     }
 
     /// Spawns queued child commands and handles queued events, stopping while a child is running.
-    fn drain_pending(&mut self, reaction: &mut Reaction) {
+    fn drain_pending(&mut self, reaction: &mut ProcessEffects) {
         while self.child.is_none() && self.exit_code.is_none() {
             if let Some(spawn) = self.pending_commands.pop_front() {
                 self.spawn(spawn, reaction);
@@ -339,9 +350,9 @@ impl Process {
                 return;
             };
             let ends = matches!(event, ProgramEvent::Ended(_));
-            self.program_ended |= ends;
+            self.has_client_ended |= ends;
             if self.is_expired_cert_timeout(&event) {
-                reaction.output.error(CERT_EXPIRED_LOG);
+                reaction.output.eprintln(CERT_EXPIRED_LOG);
             }
             let result = match (&mut self.printer, self.pending_stop.take()) {
                 (Some(printer), None) => printer.handle_event(&event),
@@ -357,8 +368,8 @@ impl Process {
                 self.pending_commands
                     .extend(printer.pending_spawns.drain(..));
                 if let Some((path, bytes, member)) = printer.received_snapshot.take() {
-                    let for_members = self.env.member_record_count(member);
-                    let file = SavedFile::new(bytes, for_members, true);
+                    let for_members = self.env.membership_record_count(member);
+                    let file = SnapshotFile::new(bytes, for_members, true);
                     self.env.save_snapshot(&path, file.clone());
                     reaction.files.push((path, file));
                 }
@@ -392,13 +403,13 @@ impl Process {
             self.subcommand(),
             Some(Subcommand::SnapshotSave { .. } | Subcommand::V2(_))
         );
-        let has_expired = |endpoint: &String| self.env.has_expired_certs_at(endpoint);
+        let has_expired = |endpoint: &String| self.env.endpoint_certs_expired(endpoint);
         is_logged && endpoints.iter().any(has_expired)
     }
 
     /// Spawns a child command, such as the one that `etcdctl watch` runs for each event.
-    fn spawn(&mut self, spawn: ChildCommand, reaction: &mut Reaction) {
-        let mut env = self.env.without_clock();
+    fn spawn(&mut self, spawn: ChildCommand, reaction: &mut ProcessEffects) {
+        let mut env = self.env.with_stale_clock();
         for (name, value) in &spawn.env {
             env.export(name, value);
         }
@@ -411,15 +422,15 @@ impl Process {
                 let mut child = Process {
                     argv: spawn.argv,
                     env,
-                    program_id: self.next_program_id,
-                    next_program_id: self.next_program_id,
+                    client_program_id: self.next_client_program_id,
+                    next_client_program_id: self.next_client_program_id,
                     depth: self.depth + 1,
                     ..Process::default()
                 };
                 let inner = child.run_from_start();
-                self.next_program_id = child.next_program_id;
+                self.next_client_program_id = child.next_client_program_id;
                 self.child = Some(Box::new(child));
-                self.merge_child_reaction(inner, reaction);
+                self.merge_child_effects(inner, reaction);
             }
             _ if self.depth < MAX_SPAWN_DEPTH && is_on_path(&spawn.argv[0]) => {
                 let mut shell = Box::new(Shell::new());
@@ -443,29 +454,35 @@ impl Process {
 
     /// Handles the exit of the child command `words`. A nonzero `code` is handled as a failure. If `code` is 0 and this
     /// process is `etcdctl lock`, it releases its lock and exits.
-    fn on_child_exit(&mut self, code: u8, words: &[String], reaction: &mut Reaction) {
+    fn on_child_exit(&mut self, code: u8, words: &[String], reaction: &mut ProcessEffects) {
         if code != 0 {
             self.on_child_failure(&format!("exit status {code}"), code, words, reaction);
         } else if self.is_lock_command() {
-            self.shut_down(Stop::Exit(0), reaction);
+            self.shut_down(StopReason::Exit(0), reaction);
         }
     }
 
-    fn on_child_failure(&mut self, why: &str, code: u8, words: &[String], reaction: &mut Reaction) {
+    fn on_child_failure(
+        &mut self,
+        why: &str,
+        code: u8,
+        words: &[String],
+        reaction: &mut ProcessEffects,
+    ) {
         match self.subcommand() {
             Some(Subcommand::Lock { .. }) => {
-                self.shut_down(Stop::Fail(code, why.to_owned()), reaction);
+                self.shut_down(StopReason::Fail(code, why.to_owned()), reaction);
             }
             Some(Subcommand::V2(_)) if !why.starts_with("exit status") => {
                 reaction.output.print(Stream::Err, why);
-                self.shut_down(Stop::Exit(exit::ERROR), reaction);
+                self.shut_down(StopReason::Exit(exit::ERROR), reaction);
             }
             Some(Subcommand::V2(_)) => {}
             _ => {
                 let words: Vec<String> = words.iter().map(|word| quote(word.as_bytes())).collect();
                 let why = format!("command [{}] error ({why})", words.join(" "));
-                reaction.output.error(&why);
-                self.shut_down(Stop::Exit(exit::ERROR), reaction);
+                reaction.output.eprintln(&why);
+                self.shut_down(StopReason::Exit(exit::ERROR), reaction);
             }
         }
     }
@@ -480,24 +497,26 @@ impl Process {
     }
 
     /// Stops the client program and exits. `etcdctl lock` exits only after its lock has been released.
-    fn shut_down(&mut self, stop: Stop, reaction: &mut Reaction) {
+    fn shut_down(&mut self, stop: StopReason, reaction: &mut ProcessEffects) {
         if self.exit_code.is_some() {
             return;
         }
         self.pending_commands.clear();
-        if self.program_ended || self.printer.is_none() {
+        if self.has_client_ended || self.printer.is_none() {
             return self.record_exit(stop, reaction);
         }
         // If the output format is not supported, etcdctl exits at once, without releasing its lock.
-        if matches!(stop, Stop::Fail(exit::BAD_FEATURE, _)) && !self.is_stopping {
+        if matches!(stop, StopReason::Fail(exit::BAD_FEATURE, _)) && !self.is_stopping {
             self.is_stopping = true;
-            reaction.feed.push((self.program_id, cluster::Input::Exit));
+            reaction
+                .feed
+                .push((self.client_program_id, cluster::Input::Exit));
             return self.record_exit(stop, reaction);
         }
         // `lock` must release its lock before it exits; every other command exits immediately.
         if !self.is_stopping {
             self.is_stopping = true;
-            reaction.interrupt.push(self.program_id);
+            reaction.interrupt.push(self.client_program_id);
         }
         if self.is_lock_command() {
             self.pending_stop = Some(stop);
@@ -506,14 +525,14 @@ impl Process {
         }
     }
 
-    fn record_exit(&mut self, stop: Stop, reaction: &mut Reaction) {
+    fn record_exit(&mut self, stop: StopReason, reaction: &mut ProcessEffects) {
         let code = match stop {
-            Stop::Fail(code, message) => {
-                reaction.output.error(&format!("Error: {message}"));
+            StopReason::Fail(code, message) => {
+                reaction.output.eprintln(&format!("Error: {message}"));
                 code
             }
-            Stop::Exit(code) => code,
-            Stop::Usage(_) | Stop::Hang | Stop::NeedsInput => 0,
+            StopReason::Exit(code) => code,
+            StopReason::Usage(_) | StopReason::Hang | StopReason::NeedsInput => 0,
         };
         self.exit_code = Some(code);
         reaction.exit = Some(code);

@@ -11,21 +11,21 @@ pub(super) enum Sink {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Streams {
+pub(super) struct Redirections {
     pub out: Sink,
     pub err: Sink,
 }
 
-impl Default for Streams {
+impl Default for Redirections {
     fn default() -> Self {
-        Streams {
+        Redirections {
             out: Sink::Stdout,
             err: Sink::Stderr,
         }
     }
 }
 
-impl Streams {
+impl Redirections {
     pub fn sink_for(self, stream: Stream) -> Sink {
         match stream {
             Stream::Out => self.out,
@@ -34,13 +34,13 @@ impl Streams {
     }
 
     /// Returns the effective redirections of a command nested in a compound command with the redirections `outer`.
-    pub fn nested_in(self, outer: Streams) -> Streams {
+    pub fn nested_in(self, outer: Redirections) -> Redirections {
         let resolve = |to: Sink| match to {
             Sink::Stdout => outer.out,
             Sink::Stderr => outer.err,
             Sink::DevNull => Sink::DevNull,
         };
-        Streams {
+        Redirections {
             out: resolve(self.out),
             err: resolve(self.err),
         }

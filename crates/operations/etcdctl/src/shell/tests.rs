@@ -273,7 +273,7 @@ fn ctrl_c_in_subshell_restores_variables() {
     run(&mut shell, "A=1");
     let result = shell.enter("(A=2; sleep 5)");
     assert!(matches!(result, LineResult::Begun(..)));
-    shell.abandon();
+    shell.abort_line();
     assert_eq!(run(&mut shell, "echo $A").0, "1\n");
 }
 
@@ -296,7 +296,7 @@ fn command_text_has_variables_expanded() {
         }
         assert!(matches!(last, LineResult::Begun(..)), "{line}");
         assert_eq!(shell.command_text(), command);
-        shell.abandon();
+        shell.abort_line();
     }
 }
 
@@ -304,7 +304,7 @@ fn command_text_has_variables_expanded() {
 fn reopened_shell_keeps_history_and_files_but_not_variables() {
     let mut shell = Shell::new();
     run(&mut shell, "export A=1\necho b > b.txt");
-    let mut shell = shell.reopened();
+    let mut shell = shell.into_new_terminal();
     let (printed, _, _) = run(&mut shell, "echo \"a$A\"; cat b.txt");
     assert_eq!(printed, "a\nb\n");
     assert_eq!(shell.history()[0], "export A=1");

@@ -1,7 +1,7 @@
 //! Unwraps commands that are run through `sudo`, `env`, `sh -c`, `docker exec` or `kubectl exec`.
 
-use super::command_kind::{ChildEnvironment, CommandKind};
-use super::containers::{self, ENGINES, exec_args};
+use super::command_kind::{ChildShellEnv, CommandKind};
+use super::containers::{self, CONTAINER_CLIS, exec_args};
 use super::programs::is_on_path;
 use super::{assignments, count_assignments};
 use crate::env::Env;
@@ -31,7 +31,7 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
         }
         let (inner, keeps_env) = match program.as_str() {
             engine
-                if ENGINES.contains(&engine)
+                if CONTAINER_CLIS.contains(&engine)
                     && let Some(args) = exec_args(&rest[1..]) =>
             {
                 let host_var = |name: &str| {
@@ -65,10 +65,10 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
                     SyntaxError::Incomplete => format!("{program} -c: incomplete command"),
                     SyntaxError::Invalid(why) => format!("{program} -c: {why}"),
                 })?;
-                let child = ChildEnvironment {
+                let child = ChildShellEnv {
                     clean_env,
                     assignments: words[..leading].to_vec(),
-                    args: rest[3..].to_vec(),
+                    positional_params: rest[3..].to_vec(),
                 };
                 return Ok(CommandKind::Subshell(list, Some(child)));
             }

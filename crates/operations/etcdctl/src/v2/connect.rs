@@ -1,25 +1,28 @@
 //! Client setup (endpoints and credentials) and error helpers for v2 API commands.
 
 use super::curl;
-use crate::command::{Call, NextStep};
+use crate::command::{Invocation, NextStep};
 use crate::go;
-use crate::output::{Stop, exit, fail};
+use crate::output::{StopReason, exit, fail};
 use crate::printer::v2::{V2Printer, V2Subcommand};
 use crate::printer::{Printer, Subcommand};
 use quorum_cluster::{ClientSubcommand, Login, Program, V2ClientSubcommand};
 
 /// Fails with an error in the v2 style, which has two spaces after `Error:`.
-pub(super) fn fail_v2<T>(code: u8, message: &str) -> Result<T, Stop> {
+pub(super) fn fail_v2<T>(code: u8, message: &str) -> Result<T, StopReason> {
     fail(code, format!(" {message}"))
 }
 
 /// Prints `message` to standard error without an `Error:` prefix, and exits with code 1.
-pub(super) fn fail_with(call: &mut Call, message: &str) -> Result<NextStep, Stop> {
-    call.out.error(message);
-    Err(Stop::Exit(exit::ERROR))
+pub(super) fn fail_without_prefix(
+    call: &mut Invocation,
+    message: &str,
+) -> Result<NextStep, StopReason> {
+    call.out.eprintln(message);
+    Err(StopReason::Exit(exit::ERROR))
 }
 
-fn resolve_endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
+fn resolve_endpoints(call: &mut Invocation) -> Result<Vec<String>, StopReason> {
     let mut all = String::new();
     for (flag, variable) in [
         ("endpoints", "ETCDCTL_ENDPOINTS"),
@@ -45,7 +48,7 @@ fn resolve_endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
         if scheme.is_some() && !starts_with_letter {
             let quoted = go::quote(endpoint.as_bytes());
             let why = format!("parse {quoted}: first path segment in URL cannot contain colon");
-            fail_with(call, &why)?;
+            fail_without_prefix(call, &why)?;
         }
         endpoints.push(match scheme {
             Some(_) => endpoint.to_owned(),
@@ -57,18 +60,18 @@ fn resolve_endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
 
 /// Builds a simulated v2 client and a printer for its responses. `job` specifies the requests to send, and `subcommand`
 /// selects how the responses are printed.
-pub(super) fn run_client(
-    call: &mut Call,
+pub(super) fn build_client(
+    call: &mut Invocation,
     job: V2ClientSubcommand,
     subcommand: V2Subcommand,
-) -> Result<NextStep, Stop> {
+) -> Result<NextStep, StopReason> {
     let endpoints = resolve_endpoints(call)?;
     let user = call.flag_text("username").split_once(':');
     let user = user.map(|(name, password)| Login {
         name: name.to_owned(),
         password: password.to_owned(),
     });
-    let debug_request = call.flag_on("debug").then(|| curl::http_request(&job));
+    let debug_request = call.flag_bool("debug").then(|| curl::http_request(&job));
     if debug_request.is_some() {
         curl::print_before_sync(&mut call.out, &endpoints);
     }

@@ -14,7 +14,7 @@ use std::slice::from_ref;
 /// Prints the configured endpoints and the `curl` command that fetches the member list.
 pub(super) fn print_before_sync(out: &mut Output, endpoints: &[String]) {
     let all = endpoints.join(",");
-    out.error(&format!("start to sync cluster using endpoints({all})"));
+    out.eprintln(&format!("start to sync cluster using endpoints({all})"));
     if let Some(first) = endpoints.first() {
         print_curl(out, first, &("GET", "/v2/members".to_owned()));
     }
@@ -24,15 +24,15 @@ pub(super) fn print_before_sync(out: &mut Output, endpoints: &[String]) {
 pub(super) fn print_after_sync(out: &mut Output, members: &[MemberInfo], request: &HttpRequest) {
     let urls = members.iter().flat_map(|member| &member.client_urls);
     let urls: Vec<&str> = urls.map(String::as_str).collect();
-    out.error(&format!("got endpoints({}) after sync", urls.join(",")));
-    out.error(&format!("Cluster-Endpoints: {}", urls.join(", ")));
+    out.eprintln(&format!("got endpoints({}) after sync", urls.join(",")));
+    out.eprintln(&format!("Cluster-Endpoints: {}", urls.join(", ")));
     if let Some(first) = urls.first() {
         print_curl(out, first, request);
     }
 }
 
 fn print_curl(out: &mut Output, endpoint: &str, (method, rest): &HttpRequest) {
-    out.error(&format!("cURL Command: curl -X {method} {endpoint}{rest}"));
+    out.eprintln(&format!("cURL Command: curl -X {method} {endpoint}{rest}"));
 }
 
 /// Returns the first HTTP request that `job` sends after it has fetched the member list.

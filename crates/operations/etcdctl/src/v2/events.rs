@@ -6,7 +6,7 @@ use super::print::{failure_text, node_json, node_value, print_nodes};
 use crate::events::error_text;
 use crate::formatting::format_join_env;
 use crate::json::to_go_json;
-use crate::output::{Output, Stop, Stream, exit};
+use crate::output::{Output, StopReason, Stream, exit};
 use crate::printer::ChildCommand;
 use crate::printer::v2::{HealthProgress, V2Printer, V2Subcommand};
 use quorum_base::SharedSort;
@@ -25,7 +25,11 @@ const EXIT_UNHEALTHY: u8 = 5;
 
 impl V2Printer {
     /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
-    pub fn handle_event(&mut self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
+    pub fn handle_event(
+        &mut self,
+        event: &ProgramEvent,
+        out: &mut Output,
+    ) -> Result<(), StopReason> {
         match event {
             ProgramEvent::Answered { answer, .. } => match &answer.body {
                 CallResponseBody::Store(response) => {
@@ -54,7 +58,7 @@ impl V2Printer {
             }
             ProgramEvent::Ended(end) => {
                 self.on_exit(end, out)?;
-                return Err(Stop::Exit(0));
+                return Err(StopReason::Exit(0));
             }
             _ => {}
         }
@@ -71,7 +75,11 @@ impl V2Printer {
         }
     }
 
-    fn on_key_response(&mut self, response: &V2Response, out: &mut Output) -> Result<(), Stop> {
+    fn on_key_response(
+        &mut self,
+        response: &V2Response,
+        out: &mut Output,
+    ) -> Result<(), StopReason> {
         let event = match response {
             V2Response::Event(event) => event,
             // Errors are always plain text, regardless of `--output`.
@@ -82,12 +90,12 @@ impl V2Printer {
         let simple = self.output_format == "simple";
         match &self.subcommand {
             V2Subcommand::Get if node.dir => {
-                out.error(&format!("{}: is a directory", node.key));
-                return Err(Stop::Exit(exit::ERROR));
+                out.eprintln(&format!("{}: is a directory", node.key));
+                return Err(StopReason::Exit(exit::ERROR));
             }
             V2Subcommand::List { dir_slash } if simple => {
                 if !node.dir {
-                    out.line(&node.key);
+                    out.println(&node.key);
                 }
                 print_nodes(&node.nodes, *dir_slash, out);
             }
@@ -96,15 +104,15 @@ impl V2Printer {
             V2Subcommand::Watch { .. } if node.dir => {}
             V2Subcommand::Watch { recursive, forever } => {
                 if *recursive {
-                    out.line(&format!("[{}] {}", event.action.name(), node.key));
+                    out.println(&format!("[{}] {}", event.action.name(), node.key));
                 }
                 self.print_key(event, out);
                 if !forever {
-                    return Err(Stop::Exit(0));
+                    return Err(StopReason::Exit(0));
                 }
             }
             V2Subcommand::ExecWatch(_) if node.dir => {
-                out.error(&format!("Ignored dir {} change", node.key));
+                out.eprintln(&format!("Ignored dir {} change", node.key));
             }
             V2Subcommand::ExecWatch(command) => self.pending_spawns.push(ChildCommand {
                 argv: command.clone(),
@@ -127,28 +135,28 @@ impl V2Printer {
         let before = event.prev_node.as_ref();
         let value_before = format!("PrevNode.Value: {}", before.map_or("", node_value));
         match self.output_format.as_str() {
-            "simple" if deleted => out.line(&value_before),
-            "simple" => out.line(node_value(node)),
+            "simple" if deleted => out.println(&value_before),
+            "simple" => out.println(node_value(node)),
             "extended" => {
-                out.line(&format!("Key: {}", node.key));
-                out.line(&format!("Created-Index: {}", node.created_index));
-                out.line(&format!("Modified-Index: {}", node.modified_index));
+                out.println(&format!("Key: {}", node.key));
+                out.println(&format!("Created-Index: {}", node.created_index));
+                out.println(&format!("Modified-Index: {}", node.modified_index));
                 if before.is_some() {
-                    out.line(&value_before);
+                    out.println(&value_before);
                 }
-                out.line(&format!("TTL: {}", node.ttl));
-                out.line(&format!("Index: {}", event.etcd_index));
+                out.println(&format!("TTL: {}", node.ttl));
+                out.println(&format!("Index: {}", event.etcd_index));
                 if !deleted {
-                    out.line("");
-                    out.line(node_value(node));
+                    out.println("");
+                    out.println(node_value(node));
                 }
             }
-            "json" => out.line(&to_go_json(&json!({
+            "json" => out.println(&to_go_json(&json!({
                 "action": event.action.name(),
                 "node": node_json(node),
                 "prevNode": before.map(node_json),
             }))),
-            other => out.error(&format!("Unsupported output format: {other}")),
+            other => out.eprintln(&format!("Unsupported output format: {other}")),
         }
     }
 
@@ -157,7 +165,7 @@ impl V2Printer {
         member: Option<&MemberInfo>,
         members: &[MemberInfo],
         out: &mut Output,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StopReason> {
         match &mut self.subcommand {
             V2Subcommand::MemberList(list) => *list = Some(members.to_vec()),
             V2Subcommand::MemberAdd {
@@ -178,15 +186,15 @@ impl V2Printer {
                     all.push(new.clone());
                     all.shared_sort_by_key(|member| member.id);
                 }
-                out.line(&format!(
+                out.println(&format!(
                     "Added member named {name} with ID {id:x} to cluster\n"
                 ));
                 out.print(Stream::Out, &format_join_env(name, id, all));
-                out.line("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
+                out.println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
             }
             V2Subcommand::MemberRemove { id_arg, exists } if exists.is_none() => {
                 for member in members.iter().filter(|member| member.name == *id_arg) {
-                    out.error(&format!(
+                    out.eprintln(&format!(
                         "Found a member named {id_arg}; if this is correct, please use its ID, eg:\n\tetcdctl member remove {:x}\n\
                          For more details, read the documentation at {REMOVE_MEMBER_DOCS_URL}\n",
                         member.id
@@ -197,14 +205,14 @@ impl V2Printer {
                 *exists = Some(found);
                 if !found {
                     let why = "Couldn't find a member in the cluster with an ID of";
-                    out.error(&format!("{why} {id_arg}."));
-                    return Err(Stop::Exit(exit::ERROR));
+                    out.eprintln(&format!("{why} {id_arg}."));
+                    return Err(StopReason::Exit(exit::ERROR));
                 }
             }
             V2Subcommand::ClusterHealth(progress) => {
                 *progress = Some(HealthProgress {
                     members: members.to_vec(),
-                    next_index: 0,
+                    next_member_index: 0,
                     healthy_count: 0,
                 });
             }
@@ -221,12 +229,12 @@ impl V2Printer {
         for member in members {
             let (id, peers) = (member.id, member.peer_urls.join(","));
             if member.name.is_empty() {
-                out.line(&format!("{id:x}[unstarted]: peerURLs={peers}"));
+                out.println(&format!("{id:x}[unstarted]: peerURLs={peers}"));
                 continue;
             }
             let (name, clients) = (&member.name, member.client_urls.join(","));
             let is_leader = leader.is_some_and(|leader| leader.id == id);
-            out.line(&format!(
+            out.println(&format!(
                 "{id:x}: name={name} peerURLs={peers} clientURLs={clients} isLeader={is_leader}"
             ));
         }
@@ -238,14 +246,14 @@ impl V2Printer {
         let V2Subcommand::ClusterHealth(Some(progress)) = &mut self.subcommand else {
             return;
         };
-        skip_unstarted(progress, out);
-        let Some(member) = progress.members.get(progress.next_index) else {
+        report_unstarted_members(progress, out);
+        let Some(member) = progress.members.get(progress.next_member_index) else {
             return;
         };
         let (id, urls) = (member.id, &member.client_urls);
         let url = urls.first().map_or("", |url| url);
-        progress.next_index += 1;
-        out.line(&match result {
+        progress.next_member_index += 1;
+        out.println(&match result {
             Ok(true) => {
                 progress.healthy_count += 1;
                 format!("member {id:x} is healthy: got healthy result from {url}")
@@ -259,36 +267,36 @@ impl V2Printer {
         });
     }
 
-    fn on_exit(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), Stop> {
+    fn on_exit(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), StopReason> {
         match (end, &mut self.subcommand) {
             (ProgramExit::Failed(error), _) => return self.fail_command(error, out),
             (ProgramExit::Interrupted, V2Subcommand::Watch { .. } | V2Subcommand::ExecWatch(_)) => {
             }
-            (ProgramExit::Interrupted, _) => return Err(Stop::Exit(exit::KILLED)),
+            (ProgramExit::Interrupted, _) => return Err(StopReason::Exit(exit::KILLED)),
             (ProgramExit::Done, V2Subcommand::ClusterHealth(Some(progress))) => {
-                skip_unstarted(progress, out);
+                report_unstarted_members(progress, out);
                 let all = progress.members.len();
-                out.line(match progress.healthy_count {
+                out.println(match progress.healthy_count {
                     healthy if healthy == all => "cluster is healthy",
                     0 => "cluster is unavailable",
                     _ => "cluster is degraded",
                 });
                 if progress.healthy_count != all {
-                    return Err(Stop::Exit(EXIT_UNHEALTHY));
+                    return Err(StopReason::Exit(EXIT_UNHEALTHY));
                 }
             }
             (ProgramExit::Done, V2Subcommand::MemberRemove { id_arg, .. }) => {
-                out.line(&format!("Removed member {id_arg} from cluster"));
+                out.println(&format!("Removed member {id_arg} from cluster"));
             }
             (ProgramExit::Done, V2Subcommand::MemberUpdate { id_arg }) => {
-                out.line(&format!("Updated member with ID {id_arg} in cluster"));
+                out.println(&format!("Updated member with ID {id_arg} in cluster"));
             }
             (ProgramExit::Done, _) => {}
         }
         Ok(())
     }
 
-    fn fail_command(&self, error: &ProgramError, out: &mut Output) -> Result<(), Stop> {
+    fn fail_command(&self, error: &ProgramError, out: &mut Output) -> Result<(), StopReason> {
         let mut detail = String::new();
         let mut refused_at_sync = false;
         let text = match error {
@@ -310,7 +318,7 @@ impl V2Printer {
         let mut code = EXIT_SERVER_ERROR;
         let message = match &self.subcommand {
             V2Subcommand::ClusterHealth(None) => {
-                out.line("cluster may be unhealthy: failed to list members");
+                out.println("cluster may be unhealthy: failed to list members");
                 None
             }
             _ if refused_at_sync => {
@@ -330,25 +338,25 @@ impl V2Printer {
             _ => None,
         };
         if let Some(message) = message {
-            out.error(&message);
-            return Err(Stop::Exit(exit::ERROR));
+            out.eprintln(&message);
+            return Err(StopReason::Exit(exit::ERROR));
         }
-        out.error(&format!("Error:  {text}"));
+        out.eprintln(&format!("Error:  {text}"));
         if !detail.is_empty() {
-            out.error(&detail);
+            out.eprintln(&detail);
         }
-        Err(Stop::Exit(code))
+        Err(StopReason::Exit(code))
     }
 }
 
-fn skip_unstarted(progress: &mut HealthProgress, out: &mut Output) {
-    while let Some(member) = progress.members.get(progress.next_index)
+fn report_unstarted_members(progress: &mut HealthProgress, out: &mut Output) {
+    while let Some(member) = progress.members.get(progress.next_member_index)
         && member.client_urls.is_empty()
     {
         let id = member.id;
-        out.line(&format!(
+        out.println(&format!(
             "member {id:x} is unreachable: no available published client urls"
         ));
-        progress.next_index += 1;
+        progress.next_member_index += 1;
     }
 }

@@ -1,69 +1,69 @@
 //! The v2 `member` commands: `list`, `add`, `remove` and `update`.
 
-use super::connect::{fail_with, run_client};
-use crate::command::{Call, Command, NextStep};
+use super::connect::{build_client, fail_without_prefix};
+use crate::command::{Command, Invocation, NextStep};
 use crate::go;
-use crate::output::Stop;
+use crate::output::StopReason;
 use crate::printer::v2::V2Subcommand;
 use quorum_cluster::{MemberUrls, V2ClientSubcommand, check_url};
 
-pub(super) const MEMBER: Command =
-    Command::new("member", "Manage cluster membership").subcommands(&[
-        Command::new("list", "List the members").run(list),
+pub(super) const MEMBER_COMMAND: Command = Command::new("member", "Manage cluster membership")
+    .with_subcommands(&[
+        Command::new("list", "List the members").with_handler(list),
         Command::new(
             "add <name> <peerURL>",
             "Add a member (start its process afterwards)",
         )
-        .run(add),
-        Command::new("remove <memberID>", "Remove a member").run(remove),
+        .with_handler(add),
+        Command::new("remove <memberID>", "Remove a member").with_handler(remove),
         Command::new(
             "update <memberID> <peerURLs>",
             "Update a member's peer URLs",
         )
-        .run(update),
+        .with_handler(update),
     ]);
 
-fn list(call: &mut Call) -> Result<NextStep, Stop> {
+fn list(call: &mut Invocation) -> Result<NextStep, StopReason> {
     if !call.args().is_empty() {
-        return fail_with(call, "No arguments accepted");
+        return fail_without_prefix(call, "No arguments accepted");
     }
     let subcommand = V2Subcommand::MemberList(None);
-    run_client(call, V2ClientSubcommand::Members, subcommand)
+    build_client(call, V2ClientSubcommand::Members, subcommand)
 }
 
-fn add(call: &mut Call) -> Result<NextStep, Stop> {
+fn add(call: &mut Invocation) -> Result<NextStep, StopReason> {
     match call.args() {
-        [_, url] if check_url(url.trim()).is_err() => fail_with(call, ERR_BAD_REQUEST),
+        [_, url] if check_url(url.trim()).is_err() => fail_without_prefix(call, ERR_BAD_REQUEST),
         [name, url] => {
             let (name, members) = (name.clone(), None);
             let add = V2ClientSubcommand::MemberAdd(url.clone());
-            run_client(call, add, V2Subcommand::MemberAdd { name, members })
+            build_client(call, add, V2Subcommand::MemberAdd { name, members })
         }
-        _ => fail_with(call, "Provide a name and a single member peerURL"),
+        _ => fail_without_prefix(call, "Provide a name and a single member peerURL"),
     }
 }
 
-fn remove(call: &mut Call) -> Result<NextStep, Stop> {
+fn remove(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let [id_arg] = call.args() else {
-        return fail_with(call, "Provide a single member ID");
+        return fail_without_prefix(call, "Provide a single member ID");
     };
     let (id_arg, exists) = (id_arg.clone(), None);
     let remove = V2ClientSubcommand::MemberRemove(parse_member_id(&id_arg));
-    run_client(call, remove, V2Subcommand::MemberRemove { id_arg, exists })
+    build_client(call, remove, V2Subcommand::MemberRemove { id_arg, exists })
 }
 
-fn update(call: &mut Call) -> Result<NextStep, Stop> {
+fn update(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let [id_arg, urls] = call.args() else {
         let why = "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)";
-        return fail_with(call, why);
+        return fail_without_prefix(call, why);
     };
     let peer_urls: Vec<String> = urls.split(',').map(str::to_owned).collect();
     if peer_urls.iter().any(|url| check_url(url.trim()).is_err()) {
-        return fail_with(call, ERR_BAD_REQUEST);
+        return fail_without_prefix(call, ERR_BAD_REQUEST);
     }
     let (id_arg, id) = (id_arg.clone(), parse_member_id(id_arg));
     let update = V2ClientSubcommand::MemberUpdate(MemberUrls { id, peer_urls });
-    run_client(call, update, V2Subcommand::MemberUpdate { id_arg })
+    build_client(call, update, V2Subcommand::MemberUpdate { id_arg })
 }
 
 /// The error that etcdctl prints when the server rejects the peer URLs.

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 pub(super) fn print_nodes(nodes: &[V2Node], slash: bool, out: &mut Output) {
     for node in nodes {
         let slash_after = if node.dir && slash { "/" } else { "" };
-        out.line(&format!("{}{slash_after}", node.key));
+        out.println(&format!("{}{slash_after}", node.key));
         print_nodes(&node.nodes, slash, out);
     }
 }

@@ -1,12 +1,12 @@
 //! Command lookup and dispatch as in urfave/cli 1.22, the Go CLI library of the v2 etcdctl.
 
 use super::commands::ROOT;
-use crate::command::{Call, NextStep, Stdin, all_flags};
+use crate::command::{Invocation, NextStep, Stdin, all_flags};
 use crate::env::Env;
-use crate::flags::{Flag, HELP, ParsedArgs};
+use crate::flags::{Flag, HELP_FLAG, ParsedArgs};
 use crate::help;
-use crate::output::{Output, Stop, Stream, exit};
-use crate::version::VERSION;
+use crate::output::{Output, StopReason, Stream, exit};
+use crate::version::ETCD_VERSION;
 
 /// The exit code when the user asks for help on an unknown command.
 const EXIT_NO_HELP_TOPIC: u8 = 3;
@@ -16,23 +16,24 @@ pub(crate) fn execute(
     words: &[String],
     env: &Env,
     input: Stdin<'_>,
-) -> (Output, Result<NextStep, Stop>) {
-    let mut call = Call::new(vec![&ROOT], words, env, input);
+) -> (Output, Result<NextStep, StopReason>) {
+    let mut call = Invocation::new(vec![&ROOT], words, env, input);
     let result = parse_and_run(&mut call, &words[1..]);
     (call.out, result)
 }
 
-fn parse_and_run(call: &mut Call, words: &[String]) -> Result<NextStep, Stop> {
-    match ParsedArgs::parse_go_style(words, &call.flags) {
+fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, StopReason> {
+    match ParsedArgs::parse_go_style(words, &call.accepted_flags) {
         Ok(values) => call.parsed = values,
         Err(why) => return fail_with_usage(call, "Incorrect Usage. ", &why),
     }
-    if call.flag_on("help") {
+    if call.flag_bool("help") {
         return print_usage(call);
     }
-    if call.flag_on("version") {
-        call.out.line(&format!("etcdctl version: {VERSION}"));
-        call.out.line("API version: 2");
+    if call.flag_bool("version") {
+        call.out
+            .println(&format!("etcdctl version: {ETCD_VERSION}"));
+        call.out.println("API version: 2");
         return Ok(NextStep::Done);
     }
     loop {
@@ -49,16 +50,16 @@ fn parse_and_run(call: &mut Call, words: &[String]) -> Result<NextStep, Stop> {
                 return print_usage(call);
             };
             let Some(command) = find_sub(topic) else {
-                call.out.error(&format!("No help topic for '{topic}'"));
-                return Err(Stop::Exit(EXIT_NO_HELP_TOPIC));
+                call.out.eprintln(&format!("No help topic for '{topic}'"));
+                return Err(StopReason::Exit(EXIT_NO_HELP_TOPIC));
             };
-            call.path.push(command);
+            call.command_path.push(command);
             return print_usage(call);
         };
         rest.remove(0);
-        call.path.push(command);
-        call.flags = all_flags(&call.path);
-        let local_flags: Vec<&Flag> = command.flags.iter().chain([&HELP]).collect();
+        call.command_path.push(command);
+        call.accepted_flags = all_flags(&call.command_path);
+        let local_flags: Vec<&Flag> = command.flags.iter().chain([&HELP_FLAG]).collect();
         let (words, title) = match command.subcommands {
             [] => (move_flags_first(&local_flags, &rest), "Incorrect Usage: "),
             _ => (rest, "Incorrect Usage. "),
@@ -67,27 +68,27 @@ fn parse_and_run(call: &mut Call, words: &[String]) -> Result<NextStep, Stop> {
             Ok(values) => call.parsed.extend(values),
             Err(why) => return fail_with_usage(call, title, &why),
         }
-        if call.flag_on("help") {
+        if call.flag_bool("help") {
             return print_usage(call);
         }
-        if let Some(run) = command.run {
+        if let Some(run) = command.handler {
             return run(call);
         }
     }
 }
 
-fn print_usage(call: &mut Call) -> Result<NextStep, Stop> {
-    let usage = help::usage(&call.path);
+fn print_usage(call: &mut Invocation) -> Result<NextStep, StopReason> {
+    let usage = help::usage(&call.command_path);
     call.out.print(Stream::Out, &usage);
     Ok(NextStep::Done)
 }
 
-fn fail_with_usage(call: &mut Call, title: &str, why: &str) -> Result<NextStep, Stop> {
-    call.out.line(&format!("{title}{why}\n"));
-    let usage = help::usage(&call.path);
+fn fail_with_usage(call: &mut Invocation, title: &str, why: &str) -> Result<NextStep, StopReason> {
+    call.out.println(&format!("{title}{why}\n"));
+    let usage = help::usage(&call.command_path);
     call.out.print(Stream::Out, &usage);
-    call.out.error(why);
-    Err(Stop::Exit(exit::ERROR))
+    call.out.eprintln(why);
+    Err(StopReason::Exit(exit::ERROR))
 }
 
 /// Moves the flags in front of the positional arguments, as urfave/cli does. The word after a flag moves with it,

@@ -1,45 +1,47 @@
 //! The v3 `member`, `move-leader` and `alarm` commands.
 
-use super::connect::{Client, connect, exact_args, kv_call, run_timed};
-use crate::command::{Call, Command, NextStep};
+use super::connect::{Client, connect, exact_args, kv_client_subcommand, run_with_timeout};
+use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
-use crate::output::{Stop, exit, fail};
+use crate::output::{StopReason, exit, fail};
 use crate::printer::Subcommand;
 use quorum_cluster::{self as cluster, ClientSubcommand, MemberUrls, NewMember, check_url};
 use quorum_kv::{AlarmRequest, Request};
 
 pub(crate) const MEMBER: Command = Command::new("member <subcommand>", "Manage cluster membership")
-    .subcommands(&[
+    .with_subcommands(&[
         Command::new(
             "add <memberName> [options]",
             "Add a member (start its process afterwards)",
         )
-        .run(add_member)
-        .flags(&[
-            PEER_URLS,
+        .with_handler(add_member)
+        .with_flags(&[
+            PEER_URLS_FLAG,
             Flag::bool_off("learner", "add it as a learner (non-voting member)"),
         ]),
-        Command::new("remove <memberID>", "Remove a member").run(|call| {
+        Command::new("remove <memberID>", "Remove a member").with_handler(|call| {
             let id = parse_member_id(call)?;
-            change_member(call, cluster::Call::MemberRemove(id), id, "removed from")
+            send_member_change(call, cluster::Call::MemberRemove(id), id, "removed from")
         }),
         Command::new("update <memberID> [options]", "Update a member's peer URLs")
-            .run(update_member)
-            .flags(&[PEER_URLS]),
-        Command::new("list", "List the members").run(|call| {
+            .with_handler(update_member)
+            .with_flags(&[PEER_URLS_FLAG]),
+        Command::new("list", "List the members").with_handler(|call| {
             let job = ClientSubcommand::Call(cluster::Call::MemberList(true));
-            run_timed(call, job, Subcommand::MemberList)
+            run_with_timeout(call, job, Subcommand::MemberList)
         }),
-        Command::new("promote <memberID>", "Promote a learner to a voting member").run(|call| {
-            let id = parse_member_id(call)?;
-            change_member(call, cluster::Call::MemberPromote(id), id, "promoted in")
-        }),
+        Command::new("promote <memberID>", "Promote a learner to a voting member").with_handler(
+            |call| {
+                let id = parse_member_id(call)?;
+                send_member_change(call, cluster::Call::MemberPromote(id), id, "promoted in")
+            },
+        ),
     ]);
 
-const PEER_URLS: Flag = Flag::text("peer-urls", "the member's peer URLs, comma-separated");
+const PEER_URLS_FLAG: Flag = Flag::text("peer-urls", "the member's peer URLs, comma-separated");
 
-fn add_member(call: &mut Call) -> Result<NextStep, Stop> {
+fn add_member(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let name = match call.args() {
         [] => return fail(exit::BAD_ARGS, "member name not provided"),
         [name] => name.clone(),
@@ -52,34 +54,34 @@ fn add_member(call: &mut Call) -> Result<NextStep, Stop> {
         }
     };
     let timeout = call.flag_micros("command-timeout");
-    let (client, urls, peer_urls) = connect_with_peer_urls(call)?;
-    let learner = call.flag_on("learner");
+    let (client, urls, peer_urls) = client_and_peer_urls(call)?;
+    let learner = call.flag_bool("learner");
     let job = ClientSubcommand::MemberAdd(NewMember { peer_urls, learner });
-    client.run(timeout, job, Subcommand::MemberAdd { name, urls })
+    client.into_run_step(timeout, job, Subcommand::MemberAdd { name, urls })
 }
 
-fn update_member(call: &mut Call) -> Result<NextStep, Stop> {
+fn update_member(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let id = parse_member_id(call)?;
     let timeout = call.flag_micros("command-timeout");
-    let (client, _, peer_urls) = connect_with_peer_urls(call)?;
+    let (client, _, peer_urls) = client_and_peer_urls(call)?;
     let job = ClientSubcommand::Call(cluster::Call::MemberUpdate(MemberUrls { id, peer_urls }));
     let verb = "updated in";
-    client.run(timeout, job, Subcommand::MemberChange { id, verb })
+    client.into_run_step(timeout, job, Subcommand::MemberChange { id, verb })
 }
 
 /// Sends a membership change for the member `id`. `verb` goes into the success message, such as `removed from`.
-fn change_member(
-    call: &mut Call,
+fn send_member_change(
+    call: &mut Invocation,
     request: cluster::Call,
     id: u64,
     verb: &'static str,
-) -> Result<NextStep, Stop> {
+) -> Result<NextStep, StopReason> {
     let subcommand = Subcommand::MemberChange { id, verb };
-    run_timed(call, ClientSubcommand::Call(request), subcommand)
+    run_with_timeout(call, ClientSubcommand::Call(request), subcommand)
 }
 
 /// Parses the command's only argument as a hexadecimal member ID.
-fn parse_member_id(call: &Call) -> Result<u64, Stop> {
+fn parse_member_id(call: &Invocation) -> Result<u64, StopReason> {
     let [id] = exact_args(call, "member ID is not provided")?;
     go::parse_uint(&id, 16).or_else(|why| {
         let message = format!("bad member ID arg ({why}), expecting ID in Hex");
@@ -88,7 +90,9 @@ fn parse_member_id(call: &Call) -> Result<u64, Stop> {
 }
 
 /// Creates a client and validates `--peer-urls`. Returns the client, the flag's raw value, and the list of URLs.
-fn connect_with_peer_urls(call: &mut Call) -> Result<(Client, String, Vec<String>), Stop> {
+fn client_and_peer_urls(
+    call: &mut Invocation,
+) -> Result<(Client, String, Vec<String>), StopReason> {
     let raw = call.flag_text("peer-urls").to_owned();
     if raw.is_empty() {
         return fail(exit::BAD_ARGS, "member peer urls not provided");
@@ -105,26 +109,26 @@ pub(crate) const MOVE_LEADER: Command = Command::new(
     "move-leader <memberID>",
     "Transfer leadership to another member",
 )
-.run(|call| {
+.with_handler(|call| {
     let [id] = exact_args(call, "move-leader command needs 1 argument")?;
     let target = go::parse_uint(&id, 16).or_else(|why| fail(exit::BAD_ARGS, why))?;
     let client = connect(call)?;
     let endpoints = client.endpoints.clone();
     let timeout = call.flag_micros("command-timeout");
     let subcommand = Subcommand::MoveLeader { target, endpoints };
-    client.run(timeout, ClientSubcommand::MoveLeader(target), subcommand)
+    client.into_run_step(timeout, ClientSubcommand::MoveLeader(target), subcommand)
 });
 
-pub(crate) const ALARM: Command =
-    Command::new("alarm <subcommand>", "Manage alarms").subcommands(&[
-        Command::new("disarm", "Disarm all alarms").run(|call| {
+pub(crate) const ALARM: Command = Command::new("alarm <subcommand>", "Manage alarms")
+    .with_subcommands(&[
+        Command::new("disarm", "Disarm all alarms").with_handler(|call| {
             exact_args::<0>(call, "alarm disarm command accepts no arguments")?;
             let subcommand = Subcommand::AlarmDisarm(Vec::new());
-            run_timed(call, ClientSubcommand::Disarm, subcommand)
+            run_with_timeout(call, ClientSubcommand::Disarm, subcommand)
         }),
-        Command::new("list", "List all alarms").run(|call| {
+        Command::new("list", "List all alarms").with_handler(|call| {
             exact_args::<0>(call, "alarm list command accepts no arguments")?;
-            let job = kv_call(Request::Alarm(AlarmRequest::default()));
-            run_timed(call, job, Subcommand::AlarmList)
+            let job = kv_client_subcommand(Request::Alarm(AlarmRequest::default()));
+            run_with_timeout(call, job, Subcommand::AlarmList)
         }),
     ]);

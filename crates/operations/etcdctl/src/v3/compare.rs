@@ -1,10 +1,10 @@
 //! Parses the comparisons of `etcdctl txn`, such as `mod("key") > "0"`.
 
 use crate::go;
-use crate::output::{Stop, exit, fail};
+use crate::output::{StopReason, exit, fail};
 use quorum_kv::{Compare, CompareResult, CompareTarget};
 
-pub(super) fn parse(line: &str) -> Result<Compare, Stop> {
+pub(super) fn parse(line: &str) -> Result<Compare, StopReason> {
     let malformed = |more: &str| {
         let message = format!("malformed comparison: {line}{more}");
         fail(exit::INVALID_INPUT, message)
@@ -81,7 +81,7 @@ mod tests {
 
     fn parse_error(line: &str) -> (u8, String) {
         match parse(line) {
-            Err(Stop::Fail(code, message)) => (code, message),
+            Err(StopReason::Fail(code, message)) => (code, message),
             other => panic!("{line}: {other:?}"),
         }
     }

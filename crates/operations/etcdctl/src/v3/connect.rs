@@ -1,10 +1,10 @@
 //! The global v3 flags, client setup (endpoints, credentials, TLS), and argument helpers shared by all v3 commands.
 
 use crate::certificates::TlsConfig;
-use crate::command::{Call, NextStep};
-use crate::flags::{Flag, FlagKind, WRITE_OUT};
+use crate::command::{Invocation, NextStep};
+use crate::flags::{Flag, FlagKind, WRITE_OUT_FLAG};
 use crate::go;
-use crate::output::{Format, Stop, Stream, exit, fail};
+use crate::output::{Format, StopReason, Stream, exit, fail};
 use crate::printer::{Printer, Subcommand};
 use bytes::Bytes;
 use quorum_base::SharedSort;
@@ -19,12 +19,12 @@ pub(super) const GLOBAL_FLAGS: &[Flag] = &[
         "comma-separated member endpoints",
     ),
     Flag::bool_off("debug", "enable client debug logging"),
-    WRITE_OUT,
+    WRITE_OUT_FLAG,
     Flag::bool_off("hex", "print keys and values in hexadecimal"),
-    Flag::duration("dial-timeout", "how long to wait for a connection").default("2s"),
-    Flag::duration("command-timeout", "how long to wait for a response").default("5s"),
-    Flag::duration("keepalive-time", "interval between keepalive probes").default("2s"),
-    Flag::duration("keepalive-timeout", "timeout for a keepalive probe").default("6s"),
+    Flag::duration("dial-timeout", "how long to wait for a connection").with_default("2s"),
+    Flag::duration("command-timeout", "how long to wait for a response").with_default("5s"),
+    Flag::duration("keepalive-time", "interval between keepalive probes").with_default("2s"),
+    Flag::duration("keepalive-timeout", "timeout for a keepalive probe").with_default("6s"),
     Flag::bool_on("insecure-transport", "connect without TLS"),
     Flag::bool_on("insecure-discovery", "accept insecure SRV records"),
     Flag::bool_off("insecure-skip-tls-verify", "trust any server certificate"),
@@ -33,7 +33,7 @@ pub(super) const GLOBAL_FLAGS: &[Flag] = &[
     Flag::text("cacert", "CA bundle for verifying server certificates"),
     Flag::text("user", "user name, or name:password"),
     Flag::text("password", "password for --user"),
-    Flag::text("discovery-srv", "domain to query for SRV records").short('d'),
+    Flag::text("discovery-srv", "domain to query for SRV records").with_short('d'),
     Flag::text("discovery-srv-name", "service name for SRV discovery"),
 ];
 
@@ -52,14 +52,15 @@ pub(super) struct Client {
 impl Client {
     /// Builds a simulated client with these settings, and a printer for its responses. `job` specifies the requests to
     /// send, and `subcommand` selects how the responses are printed.
-    pub fn run(
+    pub fn into_run_step(
         self,
         timeout_us: u64,
         job: ClientSubcommand,
         subcommand: Subcommand,
-    ) -> Result<NextStep, Stop> {
+    ) -> Result<NextStep, StopReason> {
         let endpoints = self.endpoints.iter();
-        let endpoints = endpoints.map(|end| with_tls_prefix(end, self.tls.security_for(end)));
+        let endpoints =
+            endpoints.map(|end| with_tls_prefix(end, self.tls.connection_security(end)));
         let program = Program {
             endpoints: endpoints.collect(),
             user: self.user,
@@ -78,29 +79,32 @@ impl Client {
 
 /// Connects and runs `job` with the timeout from `--command-timeout`. As in etcdctl, `ETCDCTL_COMMAND_TIMEOUT` has no
 /// effect, because the flag is read before [`connect`] applies the environment variables.
-pub(super) fn run_timed(
-    call: &mut Call,
+pub(super) fn run_with_timeout(
+    call: &mut Invocation,
     job: ClientSubcommand,
     subcommand: Subcommand,
-) -> Result<NextStep, Stop> {
+) -> Result<NextStep, StopReason> {
     let timeout = call.flag_micros("command-timeout");
-    connect(call)?.run(timeout, job, subcommand)
+    connect(call)?.into_run_step(timeout, job, subcommand)
 }
 
-pub(super) fn kv_call(request: Request) -> ClientSubcommand {
+pub(super) fn kv_client_subcommand(request: Request) -> ClientSubcommand {
     ClientSubcommand::Call(cluster::Call::Store(request))
 }
 
 /// Returns the positional arguments if there are exactly `N`. Otherwise, fails with the message `error`.
-pub(super) fn exact_args<const N: usize>(call: &Call, error: &str) -> Result<[String; N], Stop> {
+pub(super) fn exact_args<const N: usize>(
+    call: &Invocation,
+    error: &str,
+) -> Result<[String; N], StopReason> {
     let args = call.args().to_vec().try_into();
     args.or_else(|_| fail(exit::BAD_ARGS, error))
 }
 
 /// Returns the `key` and `range_end` of a request, honoring `--prefix` and `--from-key`. The end is exclusive, and
 /// empty for a single key.
-pub(super) fn key_range(call: &Call, key: &str, end: Option<&String>) -> (Bytes, Bytes) {
-    let (prefix, from_key) = (call.flag_on("prefix"), call.flag_on("from-key"));
+pub(super) fn key_range(call: &Invocation, key: &str, end: Option<&String>) -> (Bytes, Bytes) {
+    let (prefix, from_key) = (call.flag_bool("prefix"), call.flag_bool("from-key"));
     let first = Bytes::from(key.to_owned());
     let zero = Bytes::from_static(&[0]);
     match end {
@@ -112,9 +116,9 @@ pub(super) fn key_range(call: &Call, key: &str, end: Option<&String>) -> (Bytes,
 }
 
 /// Sets global flags from environment variables (`ETCDCTL_WRITE_OUT` sets `--write-out`). Like etcdctl, fails if both a
-/// flag and its variable are set. The exception is a variable preset with `Env::export_default`, which the flag
+/// flag and its variable are set. The exception is a variable preset with `Env::export_overridable`, which the flag
 /// overrides.
-pub(super) fn set_flags_from_env(call: &mut Call) -> Result<(), Stop> {
+pub(super) fn set_flags_from_env(call: &mut Invocation) -> Result<(), StopReason> {
     for flag in GLOBAL_FLAGS {
         let name = env_var_name(flag.name);
         let Some(value) = call.env.getenv(&name).map(str::to_owned) else {
@@ -123,19 +127,19 @@ pub(super) fn set_flags_from_env(call: &mut Call) -> Result<(), Stop> {
         if !call.parsed.has_flag(flag.name) {
             // Invalid values are ignored.
             let _ = call.parsed.set(flag, value);
-        } else if !call.env.is_overridable(&name) {
+        } else if !call.env.flag_may_override(&name) {
             let message = "conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))";
-            call.out.error(&format!(
+            call.out.eprintln(&format!(
                 r#"{{"level":"fatal","caller":"flags/flag.go","msg":"{message}","environment-variable":"{name}"}}"#
             ));
-            return Err(Stop::Exit(exit::ERROR));
+            return Err(StopReason::Exit(exit::ERROR));
         }
     }
     Ok(())
 }
 
 /// Returns the values of `--endpoints`, or else the default endpoint.
-pub(super) fn endpoints(call: &Call) -> Vec<String> {
+pub(super) fn endpoints(call: &Invocation) -> Vec<String> {
     if call.parsed.has_flag("endpoints") {
         return call.parsed.flag_list("endpoints");
     }
@@ -144,7 +148,7 @@ pub(super) fn endpoints(call: &Call) -> Vec<String> {
 }
 
 /// Returns the credentials from `--user` and `--password`, prompting for a missing password. `None` means no login.
-pub(super) fn read_login(call: &mut Call) -> Result<Option<Login>, Stop> {
+pub(super) fn read_login(call: &mut Invocation) -> Result<Option<Login>, StopReason> {
     let [name, password] = ["user", "password"].map(|flag| call.flag_text(flag).to_owned());
     if name.is_empty() {
         return Ok(None);
@@ -161,7 +165,7 @@ pub(super) fn read_login(call: &mut Call) -> Result<Option<Login>, Stop> {
     Ok(both.then_some(Login { name, password }))
 }
 
-pub(super) fn prompt_password(call: &mut Call, prompt: &str) -> Result<String, Stop> {
+pub(super) fn prompt_password(call: &mut Invocation, prompt: &str) -> Result<String, StopReason> {
     call.out.print(Stream::Out, prompt);
     let line = call.stdin.read_line()?.unwrap_or_default();
     call.out.print(Stream::Out, "\n");
@@ -169,13 +173,13 @@ pub(super) fn prompt_password(call: &mut Call, prompt: &str) -> Result<String, S
 }
 
 /// Builds a client from the global flags, validating them in the same order as etcdctl.
-pub(super) fn client_from_flags(call: &mut Call) -> Result<Client, Stop> {
+pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopReason> {
     set_flags_from_env(call)?;
     if !call.flag_text("discovery-srv").is_empty() {
         let why = "DNS is not simulated; list the members with --endpoints";
         return fail(exit::ERROR, why);
     }
-    if call.flag_on("debug") {
+    if call.flag_bool("debug") {
         print_global_flags(call);
     }
     let untrimmed = endpoints(call);
@@ -193,15 +197,15 @@ pub(super) fn client_from_flags(call: &mut Call) -> Result<Client, Stop> {
         endpoints,
         user,
         format,
-        hex: call.flag_on("hex"),
+        hex: call.flag_bool("hex"),
         tls,
     })
 }
 
 /// Prints the global flags as environment variables, for `--debug`. The timestamped gRPC connection logs that the real
 /// etcdctl prints next are omitted.
-fn print_global_flags(call: &mut Call) {
-    let inherited = call.path[..call.path.len() - 1].iter();
+fn print_global_flags(call: &mut Invocation) {
+    let inherited = call.command_path[..call.command_path.len() - 1].iter();
     let mut flags: Vec<(&str, FlagKind, &str)> = inherited
         .flat_map(|command| command.persistent_flags)
         .map(|flag| (flag.name, flag.kind, call.flag_text(flag.name)))
@@ -218,9 +222,11 @@ fn print_global_flags(call: &mut Call) {
             }
             FlagKind::List => format!("[{value}]"),
             FlagKind::Bool => go::parse_bool(value).unwrap_or_default().to_string(),
-            FlagKind::Duration => {
-                go::format_duration(go::parse_duration(value).unwrap_or_default().unsigned_abs())
-            }
+            FlagKind::Duration => go::format_duration(
+                go::parse_duration_us(value)
+                    .unwrap_or_default()
+                    .unsigned_abs(),
+            ),
             _ => value.to_owned(),
         };
         text.push_str(&format!("{}={value}\n", env_var_name(name)));
@@ -234,7 +240,7 @@ fn env_var_name(flag: &str) -> String {
 }
 
 /// Builds a client from the global flags. Like etcd's client, it fails if there are no endpoints.
-pub(super) fn connect(call: &mut Call) -> Result<Client, Stop> {
+pub(super) fn connect(call: &mut Invocation) -> Result<Client, StopReason> {
     let client = client_from_flags(call)?;
     if client.endpoints.is_empty() {
         return fail(exit::BAD_CONNECTION, "etcdclient: no available endpoints");

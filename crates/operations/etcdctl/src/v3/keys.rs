@@ -1,10 +1,10 @@
 //! The v3 `get`, `put`, `del` and `compaction` commands.
 
-use super::connect::{connect, exact_args, key_range, kv_call, run_timed};
-use crate::command::{Call, Command, NextStep};
+use super::connect::{connect, exact_args, key_range, kv_client_subcommand, run_with_timeout};
+use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
-use crate::output::{Format, Stop, exit, fail};
+use crate::output::{Format, StopReason, exit, fail};
 use crate::printer::Subcommand;
 use bytes::Bytes;
 use quorum_kv::{
@@ -16,13 +16,13 @@ pub(crate) const GET: Command = Command::new(
     "get [options] <key> [range_end]",
     "Read a key or a range of keys",
 )
-.run(get)
-.flags(&[
+.with_handler(get)
+.with_flags(&[
     Flag::text(
         "consistency",
         "l: linearizable; s: serializable (may be stale)",
     )
-    .default("l"),
+    .with_default("l"),
     Flag::text("order", "sort order: ASCEND or DESCEND"),
     Flag::text("sort-by", "sort by CREATE, KEY, MODIFY, VALUE or VERSION"),
     Flag::int("limit", "maximum number of results"),
@@ -34,13 +34,13 @@ pub(crate) const GET: Command = Command::new(
     Flag::bool_off("print-value-only", "print only the values (simple output)"),
 ]);
 
-fn get(call: &mut Call) -> Result<NextStep, Stop> {
+fn get(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let request = range_request(call)?;
     let timeout = call.flag_micros("command-timeout");
     let client = connect(call)?;
-    let value_only = call.flag_on("print-value-only");
+    let value_only = call.flag_bool("print-value-only");
     // etcdctl rejects these flag combinations only after it has received the response.
-    let usage_error = if call.flag_on("count-only") && client.format != Format::Fields {
+    let usage_error = if call.flag_bool("count-only") && client.format != Format::Fields {
         Some("--count-only is only for `--write-out=fields`")
     } else if value_only && client.format != Format::Simple {
         Some("print-value-only is only for `--write-out=simple`")
@@ -51,19 +51,23 @@ fn get(call: &mut Call) -> Result<NextStep, Stop> {
         value_only,
         usage_error,
     };
-    client.run(timeout, kv_call(Request::Range(request)), subcommand)
+    client.into_run_step(
+        timeout,
+        kv_client_subcommand(Request::Range(request)),
+        subcommand,
+    )
 }
 
 pub(crate) const PUT: Command = Command::new(
     "put [options] <key> <value> (the value may come from standard input)",
     "Store a value under a key",
 )
-.run(|call| {
+.with_handler(|call| {
     let request = Request::Put(put_request(call)?);
-    run_timed(call, kv_call(request), Subcommand::Stateless)
+    run_with_timeout(call, kv_client_subcommand(request), Subcommand::Stateless)
 })
-.flags(&[
-    Flag::text("lease", "the lease to attach the key to, in hexadecimal").default("0"),
+.with_flags(&[
+    Flag::text("lease", "the lease to attach the key to, in hexadecimal").with_default("0"),
     Flag::bool_off("prev-kv", "print the previous key and value"),
     Flag::bool_off("ignore-value", "keep the current value"),
     Flag::bool_off("ignore-lease", "keep the current lease"),
@@ -73,11 +77,11 @@ pub(crate) const DEL: Command = Command::new(
     "del [options] <key> [range_end]",
     "Delete a key or a range of keys",
 )
-.run(|call| {
+.with_handler(|call| {
     let request = Request::DeleteRange(delete_request(call)?);
-    run_timed(call, kv_call(request), Subcommand::Stateless)
+    run_with_timeout(call, kv_client_subcommand(request), Subcommand::Stateless)
 })
-.flags(&[
+.with_flags(&[
     Flag::bool_off("prefix", "all keys with this prefix"),
     Flag::bool_off("prev-kv", "print the deleted keys and values"),
     Flag::bool_off("from-key", "all keys from this key onwards"),
@@ -88,22 +92,26 @@ pub(crate) const COMPACTION: Command = Command::new(
     "compaction [options] <revision>",
     "Discard the history before a revision",
 )
-.run(|call| {
+.with_handler(|call| {
     let [text] = exact_args(call, "compaction command needs 1 argument")?;
     let revision = go::parse_int(&text, 10).or_else(|why| fail(exit::ERROR, why))?;
-    let physical = call.flag_on("physical");
+    let physical = call.flag_bool("physical");
     let client = connect(call)?;
     let request = Request::Compaction(CompactionRequest { revision, physical });
     let timeout = call.flag_micros("command-timeout");
-    client.run(timeout, kv_call(request), Subcommand::Compaction(revision))
+    client.into_run_step(
+        timeout,
+        kv_client_subcommand(request),
+        Subcommand::Compaction(revision),
+    )
 })
-.flags(&[Flag::bool_off(
+.with_flags(&[Flag::bool_off(
     "physical",
     "wait until old revisions are physically removed",
 )]);
 
 /// Builds the request for `get` from the command's arguments and flags.
-pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
+pub(super) fn range_request(call: &mut Invocation) -> Result<RangeRequest, StopReason> {
     let args = call.args();
     let Some(key) = args.first() else {
         let message = "get command needs one argument as key and an optional argument as range_end";
@@ -147,19 +155,19 @@ pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
         sort_order,
         sort_target,
         serializable,
-        keys_only: call.flag_on("keys-only"),
-        count_only: call.flag_on("count-only"),
+        keys_only: call.flag_bool("keys-only"),
+        count_only: call.flag_bool("count-only"),
         ..RangeRequest::default()
     })
 }
 
-pub(super) fn put_request(call: &mut Call) -> Result<PutRequest, Stop> {
+pub(super) fn put_request(call: &mut Invocation) -> Result<PutRequest, StopReason> {
     const ERR_PUT_ARGS: &str = "put command needs 1 argument and input from stdin or 2 arguments";
     let args = call.args();
     let Some(key) = args.first().cloned() else {
         return fail(exit::BAD_ARGS, ERR_PUT_ARGS);
     };
-    let ignore_value = call.flag_on("ignore-value");
+    let ignore_value = call.flag_bool("ignore-value");
     if ignore_value && args.len() > 1 {
         let message = "put command needs only 1 argument when 'ignore-value' is set";
         return fail(exit::BAD_ARGS, message);
@@ -180,13 +188,13 @@ pub(super) fn put_request(call: &mut Call) -> Result<PutRequest, Stop> {
         key: key.into(),
         value: value.into(),
         lease: LeaseId(lease),
-        prev_kv: call.flag_on("prev-kv"),
+        prev_kv: call.flag_bool("prev-kv"),
         ignore_value,
-        ignore_lease: call.flag_on("ignore-lease"),
+        ignore_lease: call.flag_bool("ignore-lease"),
     })
 }
 
-pub(super) fn delete_request(call: &mut Call) -> Result<DeleteRangeRequest, Stop> {
+pub(super) fn delete_request(call: &mut Invocation) -> Result<DeleteRangeRequest, StopReason> {
     let args = call.args();
     let ([key] | [key, _]) = args else {
         let message = "del command needs one argument as key and an optional argument as range_end";
@@ -194,8 +202,8 @@ pub(super) fn delete_request(call: &mut Call) -> Result<DeleteRangeRequest, Stop
     };
     check_exclusive(call, "prefix", "from-key")?;
     let (key, range_end) = checked_range(call, key, args.get(1))?;
-    if args.len() > 1 && !call.flag_on("range") {
-        call.out.error(
+    if args.len() > 1 && !call.flag_bool("range") {
+        call.out.eprintln(
             "In etcd v3.6, the operation will be suspended for a few seconds to provide the user \
              time to verify range.",
         );
@@ -203,13 +211,13 @@ pub(super) fn delete_request(call: &mut Call) -> Result<DeleteRangeRequest, Stop
     Ok(DeleteRangeRequest {
         key,
         range_end,
-        prev_kv: call.flag_on("prev-kv"),
+        prev_kv: call.flag_bool("prev-kv"),
     })
 }
 
 /// Fails if the boolean flags `first` and `second` are both set.
-fn check_exclusive(call: &Call, first: &str, second: &str) -> Result<(), Stop> {
-    if !(call.flag_on(first) && call.flag_on(second)) {
+fn check_exclusive(call: &Invocation, first: &str, second: &str) -> Result<(), StopReason> {
+    if !(call.flag_bool(first) && call.flag_bool(second)) {
         return Ok(());
     }
     let why = format!("`--{first}` and `--{second}` cannot be set at the same time, choose one");
@@ -217,8 +225,12 @@ fn check_exclusive(call: &Call, first: &str, second: &str) -> Result<(), Stop> {
 }
 
 /// Returns the [`key_range`], or fails if `end` is combined with `--prefix` or `--from-key`.
-fn checked_range(call: &Call, key: &str, end: Option<&String>) -> Result<(Bytes, Bytes), Stop> {
-    if end.is_some() && (call.flag_on("prefix") || call.flag_on("from-key")) {
+fn checked_range(
+    call: &Invocation,
+    key: &str,
+    end: Option<&String>,
+) -> Result<(Bytes, Bytes), StopReason> {
+    if end.is_some() && (call.flag_bool("prefix") || call.flag_bool("from-key")) {
         let why =
             "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
         return fail(exit::BAD_ARGS, why);

@@ -3,15 +3,15 @@
 use super::connect::{GLOBAL_FLAGS, exact_args};
 use super::{auth, cluster, endpoint, keys, lease, snapshot, txn, watch};
 use crate::cobra::{check_known_command, find_command};
-use crate::command::{Call, Command, NextStep};
+use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::help;
-use crate::output::{Stop, Stream, exit, fail};
-use crate::version::VERSION;
+use crate::output::{StopReason, Stream, exit, fail};
+use crate::version::ETCD_VERSION;
 
 pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client for etcd")
-    .persistent_flags(GLOBAL_FLAGS)
-    .subcommands(&[
+    .with_persistent_flags(GLOBAL_FLAGS)
+    .with_subcommands(&[
         keys::GET,
         keys::PUT,
         keys::DEL,
@@ -22,9 +22,10 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         endpoint::ENDPOINT,
         cluster::MOVE_LEADER,
         watch::WATCH,
-        Command::new("version", "Print the etcdctl version").run(|call| {
-            call.out.line(&format!("etcdctl version: {VERSION}"));
-            call.out.line("API version: 3.5");
+        Command::new("version", "Print the etcdctl version").with_handler(|call| {
+            call.out
+                .println(&format!("etcdctl version: {ETCD_VERSION}"));
+            call.out.println("API version: 3.5");
             Ok(NextStep::Done)
         }),
         lease::LEASE,
@@ -33,20 +34,20 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         MAKE_MIRROR,
         lease::LOCK,
         lease::ELECT,
-        auth::AUTH,
-        auth::USER,
+        auth::AUTH_COMMAND,
+        auth::USER_COMMAND,
         auth::ROLE,
         CHECK,
-        Command::new("help [command]", "Show help for a command").run(run_help),
+        Command::new("help [command]", "Show help for a command").with_handler(run_help),
     ]);
 
-fn run_help(call: &mut Call) -> Result<NextStep, Stop> {
+fn run_help(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let args = &call.parsed.args;
     let (mut path, rest) = find_command(&ROOT, args);
     if check_known_command(&path, &rest).is_err() {
         let words: Vec<String> = args.iter().map(|word| format!("`{word}`")).collect();
         let message = format!("Unknown help topic [{}]", words.join(" "));
-        call.out.error(&message);
+        call.out.eprintln(&message);
         path = vec![&ROOT];
     }
     call.out.print(Stream::Out, &help::usage(&path));
@@ -57,9 +58,9 @@ const MAKE_MIRROR: Command = Command::new(
     "make-mirror [options] <destination>",
     "Mirror changes to another cluster",
 )
-.run(|call| {
+.with_handler(|call| {
     let [_] = exact_args(call, "make-mirror takes one destination argument")?;
-    if call.flag_on("no-dest-prefix") && !call.flag_text("dest-prefix").is_empty() {
+    if call.flag_bool("no-dest-prefix") && !call.flag_text("dest-prefix").is_empty() {
         let conflict =
             "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
         return fail(exit::BAD_ARGS, conflict);
@@ -67,7 +68,7 @@ const MAKE_MIRROR: Command = Command::new(
     let why = "only one cluster is simulated, so there is no destination";
     fail(exit::ERROR, why)
 })
-.flags(&[
+.with_flags(&[
     Flag::text("prefix", "key prefix to mirror"),
     Flag::text("dest-prefix", "key prefix at the destination"),
     Flag::bool_off("no-dest-prefix", "drop the prefix at the destination"),
@@ -82,23 +83,24 @@ const MAKE_MIRROR: Command = Command::new(
     Flag::text("dest-password", "password for the destination"),
 ]);
 
-const CHECK: Command = Command::new("check <subcommand>", "Benchmark a cluster").subcommands(&[
-    Command::new("perf [options]", "Measure write performance")
-        .run(run_check)
-        .flags(CHECK_FLAGS),
-    Command::new("datascale [options]", "Measure memory usage")
-        .run(run_check)
-        .flags(CHECK_FLAGS),
-]);
+const CHECK: Command =
+    Command::new("check <subcommand>", "Benchmark a cluster").with_subcommands(&[
+        Command::new("perf [options]", "Measure write performance")
+            .with_handler(run_check)
+            .with_flags(CHECK_FLAGS),
+        Command::new("datascale [options]", "Measure memory usage")
+            .with_handler(run_check)
+            .with_flags(CHECK_FLAGS),
+    ]);
 
 const CHECK_FLAGS: &[Flag] = &[
-    Flag::text("load", "workload size: s, m, l or xl").default("s"),
+    Flag::text("load", "workload size: s, m, l or xl").with_default("s"),
     Flag::text("prefix", "prefix for the test keys"),
     Flag::bool_off("auto-compact", "compact when done"),
     Flag::bool_off("auto-defrag", "defragment when done"),
 ];
 
-fn run_check(call: &mut Call) -> Result<NextStep, Stop> {
+fn run_check(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let load = call.flag_text("load");
     if !["s", "small", "m", "medium", "l", "large", "xl", "xLarge"].contains(&load) {
         return fail(exit::BAD_FEATURE, format!("unknown load option {load}"));

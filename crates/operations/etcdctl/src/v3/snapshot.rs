@@ -1,38 +1,39 @@
 //! The v3 `snapshot` commands: `save`, and the deprecated `restore` and `status`.
 
 use super::connect::{client_from_flags, exact_args};
-use crate::command::{Call, Command, NextStep};
+use crate::command::{Command, Invocation, NextStep};
 use crate::etcdutl::snapshot_status;
-use crate::output::{Stop, exit, fail};
+use crate::output::{StopReason, exit, fail};
 use crate::printer::Subcommand;
 use crate::restore::{RESTORE_FLAGS, restore};
 use quorum_cluster::{self as cluster, ClientSubcommand};
 
 pub(crate) const SNAPSHOT: Command = Command::new("snapshot <subcommand>", "Manage snapshot files")
-    .subcommands(&[
-        Command::new("save <filename>", "Save a snapshot of one member to a file").run(save),
+    .with_subcommands(&[
+        Command::new("save <filename>", "Save a snapshot of one member to a file")
+            .with_handler(save),
         Command::new(
             "restore <filename> [options]",
             "Restore a snapshot to a data directory",
         )
-        .run(|call| {
+        .with_handler(|call| {
             warn_deprecated(call, "restore");
             restore(call)
         })
-        .flags(RESTORE_FLAGS),
-        Command::new("status <filename>", "Print a snapshot file's status").run(|call| {
+        .with_flags(RESTORE_FLAGS),
+        Command::new("status <filename>", "Print a snapshot file's status").with_handler(|call| {
             warn_deprecated(call, "status");
             snapshot_status(call)
         }),
     ]);
 
 /// Warns that `etcdctl snapshot <command>` is deprecated in favor of etcdutl.
-fn warn_deprecated(call: &mut Call, command: &str) {
+fn warn_deprecated(call: &mut Invocation, command: &str) {
     let line = format!("Deprecated: Use `etcdutl snapshot {command}` instead.\n");
-    call.out.error(&line);
+    call.out.eprintln(&line);
 }
 
-fn save(call: &mut Call) -> Result<NextStep, Stop> {
+fn save(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let [path] = exact_args(call, "snapshot save expects one argument")?;
     let client = client_from_flags(call)?;
     if client.endpoints.len() != 1 {
@@ -43,7 +44,7 @@ fn save(call: &mut Call) -> Result<NextStep, Stop> {
     }
     // etcdctl writes to a temporary `.part` file and then renames it.
     let part = format!("{path}.part");
-    if let Some(why) = call.env.write_error(&part) {
+    if let Some(why) = call.env.unwritable_reason(&part) {
         let why = why.to_lowercase();
         let message = format!("could not open {part} (open {part}: {why})");
         return fail(exit::INTERRUPTED, message);
@@ -60,5 +61,5 @@ fn save(call: &mut Call) -> Result<NextStep, Stop> {
     };
     let timeout = call.flag_micros("command-timeout");
     let subcommand = Subcommand::SnapshotSave { path, rename_error };
-    client.run(timeout, job, subcommand)
+    client.into_run_step(timeout, job, subcommand)
 }

@@ -4,11 +4,11 @@ use super::compare;
 use super::connect::{connect, exact_args};
 use super::keys::{DEL, GET, PUT, delete_request, put_request, range_request};
 use crate::cobra;
-use crate::command::{Call, Command, NextStep, Stdin};
+use crate::command::{Command, Invocation, NextStep, Stdin};
 use crate::flags::{Flag, ParsedArgs};
 use crate::go;
 use crate::help;
-use crate::output::{Stop, Stream, exit, fail};
+use crate::output::{StopReason, Stream, exit, fail};
 use crate::printer::Subcommand;
 use quorum_cluster::{self as cluster, ClientSubcommand};
 use quorum_kv::{Request, RequestOp, TxnRequest};
@@ -17,41 +17,41 @@ pub(crate) const TXN: Command = Command::new(
     "txn [options]",
     "Run a transaction: compare, then apply requests atomically",
 )
-.run(txn)
-.flags(&[Flag::bool_off("interactive", "prompt for each part").short('i')]);
+.with_handler(txn)
+.with_flags(&[Flag::bool_off("interactive", "prompt for each part").with_short('i')]);
 
 /// The commands that a transaction may contain.
-static TXN_COMMANDS: Command = Command::new("", "").subcommands(&[PUT, GET, DEL]);
+static TXN_COMMANDS: Command = Command::new("", "").with_subcommands(&[PUT, GET, DEL]);
 
-fn txn(call: &mut Call) -> Result<NextStep, Stop> {
+fn txn(call: &mut Invocation) -> Result<NextStep, StopReason> {
     exact_args::<0>(call, "txn command does not accept argument")?;
     let client = connect(call)?;
     let mut request = TxnRequest::default();
-    prompt(call, "compares:");
+    prompt_if_interactive(call, "compares:");
     while let Some(line) = read_line(call)? {
         request.compare.push(compare::parse(line)?);
     }
-    prompt(call, "success requests (get, put, del):");
+    prompt_if_interactive(call, "success requests (get, put, del):");
     while let Some(line) = read_line(call)? {
         request.success.push(parse_op(call, line)?);
     }
-    prompt(call, "failure requests (get, put, del):");
+    prompt_if_interactive(call, "failure requests (get, put, del):");
     while let Some(line) = read_line(call)? {
         request.failure.push(parse_op(call, line)?);
     }
     let job = ClientSubcommand::Patient(cluster::Call::Store(Request::Txn(request)));
     let timeout = call.flag_micros("command-timeout");
-    client.run(timeout, job, Subcommand::Stateless)
+    client.into_run_step(timeout, job, Subcommand::Stateless)
 }
 
-fn prompt(call: &mut Call, text: &str) {
-    if call.flag_on("interactive") {
-        call.out.line(text);
+fn prompt_if_interactive(call: &mut Invocation, text: &str) {
+    if call.flag_bool("interactive") {
+        call.out.println(text);
     }
 }
 
 /// Reads and trims the next input line. Returns `None` for a blank line, which ends a section of the transaction.
-fn read_line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
+fn read_line<'a>(call: &mut Invocation<'a>) -> Result<Option<&'a str>, StopReason> {
     match call.stdin.read_line()? {
         Some(line) if line.ends_with('\n') => {
             let line = line.trim();
@@ -62,7 +62,7 @@ fn read_line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
 }
 
 /// Parses one request of a transaction, such as `put key value`.
-fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
+fn parse_op(call: &mut Invocation, line: &str) -> Result<RequestOp, StopReason> {
     let words = split_words(line)?;
     if words.len() < 2 {
         let why = format!("invalid txn compare request: {line}");
@@ -74,8 +74,8 @@ fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
         return invalid();
     };
     // Standard input belongs to the transaction, so `put` cannot read its value from it.
-    let mut inner = Call::new(path, call.argv, call.env, Stdin::default());
-    match ParsedArgs::parse(&rest, &inner.flags) {
+    let mut inner = Invocation::new(path, call.argv, call.env, Stdin::default());
+    match ParsedArgs::parse(&rest, &inner.accepted_flags) {
         Ok(values) if !values.has_flag("help") => inner.parsed = values,
         _ => {
             // This is the only place where cobra prints its built-in usage text, and it goes to standard error.
@@ -98,7 +98,7 @@ fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
 /// Reproduces a bug in etcdctl 3.5.16: it strips single quotes with `word[1..n - 1]`, where `n` is mistakenly the
 /// number of words in the line, not the word's length. So `put k 'value'` stores `v`. If the slice is out of range, the
 /// real etcdctl panics, and this function fails with the same exit code, 2.
-pub(super) fn split_words(line: &str) -> Result<Vec<String>, Stop> {
+pub(super) fn split_words(line: &str) -> Result<Vec<String>, StopReason> {
     let is_space = |c: char| matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c');
     let mut found = Vec::new();
     let mut rest = line;

@@ -2,11 +2,11 @@
 
 use super::connect::{connect, key_range};
 use super::txn::split_words;
-use crate::command::{self, Call, Command, NextStep};
+use crate::command::{self, Command, Invocation, NextStep};
 use crate::env::Env;
 use crate::flags::{Flag, ParsedArgs};
 use crate::go;
-use crate::output::{Output, Stop, exit, fail};
+use crate::output::{Output, StopReason, exit, fail};
 use crate::printer::Subcommand;
 use quorum_cluster::{ClientSubcommand, Input, WatchRequest};
 
@@ -14,23 +14,23 @@ pub(crate) const WATCH: Command = Command::new(
     "watch [options] [key or prefix] [range_end] [--] [command arg1 arg2 ...]",
     "Watch keys for changes",
 )
-.run(watch)
-.flags(&[
-    Flag::bool_off("interactive", "read watch commands from stdin").short('i'),
+.with_handler(watch)
+.with_flags(&[
+    Flag::bool_off("interactive", "read watch commands from stdin").with_short('i'),
     Flag::bool_off("prefix", "all keys with this prefix"),
     Flag::int("rev", "start from this revision"),
     Flag::bool_off("prev-kv", "also print the previous key and value"),
     Flag::bool_off("progress-notify", "print periodic progress notifications"),
 ]);
 
-fn watch(call: &mut Call) -> Result<NextStep, Stop> {
+fn watch(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let (key, end) = key_range_from_env(call.env);
     if key.is_empty() && !end.is_empty() {
         let end = go::quote(end.as_bytes());
         let message = format!("ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END={end}");
         return fail(exit::BAD_ARGS, message);
     }
-    if call.flag_on("interactive") {
+    if call.flag_bool("interactive") {
         return run_interactive(call);
     }
     let raw = match call.argv.iter().position(|word| word == "watch") {
@@ -44,17 +44,17 @@ fn watch(call: &mut Call) -> Result<NextStep, Stop> {
     if !key.is_empty() && call.args().len() > command.len() {
         return fail(exit::BAD_ARGS, ERR_ENV_CONFLICT);
     }
-    let keys = watched_keys(call, command);
+    let keys = key_range_args(call, command);
     let client = connect(call)?;
     let request = watch_request(call, &keys).or_else(|why| fail(exit::BAD_ARGS, why))?;
     let subcommand = Subcommand::Watch {
         commands: vec![command.to_vec()],
         interactive: false,
     };
-    client.run(0, ClientSubcommand::Watch(vec![request]), subcommand)
+    client.into_run_step(0, ClientSubcommand::Watch(vec![request]), subcommand)
 }
 
-fn run_interactive(call: &mut Call) -> Result<NextStep, Stop> {
+fn run_interactive(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let client = connect(call)?;
     let (mut watches, mut commands, mut inputs) = (Vec::new(), Vec::new(), Vec::new());
     // Start with the watches that are already on standard input. Later lines reach the client program as inputs.
@@ -76,9 +76,9 @@ fn run_interactive(call: &mut Call) -> Result<NextStep, Stop> {
         commands,
         interactive: true,
     };
-    let mut step = client.run(0, ClientSubcommand::Watch(watches), subcommand)?;
+    let mut step = client.into_run_step(0, ClientSubcommand::Watch(watches), subcommand)?;
     if let NextStep::RunClient(_, printer) = &mut step {
-        printer.initial_inputs = inputs;
+        printer.initial_watch_requests = inputs;
     }
     Ok(step)
 }
@@ -93,7 +93,7 @@ fn key_range_from_env(env: &Env) -> (&str, &str) {
 }
 
 /// Returns the child command after `--`, or an empty slice if there is no `--`. `raw` holds the words after `watch`.
-fn exec_args(raw: &[String]) -> Result<&[String], Stop> {
+fn exec_args(raw: &[String]) -> Result<&[String], StopReason> {
     match raw.iter().position(|word| word == "--") {
         Some(at) if at + 1 == raw.len() => fail(exit::BAD_ARGS, ERR_NO_COMMAND),
         Some(at) => Ok(&raw[at + 1..]),
@@ -106,7 +106,7 @@ fn exec_args(raw: &[String]) -> Result<&[String], Stop> {
 ///
 /// As in etcdctl, the arguments are cut at the last occurrence of `command[0]`. So `watch k -- echo echo` wrongly takes
 /// the first `echo` as the range end.
-fn watched_keys(call: &Call, command: &[String]) -> Vec<String> {
+fn key_range_args(call: &Invocation, command: &[String]) -> Vec<String> {
     let (key, end) = key_range_from_env(call.env);
     let given = [key, end].map(str::to_owned).into_iter();
     let mut watched: Vec<String> = given.take_while(|key| !key.is_empty()).collect();
@@ -118,12 +118,12 @@ fn watched_keys(call: &Call, command: &[String]) -> Vec<String> {
     watched
 }
 
-fn watch_request(call: &Call, args: &[String]) -> Result<WatchRequest, &'static str> {
+fn watch_request(call: &Invocation, args: &[String]) -> Result<WatchRequest, &'static str> {
     let Some(key) = args.first() else {
         return Err(ERR_ARG_COUNT);
     };
     let end = args.get(1).filter(|_| args.len() == 2);
-    if end.is_some() && call.flag_on("prefix") {
+    if end.is_some() && call.flag_bool("prefix") {
         return Err("`range_end` and `--prefix` are mutually exclusive");
     }
     let (key, range_end) = key_range(call, key, end);
@@ -131,8 +131,8 @@ fn watch_request(call: &Call, args: &[String]) -> Result<WatchRequest, &'static 
         key,
         range_end,
         start_revision: call.flag_int("rev"),
-        prev_kv: call.flag_on("prev-kv"),
-        progress_notify: call.flag_on("progress-notify"),
+        prev_kv: call.flag_bool("prev-kv"),
+        progress_notify: call.flag_bool("progress-notify"),
         ..WatchRequest::default()
     })
 }
@@ -143,24 +143,24 @@ pub(crate) fn parse_watch_line(
     line: &str,
     env: &Env,
     out: &mut Output,
-) -> Result<Option<(Input, Vec<String>)>, Stop> {
+) -> Result<Option<(Input, Vec<String>)>, StopReason> {
     let words = split_words(line)?;
     let (key, _) = key_range_from_env(env);
     match words.first().map(String::as_str) {
-        None => out.error(&format!(
+        None => out.eprintln(&format!(
             "Invalid command: {line} (watch and progress supported)"
         )),
         Some("progress") => return Ok(Some((Input::Progress, Vec::new()))),
         Some("watch") if words.len() < 2 && key.is_empty() => {
-            out.error(&format!(
+            out.eprintln(&format!(
                 "Invalid command {line} (command type or key is not provided)"
             ));
         }
         Some("watch") => {
-            let mut call = Call::new(vec![&WATCH], &words, env, command::Stdin::default());
+            let mut call = Invocation::new(vec![&WATCH], &words, env, command::Stdin::default());
             let raw = &words[1..];
             let command = exec_args(raw)?;
-            let values = ParsedArgs::parse(raw, &call.flags);
+            let values = ParsedArgs::parse(raw, &call.accepted_flags);
             call.parsed = values.or_else(|why| fail(exit::BAD_ARGS, why))?;
             match (call.args().is_empty(), key.is_empty()) {
                 (true, true) if command.is_empty() => return fail(exit::BAD_ARGS, ERR_ARG_COUNT),
@@ -169,12 +169,12 @@ pub(crate) fn parse_watch_line(
                 }
                 _ => {}
             }
-            match watch_request(&call, &watched_keys(&call, command)) {
+            match watch_request(&call, &key_range_args(&call, command)) {
                 Ok(request) => return Ok(Some((Input::Watch(request), command.to_vec()))),
-                Err(why) => out.error(&format!("Invalid command {line} ({why})")),
+                Err(why) => out.eprintln(&format!("Invalid command {line} ({why})")),
             }
         }
-        Some(_) => out.error(&format!("Invalid command {line} (only support watch)")),
+        Some(_) => out.eprintln(&format!("Invalid command {line} (only support watch)")),
     }
     Ok(None)
 }

@@ -1,7 +1,7 @@
 //! Parses and re-renders the ASCII tables that etcdctl prints with `-w table`.
 
 use super::super::session::split_lines;
-use quorum_etcdctl::draw_table;
+use quorum_etcdctl::render_unwrapped_table;
 
 pub(super) struct Table {
     pub header: Vec<String>,
@@ -62,7 +62,7 @@ impl Table {
     /// Renders the table as lines, with each column as wide as its longest cell.
     pub fn render(&self) -> Vec<String> {
         let widths = vec![0; self.header.len()];
-        split_lines(&draw_table(&self.header, &self.rows, widths))
+        split_lines(&render_unwrapped_table(&self.header, &self.rows, widths))
     }
 }
 

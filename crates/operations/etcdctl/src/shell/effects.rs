@@ -1,7 +1,7 @@
-//! `Reaction`: the output and effects that a running shell process hands to its caller.
+//! `ProcessEffects`: the output and effects that a running shell process hands to its caller.
 
 use crate::output::{Output, Stream};
-use crate::snapshot_file::SavedFile;
+use crate::snapshot_file::SnapshotFile;
 use quorum_cluster::{
     self as cluster, Action, ActionError, DataChange, Launch, ProcessId, Program,
 };
@@ -10,7 +10,7 @@ use std::mem::take;
 
 /// The output of a shell process after one event or input, and the effects that the caller must apply.
 #[derive(Default, Debug)]
-pub struct Reaction {
+pub struct ProcessEffects {
     pub output: Output,
     /// The simulated client programs to start, in order. They get consecutive IDs, counted from 0 for each command.
     pub start: Vec<Program>,
@@ -20,13 +20,13 @@ pub struct Reaction {
     /// The IDs of the client programs to interrupt.
     pub interrupt: Vec<usize>,
     /// The snapshot files that the process has written, with their paths.
-    pub files: Vec<(String, SavedFile)>,
+    pub files: Vec<(String, SnapshotFile)>,
     /// The changes to apply to members' data directories and certificates.
     pub changes: Vec<DataChange>,
     /// A request to start an etcd member: the machine and the launch configuration.
     pub launch: Option<(NodeId, Box<Launch>)>,
     /// The stdout captured for a `$(…)`, pipe or file; stored by
-    /// [`Shell::record_reaction`](super::Shell::record_reaction).
+    /// [`Shell::record_effects`](super::Shell::record_effects).
     pub captured: Option<String>,
     /// The duration of a `sleep` command in microseconds, after which the caller ends the process.
     #[doc(alias = "sleep_us")]
@@ -35,13 +35,13 @@ pub struct Reaction {
     pub exit: Option<u8>,
 }
 
-impl Reaction {
+impl ProcessEffects {
     /// Applies this reaction's effects (except `launch`) to the cluster by passing each to `act` as an action. Returns
     /// the errors of the rejected actions.
     ///
     /// `run` builds the action that starts a simulated client. `programs` holds the IDs of the clients that the command
     /// has started so far. The IDs of new clients are appended to it, counting up from `next`.
-    pub fn apply(
+    pub fn apply_to_cluster(
         &mut self,
         programs: &mut Vec<ProcessId>,
         mut next: ProcessId,
@@ -77,7 +77,7 @@ impl Reaction {
     }
 
     /// Moves the standard output into `captured`, leaving only standard error in `output`.
-    pub(super) fn capture_stdout(mut self) -> Reaction {
+    pub(super) fn capture_stdout(mut self) -> ProcessEffects {
         let output = take(&mut self.output);
         self.captured = Some(output.stream_text(Stream::Out));
         let stderr = output.stream_text(Stream::Err);

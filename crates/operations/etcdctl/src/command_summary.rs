@@ -1,12 +1,12 @@
 //! Extracts the subcommand, API version and endpoints from a command line without running it.
 
 use super::command::all_flags;
-use super::shell::{parse_assignment, split_words};
+use super::shell::{expand_first_command, parse_assignment};
 use super::{cobra, etcdutl, flags, v2, v3};
 
-/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect`].
+/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`summarize_command`].
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Inspection {
+pub struct CommandSummary {
     /// The unabbreviated subcommand names, such as `["member", "add"]`. Empty if the line runs another program.
     pub path: Vec<&'static str>,
     /// The value of an `ETCDCTL_API=` assignment before the command, if there is one.
@@ -20,9 +20,9 @@ pub struct Inspection {
 }
 
 /// Analyzes a command line without running it. `api` is the API version to assume unless the line sets `ETCDCTL_API`.
-pub fn inspect(line: &str, api: &str) -> Inspection {
-    let mut inspection = Inspection::default();
-    let Some(words) = split_words(line) else {
+pub fn summarize_command(line: &str, api: &str) -> CommandSummary {
+    let mut inspection = CommandSummary::default();
+    let Some(words) = expand_first_command(line) else {
         return inspection;
     };
     let assignments = || words.iter().map_while(|word| parse_assignment(word));
