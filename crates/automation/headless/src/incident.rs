@@ -65,7 +65,7 @@ pub(super) fn run(
             None => print_findings(&incident, out)?,
         }
     }
-    if incident.is_empty() {
+    if incident.has_no_etcd_logs() {
         Err("no etcd log lines were recognised; see docs/incident.md".into())
     } else {
         Ok(0)
@@ -105,10 +105,10 @@ fn describe_error(error: ReadError) -> String {
 /// Prints a summary, then the findings, most severe first, each with references to its supporting log lines.
 fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
     let summary = sentences::summarize(incident);
-    if !incident.is_empty() {
+    if !incident.has_no_etcd_logs() {
         writeln!(out, "{}\n\n{}", summary.seen, summary.writes)?;
     }
-    if !incident.is_empty() && !summary.quiet.is_empty() {
+    if !incident.has_no_etcd_logs() && !summary.quiet.is_empty() {
         writeln!(out, "\n{}", summary.quiet)?;
     }
     for group in sentences::group_findings(incident) {
@@ -119,7 +119,7 @@ fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         }
         let lines = finding.lines.iter();
         let lines: Vec<String> = lines
-            .map(|line| format!("{}:{}", incident.file(*line), line.number))
+            .map(|line| format!("{}:{}", incident.file_name(*line), line.number))
             .collect();
         let kind = if finding.what.is_logged() {
             "logged in"
@@ -132,9 +132,9 @@ fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "\n{}:", summary.unknown)?;
     }
     for (line, count) in incident.unrecognized_lines() {
-        let quoted = incident.quote(line).unwrap_or_default();
+        let quoted = incident.quoted_line(line).unwrap_or_default();
         let message = summarize_line(quoted).map_or_else(|| quoted.to_owned(), |gist| gist.words);
-        let (file, number) = (incident.file(line), line.number);
+        let (file, number) = (incident.file_name(line), line.number);
         writeln!(out, "  {count}× {message} ({file}:{number})")?;
     }
     let caveats = sentences::log_caveats(incident);

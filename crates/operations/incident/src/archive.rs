@@ -45,7 +45,7 @@ impl LineArchive {
         self.pending.clear();
     }
 
-    pub fn lines(&self) -> u32 {
+    pub fn line_count(&self) -> u32 {
         self.line_count
     }
 
@@ -65,7 +65,7 @@ impl LineArchive {
     }
 
     /// Returns up to `count` lines, starting at the 1-based line number `from`.
-    pub fn read(&self, from: u32, count: u32) -> Vec<String> {
+    pub fn read_lines(&self, from: u32, count: u32) -> Vec<String> {
         let from = from.max(1);
         let picked = self.read_numbered(from..from.saturating_add(count));
         picked.into_iter().map(|(_, line)| line).collect()
@@ -104,12 +104,12 @@ mod tests {
         assert!(archive.blocks.len() > 5);
         for from in [1, 2, 999, 1_500, 12_345, 19_990] {
             let expected: Vec<String> = (from..=(from + 1_999).min(20_000)).map(line).collect();
-            assert_eq!(archive.read(from, 2_000), expected, "{from}");
+            assert_eq!(archive.read_lines(from, 2_000), expected, "{from}");
         }
         let numbers = [1, 2, 700, 9_000, 9_001, 20_000];
         let found = archive.read_numbered(numbers.into_iter().chain([20_001]));
         assert_eq!(found, numbers.map(|n| (n, line(n))));
-        assert!(archive.read(20_001, 5).is_empty());
-        assert!(LineArchive::default().read(1, 5).is_empty());
+        assert!(archive.read_lines(20_001, 5).is_empty());
+        assert!(LineArchive::default().read_lines(1, 5).is_empty());
     }
 }

@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct LogSegment {
     /// The member's ID, or 0 if no record names it.
     pub member_id: u64,
-    /// The name of the pod, host or container; see [`LogStream::label`].
-    pub label: Option<String>,
+    /// The name of the pod, host or container; see [`LogStream::source_name`].
+    pub source_name: Option<String>,
     /// Whether the lines are recognizably etcd's; see [`LogStream::is_etcd`].
     pub is_etcd: bool,
     pub records: Vec<Record>,
@@ -40,10 +40,10 @@ pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegm
             _ if id == 0 => {}
             (start, 0) => starts[last] = (start, id),
             (_, owner) if owner == id => {}
-            (start, _) => starts.push((find_boundary(&records, start, index), id)),
+            (start, _) => starts.push((find_segment_boundary(&records, start, index), id)),
         }
     }
-    let label = stream.label;
+    let label = stream.source_name;
     let distinct: BTreeSet<u64> = starts.iter().map(|(_, owner)| *owner).collect_by_insert();
     if starts.len() > 4 * distinct.len() {
         return split_interleaved(records, metadata, label.as_deref());
@@ -52,7 +52,7 @@ pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegm
     let spans = starts.iter().zip(ends.chain([records.len()]));
     let parts = spans.map(|((start, owner), end)| LogSegment {
         member_id: *owner,
-        label: label.clone(),
+        source_name: label.clone(),
         is_etcd,
         records: records[*start..end].to_vec(),
     });
@@ -62,7 +62,7 @@ pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegm
 /// Returns the index at which one member's log ends and another's begins in concatenated logs. The first log starts at
 /// `from`, and `index` is the first record with the second member's ID. The boundary can lie before `index`, at a
 /// process start or where the timestamps jump backward.
-fn find_boundary(records: &[Record], from: usize, index: usize) -> usize {
+fn find_segment_boundary(records: &[Record], from: usize, index: usize) -> usize {
     let last_named = (from..index).rfind(|at| records[*at].author_id != 0);
     let mut between = last_named.unwrap_or(from) + 1..index + 1;
     let begins = |at: &usize| {
@@ -116,7 +116,7 @@ fn split_interleaved(
             | LogEvent::Tells { .. }
             | LogEvent::Fails(_)
             | LogEvent::Unannounced => {
-                record.event = LogEvent::symptom(Symptom::Unknown(0), 0, 0);
+                record.event = LogEvent::from_symptom(Symptom::Unknown(0), 0, 0);
                 fallback
             }
             _ => 0,
@@ -130,7 +130,7 @@ fn split_interleaved(
     }
     let parts = parts.into_iter().map(|(owner, records)| LogSegment {
         member_id: owner,
-        label: label.map(str::to_owned),
+        source_name: label.map(str::to_owned),
         is_etcd: true,
         records,
     });

@@ -38,14 +38,14 @@ enum MessageKind {
 }
 
 /// Returns whether a member's log goes back to its first boot.
-fn is_log_complete(processes: &[ProcessLog<'_>]) -> bool {
+fn starts_at_first_boot(processes: &[ProcessLog<'_>]) -> bool {
     matches!(processes, [first, ..] if first.has_start && first.is_first_boot())
 }
 
 /// Shifts the timestamps in `logs` to the clock of a reference member, and records each member's skew.
 pub fn align_clocks(logs: &mut [MemberLog]) {
     let bounds = skew_bounds(logs);
-    let Some(reference) = reference_clock(&bounds) else {
+    let Some(reference) = reference_member_index(&bounds) else {
         return;
     };
     let mut known: Vec<(usize, i64)> = vec![(reference, 0)];
@@ -77,7 +77,7 @@ fn skew_bounds(logs: &[MemberLog]) -> Vec<Vec<i64>> {
     let count = logs.len();
     let mut direct = vec![vec![UNBOUNDED; count]; count];
     let coarse: Vec<i64> = logs.iter().map(resolution_us).collect();
-    let is_complete = |log: &MemberLog| is_log_complete(&split_processes(&log.records));
+    let is_complete = |log: &MemberLog| starts_at_first_boot(&split_processes(&log.records));
     let complete: Vec<bool> = logs.iter().map(is_complete).collect();
     for ((.., kind), exchange) in collect_messages(logs) {
         let pairs = exchange.into_pairs(kind, |index| complete[index]);
@@ -113,7 +113,7 @@ fn skew_bounds(logs: &[MemberLog]) -> Vec<Vec<i64>> {
 }
 
 /// Returns the index of the member whose clock agrees with the most other clocks.
-fn reference_clock(skews: &[Vec<i64>]) -> Option<usize> {
+fn reference_member_index(skews: &[Vec<i64>]) -> Option<usize> {
     let agree = |a: usize, b: usize| {
         let bounds = (skews[a][b], skews[b][a]);
         a != b && bounds.0 >= 0 && bounds.1 >= 0 && bounds.0 < UNBOUNDED
@@ -211,7 +211,7 @@ fn message_keys(id: u64, event: LogEvent) -> (Option<MessageKey>, Option<Message
 fn add_process_events(logs: &[MemberLog], messages: &mut HashMap<MessageKey, MessageTimes>) {
     let split = logs.iter().map(|log| split_processes(&log.records));
     let processes: Vec<_> = split.collect();
-    let members = || (0..logs.len()).filter(|index| is_log_complete(&processes[*index]));
+    let members = || (0..logs.len()).filter(|index| starts_at_first_boot(&processes[*index]));
     for index in members() {
         let (id, own) = (logs[index].id, &processes[index]);
         for other in members().filter(|other| *other != index) {

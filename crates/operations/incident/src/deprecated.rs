@@ -1,6 +1,7 @@
 //! Deprecated aliases of released names. The project itself uses none of them.
 
 quorum_base::deprecated_aliases! {
+    "Anonymizer" => pub type Mask = crate::Anonymizer;
     "FindingKind" => pub use crate::FindingKind as What;
     "IncidentMember" => pub type Member = crate::IncidentMember;
     "LeaderChange" => pub type Change = crate::LeaderChange;
@@ -20,7 +21,9 @@ quorum_base::deprecated_aliases! {
 
 impl crate::Finding {
     quorum_base::deprecated_aliases! {
+        "Finding::severity_sort_key" => pub fn rank(&self) -> (std::cmp::Reverse<(u8, i64)>, quorum_base::calendar::Timestamp) { self.severity_sort_key() }
         "Finding::with_lines" => pub fn because<L: Into<crate::LineRef>>(self, lines: impl IntoIterator<Item = L>) -> crate::Finding { self.with_lines(lines) }
+        "Finding::with_until" => pub fn until(self, until: impl Into<Option<quorum_base::calendar::Timestamp>>) -> crate::Finding { self.with_until(until) }
     }
 }
 
@@ -34,7 +37,10 @@ impl crate::FindingKind {
 
 impl crate::Incident {
     quorum_base::deprecated_aliases! {
+        "Incident::file_name" => pub fn file(&self, line: crate::LineRef) -> &str { self.file_name(line) }
         "Incident::has_file_header" => pub fn is_file(text: &[u8]) -> bool { Self::has_file_header(text) }
+        "Incident::has_no_etcd_logs" => pub fn is_empty(&self) -> bool { self.has_no_etcd_logs() }
+        "Incident::quoted_line" => pub fn quote(&self, line: crate::LineRef) -> Option<&str> { self.quoted_line(line) }
         "Incident::unrecognized_lines" => pub fn unknown(&self) -> Vec<(crate::LineRef, u32)> { self.unrecognized_lines() }
     }
 }
@@ -62,12 +68,14 @@ impl crate::Reader {
     quorum_base::deprecated_aliases! {
         "Reader::begin_file" => pub fn begin(&mut self, name: &str) -> Result<(), crate::ReadError> { self.begin_file(name) }
         "Reader::end_file" => pub fn end(&mut self) -> Result<(), crate::ReadError> { self.end_file() }
-        "Reader::truncate_files" => pub fn keep_first(&mut self, files: usize) { self.truncate_files(files) }
+        "Reader::keep_first_files" => pub fn keep_first(&mut self, files: usize) { self.keep_first_files(files) }
     }
 }
 
 impl crate::archive::LineArchive {
     quorum_base::deprecated_aliases! {
+        "LineArchive::line_count" => pub fn lines(&self) -> u32 { self.line_count() }
+        "LineArchive::read_lines" => pub fn read(&self, from: u32, count: u32) -> Vec<String> { self.read_lines(from, count) }
         "LineArchive::read_numbered" => pub fn pick(&self, numbers: impl IntoIterator<Item = u32>) -> Vec<(u32, String)> { self.read_numbered(numbers) }
     }
 }
@@ -75,5 +83,17 @@ impl crate::archive::LineArchive {
 impl crate::sentences::FindingText {
     quorum_base::deprecated_aliases! {
         "FindingText::full_text" => pub fn whole(&self) -> String { self.full_text() }
+    }
+}
+
+impl crate::Anonymizer {
+    quorum_base::deprecated_aliases! {
+        "Anonymizer::anonymize_line" => pub fn line(&self, line: &str) -> String { self.anonymize_line(line) }
+    }
+}
+
+impl crate::LineSummary {
+    quorum_base::deprecated_aliases! {
+        "LineSummary::formatted_time" => pub fn time(&self) -> String { self.formatted_time() }
     }
 }

@@ -15,7 +15,7 @@ pub struct UnwrappedLine<'a> {
     /// The line as etcd wrote it.
     pub payload: Cow<'a, str>,
     /// The name of the pod, host or container that wrote the log line.
-    pub label: Option<String>,
+    pub source_name: Option<String>,
     /// The timestamp that the log collector added.
     pub stamp: Option<Stamp>,
     /// Whether the container runtime split the line, so that it continues in the next one.
@@ -49,7 +49,7 @@ const TIME_FIELDS: [&str; 5] = [
     "tsNs",
 ];
 /// The JSON fields that hold a pod or host name, best first. Log servers may nest them, as in `kubernetes.pod.name`.
-const LABEL_FIELDS: &str = "pod_name pod.name pod _HOSTNAME hostname host.name host container_name container.name instance";
+const SOURCE_NAME_FIELDS: &str = "pod_name pod.name pod _HOSTNAME hostname host.name host container_name container.name instance";
 
 /// Strips all envelopes from a raw log line.
 pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
@@ -63,13 +63,15 @@ pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
         if is_etcd(&found.payload) {
             break;
         }
-        found.label = found.label.or_else(|| find_label(&found.payload));
+        found.source_name = found
+            .source_name
+            .or_else(|| find_source_name(&found.payload));
         let Some(next) = unwrap_layer(&found.payload) else {
             break;
         };
         found = UnwrappedLine {
             payload: next.payload.into_owned().into(),
-            label: next.label.or(found.label),
+            source_name: next.source_name.or(found.source_name),
             stamp: next.stamp.or(found.stamp),
             is_partial: next.is_partial || found.is_partial,
             has_etcd_tag: next.has_etcd_tag || found.has_etcd_tag,
@@ -78,14 +80,14 @@ pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
     found
 }
 
-/// Strips Markdown quote and code markers, and then applies [`strip_decoration`].
+/// Strips Markdown quote and code markers, and then applies [`strip_ansi_and_html`].
 fn strip_markdown(line: &str) -> Cow<'_, str> {
     let line = line.trim_start_matches(['\u{feff}', ' ', '`']);
-    strip_decoration(line.strip_prefix("> ").unwrap_or(line))
+    strip_ansi_and_html(line.strip_prefix("> ").unwrap_or(line))
 }
 
 /// Strips what a terminal or web page added to a line: ANSI colours, box-drawing borders and HTML entities.
-pub fn strip_decoration(mut line: &str) -> Cow<'_, str> {
+pub fn strip_ansi_and_html(mut line: &str) -> Cow<'_, str> {
     if line.starts_with('│') {
         line = line.trim_end().trim_matches('│').trim();
     }
@@ -151,21 +153,21 @@ pub fn starts_new_line(piece: &str) -> bool {
 }
 
 /// Returns whether `line` is journald's reboot marker.
-pub fn is_reboot(line: &str) -> bool {
+pub fn is_reboot_marker(line: &str) -> bool {
     let rest = line.strip_prefix("-- ");
     let text = rest.and_then(|rest| rest.strip_suffix(" --"));
     text.is_some_and(|text| text == "Reboot" || text.starts_with("Boot "))
 }
 
 /// Returns the pod or host name in a JSON object, searching nested objects too.
-fn find_label(object: &str) -> Option<String> {
+fn find_source_name(object: &str) -> Option<String> {
     fn best_label<'a>(object: &'a str, within: &str, depth: u8) -> Option<(usize, &'a str)> {
         let found = Fields::new(object).filter_map(|(key, value)| match value {
             RawValue::String(name) => {
                 let key = key.trim_start_matches("kubernetes.");
                 let is_key =
                     |field: &str| field == key || field.split_once('.') == Some((within, key));
-                Some((LABEL_FIELDS.split(' ').position(is_key)?, name))
+                Some((SOURCE_NAME_FIELDS.split(' ').position(is_key)?, name))
             }
             RawValue::NonString(inner) => best_label(inner, key, depth.checked_sub(1)?),
         });
@@ -203,7 +205,7 @@ fn unwrap_json(fields: Fields<'_>) -> Option<UnwrappedLine<'_>> {
         has_etcd_tag: fields.get_text("SYSLOG_IDENTIFIER").as_deref() == Some("etcd"),
         // Strip only line breaks, because a partial line may end with a significant space.
         payload: text.trim_end_matches(['\n', '\r']).to_owned().into(),
-        label: None,
+        source_name: None,
         stamp,
     })
 }
@@ -269,7 +271,7 @@ fn parse_prefix(prefix: &str) -> UnwrappedLine<'static> {
             _ if word.ends_with(':') && word.contains(char::is_alphabetic) => {
                 found.has_etcd_tag = word.starts_with("etcd[") || word == "etcd:";
                 // The host name directly precedes the program name, but may follow a weekday or time zone.
-                found.label = last_name.map(str::to_owned);
+                found.source_name = last_name.map(str::to_owned);
                 break;
             }
             // A `key=value` field of the log collector.
@@ -282,7 +284,7 @@ fn parse_prefix(prefix: &str) -> UnwrappedLine<'static> {
                 // `kubectl logs --prefix` writes `[pod/NAME/CONTAINER]`.
                 let pod = word.strip_prefix("[pod/");
                 last_name = pod.and_then(|pod| pod.split('/').next()).or(Some(word));
-                found.label = found.label.or(last_name.map(str::to_owned));
+                found.source_name = found.source_name.or(last_name.map(str::to_owned));
             }
         }
     }
@@ -299,7 +301,7 @@ mod tests {
     fn assert_unwraps(line: &str, payload: &str, label: Option<&str>, time: Option<&str>) {
         let found = unwrap_line(line);
         assert_eq!(found.payload, payload, "{line}");
-        assert_eq!(found.label.as_deref(), label, "{line}");
+        assert_eq!(found.source_name.as_deref(), label, "{line}");
         let stamp = found.stamp.map(|stamp| stamp::format_time(stamp.at, 3));
         assert_eq!(stamp.as_deref(), time, "{line}");
     }

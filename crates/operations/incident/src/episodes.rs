@@ -20,7 +20,7 @@ pub struct Episode<'a> {
     /// The indices of the members that logged the symptom. There are several only after `merge_episodes`.
     pub observers: Vec<usize>,
     /// The index of the member that the symptom is about, or `None` if it concerns the cluster or names no member.
-    pub subject: Option<usize>,
+    pub subject_member: Option<usize>,
     /// The log lines that report the symptom, in chronological order. Never empty.
     pub lines: Vec<&'a Record>,
     /// The time of the first log line that reports the symptom. `last_seen` is the latest time at which the symptom is
@@ -35,7 +35,7 @@ pub struct Episode<'a> {
     /// Whether a reporting member's log has info-level lines. In a log of only warnings, a missing line proves nothing.
     pub has_info_lines: bool,
     /// Whether the reporting member or the whole cluster had just started, and so had yet to find its peers.
-    pub is_starting: bool,
+    pub is_during_startup: bool,
     /// The longest gap between two log lines of the same episode.
     max_gap_us: i64,
 }
@@ -70,7 +70,7 @@ fn event_symptom(event: LogEvent, own_id: u64, has_leader: bool) -> Option<(Symp
 }
 
 /// Returns the sender's ID if `event` shows that a message arrived from a peer, which proves that the peer was running.
-pub fn contacted_by(event: LogEvent) -> Option<u64> {
+pub fn sender_id(event: LogEvent) -> Option<u64> {
     match event {
         LogEvent::Reaches { peer }
         | LogEvent::IsBehind { peer, .. }
@@ -199,7 +199,7 @@ pub fn find_episodes<'a>(
     let mut contacts: HashMap<u64, Timestamp> = HashMap::new();
     let lines = processes.iter().flat_map(|process| process.records);
     let last_contacts: HashMap<u64, Timestamp> = lines
-        .filter_map(|line| Some((contacted_by(line.event)?, line.at)))
+        .filter_map(|line| Some((sender_id(line.event)?, line.at)))
         .collect();
     for process in processes {
         latest.remove(&leaderless);
@@ -214,8 +214,8 @@ pub fn find_episodes<'a>(
                 LogEvent::Disarmed(symptom) => Some((symptom, 0)),
                 _ => None,
             };
-            contacts.extend(contacted_by(line.event).map(|peer| (peer, line.at)));
-            let reached = contacted_by(line.event).map(|peer| (Symptom::PeerUnreachable, peer));
+            contacts.extend(sender_id(line.event).map(|peer| (peer, line.at)));
+            let reached = sender_id(line.event).map(|peer| (Symptom::PeerUnreachable, peer));
             let finished = [ended, reached].map(|key| latest.get(&key?));
             for index in finished.into_iter().flatten() {
                 episodes[*index].end_line.get_or_insert(line);
@@ -252,7 +252,7 @@ pub fn find_episodes<'a>(
             episodes.push(Episode {
                 symptom,
                 observers: vec![by],
-                subject: logs.iter().position(|log| log.id == subject),
+                subject_member: logs.iter().position(|log| log.id == subject),
                 lines: vec![line],
                 from: line.at,
                 last_seen: line.at,
@@ -260,7 +260,7 @@ pub fn find_episodes<'a>(
                 observed_until: own_end.unwrap_or(end),
                 has_info_lines,
                 max_gap_us: max_gap_us(symptom, election),
-                is_starting: is_starting || line.event == LogEvent::Campaigns { term: 1 },
+                is_during_startup: is_starting || line.event == LogEvent::Campaigns { term: 1 },
             });
         }
     }
@@ -286,7 +286,7 @@ pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
         };
         let latest = joined
             .iter_mut()
-            .rfind(|episode| episode.subject == next.subject);
+            .rfind(|episode| episode.subject_member == next.subject_member);
         let ongoing = latest.filter(lasts);
         let Some(known) = ongoing.filter(|known| known.observers != next.observers) else {
             joined.push(next.clone());

@@ -4,7 +4,7 @@
 use super::log_event::{
     InitialCluster, LogEvent, LogMetadata, PeerError, SlowOp, StartupPhase, Symptom, TextId,
 };
-use super::log_format::{Level, LogMessage, parse_id};
+use super::log_format::{Level, LogMessage, parse_member_id};
 use super::raft_messages::{self, id_after, number_after, text_between};
 use super::stamp::parse_duration;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -21,13 +21,13 @@ const MESSAGE_RULES: &[MessageRule] = &[
     // Process startup.
     (&["Running: ", "etcd Version: "], |_| Some(LogEvent::Begins(StartupPhase::Program))),
     (&["starting an etcd server"], |parser| parser.parse_config()),
-    (&["name = "], |parser| Some(LogEvent::Configured(parser.intern(&parser.field_or_between("", "name = ", "\n")?)))),
+    (&["name = "], |parser| Some(LogEvent::Configured(parser.intern(&parser.field_or_text_between("", "name = ", "\n")?)))),
     (&["election = ", "initial cluster = ", "initial cluster token = "], |parser| parser.parse_legacy_setting()),
     (&["starting local member", "restarting local member", "starting member * in cluster", "restarting member * in cluster"],
         |parser| Some(LogEvent::Restarts { index: parser.number_field("commit-index", "commit index ") })),
     (&["published local member to cluster through raft"], |parser| {
         let name = text_between(&parser.field("local-member-attributes")?, "{Name:", " ClientURLs:")?.to_owned();
-        Some(LogEvent::Named { id: parse_id(&parser.field("local-member-id")?)?, name: parser.intern(&name) })
+        Some(LogEvent::Named { id: parse_member_id(&parser.field("local-member-id")?)?, name: parser.intern(&name) })
     }),
     (&["starting server...", "starting etcd server"], |_| Some(LogEvent::Begins(StartupPhase::Entries))),
     (&["ready to serve client requests"], |_| Some(LogEvent::Ready)),
@@ -35,7 +35,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
 
     // Process exit, which the service manager and the kernel also report.
     (&["received signal; shutting down", "received * signal, shutting down"],
-        |parser| Some(LogEvent::ToldToStop(parser.intern(&parser.field_or_between("signal", "received ", " signal")?)))),
+        |parser| Some(LogEvent::ToldToStop(parser.intern(&parser.field_or_text_between("signal", "received ", " signal")?)))),
     (&["stopping *grpc server due to error", "stopped *grpc server due to error"], |_| Some(LogEvent::Closes)),
     (&["closed etcd server"], |_| Some(LogEvent::Stopped)),
     (&["failed to verify flags", "error verifying flags", "flag provided but not defined", "failed to bootstrap; discovery token",
@@ -48,7 +48,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["added member"], |parser| parser.parse_member_urls("added-peer-peer-urls", !parser.message.text.ends_with(" from store"))),
     (&["recovered/added member from store"], |parser| parser.parse_member_urls("recovered-remote-peer-urls", false)),
     (&["added remote peer"], |parser| parser.parse_member_urls("remote-peer-urls", false)),
-    (&["removed member"], |parser| Some(LogEvent::symptom(Symptom::Removed, parser.peer_id()?, 0))),
+    (&["removed member"], |parser| Some(LogEvent::from_symptom(Symptom::Removed, parser.peer_id()?, 0))),
     (&["data-dir used by this member must be removed", "the data-dir used by this member must be removed"], |_| Some(LogEvent::IsRemoved)),
     (&["received and saved database snapshot", "successfully received and saved database snapshot"],
         |parser| Some(LogEvent::GotStore { peer: parser.peer_id()?, index: parser.number_field("incoming-snapshot-index", "index: ") })),
@@ -68,10 +68,10 @@ const MESSAGE_RULES: &[MessageRule] = &[
         let reads = parser.field("response type")?.ends_with("/Range");
         Some(LogEvent::Slow(if reads { SlowOp::Read } else { SlowOp::Write }, parser.duration_us("time spent", "\n")?))
     }),
-    (&["finished defragmenting directory", "defragmented"], |parser| Some(LogEvent::symptom(Symptom::Defragmented, 0, parser.duration_us("took", "\n")?))),
+    (&["finished defragmenting directory", "defragmented"], |parser| Some(LogEvent::from_symptom(Symptom::Defragmented, 0, parser.duration_us("took", "\n")?))),
     (&["waiting for ReadIndex response took too long", "timed out waiting for read index response", "timed out sending read state"],
-        |_| Some(LogEvent::symptom(Symptom::Stalled, 0, 0))),
-    (&["serving /health false; no leader", "/health error; no leader"], |_| Some(LogEvent::symptom(Symptom::Leaderless, 0, 0))),
+        |_| Some(LogEvent::from_symptom(Symptom::Stalled, 0, 0))),
+    (&["serving /health false; no leader", "/health error; no leader"], |_| Some(LogEvent::from_symptom(Symptom::Leaderless, 0, 0))),
 
     // Peer connectivity.
     (&["peer became active", "peer * became active", "the connection with * became active", "established TCP streaming", "established a TCP streaming"],
@@ -83,18 +83,18 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["prober detected unhealthy status", "health check for peer "],
         |parser| Some(LogEvent::HasMissed { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
     (&["rejected connection"], |parser| parser.parse_tls_rejection()),
-    (&["request *cluster ID mismatch"], |parser| Some(LogEvent::symptom(Symptom::Foreign, parser.peer_id().unwrap_or(0), 0))),
+    (&["request *cluster ID mismatch"], |parser| Some(LogEvent::from_symptom(Symptom::Foreign, parser.peer_id().unwrap_or(0), 0))),
     (&["prober found high clock drift", "the clock difference against peer "],
-        |parser| Some(LogEvent::symptom(Symptom::Ahead, parser.peer_id()?, parser.duration_us("clock-drift", "[")?))),
+        |parser| Some(LogEvent::from_symptom(Symptom::Ahead, parser.peer_id()?, parser.duration_us("clock-drift", "[")?))),
 
     // Alarms. `NOSPACE` is the database quota; a full disk is logged as "no space left on device".
     (&["alarm disarmed"], |parser| Some(LogEvent::Disarmed(parser.parse_alarm()?))),
     (&["alarm raised", "alarm * raised", "serving /health false due to an alarm", "/health error due to"],
-        |parser| Some(LogEvent::symptom(parser.parse_alarm()?, parser.peer_id().unwrap_or(0), 0))),
-    (&["message exceeded backend quota", "applying raft message exceeded backend quota"], |_| Some(LogEvent::symptom(Symptom::Full, 0, 0))),
-    (&["failed to apply request"], |parser| parser.error_text().ends_with("no space").then_some(LogEvent::symptom(Symptom::Full, 0, 0))),
+        |parser| Some(LogEvent::from_symptom(parser.parse_alarm()?, parser.peer_id().unwrap_or(0), 0))),
+    (&["message exceeded backend quota", "applying raft message exceeded backend quota"], |_| Some(LogEvent::from_symptom(Symptom::Full, 0, 0))),
+    (&["failed to apply request"], |parser| parser.error_text().ends_with("no space").then_some(LogEvent::from_symptom(Symptom::Full, 0, 0))),
     (&["Detected compaction hash mismatch", "found hash mismatch", "same compact revision then hashes must match"],
-        |_| Some(LogEvent::symptom(Symptom::Corrupt, 0, 0))),
+        |_| Some(LogEvent::from_symptom(Symptom::Corrupt, 0, 0))),
 
     // Warnings that a healthy member logs too, or that only repeat the previous line.
     (&["simple token is not cryptographically signed", "Running http and grpc server on single port", "check file permission",
@@ -126,7 +126,7 @@ pub fn parse_message(message: &LogMessage<'_>, metadata: &mut LogMetadata) -> (u
         // Few uninteresting lines have a member ID, so don't search them.
         LogEvent::Runs => None,
         LogEvent::Restarts { .. } if message.fields.is_none() => parser.peer_id(),
-        _ => parse_id(&parser.field("local-member-id")?),
+        _ => parse_member_id(&parser.field("local-member-id")?),
     });
     (author.unwrap_or(0), event)
 }
@@ -158,7 +158,7 @@ impl MessageParser<'_> {
     }
 
     /// Returns the JSON field `name`, or else the part of the message text between `before` and `after`.
-    fn field_or_between(&self, name: &str, before: &str, after: &str) -> Option<String> {
+    fn field_or_text_between(&self, name: &str, before: &str, after: &str) -> Option<String> {
         let text = || text_between(&self.message.text, before, after).map(str::to_owned);
         self.field(name).or_else(text)
     }
@@ -186,7 +186,7 @@ impl MessageParser<'_> {
         const PEER_ID_PREFIXES: &str =
             "peer ,member ,dial ,read ,write ,message to ,from: ,peer[,remote[,with ";
         let (mut names, mut prefixes) = (PEER_ID_FIELDS.split(' '), PEER_ID_PREFIXES.split(','));
-        let field = names.find_map(|name| parse_id(&self.field(name)?));
+        let field = names.find_map(|name| parse_member_id(&self.field(name)?));
         field.or_else(|| prefixes.find_map(|prefix| id_after(&self.message.text, prefix)))
     }
 
@@ -215,29 +215,33 @@ impl MessageParser<'_> {
     }
 
     fn parse_alarm(&self) -> Option<Symptom> {
-        let alarm = self.field_or_between("alarm", "", "\n")?;
+        let alarm = self.field_or_text_between("alarm", "", "\n")?;
         let kinds = [("NOSPACE", Symptom::Full), ("CORRUPT", Symptom::Corrupt)];
         Some(kinds.iter().find(|(name, _)| alarm.contains(name))?.1)
     }
 
     fn parse_member_urls(&mut self, field: &str, joins: bool) -> Option<LogEvent> {
         let id = self.peer_id()?;
-        let urls = self.intern(&self.field_or_between(field, "[", "]").unwrap_or_default());
+        let urls = self.intern(
+            &self
+                .field_or_text_between(field, "[", "]")
+                .unwrap_or_default(),
+        );
         Some(LogEvent::Lives { id, urls, joins })
     }
 
     /// Parses a "rejected connection" message that reports a TLS error. Returns `None` for any other reason, because
     /// etcd also logs this message for harmless port probes.
     fn parse_tls_rejection(&mut self) -> Option<LogEvent> {
-        let address = self.field_or_between("remote-addr", "from \"", "\"")?;
-        let why = self.field_or_between("error", "\" (", "\", ServerName")?;
+        let address = self.field_or_text_between("remote-addr", "from \"", "\"")?;
+        let why = self.field_or_text_between("error", "\" (", "\", ServerName")?;
         let why = why.trim_start_matches("error \"");
         // Drop the port and the current time, which differ for every connection.
         let host = address.rsplit_once(':').map_or(&*address, |(host, _)| host);
         let why = why.split(": current time ").next()?.replace("\\\"", "\"");
         (why.contains("tls: ") || PeerError::classify(&why) == PeerError::Certificate).then(|| {
             let (host, why) = (self.intern(host), self.intern(&why));
-            LogEvent::symptom(Symptom::Refused { host, why }, 0, 0)
+            LogEvent::from_symptom(Symptom::Refused { host, why }, 0, 0)
         })
     }
 
@@ -245,7 +249,7 @@ impl MessageParser<'_> {
         let us = |name: &str| self.duration_us(name, "\n").unwrap_or(0);
         let (heartbeat, election) = (us("heartbeat-interval"), us("election-timeout"));
         self.metadata.heartbeat_us = self.metadata.heartbeat_us.max(heartbeat);
-        self.metadata.election_us = self.metadata.election_us.max(election);
+        self.metadata.election_timeout_us = self.metadata.election_timeout_us.max(election);
         let text = |name: &str| self.field(name).unwrap_or_default();
         let (members, token) = (text("initial-cluster"), text("initial-cluster-token"));
         let name = self.intern(&text("name"));
@@ -256,7 +260,7 @@ impl MessageParser<'_> {
 
     /// Parses a `name = value` line. Up to version 3.4, etcd logs each setting separately.
     fn parse_legacy_setting(&mut self) -> Option<LogEvent> {
-        let election = &mut self.metadata.election_us;
+        let election = &mut self.metadata.election_timeout_us;
         let cluster = &mut self.metadata.legacy_initial_cluster;
         match self.message.text.split_once(" = ")? {
             ("election", timeout) => *election = parse_duration(timeout)?.max(*election),
@@ -273,7 +277,7 @@ fn unrecognized_warning(text: &str) -> LogEvent {
     let mut kind = DefaultHasher::new();
     let plain = text.split(' ').filter(is_plain).take(6);
     plain.for_each(|word| word.hash(&mut kind));
-    LogEvent::symptom(Symptom::Unknown(kind.finish() as u32), 0, 0)
+    LogEvent::from_symptom(Symptom::Unknown(kind.finish() as u32), 0, 0)
 }
 
 #[cfg(test)]
@@ -300,7 +304,9 @@ mod tests {
             let (author, event) = parse_message(&message, &mut metadata);
             let event = format!(
                 "{author}: {event:?} {:?} {} {:?}",
-                metadata.texts.strings, metadata.election_us, metadata.legacy_initial_cluster
+                metadata.texts.strings,
+                metadata.election_timeout_us,
+                metadata.legacy_initial_cluster
             );
             let named =
                 |event: String, (name, id): &(&str, u64)| event.replace(&id.to_string(), name);

@@ -1,6 +1,6 @@
 //! The input to diagnosis: the members' logs, and the restarts, symptoms, leaders and voters extracted from them.
 
-use super::episodes::{Episode, contacted_by, find_episodes, merge_episodes};
+use super::episodes::{Episode, find_episodes, merge_episodes, sender_id};
 use super::leaders::{Leadership, find_leaderships};
 use super::log_event::{LogEvent, LogMetadata, Record, Symptom};
 use super::members::MemberLog;
@@ -25,13 +25,13 @@ pub struct Evidence<'a> {
     /// The periods during which each symptom was logged, sorted by start time.
     episodes: BTreeMap<Symptom, Vec<Episode<'a>>>,
     /// Pairs of a member's ID and a time at which another member heard from it.
-    contacts: BTreeSet<(u64, Timestamp)>,
+    heard_from_times: BTreeSet<(u64, Timestamp)>,
     /// The history of the cluster's voter set, as `(time of the log line, voter IDs)` in chronological order.
     voter_history: Vec<(Timestamp, Vec<u64>)>,
     /// The tenure of each leader, in chronological order.
     pub leaderships: Vec<Leadership<'a>>,
     /// The election timeout. Defaults to one second if it isn't logged.
-    pub election_us: i64,
+    pub election_timeout_us: i64,
     /// The time of the first log line. `to` is the time of the last.
     pub from: Timestamp,
     pub to: Timestamp,
@@ -42,7 +42,7 @@ impl<'a> Evidence<'a> {
         let lines = logs.iter().flat_map(|log| &log.records);
         let (times, metadata) = (lines.map(|line| line.at), &reader.metadata);
         let from = times.clone().min().unwrap_or(0);
-        let logged = metadata.election_us;
+        let logged = metadata.election_timeout_us;
         let election_us = if logged > 0 { logged } else { SECOND };
         let mut this = Evidence {
             logs,
@@ -50,10 +50,10 @@ impl<'a> Evidence<'a> {
             metadata,
             files: &reader.files,
             episodes: BTreeMap::new(),
-            contacts: BTreeSet::new(),
+            heard_from_times: BTreeSet::new(),
             voter_history: Vec::new(),
             leaderships: find_leaderships(logs, election_us, from),
-            election_us,
+            election_timeout_us: election_us,
             from,
             to: times.max().unwrap_or(0),
         };
@@ -63,9 +63,10 @@ impl<'a> Evidence<'a> {
                 let episodes = this.episodes.entry(episode.symptom).or_default();
                 episodes.push(episode);
             }
-            let peer = |line: &Record| contacted_by(line.event).filter(|id| *id != log.id);
+            let peer = |line: &Record| sender_id(line.event).filter(|id| *id != log.id);
             let contact = |line: &Record| Some((peer(line)?, line.at));
-            this.contacts.extend(log.records.iter().filter_map(contact));
+            this.heard_from_times
+                .extend(log.records.iter().filter_map(contact));
             this.voter_history.extend(voter_lists(log, metadata));
         }
         for episodes in this.episodes.values_mut() {
@@ -75,7 +76,7 @@ impl<'a> Evidence<'a> {
         this
     }
 
-    pub fn members(&self) -> Range<usize> {
+    pub fn member_indices(&self) -> Range<usize> {
         0..self.logs.len()
     }
 
@@ -95,7 +96,7 @@ impl<'a> Evidence<'a> {
             return self.metadata.texts.get(id).to_owned();
         }
         let archive = &self.files[usize::from(line.file)].archive;
-        let text = archive.read(line.line_number, 1).concat();
+        let text = archive.read_lines(line.line_number, 1).concat();
         summarize_line(&text).map_or(text, |summary| summary.words)
     }
 
@@ -137,7 +138,9 @@ impl<'a> Evidence<'a> {
     /// Returns the first time after `at` at which another member heard from `member`.
     pub fn first_contact_after(&self, member: usize, at: Timestamp) -> Option<Timestamp> {
         let id = self.logs[member].id;
-        let mut later = self.contacts.range((id, at + 1)..(id, Timestamp::MAX));
+        let mut later = self
+            .heard_from_times
+            .range((id, at + 1)..(id, Timestamp::MAX));
         Some(later.next()?.1)
     }
 
@@ -161,7 +164,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns whether losing the members listed in `without` would leave the cluster with no quorum at time `at`.
     /// Returns `false` if the logs don't show the voter set.
-    pub fn lacks_majority(&self, without: &[usize], at: Timestamp) -> bool {
+    pub fn lacks_quorum_without(&self, without: &[usize], at: Timestamp) -> bool {
         let history = &self.voter_history;
         let known = history.partition_point(|(since, _)| *since <= at);
         history.get(known.max(1) - 1).is_some_and(|(_, ids)| {

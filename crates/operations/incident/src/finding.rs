@@ -177,13 +177,13 @@ impl FindingKind {
     }
 
     /// Returns whether the affected members stay available but delay the cluster: a slow disk or CPU starvation.
-    pub(crate) fn is_slow(&self) -> bool {
+    pub(crate) fn is_slow_member(&self) -> bool {
         matches!(self, Self::SlowDisk { .. } | Self::Starved { .. })
     }
 
     /// Returns whether this finding is about latency: a slow member or slow requests.
     pub(crate) fn is_latency(&self) -> bool {
-        self.is_slow() || matches!(self, Self::SlowRequests { .. })
+        self.is_slow_member() || matches!(self, Self::SlowRequests { .. })
     }
 
     /// Returns whether a log line states this kind of finding directly, as opposed to it being inferred.
@@ -292,7 +292,7 @@ impl Finding {
     }
 
     pub(crate) fn with_end(self, until: Option<Timestamp>, earliest: Option<Timestamp>) -> Finding {
-        let mut finding = self.until(until);
+        let mut finding = self.with_until(until);
         finding.until_earliest = earliest;
         finding
     }
@@ -315,7 +315,7 @@ impl Finding {
     }
 
     /// Returns whether the logs show only that a leader was lost, but neither when nor why.
-    pub(crate) fn is_bare_leader_loss(&self) -> bool {
+    pub(crate) fn is_unexplained_leader_loss(&self) -> bool {
         let is_plain =
             self.what == FindingKind::LeaderLost && self.until.is_none() && self.members.len() == 1;
         is_plain && self.change.is_some_and(|change| change.without <= 0)
@@ -326,7 +326,7 @@ impl Finding {
         self.overlaps(from, until) && self.members.contains(&member)
     }
 
-    pub fn until(mut self, until: impl Into<Option<Timestamp>>) -> Finding {
+    pub fn with_until(mut self, until: impl Into<Option<Timestamp>>) -> Finding {
         self.until = until.into();
         self
     }
@@ -347,7 +347,7 @@ impl Finding {
     }
 
     /// Returns the sort key for reports: most severe first, then longest leaderless period, then earliest start.
-    pub fn rank(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
+    pub fn severity_sort_key(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
         let unplanned = self.change.filter(|change| !change.in_order);
         let weight = self.what.properties().1 + u8::from(unplanned.is_some());
         let without = unplanned.map_or(0, |change| change.without);

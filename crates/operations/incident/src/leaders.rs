@@ -15,13 +15,13 @@ pub struct Leadership<'a> {
     /// The earliest time at which the member is known to be leader.
     pub from: Timestamp,
     /// Whether `from` is the time of the election. If the logs don't show the election, it may have been much earlier.
-    pub was_elected: bool,
+    pub is_election_logged: bool,
     /// The log line that names the member as leader.
-    pub line: &'a Record,
+    pub evidence_line: &'a Record,
     /// The line in which the leader logged stepping down. `None` unless it did so before the next leader was elected.
     pub step_down_line: Option<&'a Record>,
     /// The log line in which the first follower timed out on this leader and campaigned.
-    pub timeout_line: Option<&'a Record>,
+    pub follower_timeout_line: Option<&'a Record>,
     /// The latest time at which the leader can still have been in contact with its followers, if known. It is the time
     /// of the step-down or one election timeout before a follower timed out, whichever is earlier.
     pub last_contact: Option<Timestamp>,
@@ -37,24 +37,25 @@ pub fn find_leaderships(
 ) -> Vec<Leadership<'_>> {
     let (mut terms, before) = leader_mentions(logs);
     // For each term, prefer the line of the leader or a voter, and otherwise the first member to learn of the leader.
-    terms.shared_sort_by_key(|led| (led.term, !led.was_elected, led.from));
+    terms.shared_sort_by_key(|led| (led.term, !led.is_election_logged, led.from));
     terms.dedup_by_key(|led| led.term);
     terms.shared_sort_by_key(|led| led.from);
     let first_known = terms.first().map(|led| (led.from, led.term));
     let (start, term) = first_known.unwrap_or((Timestamp::MAX, u64::MAX));
     let first = before.into_iter().min_by_key(|led| led.from);
     if let Some(mut first) = first.filter(|first| first.from <= start) {
-        let is_same = |next: &Leadership<'_>| next.leader == first.leader && !next.was_elected;
+        let is_same =
+            |next: &Leadership<'_>| next.leader == first.leader && !next.is_election_logged;
         if term != first.term || !terms.first().is_some_and(is_same) {
             // A term has at most one leader.
             first.term = first.term.min(term.saturating_sub(1));
             terms.insert(0, first);
         }
-        (terms[0].from, terms[0].was_elected) = (logs_start, false);
+        (terms[0].from, terms[0].is_election_logged) = (logs_start, false);
     }
     for index in 0..terms.len() {
         terms[index].until = terms.get(index + 1).map(|next| next.from);
-        terms[index].find_end(logs, election);
+        terms[index].fill_end_details(logs, election);
     }
     terms
 }
@@ -72,10 +73,10 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
                 leader,
                 term,
                 from: line.at,
-                was_elected,
-                line,
+                is_election_logged: was_elected,
+                evidence_line: line,
                 step_down_line: None,
-                timeout_line: None,
+                follower_timeout_line: None,
                 last_contact: None,
                 until: None,
             };
@@ -106,15 +107,19 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
 }
 
 impl<'a> Leadership<'a> {
-    fn find_end(&mut self, logs: &'a [MemberLog], election: i64) {
+    fn fill_end_details(&mut self, logs: &'a [MemberLog], election: i64) {
         let (id, until) = (logs[self.leader].id, self.until.unwrap_or(Timestamp::MAX));
         let lines = |log: &'a MemberLog| log.lines_between(self.from, until);
         let mut processes = lines(&logs[self.leader]).split(is_restart);
         let own_lines = processes.next().unwrap_or_default();
         self.step_down_line = own_lines.iter().find(|line| match line.event {
-            LogEvent::IsBehind { term, .. } => term >= self.term + u64::from(self.was_elected),
+            LogEvent::IsBehind { term, .. } => {
+                term >= self.term + u64::from(self.is_election_logged)
+            }
             LogEvent::Follows { before, term, .. } => before == id && term >= self.term,
-            LogEvent::Tells { topic, .. } => topic == Symptom::Leaderless && !self.was_elected,
+            LogEvent::Tells { topic, .. } => {
+                topic == Symptom::Leaderless && !self.is_election_logged
+            }
             event => event == LogEvent::StepsDown,
         });
         let followers = logs.iter().filter(|log| log.id != id);
@@ -137,8 +142,10 @@ impl<'a> Leadership<'a> {
         let is_missed = |line: &&Record| {
             line.at >= gone - 2 * election && !matches!(line.event, LogEvent::Follows { .. })
         };
-        self.timeout_line = lost.into_iter().find(is_missed);
-        let heard = self.timeout_line.map(|missed| missed.at - election);
+        self.follower_timeout_line = lost.into_iter().find(is_missed);
+        let heard = self
+            .follower_timeout_line
+            .map(|missed| missed.at - election);
         let ends = [heard, self.step_down_line.map(|line| line.at)];
         self.last_contact = ends.into_iter().flatten().min().map(|at| at.max(self.from));
     }

@@ -56,7 +56,7 @@ pub mod ticket;
 pub use deprecated::*;
 pub use finding::{Finding, FindingKind, LeaderChange, LineRef, SnapshotCatchUp};
 pub use log_event::PeerError;
-pub use mask::{Mask, mask};
+pub use mask::{Anonymizer, mask};
 pub use members::IncidentMember;
 pub use outages::Outages;
 pub use persistence::MAX_LINK_CHARS;
@@ -119,7 +119,7 @@ pub struct Incident {
 
 impl Incident {
     /// Returns the text of `line`, if the incident quotes it.
-    pub fn quote(&self, line: LineRef) -> Option<&str> {
+    pub fn quoted_line(&self, line: LineRef) -> Option<&str> {
         self.quotes.get(&quote_key(line)).map(String::as_str)
     }
 
@@ -137,13 +137,13 @@ impl Incident {
     }
 
     /// Returns the name of the file that contains `line`.
-    pub fn file(&self, line: LineRef) -> &str {
+    pub fn file_name(&self, line: LineRef) -> &str {
         let file = self.files.get(usize::from(line.file));
         file.map_or("", |(name, _)| name)
     }
 
     /// Returns whether the input contained no etcd log lines.
-    pub fn is_empty(&self) -> bool {
+    pub fn has_no_etcd_logs(&self) -> bool {
         self.members.is_empty()
     }
 }
@@ -169,16 +169,19 @@ impl Reader {
             leader: led.leader,
             term: led.term,
             from: led.from,
-            elected: led.was_elected,
+            elected: led.is_election_logged,
         });
         Incident {
             lanes: state_timeline::build_lanes(&evidence, &findings),
             votes: state_timeline::collect_votes(&evidence),
             reigns: reigns.collect(),
             span: (evidence.from, evidence.to),
-            election: (evidence.election_us, self.metadata.election_us > 0),
+            election: (
+                evidence.election_timeout_us,
+                self.metadata.election_timeout_us > 0,
+            ),
             heartbeat: match self.metadata.heartbeat_us {
-                0 => evidence.election_us / 10,
+                0 => evidence.election_timeout_us / 10,
                 us => us,
             },
             voters: evidence.max_voters(),

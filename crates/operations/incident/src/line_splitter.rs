@@ -11,7 +11,7 @@ const MAX_LINE_BYTES: usize = 1 << 20;
 type Utf16Decoder = fn([u8; 2]) -> u16;
 
 /// The callback that receives each complete line.
-type Emit<'a> = &'a mut dyn FnMut(&str);
+type LineCallback<'a> = &'a mut dyn FnMut(&str);
 
 #[derive(Debug, Default)]
 pub struct LineSplitter {
@@ -44,7 +44,7 @@ pub struct CorruptGzip;
 
 impl LineSplitter {
     /// Processes the next chunk, calling `emit` for each completed line. Returns the number of decompressed bytes.
-    pub fn feed(&mut self, bytes: &[u8], emit: Emit<'_>) -> Result<usize, CorruptGzip> {
+    pub fn feed(&mut self, bytes: &[u8], emit: LineCallback<'_>) -> Result<usize, CorruptGzip> {
         const SNIFF_BYTES: usize = 4;
         if self.is_sniffed {
             return self.decompress(bytes, emit);
@@ -57,7 +57,7 @@ impl LineSplitter {
     }
 
     /// Ends the file and emits its last line, even if it has no line break.
-    pub fn finish(mut self, emit: Emit<'_>) -> Result<(), CorruptGzip> {
+    pub fn finish(mut self, emit: LineCallback<'_>) -> Result<(), CorruptGzip> {
         if !self.is_sniffed {
             self.detect_gzip(emit)?;
         }
@@ -72,7 +72,7 @@ impl LineSplitter {
         Ok(())
     }
 
-    fn detect_gzip(&mut self, emit: Emit<'_>) -> Result<usize, CorruptGzip> {
+    fn detect_gzip(&mut self, emit: LineCallback<'_>) -> Result<usize, CorruptGzip> {
         self.is_sniffed = true;
         let head = std::mem::take(&mut self.sniff_buffer);
         if head.starts_with(&[0x1f, 0x8b]) {
@@ -81,7 +81,7 @@ impl LineSplitter {
         self.decompress(&head, emit)
     }
 
-    fn decompress(&mut self, bytes: &[u8], emit: Emit<'_>) -> Result<usize, CorruptGzip> {
+    fn decompress(&mut self, bytes: &[u8], emit: LineCallback<'_>) -> Result<usize, CorruptGzip> {
         // A few compressed bytes can expand to a lot of text, so decompress in small steps.
         const CHUNK_BYTES: usize = 1 << 12;
         let Some(mut gzip) = self.gzip.take() else {
@@ -99,7 +99,7 @@ impl LineSplitter {
         Ok(count)
     }
 
-    fn decode(&mut self, bytes: &[u8], emit: Emit<'_>) {
+    fn decode(&mut self, bytes: &[u8], emit: LineCallback<'_>) {
         if bytes.is_empty() {
             return;
         }
@@ -115,7 +115,7 @@ impl LineSplitter {
         self.split_lines(String::from_utf16_lossy(&units).as_bytes(), emit);
     }
 
-    fn split_lines(&mut self, mut bytes: &[u8], emit: Emit<'_>) {
+    fn split_lines(&mut self, mut bytes: &[u8], emit: LineCallback<'_>) {
         if self.partial_line.is_empty() && self.json_array.is_none() && bytes.starts_with(b"[") {
             let next = bytes[1..].iter().find(|byte| !byte.is_ascii_whitespace());
             self.json_array = (next == Some(&b'{')).then(JsonArrayScanner::default);
@@ -137,7 +137,7 @@ impl LineSplitter {
     }
 
     /// Emits each object of a JSON array as one line.
-    fn split_json_array(&mut self, bytes: &[u8], emit: Emit<'_>) {
+    fn split_json_array(&mut self, bytes: &[u8], emit: LineCallback<'_>) {
         let mut list = self.json_array.take().unwrap_or_default();
         for byte in bytes {
             let is_end = list.feed_byte(*byte);
@@ -157,7 +157,7 @@ impl LineSplitter {
         self.partial_line.extend_from_slice(kept);
     }
 
-    fn flush_line(&mut self, emit: Emit<'_>) {
+    fn flush_line(&mut self, emit: LineCallback<'_>) {
         emit_line(&self.partial_line, emit);
         self.partial_line.clear();
     }
@@ -184,7 +184,7 @@ impl JsonArrayScanner {
     }
 }
 
-fn emit_line(line: &[u8], emit: Emit<'_>) {
+fn emit_line(line: &[u8], emit: LineCallback<'_>) {
     match std::str::from_utf8(line) {
         // Text copied from a web page may contain non-breaking spaces.
         Ok(line) if !line.is_ascii() => emit(&line.replace('\u{a0}', " ")),

@@ -260,7 +260,7 @@ pub enum LogEvent {
 }
 
 impl LogEvent {
-    pub const fn symptom(topic: Symptom, peer: u64, us: i64) -> LogEvent {
+    pub const fn from_symptom(topic: Symptom, peer: u64, us: i64) -> LogEvent {
         LogEvent::Tells { topic, peer, us }
     }
 
@@ -303,15 +303,15 @@ pub struct LogMetadata {
     /// The longest heartbeat interval configured for any process, or 0 if none is logged.
     pub heartbeat_us: i64,
     /// The longest election timeout configured for any process, or 0 if none is logged.
-    pub election_us: i64,
+    pub election_timeout_us: i64,
     /// The shortest and the longest Raft log that any member reported, each as `(time, number of entries)`.
-    pub log_length_range: Option<[(Timestamp, u64); 2]>,
+    pub raft_log_length_range: Option<[(Timestamp, u64); 2]>,
 }
 
 impl LogMetadata {
     /// Records that a member's Raft log had `entries` entries at time `at`.
-    pub fn record_log_length(&mut self, at: Timestamp, entries: u64) {
-        let [shortest, longest] = self.log_length_range.get_or_insert([(at, entries); 2]);
+    pub fn record_raft_log_length(&mut self, at: Timestamp, entries: u64) {
+        let [shortest, longest] = self.raft_log_length_range.get_or_insert([(at, entries); 2]);
         if entries < shortest.1 {
             *shortest = (at, entries);
         }

@@ -169,7 +169,7 @@ fn parse_level(text: &str) -> Level {
 }
 
 /// Parses a member ID as etcd logs it: hexadecimal without leading zeros. 0 means no member.
-pub fn parse_id(text: &str) -> Option<u64> {
+pub fn parse_member_id(text: &str) -> Option<u64> {
     let is_hex = |byte: u8| byte.is_ascii_digit() || (b'a'..=b'f').contains(&byte);
     // IDs are hashes, so shorter strings are ordinary words such as "a" or "added".
     let is_id = (9..=16).contains(&text.len()) || text == "0";

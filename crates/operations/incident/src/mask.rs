@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 
 /// Returns a copy of `incident` with fake names and addresses, and keys redacted. Member IDs are hashes and are kept.
 pub fn mask(incident: &Incident) -> Incident {
-    let mask = Mask::new(incident);
+    let mask = Anonymizer::new(incident);
     let mut masked = incident.clone();
     for (index, member) in masked.members.iter_mut().enumerate() {
         member.name = fake_name(index);
@@ -23,7 +23,7 @@ pub fn mask(incident: &Incident) -> Incident {
     let findings = masked.findings.iter_mut();
     let quoted = findings.flat_map(|finding| finding.what.quoted_texts_mut());
     for text in masked.quotes.values_mut().chain(quoted) {
-        *text = mask.line(text);
+        *text = mask.anonymize_line(text);
     }
     masked
 }
@@ -39,13 +39,13 @@ fn fake_address(index: usize) -> String {
 
 /// An anonymizer for log text, which knows the names and addresses of one incident's members.
 #[derive(Debug, Default)]
-pub struct Mask {
+pub struct Anonymizer {
     /// Pairs of original and replacement, longest original first, because one name may be a prefix of another.
     replacements: Vec<(String, String)>,
 }
 
-impl Mask {
-    pub fn new(incident: &Incident) -> Mask {
+impl Anonymizer {
+    pub fn new(incident: &Incident) -> Anonymizer {
         let mut replacements = Vec::new();
         for (index, member) in incident.members.iter().enumerate() {
             replacements.push((member.name.clone(), fake_name(index)));
@@ -56,15 +56,15 @@ impl Mask {
         replacements.retain(|(from, _)| from.len() > 1);
         replacements.shared_sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
         replacements.dedup();
-        Mask { replacements }
+        Anonymizer { replacements }
     }
 
     /// Anonymizes a log line or part of one.
-    pub fn line(&self, line: &str) -> String {
+    pub fn anonymize_line(&self, line: &str) -> String {
         let mut originals = self.replacements.iter().map(|(from, _)| &from[..]);
         let has_known = originals.any(|from| line.contains(from));
         let replaced = has_known.then(|| self.replace_known(line));
-        mask_keys(&mask_addresses(replaced.as_deref().unwrap_or(line)))
+        redact_etcd_keys(&mask_addresses(replaced.as_deref().unwrap_or(line)))
     }
 
     /// Replaces the members' names and addresses in a single pass, so that a replacement is never replaced again.
@@ -119,7 +119,7 @@ fn mask_addresses(text: &str) -> Cow<'_, str> {
 }
 
 /// Redacts the etcd keys in logged requests, which appear as `key:"…"`, or as `{key:…;` in traces.
-fn mask_keys(text: &str) -> String {
+fn redact_etcd_keys(text: &str) -> String {
     static KEY_REGEX: LazyLock<Regex> = LazyLock::new(|| {
         let escaped = r#"((?:key|range_end):\\")(?:[^\\]|\\[^"])*"#;
         let quoted = r#"((?:key|range_end):")[^"]*"#;
@@ -154,8 +154,8 @@ mod tests {
             ..Incident::default()
         };
         assert_eq!(mask(&incident).files[0].0, "log-1");
-        let mask = Mask::new(&incident);
-        let check = |line: &str, masked: &str| assert_eq!(mask.line(line), masked);
+        let mask = Anonymizer::new(&incident);
+        let check = |line: &str, masked: &str| assert_eq!(mask.anonymize_line(line), masked);
         check("prod-10 and prod, product", "infra2 and infra1, product");
         check(
             "dial tcp 10.1.2.3:2380: refused",

@@ -47,7 +47,7 @@ pub struct MemberLog {
 }
 
 /// Computes the ID of a founding member as etcd does, from its peer URLs and the cluster token.
-pub fn compute_id(urls: &[&str], token: &str) -> u64 {
+pub fn compute_member_id(urls: &[&str], token: &str) -> u64 {
     let mut urls = urls.to_vec();
     urls.shared_sort();
     let mut hash = Sha1::new();
@@ -77,7 +77,7 @@ pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
     names.scan_records(&parts, metadata);
     // Order rotated log files by time, regardless of their names.
     parts.shared_sort_by_key(|part| part.records.first().map(|record| record.at));
-    names.assign_owners(&mut parts, metadata, &reader.files);
+    names.assign_segment_member_ids(&mut parts, metadata, &reader.files);
     let mut logs: BTreeMap<u64, MemberLog> = BTreeMap::new();
     for id in &names.ids {
         logs.entry(*id).or_default();
@@ -146,7 +146,12 @@ fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> 
         [_, pod, id] if id.len() >= 32 => pod,
         _ => name.split('.').next().unwrap_or(name),
     });
-    let mut names: Vec<&str> = part.label.as_deref().into_iter().chain(names).collect();
+    let mut names: Vec<&str> = part
+        .source_name
+        .as_deref()
+        .into_iter()
+        .chain(names)
+        .collect();
     names.retain(|name| name.contains(char::is_alphabetic) && *name != "pasted");
     names.shared_sort_by_key(|name| *name == "etcd");
     names
@@ -254,7 +259,7 @@ impl MemberDirectory {
         // `etcd-cluster` is etcd's default token.
         let tokens = [&cluster.token[..], "etcd-cluster"];
         for (name, urls) in members {
-            let mut computed = tokens.iter().map(|token| compute_id(&urls, token));
+            let mut computed = tokens.iter().map(|token| compute_member_id(&urls, token));
             let known = computed.find(|id| self.ids.contains(id));
             let same = |(_, others): &(&u64, &Vec<String>)| {
                 others.iter().any(|url| urls.contains(&&url[..]))
@@ -270,7 +275,12 @@ impl MemberDirectory {
     /// Sets the member ID of each run of log lines in `parts`. If the lines give no ID, uses the ID of the member with
     /// the same name, or else a placeholder. Also names each unnamed member, after its `--name` setting or else after a
     /// pod, host or file name that no other member shares.
-    fn assign_owners(&mut self, parts: &mut [LogSegment], metadata: &LogMetadata, files: &[File]) {
+    fn assign_segment_member_ids(
+        &mut self,
+        parts: &mut [LogSegment],
+        metadata: &LogMetadata,
+        files: &[File],
+    ) {
         let mut owners: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
         for part in parts.iter().filter(|part| part.member_id != 0) {
             for label in name_candidates(files, part) {
@@ -326,9 +336,9 @@ mod tests {
 
     #[test]
     fn ids_are_computed_as_etcd_does() {
-        let id = compute_id(&["http://10.0.0.8:2379"], "");
+        let id = compute_member_id(&["http://10.0.0.8:2379"], "");
         assert_eq!(id, 14_544_069_596_553_697_298);
-        let id = compute_id(&["http://10.0.0.2:2379", "http://10.0.0.1:2379"], "");
+        let id = compute_member_id(&["http://10.0.0.2:2379", "http://10.0.0.1:2379"], "");
         assert_eq!(id, 16_552_244_735_972_308_939);
     }
 

@@ -43,7 +43,7 @@ impl Incident {
         let logs = self.members.iter().filter(|member| member.has_log).count();
         let is_logged = |finding: &Finding| {
             let change = finding.change.filter(|change| !change.in_order)?;
-            Some(self.members[change.before].has_log && !finding.is_bare_leader_loss())
+            Some(self.members[change.before].has_log && !finding.is_unexplained_leader_loss())
         };
         let are_logged = self.findings.iter().filter_map(is_logged).min();
         outages.is_open |= 2 * logs < self.voters.max(3) && are_logged != Some(true);
@@ -91,7 +91,7 @@ impl Incident {
             LeaderLost if count == 1 => 2 * election,
             SlowRequests { .. } => 5 * SECOND + 2 * election,
             CutOff { .. } | Paused | Unreachable { .. } => election,
-            kind => election * i64::from(kind.is_slow()),
+            kind => election * i64::from(kind.is_slow_member()),
         };
         let (from, to) = (finding.from - unnoticed, until.unwrap_or(end));
         outages.possible.push((from.max(start).min(to), to));

@@ -26,7 +26,7 @@ pub fn summarize_line(line: &str) -> Option<LineSummary> {
 
 impl LineSummary {
     /// Returns the time of day with milliseconds, or an empty string if the line has no timestamp.
-    pub fn time(&self) -> String {
+    pub fn formatted_time(&self) -> String {
         self.at
             .map_or_else(String::new, |at| stamp::format_time(at, 3))
     }
@@ -40,7 +40,7 @@ mod tests {
     fn summary_has_time_level_and_text() {
         let line = r#"{"level":"warn","ts":"2026-12-20T20:13:20.502Z","msg":"lost it","a":"b","error":"EOF"}"#;
         let summary = summarize_line(line).unwrap();
-        assert_eq!(summary.time(), "20:13:20.502");
+        assert_eq!(summary.formatted_time(), "20:13:20.502");
         assert!(summary.is_warning);
         assert_eq!(summary.words, "lost it: EOF");
         assert_eq!(summarize_line("Dear diary"), None);

@@ -3,7 +3,7 @@
 use super::log_event::{
     Ballot, LogEvent, LoggedRole, SlowOp, StartupPhase, Symptom, TextInterner, VoteReply,
 };
-use super::log_format::parse_id;
+use super::log_format::parse_member_id;
 use quorum_base::SharedSort;
 
 /// Returns the text between `before` and `after`, or from `before` to the end if `after` is missing.
@@ -26,7 +26,7 @@ pub fn number_after(text: &str, before: &str) -> Option<u64> {
 
 /// Parses the hexadecimal member ID that follows `before`.
 pub fn id_after(text: &str, before: &str) -> Option<u64> {
-    parse_id(chars_after(text, before, char::is_ascii_hexdigit)?)
+    parse_member_id(chars_after(text, before, char::is_ascii_hexdigit)?)
 }
 
 /// Returns the author's member ID and the event (if recognized) of a Raft log message, or `None` for other messages.
@@ -36,10 +36,10 @@ pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<(u64, Optio
     let (author, event) = match subject {
         "raft.node:" => (next?.0, parse_leader_change(next?.1)),
         "newRaft" => (next?.0, Some(LogEvent::Begins(StartupPhase::Raft))),
-        _ if parse_id(subject).is_some() => (subject, parse_event(rest, texts)),
+        _ if parse_member_id(subject).is_some() => (subject, parse_event(rest, texts)),
         _ => return None,
     };
-    Some((parse_id(author).filter(|author| *author > 0)?, event))
+    Some((parse_member_id(author).filter(|author| *author > 0)?, event))
 }
 
 /// Parses the rest of a `raft.node:` message, which reports an elected, changed or lost leader.
@@ -79,7 +79,7 @@ fn parse_event(rest: &str, texts: &mut TextInterner) -> Option<LogEvent> {
         _ if starts("switched to configuration ") => LogEvent::Voters(texts.intern(rest)),
         _ if starts("stepped down to follower since quorum is not active") => LogEvent::StepsDown,
         _ if rest.contains("tick missed to fire") => LogEvent::Slow(SlowOp::Tick, 0),
-        _ if starts("no leader at term ") => LogEvent::symptom(Symptom::Leaderless, 0, 0),
+        _ if starts("no leader at term ") => LogEvent::from_symptom(Symptom::Leaderless, 0, 0),
         _ => {
             let (state, action) = rest.strip_prefix('[')?.split_once("] ")?;
             if state.starts_with("logterm: ") {

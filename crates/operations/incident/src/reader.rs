@@ -16,7 +16,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 pub const MAX_TOTAL_BYTES: u64 = 256 << 20;
 pub const MAX_FILES: usize = 500;
 /// Lines that only show that the process is running are thinned out to about one per this many microseconds.
-const ALIVE_SAMPLE_INTERVAL_US: i64 = 250_000;
+const UNINTERESTING_LINE_INTERVAL_US: i64 = 250_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadError {
@@ -40,7 +40,7 @@ pub struct LogStream {
     /// The index of the file in `Reader::files`.
     pub file: u16,
     /// The pod, host or container name that prefixes the lines, or the file name in a `tail` header.
-    pub label: Option<String>,
+    pub source_name: Option<String>,
     /// The parsed records, in file order.
     pub records: Vec<Record>,
     /// The offset to add to syslog timestamps, which have no time zone, so that they match etcd's own timestamps.
@@ -85,10 +85,10 @@ pub struct Reader {
     bytes_read: u64,
     splitter: LineSplitter,
     /// The file name in the most recent `==> name <==` header, which `tail` prints before each file.
-    tail_header: Option<String>,
+    tail_header_file_name: Option<String>,
     /// An incomplete JSON line that the next lines may continue, because a terminal or `jq` wrapped it. The `usize` is
     /// the index in `streams` that the line belongs to.
-    truncated: Option<(usize, AssembledLine)>,
+    pending_truncated_line: Option<(usize, AssembledLine)>,
     journal_entry: JournalEntry,
 }
 
@@ -105,16 +105,20 @@ impl Reader {
             name: name.to_owned(),
             ..File::default()
         });
-        (self.splitter, self.tail_header) = (LineSplitter::default(), None);
+        (self.splitter, self.tail_header_file_name) = (LineSplitter::default(), None);
         Ok(())
     }
 
     /// Discards all but the first `files` files, for example when the user cancels adding more.
-    pub fn truncate_files(&mut self, files: usize) {
+    pub fn keep_first_files(&mut self, files: usize) {
         self.files.truncate(files);
         self.streams
             .retain(|stream| usize::from(stream.file) < files);
-        (self.splitter, self.tail_header, self.truncated) = (LineSplitter::default(), None, None);
+        (
+            self.splitter,
+            self.tail_header_file_name,
+            self.pending_truncated_line,
+        ) = (LineSplitter::default(), None, None);
         self.journal_entry = JournalEntry::default();
     }
 
@@ -148,7 +152,7 @@ impl Reader {
             if stream.file == file && !stream.partial_line.is_empty() {
                 let line = AssembledLine {
                     text: std::mem::take(&mut stream.partial_line),
-                    line_number: self.files[usize::from(file)].archive.lines(),
+                    line_number: self.files[usize::from(file)].archive.line_count(),
                     ..AssembledLine::default()
                 };
                 self.parse_messages(index, &line);
@@ -159,7 +163,7 @@ impl Reader {
 
     /// Returns the average number of Raft log entries appended per second, if the logs show it.
     pub fn writes_per_second(&self) -> Option<u64> {
-        let [(from, before), (to, after)] = self.metadata.log_length_range?;
+        let [(from, before), (to, after)] = self.metadata.raft_log_length_range?;
         let seconds = (to - from) / SECOND;
         (seconds >= 5).then(|| (after - before) / seconds.unsigned_abs())
     }
@@ -174,17 +178,17 @@ impl Reader {
             return;
         };
         file.archive.add(line);
-        let number = file.archive.lines();
+        let number = file.archive.line_count();
         let header = line.strip_prefix("==> ");
         if let Some(name) = header.and_then(|rest| rest.strip_suffix(" <==")) {
-            self.tail_header = Some(name.to_owned());
+            self.tail_header_file_name = Some(name.to_owned());
             return;
         }
         if self.journal_entry.parse_field(line, number) {
             return;
         }
         self.flush_journal_entry();
-        if envelope::is_reboot(line) {
+        if envelope::is_reboot_marker(line) {
             return self.record_reboot(line, number);
         }
         if !self.try_join_truncated(line) {
@@ -193,7 +197,7 @@ impl Reader {
     }
 
     fn handle_unwrapped(&mut self, found: UnwrappedLine<'_>, number: u32) {
-        let index = self.stream_index(found.label.as_deref());
+        let index = self.stream_index(found.source_name.as_deref());
         let mut text = std::mem::take(&mut self.streams[index].partial_line);
         text.push_str(&found.payload);
         if found.is_partial {
@@ -207,7 +211,7 @@ impl Reader {
             has_etcd_tag: found.has_etcd_tag,
         };
         if is_truncated_json(&line.text) {
-            self.truncated = Some((index, line));
+            self.pending_truncated_line = Some((index, line));
         } else {
             self.parse_messages(index, &line)
         }
@@ -217,10 +221,10 @@ impl Reader {
     fn try_join_truncated(&mut self, line: &str) -> bool {
         /// An upper bound on the length of an etcd log line.
         const MAX_LINE_BYTES: usize = 1 << 16;
-        let Some((_, partial)) = &mut self.truncated else {
+        let Some((_, partial)) = &mut self.pending_truncated_line else {
             return false;
         };
-        let piece = envelope::strip_decoration(line);
+        let piece = envelope::strip_ansi_and_html(line);
         let is_rest =
             !envelope::starts_new_line(&piece) && partial.text.len() + piece.len() < MAX_LINE_BYTES;
         if is_rest {
@@ -233,7 +237,7 @@ impl Reader {
     }
 
     fn flush_truncated(&mut self) {
-        if let Some((index, line)) = self.truncated.take() {
+        if let Some((index, line)) = self.pending_truncated_line.take() {
             self.parse_messages(index, &line);
         }
     }
@@ -245,7 +249,7 @@ impl Reader {
         };
         let found = envelope::unwrap_line(&message);
         let found = UnwrappedLine {
-            label: entry.host.or(found.label),
+            source_name: entry.host.or(found.source_name),
             stamp: entry.stamp.or(found.stamp),
             has_etcd_tag: found.has_etcd_tag || entry.program == "etcd",
             payload: found.payload.into_owned().into(),
@@ -274,8 +278,9 @@ impl Reader {
     /// entry if there is none yet.
     fn stream_index(&mut self, label: Option<&str>) -> usize {
         let file = (self.files.len() - 1) as u16;
-        let label = label.or(self.tail_header.as_deref());
-        let is_same = |stream: &LogStream| stream.file == file && stream.label.as_deref() == label;
+        let label = label.or(self.tail_header_file_name.as_deref());
+        let is_same =
+            |stream: &LogStream| stream.file == file && stream.source_name.as_deref() == label;
         if let Some(index) = self.streams.iter().rposition(is_same) {
             return index;
         }
@@ -285,7 +290,7 @@ impl Reader {
         if of_file.count() < MAX_LABELS {
             self.streams.push(LogStream {
                 file,
-                label: label.map(str::to_owned),
+                source_name: label.map(str::to_owned),
                 ..LogStream::default()
             });
         }
@@ -335,12 +340,12 @@ impl Reader {
         if matches!(event, LogEvent::Asks(_) | LogEvent::Answers(..))
             && let Some(entries) = raft_messages::number_after(&message.text, "index: ")
         {
-            self.metadata.record_log_length(at, entries);
+            self.metadata.record_raft_log_length(at, entries);
         }
         // Thin out uninteresting lines, but always keep the latest one, which may be the last line of a process.
         if let [.., before, last] = &stream.records[..]
             && (event, last.event) == (LogEvent::Runs, LogEvent::Runs)
-            && (at - before.at).abs() < ALIVE_SAMPLE_INTERVAL_US
+            && (at - before.at).abs() < UNINTERESTING_LINE_INTERVAL_US
         {
             stream.records.pop();
         }

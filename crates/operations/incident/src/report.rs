@@ -68,7 +68,7 @@ pub fn json_report(incident: &Incident) -> Value {
 }
 
 fn line_json(incident: &Incident, line: LineRef) -> Value {
-    json!({ "file": incident.file(line), "line": line.number, "text": incident.quote(line) })
+    json!({ "file": incident.file_name(line), "line": line.number, "text": incident.quoted_line(line) })
 }
 
 fn member_name(incident: &Incident, member: usize) -> Option<&str> {
@@ -87,7 +87,7 @@ fn state_name(standing: MemberState) -> &'static str {
 }
 
 /// Returns the start time to report for `finding`: the latest possible start, or the earliest for a partition.
-fn certain_since(finding: &Finding) -> Timestamp {
+fn reported_start_time(finding: &Finding) -> Timestamp {
     match finding.what {
         // A partition may already have existed when the logs begin.
         FindingKind::CutOff { .. } => finding.from,
@@ -102,7 +102,7 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     let mut value = json!({
         "what": finding.what.name(),
         "members": names(&finding.members),
-        "at": rfc_3339(certain_since(finding)),
+        "at": rfc_3339(reported_start_time(finding)),
         "until": finding.until.map(rfc_3339),
         "concluded": !finding.what.is_logged(),
         "lines": lines.collect::<Vec<_>>(),

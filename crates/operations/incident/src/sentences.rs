@@ -37,7 +37,7 @@ pub fn describe_findings(incident: &Incident) -> Vec<FindingText> {
 
 /// Recurrences of the same problem, which are described together.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Group {
+pub struct FindingGroup {
     /// The description that covers all recurrences of the problem.
     #[doc(alias = "text")]
     pub told: FindingText,
@@ -46,16 +46,16 @@ pub struct Group {
 }
 
 /// Groups recurring findings. The groups are ordered by their first finding in [`Incident::findings`].
-pub fn group_findings(incident: &Incident) -> Vec<Group> {
+pub fn group_findings(incident: &Incident) -> Vec<FindingGroup> {
     let (describer, findings) = (Describer::new(incident), &incident.findings);
-    let mut groups: Vec<Group> = Vec::new();
+    let mut groups: Vec<FindingGroup> = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
-        let is_alike = |group: &&mut Group| are_alike(&findings[group.findings[0]], finding);
+        let is_alike = |group: &&mut FindingGroup| are_alike(&findings[group.findings[0]], finding);
         match groups.iter_mut().find(is_alike) {
             Some(group) => group.findings.push(index),
-            None => groups.push(Group {
+            None => groups.push(FindingGroup {
                 findings: vec![index],
-                ..Group::default()
+                ..FindingGroup::default()
             }),
         }
     }
@@ -98,7 +98,7 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
     let members = 0..incident.members.len();
     let missing: Vec<usize> = members.filter(|i| !incident.members[*i].has_log).collect();
     if !missing.is_empty() && missing.len() < incident.members.len() {
-        let key = if may_have_duplicates(&incident.members) {
+        let key = if may_have_duplicate_members(&incident.members) {
             key!("incident.no-log-known")
         } else {
             key!("incident.no-log")
@@ -109,7 +109,7 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
     for (name, _) in incident.files.iter().filter(|(_, used)| !used) {
         remarks.push(tr!("incident.no-etcd", file = name));
     }
-    if !incident.is_empty() {
+    if !incident.has_no_etcd_logs() {
         if !incident.election.1 {
             let timeout = format_duration(incident.election.0);
             remarks.push(tr!("incident.no-timeout", timeout = timeout));
@@ -121,7 +121,7 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
 
 /// Returns whether one member may appear twice in `members`: under a placeholder ID, because its log doesn't state its
 /// ID, and under its real ID. The real ID can come only from another member's log or from a list of peer URLs.
-fn may_have_duplicates(members: &[IncidentMember]) -> bool {
+fn may_have_duplicate_members(members: &[IncidentMember]) -> bool {
     let logs = members.iter().filter(|member| member.has_log).count();
     let has_addresses = members.iter().any(|m| !m.addresses.is_empty());
     !members.iter().all(IncidentMember::has_real_id) && (logs > 1 || has_addresses)
@@ -269,7 +269,7 @@ impl<'a> Describer<'a> {
             let (longest, times): (Vec<i64>, Vec<u32>) = slow.unzip();
             let longest = longest.into_iter().max().unwrap_or(0);
             let times = times.into_iter().sum();
-            let mut merged = first.clone().until(until);
+            let mut merged = first.clone().with_until(until);
             merged.what = FindingKind::SlowRequests { longest, times };
             return self.describe(&merged);
         }
@@ -347,7 +347,7 @@ impl<'a> Describer<'a> {
         Some(match (&finding.what, change.next) {
             (FindingKind::Began, _) => key!("incident.elected-first"),
             (FindingKind::Moved { .. }, _) => return None,
-            (_, Some(_)) if finding.is_bare_leader_loss() => key!("incident.led-how-long"),
+            (_, Some(_)) if finding.is_unexplained_leader_loss() => key!("incident.led-how-long"),
             (_, None) if is_unknown => key!("incident.led-last"),
             (_, None) => key!("incident.led-nobody"),
             _ if change.in_order => key!("incident.led-handed-over"),
@@ -416,11 +416,12 @@ fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
 }
 
 quorum_base::deprecated_aliases! {
+    "FindingGroup" => pub type Group = FindingGroup;
     "FindingText" => pub type Told = FindingText;
     "IncidentSummary" => pub type Answer = IncidentSummary;
     "describe_findings" => pub fn findings(incident: &crate::Incident) -> Vec<crate::sentences::FindingText> { describe_findings(incident) }
     "format_duration" => pub fn duration(us: i64) -> String { format_duration(us) }
-    "group_findings" => pub fn groups(incident: &crate::Incident) -> Vec<crate::sentences::Group> { group_findings(incident) }
+    "group_findings" => pub fn groups(incident: &crate::Incident) -> Vec<crate::sentences::FindingGroup> { group_findings(incident) }
     "log_caveats" => pub fn remarks(incident: &crate::Incident) -> Vec<String> { log_caveats(incident) }
     "summarize" => pub fn answer(incident: &crate::Incident) -> crate::sentences::IncidentSummary { summarize(incident) }
 }

@@ -87,7 +87,7 @@ pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateI
             inferred_states(evidence, member)
         }
     };
-    let mut lanes: Vec<_> = evidence.members().map(states).collect();
+    let mut lanes: Vec<_> = evidence.member_indices().map(states).collect();
     for finding in found {
         let has_log = finding.members.iter().any(|m| evidence.has_log(*m));
         let standing = match finding.what {
@@ -121,8 +121,8 @@ fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
         let first = process.first().at;
         // The member may have been leader since before its log begins.
         let mut leaderships = evidence.leaderships.iter();
-        let leads =
-            leaderships.any(|led| !led.was_elected && led.leader == member && led.from <= first);
+        let leads = leaderships
+            .any(|led| !led.is_election_logged && led.leader == member && led.from <= first);
         let standing = if leads && !process.has_start {
             MemberState::Leader
         } else {
@@ -204,7 +204,7 @@ pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
     /// The candidate's member index, and the ballot as the candidate logs it.
     type RequestKey = (usize, Ballot);
     let lines = |by: usize| evidence.logs[by].records.iter().map(move |line| (by, line));
-    let records = evidence.members().flat_map(lines);
+    let records = evidence.member_indices().flat_map(lines);
     let mut answers: HashMap<RequestKey, Vec<(Timestamp, VoteReply)>> = HashMap::new();
     let mut results: HashMap<RequestKey, Vec<(Timestamp, bool)>> = HashMap::new();
     for (member, record) in records.clone() {

@@ -73,8 +73,8 @@ fn summary_lines(incident: &Incident) -> [String; 2] {
 /// logs contain unrecognized warnings, a final item quotes them.
 fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> {
     let quote = |line: &LineRef| {
-        let text = incident.quote(*line).unwrap_or_default();
-        format!("{}:{}  {text}", incident.file(*line), line.number)
+        let text = incident.quoted_line(*line).unwrap_or_default();
+        format!("{}:{}  {text}", incident.file_name(*line), line.number)
     };
     let mut items: Vec<(FindingText, Vec<String>)> = Vec::new();
     for group in sentences::group_findings(incident) {

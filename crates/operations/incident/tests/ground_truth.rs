@@ -98,7 +98,7 @@ fn findings_match_injected_faults_exactly() {
             assert!(happened, "false finding: {}\n{text}", texts.what);
             assert!(!finding.lines.is_empty(), "no evidence: {}", texts.what);
             for line in &finding.lines {
-                let quoted = incident.quote(*line);
+                let quoted = incident.quoted_line(*line);
                 assert!(quoted.is_some_and(|text| text.starts_with('{')), "{line:?}");
             }
         }

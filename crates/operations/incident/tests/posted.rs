@@ -26,7 +26,7 @@ fn posted_logs_match_golden_summaries() {
         actual += &format!("{}\n", name.trim_end_matches(".log"));
         let answer = sentences::summarize(&incident);
         actual += &format!("  {}\n  {}\n", answer.seen, answer.writes);
-        for sentences::Group { told: text, .. } in sentences::group_findings(&incident) {
+        for sentences::FindingGroup { told: text, .. } in sentences::group_findings(&incident) {
             actual += &format!("  {}\n", text.full_text());
             if !text.next.is_empty() {
                 actual += &format!("    {}\n", text.next);

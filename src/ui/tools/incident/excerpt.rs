@@ -22,14 +22,14 @@ impl LogExcerpt {
     /// Returns the log excerpt around `line`. For an incident that was saved without its logs, it has only that line.
     pub fn around(reader: &Reader, incident: &Incident, line: LineRef) -> Option<LogExcerpt> {
         let excerpt = LogExcerpt {
-            file_name: incident.file(line).to_owned(),
+            file_name: incident.file_name(line).to_owned(),
             selected_line: line,
             lines: Vec::new(),
         };
         let first = line.number.saturating_sub(CONTEXT_LINES_BEFORE).max(1);
         let found = excerpt.starting_at(reader, first);
         found.or_else(|| {
-            let text = incident.quote(line)?.to_owned();
+            let text = incident.quoted_line(line)?.to_owned();
             Some(LogExcerpt {
                 lines: vec![(line.number, text)],
                 ..excerpt
@@ -50,7 +50,7 @@ impl LogExcerpt {
 
     fn starting_at(&self, reader: &Reader, first: u32) -> Option<LogExcerpt> {
         let file = reader.files.get(usize::from(self.selected_line.file))?;
-        let lines = file.archive.read(first, MAX_LINES).into_iter();
+        let lines = file.archive.read_lines(first, MAX_LINES).into_iter();
         let lines = lines.map(|mut line| {
             let mut end = line.len().min(MAX_LINE_BYTES);
             while !line.is_char_boundary(end) {

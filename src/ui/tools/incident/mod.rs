@@ -172,7 +172,7 @@ impl Tool for State {
 
 impl State {
     pub fn has_incident(&self) -> bool {
-        !self.incident.is_empty()
+        !self.incident.has_no_etcd_logs()
     }
 
     /// Returns the encoded incident from the URL fragment, if the incident was opened from a link.
@@ -205,7 +205,7 @@ impl State {
     fn cancel_read(&mut self) {
         if let Some(read) = self.active_read.take() {
             read.handle.abort();
-            self.log_reader.truncate_files(self.prior_file_count);
+            self.log_reader.keep_first_files(self.prior_file_count);
         }
     }
 
@@ -283,7 +283,7 @@ impl State {
         self.active_read = None;
         self.log_reader.now = unix_time_us();
         let incident = self.log_reader.finish();
-        if incident.is_empty() {
+        if incident.has_no_etcd_logs() {
             self.error = Some(tr!("incident.nothing").to_owned());
         } else {
             self.set_incident(incident, player)

@@ -4,7 +4,7 @@ use super::excerpt::LogExcerpt;
 use super::file_input::{view_add_button, view_form, view_progress};
 use super::{Message, State};
 use crate::base::SharedSort;
-use crate::incident::sentences::{self, Group};
+use crate::incident::sentences::{self, FindingGroup};
 use crate::incident::{LineRef, stamp, summarize_line};
 use crate::ui::components::{CopyField, button, copy_status_text, on_click, on_input};
 use crate::ui::player::dispatcher;
@@ -99,7 +99,7 @@ impl Memo for IncidentProps {
 impl IncidentProps {
     /// Renders a finding, or a group of similar ones. Clicking it seeks to its time and expands the supporting log
     /// lines. If `is_advised`, the advice on what to do next is shown even while the finding is collapsed.
-    fn view_finding(&self, group: &Group, is_advised: bool) -> Html {
+    fn view_finding(&self, group: &FindingGroup, is_advised: bool) -> Html {
         const MAX_QUOTED_LINES: usize = 6;
         let incident = &self.drawn.incident;
         let index = group.findings[0];
@@ -158,7 +158,7 @@ impl IncidentProps {
     }
 
     /// Renders a button for each finding in a group of similar ones. Each button moves the playhead to its finding.
-    fn view_occurrences(&self, group: &Group) -> Html {
+    fn view_occurrences(&self, group: &FindingGroup) -> Html {
         const MAX_OCCURRENCES: usize = 50;
         if group.findings.len() < 2 {
             return Html::default();
@@ -176,12 +176,12 @@ impl IncidentProps {
     /// lines, including this one.
     fn view_log_line(&self, line: LineRef, count: u32) -> Html {
         let incident = &self.drawn.incident;
-        let location = format!("{}:{}", incident.file(line), line.number);
-        let raw = incident.quote(line).unwrap_or_default();
+        let location = format!("{}:{}", incident.file_name(line), line.number);
+        let raw = incident.quoted_line(line).unwrap_or_default();
         let text = match summarize_line(raw) {
             Some(gist) => html! {
                 <details class="gist">
-                    <summary><code><time>{gist.time()}</time>{" "}{gist.words}</code></summary>
+                    <summary><code><time>{gist.formatted_time()}</time>{" "}{gist.words}</code></summary>
                     <code>{raw.to_owned()}</code>
                 </details>
             },

@@ -13,8 +13,8 @@ pub fn find_logged(evidence: &Evidence<'_>) -> Vec<Finding> {
     let episodes = evidence.merged_episodes(is_explicit).into_iter();
     let findings = episodes.filter_map(|episode| to_finding(evidence, &episode));
     let mut found: Vec<Finding> = findings.collect();
-    found.extend(find_outliers(evidence, Symptom::Foreign));
-    found.extend(find_outliers(evidence, Symptom::Ahead));
+    found.extend(find_mismatched_members(evidence, Symptom::Foreign));
+    found.extend(find_mismatched_members(evidence, Symptom::Ahead));
     found
 }
 
@@ -32,7 +32,7 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
     let ended = episode.end_line.map(|end| end.at);
     let peers = episode.lines.iter().map(|line| peer_and_duration(line).0);
     let is_named = |member: &usize| peers.clone().any(|id| id == evidence.logs[*member].id);
-    let named = || evidence.members().filter(is_named);
+    let named = || evidence.member_indices().filter(is_named);
     let new = |kind, members| Finding::from_episode(kind, members, episode);
     Some(match episode.symptom {
         Symptom::Full => {
@@ -60,12 +60,14 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
         // A shorter defragmentation goes unnoticed.
         Symptom::Defragmented if took > SECOND / 2 => {
             let finding = Finding::new(FindingKind::Defragmented { took }, vec![by], last - took);
-            finding.until(last).with_lines([episode.lines[0]])
+            finding.with_until(last).with_lines([episode.lines[0]])
         }
         Symptom::MemberAdded => {
-            new(FindingKind::Added, vec![episode.subject?]).with_end(None, None)
+            new(FindingKind::Added, vec![episode.subject_member?]).with_end(None, None)
         }
-        Symptom::Removed => new(FindingKind::Removed, vec![episode.subject?]).with_end(None, None),
+        Symptom::Removed => {
+            new(FindingKind::Removed, vec![episode.subject_member?]).with_end(None, None)
+        }
         _ => return None,
     })
 }
@@ -73,21 +75,21 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
 /// Returns findings for cluster ID mismatches or clock drift, as selected by `symptom`. The logs show only that two
 /// members disagree, not which one is wrong, so the one that disagrees with more peers is blamed. In a tie, the finding
 /// names both, starting with the member that logged the warning.
-fn find_outliers(evidence: &Evidence<'_>, symptom: Symptom) -> Vec<Finding> {
+fn find_mismatched_members(evidence: &Evidence<'_>, symptom: Symptom) -> Vec<Finding> {
     let episodes = || evidence.episodes(symptom);
     let reports = |by, of| {
-        episodes().any(|episode| (episode.observers[0], episode.subject) == (by, Some(of)))
+        episodes().any(|episode| (episode.observers[0], episode.subject_member) == (by, Some(of)))
     };
     let conflicts = |member: usize| {
         let differs = |other: &usize| reports(member, *other) || reports(*other, member);
-        evidence.members().filter(differs).count()
+        evidence.member_indices().filter(differs).count()
     };
     let mut found: Vec<Finding> = Vec::new();
     // Lines that name no peer add nothing if other lines name one.
-    let names_peer = episodes().any(|episode| episode.subject.is_some());
-    for episode in episodes().filter(|episode| episode.subject.is_some() == names_peer) {
+    let names_peer = episodes().any(|episode| episode.subject_member.is_some());
+    for episode in episodes().filter(|episode| episode.subject_member.is_some() == names_peer) {
         let (observer, ahead) = (episode.observers[0], peer_and_duration(episode.lines[0]).1);
-        let (members, by) = match episode.subject {
+        let (members, by) = match episode.subject_member {
             Some(peer) if conflicts(peer) > conflicts(observer) => (vec![peer], -ahead),
             Some(peer) if conflicts(peer) == conflicts(observer) => (vec![observer, peer], ahead),
             _ => (vec![observer], ahead),

@@ -39,7 +39,7 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>, with_minor: bool) 
         () if is_long || missed_tick => (FindingKind::Starved { longest: late }, true),
         () if late > 0 => {
             // A slightly late heartbeat is harmless.
-            let matters = late * 10 >= evidence.election_us * 3;
+            let matters = late * 10 >= evidence.election_timeout_us * 3;
             (FindingKind::SlowDisk { longest, sure }, matters)
         }
         // An occasional slow read is harmless, and slow writes are expected while there is no leader.
@@ -50,7 +50,7 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>, with_minor: bool) 
             (FindingKind::SlowRequests { longest, times }, matters)
         }
     };
-    let finding = Finding::new(kind, episode.observers.clone(), from).until(episode.last_seen);
+    let finding = Finding::new(kind, episode.observers.clone(), from).with_until(episode.last_seen);
     let lines = [Some(episode.lines[0])].into_iter().chain(worst).flatten();
     (matters || with_minor).then(|| finding.with_lines(lines))
 }

@@ -14,10 +14,10 @@ pub fn attach_causes(evidence: &Evidence<'_>, found: &mut Vec<Finding>) {
     for (index, old) in evidence.leaderships.iter().enumerate() {
         let loss = LeaderLoss {
             evidence,
-            downtime,
-            old,
-            next: evidence.leaderships.get(index + 1),
-            ended_at: old.until.unwrap_or(evidence.to),
+            member_downtime: downtime,
+            old_leadership: old,
+            next_leadership: evidence.leaderships.get(index + 1),
+            gap_ended_at: old.until.unwrap_or(evidence.to),
         };
         let finding = loss.explain_by_transfer(found);
         let finding = finding.or_else(|| loss.explain_by_finding(found));
@@ -28,15 +28,15 @@ pub fn attach_causes(evidence: &Evidence<'_>, found: &mut Vec<Finding>) {
 /// The end of one leadership, and the next leadership if there is one.
 struct LeaderLoss<'a> {
     evidence: &'a Evidence<'a>,
-    downtime: &'a MemberDowntime<'a>,
-    old: &'a Leadership<'a>,
-    next: Option<&'a Leadership<'a>>,
+    member_downtime: &'a MemberDowntime<'a>,
+    old_leadership: &'a Leadership<'a>,
+    next_leadership: Option<&'a Leadership<'a>>,
     /// The time of the next leader's election, or the end of the logs.
-    ended_at: Timestamp,
+    gap_ended_at: Timestamp,
 }
 
 impl LeaderLoss<'_> {
-    /// Returns whether the cluster certainly had no leader from `since` until `ended_at`.
+    /// Returns whether the cluster certainly had no leader from `since` until `gap_ended_at`.
     ///
     /// Members whose logs are missing might have elected an interim leader behind a partition. To rule that out, the
     /// logs must show the election of the next leader (if there is one), and one of these must hold:
@@ -45,41 +45,52 @@ impl LeaderLoss<'_> {
     /// - The old leader was out of service (`is_out`), and the next leader's term directly follows the old term.
     /// - The old leader was out of service and was then re-elected. It couldn't have won while lacking an interim
     ///   leader's entries.
-    fn is_gap_certain(&self, since: Timestamp, is_out: bool) -> bool {
-        let (old, election) = (self.old, self.evidence.election_us);
+    fn was_certainly_leaderless(&self, since: Timestamp, is_out: bool) -> bool {
+        let (old, election) = (self.old_leadership, self.evidence.election_timeout_us);
         let follows = |next: &Leadership<'_>| {
-            self.ended_at - since <= 3 * election
+            self.gap_ended_at - since <= 3 * election
                 || is_out && (next.term == old.term + 1 || next.leader == old.leader)
         };
-        let is_blocked = |at| self.downtime.lacks_quorum(self.ended_at.min(at + election));
-        self.next.is_none_or(|next| next.was_elected)
-            && (self.next.is_some_and(follows)
-                || is_blocked(since + election) && is_blocked(since.midpoint(self.ended_at)))
+        let is_blocked = |at| {
+            self.member_downtime
+                .lacks_quorum(self.gap_ended_at.min(at + election))
+        };
+        self.next_leadership
+            .is_none_or(|next| next.is_election_logged)
+            && (self.next_leadership.is_some_and(follows)
+                || is_blocked(since + election) && is_blocked(since.midpoint(self.gap_ended_at)))
     }
 
     /// Adds the leader change and its log lines to `cause`. `since` is the time when the old leader was lost, if known.
     fn attach_to(&self, mut cause: Finding, since: Option<Timestamp>) -> Finding {
-        let is_out = cause.what.makes_unavailable() || self.old.step_down_line.is_some();
-        let since = since.filter(|since| self.is_gap_certain(*since, is_out));
-        let gap = since.map(|since| (self.ended_at - since).max(0));
+        let is_out = cause.what.makes_unavailable() || self.old_leadership.step_down_line.is_some();
+        let since = since.filter(|since| self.was_certainly_leaderless(*since, is_out));
+        let gap = since.map(|since| (self.gap_ended_at - since).max(0));
         cause.change = Some(LeaderChange {
-            before: self.old.leader,
-            next: self.next.map(|next| next.leader),
-            at: self.ended_at,
+            before: self.old_leadership.leader,
+            next: self.next_leadership.map(|next| next.leader),
+            at: self.gap_ended_at,
             without: gap.unwrap_or(LeaderChange::UNKNOWN_GAP),
             in_order: false,
         });
-        let (old, elected) = (self.old, self.next.map(|next| next.line));
-        let lines = [old.step_down_line, old.timeout_line, elected];
+        let (old, elected) = (
+            self.old_leadership,
+            self.next_leadership.map(|next| next.evidence_line),
+        );
+        let lines = [old.step_down_line, old.follower_timeout_line, elected];
         cause.with_lines(lines.into_iter().flatten())
     }
 
     /// Returns a finding if the change was a leadership transfer, on shutdown or by `etcdctl move-leader`.
     fn explain_by_transfer(&self, found: &mut Vec<Finding>) -> Option<Finding> {
-        let (evidence, leader, next) = (self.evidence, self.old.leader, self.next?);
+        let (evidence, leader, next) = (
+            self.evidence,
+            self.old_leadership.leader,
+            self.next_leadership?,
+        );
         // Raft aborts a leadership transfer that takes longer than an election timeout.
-        let from = self.ended_at - evidence.election_us - SECOND;
-        let lines = |member: usize| evidence.lines_between(member, from, self.ended_at);
+        let from = self.gap_ended_at - evidence.election_timeout_us - SECOND;
+        let lines = |member: usize| evidence.lines_between(member, from, self.gap_ended_at);
         let is_transfer = |line: &&Record| match line.event {
             LogEvent::HandsOver { term, .. } | LogEvent::TakesOver { term, .. } => {
                 term + 1 >= next.term
@@ -106,18 +117,23 @@ impl LeaderLoss<'_> {
     /// Searches `found` for a problem that caused this leader change, such as a crash of the old leader. Removes that
     /// finding from `found`, and returns it with the leader change added.
     fn explain_by_finding(&self, found: &mut Vec<Finding>) -> Option<Finding> {
-        let (old, election) = (self.old, self.evidence.election_us);
-        let heard = old.last_contact.unwrap_or(self.ended_at);
+        let (old, election) = (self.old_leadership, self.evidence.election_timeout_us);
+        let heard = old.last_contact.unwrap_or(self.gap_ended_at);
         // The followers last heard from the leader within `window`. A member that only learned of the next leader
         // doesn't know when.
-        let is_seen = old.last_contact.is_some() && self.next.is_none_or(|next| next.was_elected);
+        let is_seen = old.last_contact.is_some()
+            && self
+                .next_leadership
+                .is_none_or(|next| next.is_election_logged);
         let first = is_seen.then_some(heard - election - SECOND / 2);
         let last = old.step_down_line.map(|line| line.at + SECOND);
-        let window = first.unwrap_or(old.from)..=last.unwrap_or(self.ended_at);
-        let is_lost = self.next.is_some() || old.last_contact.is_some();
+        let window = first.unwrap_or(old.from)..=last.unwrap_or(self.gap_ended_at);
+        let is_lost = self.next_leadership.is_some() || old.last_contact.is_some();
         let explains = |cause: &Finding| match &cause.what {
             _ if !cause.members.contains(&old.leader) || cause.change.is_some() => false,
-            kind if kind.is_slow() => is_lost && cause.overlaps(heard - election, heard + election),
+            kind if kind.is_slow_member() => {
+                is_lost && cause.overlaps(heard - election, heard + election)
+            }
             FindingKind::Paused if !is_lost => false,
             kind if !kind.makes_unavailable() => false,
             _ => window.contains(&cause.from) || window.contains(&cause.from_latest),
@@ -127,12 +143,15 @@ impl LeaderLoss<'_> {
             .enumerate()
             .filter(|(_, cause)| explains(cause));
         // Prefer a process exit to an earlier slow disk, and the first exit to later ones.
-        let (index, _) = causes.min_by_key(|(_, cause)| (cause.what.is_slow(), cause.from))?;
+        let (index, _) =
+            causes.min_by_key(|(_, cause)| (cause.what.is_slow_member(), cause.from))?;
         let mut cause = found.remove(index);
-        let is_next = self.next.is_some_and(|next| next.term == old.term + 1);
+        let is_next = self
+            .next_leadership
+            .is_some_and(|next| next.term == old.term + 1);
         // The leaderless period starts with its cause, or at the last contact with the leader.
         let since = match &cause.what {
-            kind if kind.is_slow() => Some(cause.from.max(heard)),
+            kind if kind.is_slow_member() => Some(cause.from.max(heard)),
             FindingKind::CutOff { .. } if is_seen => {
                 cause.from_latest = cause.from_latest.min(heard);
                 cause.from = cause.from.min(heard);
@@ -140,34 +159,38 @@ impl LeaderLoss<'_> {
             }
             // A vague start time is usable only if there can't have been another leader in between.
             _ => Some(cause.from_latest)
-                .filter(|at| !cause.has_vague_start() || *at < self.ended_at && is_next),
+                .filter(|at| !cause.has_vague_start() || *at < self.gap_ended_at && is_next),
         };
         Some(self.attach_to(cause, since))
     }
 
     /// Infers the cause of a leader change that no other finding explains, from what the old leader did or didn't log.
     fn infer_cause(&self) -> Option<Finding> {
-        let (evidence, old) = (self.evidence, self.old);
+        let (evidence, old) = (self.evidence, self.old_leadership);
         // A follower that rejects its own leader's vote requests must have been paused, and missed what happened.
         let mut ignored = evidence.episodes(Symptom::Ignored);
-        let tenure = old.from..=self.ended_at;
-        let woken =
-            ignored.find(|votes| votes.subject == Some(old.leader) && tenure.contains(&votes.from));
+        let tenure = old.from..=self.gap_ended_at;
+        let woken = ignored
+            .find(|votes| votes.subject_member == Some(old.leader) && tenure.contains(&votes.from));
         let woken = woken.filter(|_| old.step_down_line.is_none());
         let Some(heard) = old.last_contact.filter(|_| woken.is_none()) else {
-            return Some(self.unobserved_change(self.next?, woken.map(|episode| episode.lines[0])));
+            return Some(self.unobserved_change_finding(
+                self.next_leadership?,
+                woken.map(|episode| episode.lines[0]),
+            ));
         };
         let mut cause = Finding::new(FindingKind::LeaderLost, vec![old.leader], heard);
         let step_down = old.step_down_line.map(|line| (line.event, line.at));
-        match (self.resume_line(heard), step_down) {
+        match (self.first_line_after_pause(heard), step_down) {
             (Some(woke), _) => {
-                cause = cause.until(woke.at).with_lines([woke]);
+                cause = cause.with_until(woke.at).with_lines([woke]);
                 cause.what = FindingKind::Paused;
             }
             (_, Some((LogEvent::StepsDown, at))) => cause.until = Some(at),
             // No leader was elected in the higher term, so the old leader wasn't merely late to hear of its successor.
             (_, Some((LogEvent::IsBehind { peer, term }, at)))
-                if self.next.is_none_or(|next| next.term > term) && at - heard < SECOND / 2 =>
+                if self.next_leadership.is_none_or(|next| next.term > term)
+                    && at - heard < SECOND / 2 =>
             {
                 cause.members.extend(evidence.member_index(peer));
             }
@@ -175,8 +198,8 @@ impl LeaderLoss<'_> {
         }
         let mut finding = self.attach_to(cause, Some(heard));
         // If only some followers lost contact, the old leader may have stayed in office.
-        if finding.is_bare_leader_loss() {
-            finding.from_latest = self.next?.from;
+        if finding.is_unexplained_leader_loss() {
+            finding.from_latest = self.next_leadership?.from;
         }
         Some(finding)
     }
@@ -185,19 +208,19 @@ impl LeaderLoss<'_> {
     ///
     /// `woken` is the first line that a follower logged after a pause during which it missed the change. The change is
     /// then assumed to come after that follower's last line before the pause. A restart is treated like a pause.
-    fn unobserved_change(&self, next: &Leadership<'_>, woken: Option<&Record>) -> Finding {
-        let (evidence, end, led) = (self.evidence, self.ended_at, self.old.from);
+    fn unobserved_change_finding(&self, next: &Leadership<'_>, woken: Option<&Record>) -> Finding {
+        let (evidence, end, led) = (self.evidence, self.gap_ended_at, self.old_leadership.from);
         let is_voter =
             |episode: &&Episode<'_>| episode.from <= end && episode.earliest_end() >= end - SECOND;
         let voters = evidence.episodes(Symptom::Leaderless).filter(is_voter);
-        let voter = voters.max_by_key(|voter| (!voter.is_starting, voter.from));
-        let started = voter.filter(|voter| voter.is_starting);
+        let voter = voters.max_by_key(|voter| (!voter.is_during_startup, voter.from));
+        let started = voter.filter(|voter| voter.is_during_startup);
         let start = started.and_then(|voter| evidence.process_at(voter.observers[0], voter.from));
         let woken = woken.or(start.map(|process| process.first()));
-        let elected = next.was_elected.then_some(end);
+        let elected = next.is_election_logged.then_some(end);
         let lost = voter.map(|voter| voter.from).or(elected);
-        let line = woken.unwrap_or(next.line);
-        let author = evidence.members().find(|member| {
+        let line = woken.unwrap_or(next.evidence_line);
+        let author = evidence.member_indices().find(|member| {
             let mut records = evidence.lines_between(*member, line.at, line.at);
             records.any(|record| record == line)
         });
@@ -205,7 +228,11 @@ impl LeaderLoss<'_> {
             author.map(|author| evidence.lines_between(author, led, line.at - 2 * SECOND));
         let before = earlier.and_then(|mut lines| lines.next_back());
         let from = lost.filter(|_| woken.is_none());
-        let mut cause = Finding::new(FindingKind::LeaderLost, vec![self.old.leader], end);
+        let mut cause = Finding::new(
+            FindingKind::LeaderLost,
+            vec![self.old_leadership.leader],
+            end,
+        );
         cause.from = from.or(before.map(|line| line.at)).unwrap_or(led).max(led);
         self.attach_to(cause, None)
     }
@@ -213,14 +240,15 @@ impl LeaderLoss<'_> {
     /// Returns the first line that the old leader logged after its process was paused, or `None` if there is no sign of
     /// a pause. `heard` is the leader's last contact with its followers. A pause is inferred if the leader then logged
     /// nothing for over two election timeouts, because a running leader would have logged that it stepped down.
-    fn resume_line(&self, heard: Timestamp) -> Option<&Record> {
-        let (evidence, old, since) = (self.evidence, self.old, heard + SECOND / 5);
+    fn first_line_after_pause(&self, heard: Timestamp) -> Option<&Record> {
+        let (evidence, old, since) = (self.evidence, self.old_leadership, heard + SECOND / 5);
         let process = evidence.process_at(old.leader, heard)?;
         let mut lines = evidence.lines_between(old.leader, since, process.last().at);
         let woke = lines.next()?;
-        let is_late = woke.at > since + 2 * evidence.election_us
+        let is_late = woke.at > since + 2 * evidence.election_timeout_us
             && old.step_down_line.is_none_or(|line| line.at >= woke.at);
-        let is_pause = is_late && old.timeout_line.is_some() && evidence.has_info_lines(old.leader);
+        let is_pause =
+            is_late && old.follower_timeout_line.is_some() && evidence.has_info_lines(old.leader);
         is_pause.then_some(woke)
     }
 }

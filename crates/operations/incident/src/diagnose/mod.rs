@@ -38,7 +38,7 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
     found.extend(apply(infer_from_ignored_votes, Symptom::Ignored, &found));
     found.extend(find_quorum_losses(evidence, &found));
     found.extend(apply(infer_leaderless, Symptom::Leaderless, &found));
-    let (known, election) = (found.clone(), evidence.election_us);
+    let (known, election) = (found.clone(), evidence.election_timeout_us);
     found.retain(|f| !known.iter().any(|cause| is_cause_of(cause, f, election)));
     // Report minor problems only if there is nothing else, since they may be the reason for the user's question.
     if found.is_empty() {
@@ -46,7 +46,7 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
         found.extend(unreachable::find_unreachable(evidence, &[], true));
     }
     found.extend(find_starts(evidence, &found));
-    found.shared_sort_by_key(Finding::rank);
+    found.shared_sort_by_key(Finding::severity_sort_key);
     found
 }
 
@@ -54,7 +54,7 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
 fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
     let (from, until) = (finding.from, finding.until.unwrap_or(finding.from));
     let is_same = || cause.members.iter().any(|m| finding.members.contains(m));
-    let holds_up = cause.what.makes_unavailable() || cause.what.is_slow();
+    let holds_up = cause.what.makes_unavailable() || cause.what.is_slow_member();
     match finding.what {
         // Peers log the removal itself, and the removed member later logs its exit.
         FindingKind::Removed if cause.what == FindingKind::Removed => {
@@ -86,7 +86,7 @@ fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
         };
         let (at, near) = (process.first().at, 30 * SECOND);
         let restart = Finding::new(FindingKind::Gone(PeerError::Other), vec![member], at);
-        let restart = restart.until(at).with_lines([process.first()]);
+        let restart = restart.with_until(at).with_lines([process.first()]);
         let is_added = |f: &Finding| f.what == FindingKind::Added && f.members == [member];
         if at - evidence.from < 2 * near && !found.iter().any(is_added) {
             boot.merge(restart.clone());
@@ -99,7 +99,10 @@ fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
         }
     }
     if (1..2 * boot.members.len()).contains(&evidence.max_voters()) {
-        let first = evidence.leaderships.first().filter(|led| led.was_elected);
+        let first = evidence
+            .leaderships
+            .first()
+            .filter(|led| led.is_election_logged);
         boot.change = first.map(|first| LeaderChange {
             before: first.leader,
             next: Some(first.leader),

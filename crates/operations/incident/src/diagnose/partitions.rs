@@ -1,6 +1,6 @@
 //! Detects network partitions: running members that campaigned without a leader while other members had one.
 
-use crate::episodes::{Episode, LOG_REPEAT_US, contacted_by, peer_error};
+use crate::episodes::{Episode, LOG_REPEAT_US, peer_error, sender_id};
 use crate::evidence::Evidence;
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, PeerError, Record, Symptom};
@@ -12,14 +12,15 @@ pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Findin
     for episode in evidence.episodes(Symptom::Leaderless) {
         let has_noticed =
             episode.campaign_times().next().is_some() || episode.has_event(LogEvent::StepsDown);
-        if !has_noticed || episode.is_starting || !others_had_leader(evidence, episode, ended) {
+        if !has_noticed || episode.is_during_startup || !others_had_leader(evidence, episode, ended)
+        {
             continue;
         }
         let same = groups.iter_mut().find(|group| {
             group
                 .iter()
                 .all(|other| other.observers != episode.observers)
-                && episode.from - group[0].from < 3 * evidence.election_us + SECOND
+                && episode.from - group[0].from < 3 * evidence.election_timeout_us + SECOND
                 && group[0].earliest_end() > episode.from
         });
         match same {
@@ -51,7 +52,8 @@ fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Fi
         let last = lost.unwrap_or(until).min(until);
         let is_leader_exit = |end: &&Finding| end.affects(led.leader, led.from + 1, until);
         let vouches = |other: usize| {
-            let mut lines = evidence.lines_between(other, first + 1, last - evidence.election_us);
+            let mut lines =
+                evidence.lines_between(other, first + 1, last - evidence.election_timeout_us);
             other != member && lines.next().is_some() && evidence.process_at(other, first).is_some()
         };
         led.leader != member
@@ -60,7 +62,7 @@ fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Fi
                 .iter()
                 .filter(is_leader_exit)
                 .all(|end| is_long(end.from))
-            && evidence.members().any(vouches)
+            && evidence.member_indices().any(vouches)
     })
 }
 
@@ -69,7 +71,11 @@ fn partition_finding(
     group: &[&Episode<'_>],
     ended: &[Finding],
 ) -> Finding {
-    let (noticed, last, election) = (group[0].from, group[0].earliest_end(), evidence.election_us);
+    let (noticed, last, election) = (
+        group[0].from,
+        group[0].earliest_end(),
+        evidence.election_timeout_us,
+    );
     let from = evidence.from.max(noticed - election);
     let mut finding = Finding::new(FindingKind::LostContact, Vec::new(), from);
     for episode in group {
@@ -87,10 +93,13 @@ fn partition_finding(
     let led = [from, noticed, last].map(|at| evidence.leader_at(at));
     // A leader that steps down has lost contact with all other members.
     let has_led = led[0].is_some_and(|leader| members.contains(&leader));
-    for other in evidence.members().filter(|other| !members.contains(other)) {
+    for other in evidence
+        .member_indices()
+        .filter(|other| !members.contains(other))
+    {
         let answers = group
             .iter()
-            .map(|episode| vote_contact(evidence, episode, other));
+            .map(|episode| check_vote_delivery(evidence, episode, other));
         let (reached, firsts): (Vec<bool>, Vec<Option<&Record>>) = answers.unzip();
         // A member that is down is unreachable too, but not because of a partition.
         if reached.contains(&true) || ended.iter().any(|end| end.affects(other, noticed, noticed)) {
@@ -107,7 +116,7 @@ fn partition_finding(
     }
     let contact = contacts.into_iter().min_by_key(|line| line.at);
     let (until, heard) = (contact.map(|line| line.at), contact.is_some());
-    finding = finding.until(until).with_lines(contact);
+    finding = finding.with_until(until).with_lines(contact);
     // If the member finds the leader again almost immediately, the outage was too short to diagnose.
     if others.is_empty() || until.unwrap_or(last) - noticed < election / 2 {
         return finding;
@@ -136,7 +145,7 @@ fn partition_finding(
 
 /// Checks whether a candidate's vote requests reached member `other` during the leaderless period `episode`. Returns
 /// whether they arrived regularly, and the first log line that shows a request arriving.
-fn vote_contact<'a>(
+fn check_vote_delivery<'a>(
     evidence: &Evidence<'a>,
     episode: &Episode<'_>,
     other: usize,
@@ -146,7 +155,7 @@ fn vote_contact<'a>(
         let id = evidence.logs[of].id;
         let is_vote = |event| matches!(event, Answers(..) | Hears(..) | IsBehind { .. });
         let lines = evidence.lines_between(by, episode.from, until);
-        lines.filter(move |line| is_vote(line.event) && contacted_by(line.event) == Some(id))
+        lines.filter(move |line| is_vote(line.event) && sender_id(line.event) == Some(id))
     };
     let (member, until) = (episode.observers[0], episode.earliest_end());
     let mut answers = lines(other, member, until + SECOND).chain(lines(member, other, until));
@@ -170,7 +179,8 @@ fn failed_dials<'a>(
     let mut dials: Vec<Vec<&'a Record>> = Vec::new();
     for episode in evidence.episodes(Symptom::PeerUnreachable) {
         let is = |by: &[usize], of: &[usize]| {
-            by.contains(&episode.observers[0]) && of.iter().any(|of| episode.subject == Some(*of))
+            by.contains(&episode.observers[0])
+                && of.iter().any(|of| episode.subject_member == Some(*of))
         };
         let overlaps = episode.from <= to && episode.last_seen + LOG_REPEAT_US >= from;
         if overlaps && (is(side, other) || is(other, side)) {
@@ -193,7 +203,7 @@ pub fn infer_from_ignored_votes(
     found: &[Finding],
     votes: &Episode<'_>,
 ) -> Option<Finding> {
-    let (member, election) = (votes.subject?, evidence.election_us);
+    let (member, election) = (votes.subject_member?, evidence.election_timeout_us);
     let (from, until) = (votes.from - 3 * election, votes.last_seen + 3 * election);
     // A follower that times out just before the others is ignored too.
     let explains = |other: &Finding| {

@@ -107,13 +107,13 @@ fn infer_kill(
         let is_break =
             |line: &&&Record| window.contains(&line.at) && peer_error(line) <= PeerError::Refused;
         let since = last.at - episode.from;
-        if episode.subject == Some(member)
+        if episode.subject_member == Some(member)
             && let Some(line) = episode.lines.iter().find(is_break)
         {
             observers.push(episode.observers[0]);
             broken.push(*line);
         } else if episode.observers == [member] && (0..=SECOND).contains(&since) {
-            lost.extend(episode.subject);
+            lost.extend(episode.subject_member);
         }
     }
     let killed = |at| {
@@ -121,7 +121,7 @@ fn infer_kill(
         Finding::new(FindingKind::Killed, vec![member], at).with_lines(lines)
     };
     let Some(at) = broken.iter().map(|line| line.at).min() else {
-        let (back, election) = (back?.at, evidence.election_us);
+        let (back, election) = (back?.at, evidence.election_timeout_us);
         // A leader's followers show when it died, unless they elect no successor: they may have been partitioned
         // earlier.
         let heard = evidence.leaderships.iter().find_map(|led| {
@@ -129,7 +129,7 @@ fn infer_kill(
             (led.leader == member && led.until? - heard < 4 * election).then_some(heard)
         });
         // Had the process kept running without a quorum, it would soon have logged a campaign or a step-down.
-        let is_soon = evidence.lacks_majority(&lost, last.at);
+        let is_soon = evidence.lacks_quorum_without(&lost, last.at);
         let mut finding = killed(heard.unwrap_or(last.at));
         let soon = is_soon.then_some(back.min(last.at + 2 * election));
         finding.from_latest = heard.or(soon).unwrap_or(back);
@@ -139,7 +139,7 @@ fn infer_kill(
     // no member may have heard from the process afterwards.
     let survives = |process: &ProcessLog<'_>| process.last().at > at + SHUTDOWN_GRACE_US;
     let runs = |other: &usize| evidence.process_at(*other, at).is_some_and(survives);
-    let mut others = evidence.members().filter(runs).peekable();
+    let mut others = evidence.member_indices().filter(runs).peekable();
     let is_lost = others.peek().is_some() && others.all(|other| observers.contains(&other));
     let contact = evidence.first_contact_after(member, at + SECOND / 2);
     (back.is_some() || is_lost && contact.is_none()).then(|| killed(at))

@@ -28,8 +28,8 @@ impl<'a> MemberDowntime<'a> {
         for episode in evidence.episodes(Symptom::Leaderless) {
             let (member, until) = (episode.observers[0], episode.earliest_end());
             // The members' logs end at slightly different times.
-            let lasts =
-                episode.end_bounds().0.is_none() && evidence.to - until < 2 * evidence.election_us;
+            let lasts = episode.end_bounds().0.is_none()
+                && evidence.to - until < 2 * evidence.election_timeout_us;
             if until - episode.from > min_us || lasts && episode.campaign_times().count() > 2 {
                 let until = if lasts { Timestamp::MAX } else { until };
                 spans.push((member, episode.from..until, episode.lines[0].into()));
@@ -38,20 +38,21 @@ impl<'a> MemberDowntime<'a> {
         MemberDowntime(evidence, spans)
     }
 
-    fn absent_at(&self, at: Timestamp) -> (Vec<usize>, Vec<LineRef>) {
+    fn absent_members_at(&self, at: Timestamp) -> (Vec<usize>, Vec<LineRef>) {
         let now = self.1.iter().filter(|(_, time, _)| time.contains(&at));
         now.map(|(member, _, line)| (*member, *line)).unzip()
     }
 
     /// Returns whether too many members were down or leaderless at time `at` for the cluster to commit writes.
     pub fn lacks_quorum(&self, at: Timestamp) -> bool {
-        self.0.lacks_majority(&self.absent_at(at).0, at)
+        self.0
+            .lacks_quorum_without(&self.absent_members_at(at).0, at)
     }
 }
 
 pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
     // A quorum may need several rounds to elect a leader.
-    let downtime = MemberDowntime::new(evidence, found, 8 * evidence.election_us);
+    let downtime = MemberDowntime::new(evidence, found, 8 * evidence.election_timeout_us);
     let times = downtime.1.iter().map(|(_, time, _)| [time.start, time.end]);
     let mut moments: Vec<Timestamp> = times.flatten().filter(|at| *at <= evidence.to).collect();
     moments.shared_sort();
@@ -64,7 +65,8 @@ pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Fin
         let mut later = moments[index..].iter().copied();
         let back = later.find(|at| !downtime.lacks_quorum(*at));
         let mut elections = evidence.leaderships.iter().map(|led| led.from);
-        let is_soon = |at: &Timestamp| back.is_none_or(|back| at - back < 2 * evidence.election_us);
+        let is_soon =
+            |at: &Timestamp| back.is_none_or(|back| at - back < 2 * evidence.election_timeout_us);
         let until = elections.find(|at| *at > from).filter(is_soon).or(back);
         end = until.unwrap_or(Timestamp::MAX);
         let middle = from.midpoint(end.min(evidence.to));
@@ -72,10 +74,10 @@ pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Fin
             let causes = found.iter().filter(|f| is_meant(&f.what));
             let is_missing =
                 |member: &usize| causes.clone().any(|f| f.affects(*member, middle, middle));
-            evidence.members().filter(is_missing).collect()
+            evidence.member_indices().filter(is_missing).collect()
         };
         let mut members = missing(|what| what.makes_unavailable() && *what != FindingKind::Removed);
-        if !evidence.lacks_majority(&members, from) {
+        if !evidence.lacks_quorum_without(&members, from) {
             // A member that is writing log lines isn't missing, even if some peers can't reach it.
             let mut unreached = missing(|what| matches!(what, FindingKind::Unreachable { .. }));
             unreached.retain(|member| evidence.process_at(*member, middle).is_none());
@@ -84,11 +86,15 @@ pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Fin
             members.dedup();
         }
         if members.is_empty() && evidence.max_voters() == 2 {
-            members.extend(evidence.members().find(|member| !evidence.has_log(*member)));
+            members.extend(
+                evidence
+                    .member_indices()
+                    .find(|member| !evidence.has_log(*member)),
+            );
         }
         if middle - from >= SECOND / 2 {
-            let finding = Finding::new(FindingKind::NoMajority, members, from).until(until);
-            losses.push(finding.with_lines(downtime.absent_at(from).1));
+            let finding = Finding::new(FindingKind::NoMajority, members, from).with_until(until);
+            losses.push(finding.with_lines(downtime.absent_members_at(from).1));
         }
     }
     losses
@@ -101,7 +107,7 @@ pub fn infer_leaderless(
     episode: &Episode<'_>,
 ) -> Option<Finding> {
     let (from, until) = (episode.from, episode.earliest_end());
-    let rounds = 3 * evidence.election_us;
+    let rounds = 3 * evidence.election_timeout_us;
     let is_short = until - from < rounds;
     let explains = |other: &Finding| match &other.what {
         FindingKind::NoMajority => {
@@ -118,7 +124,8 @@ pub fn infer_leaderless(
                 && (covers || is_short && change.next.is_some())
         }),
     };
-    let is_startup = is_short && episode.is_starting && !episode.has_event(LogEvent::Unannounced);
+    let is_startup =
+        is_short && episode.is_during_startup && !episode.has_event(LogEvent::Unannounced);
     if is_startup || found.iter().any(explains) {
         return None;
     }

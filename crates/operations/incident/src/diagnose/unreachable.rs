@@ -9,7 +9,7 @@ use crate::stamp::{SECOND, Timestamp};
 
 /// The longest time that etcd may take to log a connection error after its cause, such as a crash. The error is logged
 /// only after the last connection attempt.
-const LOG_LAG_US: i64 = 12 * SECOND;
+const MAX_ERROR_LOG_DELAY_US: i64 = 12 * SECOND;
 
 /// Returns findings for the connection failures that no finding in `found` explains. Failures shorter than a second are
 /// included only if `with_minor` is set.
@@ -20,7 +20,7 @@ pub fn find_unreachable(
 ) -> Vec<Finding> {
     let mut findings: Vec<Finding> = Vec::new();
     for episode in evidence.merged_episodes(|symptom| symptom == Symptom::PeerUnreachable) {
-        let Some(member) = episode.subject else {
+        let Some(member) = episode.subject_member else {
             continue;
         };
         // A reconnection within a second is harmless, unless the outage may have begun before the logs do. A new member
@@ -62,8 +62,8 @@ fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool
         // The most by which the cause may appear to start after the connection failure.
         let later = match cause.what {
             // A member that shuts down gracefully closes its connections before it logs that it has stopped.
-            FindingKind::Stopped { .. } => LOG_LAG_US,
-            FindingKind::Foreign if to == member => LOG_LAG_US,
+            FindingKind::Stopped { .. } => MAX_ERROR_LOG_DELAY_US,
+            FindingKind::Foreign if to == member => MAX_ERROR_LOG_DELAY_US,
             FindingKind::Failed { .. } => SECOND,
             FindingKind::Certificate { .. } if episode.first_error() == PeerError::Certificate => 0,
             _ if cause.what == FindingKind::LostContact || cause.what.makes_unavailable() => {
@@ -71,7 +71,11 @@ fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool
             }
             _ => return false,
         };
-        cause.affects(to, episode.from - LOG_LAG_US, episode.from + later)
+        cause.affects(
+            to,
+            episode.from - MAX_ERROR_LOG_DELAY_US,
+            episode.from + later,
+        )
     };
     let has_cause = |to: &usize| found.iter().any(|cause| happened(*to, cause));
     has_cause(&member) || episode.observers.iter().all(has_cause)

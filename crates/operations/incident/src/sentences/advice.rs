@@ -22,7 +22,7 @@ impl Describer<'_> {
         let all: Vec<usize> = (0..self.incident.members.len()).collect();
         let (count, has_ended) = (finding.members.len(), finding.until.is_some());
         let have_logs = self.have_logs(&finding.members);
-        let needs_others = finding.is_bare_leader_loss() && !self.have_logs(&all);
+        let needs_others = finding.is_unexplained_leader_loss() && !self.have_logs(&all);
         Some(match &finding.what {
             FindingKind::Killed => key!("incident.next-killed"),
             FindingKind::Failed { words, .. } => {

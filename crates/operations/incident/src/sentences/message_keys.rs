@@ -29,7 +29,7 @@ pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
     match finding.what {
         FindingKind::CutOff { .. } if may_be_older => key!("incident.when-by"),
         _ if is_vague => key!("incident.when-between"),
-        FindingKind::LeaderLost if finding.is_bare_leader_loss() => key!("incident.when-by"),
+        FindingKind::LeaderLost if finding.is_unexplained_leader_loss() => key!("incident.when-by"),
         _ => key!("incident.when"),
     }
 }
@@ -79,7 +79,7 @@ pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
             None => key!("incident.no-leader"),
             Some(_) if count > 1 => key!("incident.pushed-out"),
             Some(_) if finding.until.is_some() => key!("incident.stepped-down"),
-            Some(_) if !finding.is_bare_leader_loss() => key!("incident.leader-lost"),
+            Some(_) if !finding.is_unexplained_leader_loss() => key!("incident.leader-lost"),
             Some(change) if change.next == Some(change.before) => key!("incident.elected-again"),
             Some(_) => key!("incident.lead-went"),
         },

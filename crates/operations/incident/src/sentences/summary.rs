@@ -1,6 +1,6 @@
 //! The summary text of an incident: log coverage, write availability, and the count of unrecognized warnings.
 
-use super::{Describer, format_duration, may_have_duplicates};
+use super::{Describer, format_duration, may_have_duplicate_members};
 use crate::Incident;
 use crate::finding::{Finding, FindingKind};
 use crate::stamp::{self, SECOND};
@@ -46,7 +46,7 @@ impl Describer<'_> {
         let (members, voters) = (&self.incident.members, self.incident.voters);
         let (from, to) = self.incident.span;
         let n = members.iter().filter(|member| member.has_log).count();
-        let no_duplicates = !may_have_duplicates(members);
+        let no_duplicates = !may_have_duplicate_members(members);
         let distinct = members.iter().filter(|m| m.has_real_id() || no_duplicates);
         let total = distinct.count().max(n).max(voters);
         let key = match (voters, total) {
