@@ -47,6 +47,6 @@ fn lessons_with_the_same_file_name_get_separate_pages() {
         let (link, _) = link.split_once('"').unwrap();
         let shared = SharedLesson::from_link(link).expect("the page embeds a lesson");
         let shared = shared.expect("the lesson link is valid");
-        assert_eq!(shared.in_language("en"), lesson(title));
+        assert_eq!(shared.source_in_language("en"), lesson(title));
     }
 }

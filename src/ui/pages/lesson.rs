@@ -73,7 +73,7 @@ impl Route for LessonRoute {
             UiPart::Keys,
             UiPart::Log,
             UiPart::Futures,
-            UiPart::Milestones,
+            UiPart::WriteMilestones,
         ];
         let tables = tables.into_iter().filter(|part| shows(*part)).count();
         // While the student explores a failure scenario, the stage needs the space.
@@ -96,7 +96,7 @@ impl Route for LessonRoute {
             (tables > 0).then_some("with-table"),
             (tables > 1).then_some("with-tables"),
             has_scenarios.then_some("with-futures"),
-            shows(UiPart::Milestones).then_some("with-milestones"),
+            shows(UiPart::WriteMilestones).then_some("with-milestones"),
             has_console.then_some("has-console"),
             is_about_console.then_some("about-console"),
             reads.then_some("reads"),
@@ -220,7 +220,7 @@ impl Page {
                     {self.view_lesson_table(UiPart::Keys, || lesson::view_key_table(state, player))}
                     {self.view_lesson_table(UiPart::Log, || view_logs_with_legend(state, player))}
                     {self.view_lesson_table(UiPart::Futures, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
-                    {self.view_lesson_table(UiPart::Milestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
+                    {self.view_lesson_table(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
                     {self.view_lesson_tool(UiPart::Console, Page::view_console)}
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{legend_button(player.kubernetes.is_some())}{tools.unwrap_or_default()}</div>
@@ -269,7 +269,7 @@ impl Page {
         let highlighted = self.player.highlights.has_part(part).to_string();
         let named = state.step_lists_part(part).to_string();
         // The log table has its own scroll container.
-        let tabindex = matches!(part, UiPart::Keys | UiPart::Milestones).then_some("0");
+        let tabindex = matches!(part, UiPart::Keys | UiPart::WriteMilestones).then_some("0");
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{render()}</div> }
     }
 

@@ -5,7 +5,7 @@ use super::faq::draw_plain_cluster;
 use super::static_page::{PageDraft, StaticPage};
 use super::text::{view_backticked, view_blocks, view_inline, view_spans};
 use super::urls::{app_url, page_file_name};
-use crate::lessons::{Question, Step, morals, step_epilogues};
+use crate::lessons::{Question, Step, step_epilogues, step_takeaways};
 use crate::ui::tools::lesson::view_key_terms;
 use crate::view::lesson::key_terms;
 use crate::words::{language, tr};
@@ -34,7 +34,9 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
     let lesson = document.lesson();
     let source = &document.translation().source;
-    let endings = step_epilogues(source).into_iter().zip(morals(source));
+    let endings = step_epilogues(source)
+        .into_iter()
+        .zip(step_takeaways(source));
     let conclusions = endings.map(|(epilogue, moral)| {
         let moral = moral.map(|moral| {
             html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.promise)}</p> }

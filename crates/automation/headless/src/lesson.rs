@@ -144,7 +144,7 @@ fn check_translations(
                 message: edition_advice(older),
             });
         }
-        lints.extend(lessons::check_file(&lesson, &text));
+        lints.extend(lessons::check_with_source(&lesson, &text));
         lints.extend(check_lesson_links(&lesson, path));
         match &first {
             // These checks don't depend on the language, so only the first file needs them.
@@ -157,9 +157,9 @@ fn check_translations(
             }
             Some((first, first_text)) => {
                 lints.extend(lessons::compare_translation(&lesson, first));
-                lints.extend(lessons::compare_puzzles(&text, first_text));
-                lints.extend(lessons::compare_explanations(&text, first_text));
-                lints.extend(lessons::compare_decisions(&text, first_text));
+                lints.extend(lessons::compare_translated_puzzles(&text, first_text));
+                lints.extend(lessons::compare_translated_prompts(&text, first_text));
+                lints.extend(lessons::compare_translated_decisions(&text, first_text));
             }
         }
         for Lint { line, message } in &lints {

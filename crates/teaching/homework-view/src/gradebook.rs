@@ -114,7 +114,7 @@ impl Gradebook {
         if !matches!(status, Some(LessonStatus::Loaded(_)))
             && let Some(Ok(handout)) = SharedLesson::from_link(link)
             && handout.name() == *name
-            && let Ok(index) = self.add_assignment(handout.in_language(language().code()))
+            && let Ok(index) = self.add_assignment(handout.source_in_language(language().code()))
         {
             self.assignments[index].lesson.title += &format!(" ({name})");
             self.set_status(name, LessonStatus::Loaded(index));

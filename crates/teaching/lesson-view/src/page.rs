@@ -112,7 +112,7 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
         forward: guide.forward_label(),
         can_go_back: guide.can_go_back(),
         is_exploring,
-        has_own_run: guide.has_student_run(),
+        has_own_run: guide.has_previous_attempt(),
         end: (lesson.learn.clone(), lesson.more.clone()),
     }
 }
@@ -199,7 +199,7 @@ Words.
         let (question, choices) = asked.question.unwrap();
         assert!(question.lit && choices.len() == 2 && asked.reply.is_none());
         assert_eq!(asked.right, None);
-        guide.answer(0, &mut session);
+        guide.choose_answer(0, &mut session);
         session.advance(200_000);
         guide.poll(&mut session);
         let stopped = page(&guide, &session);
@@ -218,7 +218,7 @@ Words.
         let asked = visible_script(LESSON, &guide);
         assert!(asked.starts_with("start 2"), "{asked}");
         assert!(!asked.contains("crash old"), "{asked}");
-        guide.answer(0, &mut session);
+        guide.choose_answer(0, &mut session);
         assert!(visible_script(LESSON, &guide).contains("crash old"));
     }
 

@@ -26,7 +26,7 @@ pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
     let mut found: Vec<TermIntroduction> = Vec::new();
     for (lesson, source) in course.iter().enumerate() {
         for (step, prose) in extract_prose(source).iter().enumerate() {
-            let bold = prose.essential.iter().filter(|span| span.strong);
+            let bold = prose.always_seen.iter().filter(|span| span.strong);
             for term in bold.filter_map(|span| lookup(&span.text)) {
                 if found.iter().all(|intro| intro.term.key != term.key) {
                     found.push(TermIntroduction { term, lesson, step });
@@ -71,7 +71,7 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
 /// count.
 fn used_terms(prose: &StepProse) -> Vec<&'static Term> {
     let is_prose = |span: &&StyledSpan| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
-    let spans = prose.essential.iter().chain(&prose.incidental);
+    let spans = prose.always_seen.iter().chain(&prose.possibly_missed);
     let spans = spans.filter(is_prose);
     let mut terms = Vec::new();
     for (_, term) in spans.flat_map(|span| find_mentions(&span.text)) {

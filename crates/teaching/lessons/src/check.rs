@@ -2,15 +2,17 @@
 
 mod decision;
 
-pub use decision::compare_decisions;
+pub use decision::compare_translated_decisions;
 
 use super::goal_tracker::GoalTracker;
 use super::highlight::UiPart;
 use super::lesson::{Lesson, Question, Step, StepExtras};
 use super::lint::Lint;
-use super::play::{Highlight, HighlightedText, PlayedLesson, PlayedStep, play, play_step_cluster};
+use super::play::{
+    Highlight, HighlightedText, PlayedLesson, PlayedStep, play, replay_cluster_of_step,
+};
 use super::text::{Link, StyledSpan, Text};
-use super::visibility::check_visibility;
+use super::visibility::lint_hidden_highlights;
 use decision::check_decision;
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
@@ -18,14 +20,14 @@ use quorum_script::{Maintenance, StatementKind};
 use quorum_timeline::Session;
 use std::iter::zip;
 
-/// Plays a lesson from start to end and returns the problems found. [`check_file`] runs additional checks.
+/// Plays a lesson from start to end and returns the problems found. [`check_with_source`] runs additional checks.
 pub fn check(lesson: &Lesson) -> Vec<Lint> {
     lint_lesson(lesson, &[])
 }
 
 /// Lints a lesson like [`check`]. Also plays every quiz answer that breaks a Raft rule, with that rule disabled. `text`
 /// is the Markdown source of `lesson`.
-pub fn check_file(lesson: &Lesson, text: &str) -> Vec<Lint> {
+pub fn check_with_source(lesson: &Lesson, text: &str) -> Vec<Lint> {
     lint_lesson(lesson, &Lesson::parse_extras(text))
 }
 
@@ -45,8 +47,8 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
     let mut lints = Vec::new();
     for (index, (step, played)) in lesson.steps.iter().zip(&run.steps).enumerate() {
         if index > 0
-            && lesson.cluster_start(index) != lesson.cluster_start(index - 1)
-            && let Some(next_cluster) = play_step_cluster(lesson, index)
+            && lesson.cluster_start_statement(index) != lesson.cluster_start_statement(index - 1)
+            && let Some(next_cluster) = replay_cluster_of_step(lesson, index)
         {
             session = next_cluster;
         }
@@ -63,7 +65,7 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
 /// Reports members and other elements that a step's text highlights, but that don't exist or aren't visible.
 fn check_highlights(step: &Step, played: &PlayedStep, session: &mut Session) -> Vec<Lint> {
     let mut lints = check_member_references(step, played);
-    lints.extend(check_visibility(step, played, session));
+    lints.extend(lint_hidden_highlights(step, played, session));
     lints
 }
 
@@ -73,10 +75,10 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     let step = &lesson.steps[index];
     step.task.as_ref()?;
     let steps = lesson.steps[..=index].iter();
-    let open: Vec<UiPart> = steps.flat_map(Step::parts).collect();
+    let open: Vec<UiPart> = steps.flat_map(Step::ui_parts).collect();
     let mut script = lesson.script.statements[step.story.clone()].iter();
     let (name, text) = script.find_map(|statement| {
-        let (name, tools) = required_tools(&statement.kind)?;
+        let (name, tools) = panels_for_statement(&statement.kind)?;
         let is_missing = !tools.iter().any(|tool| open.contains(tool));
         is_missing.then_some((name, &statement.text))
     })?;
@@ -86,7 +88,7 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
 
 /// Returns the UI panels with which a student can perform a script statement, as (keyword of the simplest panel, all
 /// suitable panels). Returns `None` if no panel is needed, as for an action on the cluster diagram.
-fn required_tools(kind: &StatementKind) -> Option<(&'static str, &'static [UiPart])> {
+fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static [UiPart])> {
     match kind {
         StatementKind::Request { .. } => Some(("write", &[UiPart::Write, UiPart::Console])),
         StatementKind::Maintenance {
@@ -142,7 +144,7 @@ fn check_goals(
     session.seek_position(played_step.from);
     let mut tracker = GoalTracker::new(session);
     tracker.update(session, goals, &played_step.names);
-    if tracker.reached() > 0 {
+    if tracker.reached_count() > 0 {
         let goal = &goals[0].condition.text;
         let message = format!("this goal is already met when the task starts: {goal}");
         return Some(Lint::at_step(step, message));
@@ -158,7 +160,7 @@ fn check_goals(
     }
     session.seek_position(played_step.stop);
     tracker.update(session, goals, &played_step.names);
-    let missed = &goals.get(tracker.reached())?.condition.text;
+    let missed = &goals.get(tracker.reached_count())?.condition.text;
     let message = format!("the script does not reach this goal: {missed}");
     Some(Lint::at_step(step, message))
 }

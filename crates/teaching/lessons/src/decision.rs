@@ -1,7 +1,7 @@
 //! Decision questions, in which the student answers as one Raft member. The step's script is played with and without a
 //! Raft rule; the two simulation runs diverge at the moment the member decides.
 
-use super::lesson::{Decision, Lesson, Moral, Step};
+use super::lesson::{DecisionQuestion, Lesson, Moral, Step};
 use super::play::{Highlight, PlayedStep, resolve_highlights};
 use quorum_cluster::{Address, TraceEvent, TraceEventKind};
 use quorum_raft::NodeId;
@@ -11,7 +11,7 @@ use quorum_timeline::{Position, RecordedAction, Session};
 
 /// Returns the [`Moral`] (closing takeaway), if any, of each step in a lesson's Markdown source. The list is empty if
 /// the source has errors.
-pub fn morals(lesson: &str) -> Vec<Option<Moral>> {
+pub fn step_takeaways(lesson: &str) -> Vec<Option<Moral>> {
     let steps = Lesson::parse_extras(lesson);
     steps.into_iter().map(|step| step.decision?.moral).collect()
 }
@@ -43,31 +43,32 @@ pub(super) struct Divergence {
     /// The member that behaves differently, if a member caused the event.
     pub(super) member: Option<NodeId>,
     /// The number of trace events before the simulation step in which the runs diverge.
-    pub(super) shared_events: usize,
+    pub(super) common_event_count: usize,
     /// The message delivery that starts the diverging simulation step, if any.
-    delivery: Option<TraceEvent>,
+    triggering_delivery: Option<TraceEvent>,
 }
 
-impl Decision {
+impl DecisionQuestion {
     /// Finds the position in the run at which the member decides. `session` must hold the run of the lesson step.
     pub(super) fn locate(&self, played: &PlayedStep, session: &Session) -> Option<PlayedDecision> {
         let mut session = session.clone();
         session.seek_position(played.from);
         let member = self.member.resolve(session.world(), &played.names)?;
         let prior_events = session.trace().len();
-        let rules = self.broken_rules.iter().flatten();
+        let rules = self.broken_rule_by_choice.iter().flatten();
         let runs = rules.filter_map(|rule| RuleOffRun::play(*rule, played.stop, &session));
         let first = runs
             .filter_map(|run| run.divergence)
-            .min_by_key(|divergence| divergence.shared_events);
-        // Any other divergence is an authoring error, which `check_file` reports.
-        let first = first
-            .filter(|first| first.member == Some(member) && first.shared_events >= prior_events);
+            .min_by_key(|divergence| divergence.common_event_count);
+        // Any other divergence is an authoring error, which `check_with_source` reports.
+        let first = first.filter(|first| {
+            first.member == Some(member) && first.common_event_count >= prior_events
+        });
         let before = first.as_ref().map(|first| first.seek_before(&mut session));
         Some(PlayedDecision {
             member,
             moment: before.map_or(played.from, |before| before.max(played.from)),
-            arrival: first.and_then(|first| first.delivery),
+            arrival: first.and_then(|first| first.triggering_delivery),
         })
     }
 }
@@ -82,10 +83,10 @@ impl RuleOffRun {
         let mut session = Session::new(options, recording.seed).ok()?;
         for RecordedAction { step, time, action } in recording.actions {
             let step = step - 1;
-            advance_to_match(&mut session, original, Position { step, time });
+            advance_to_equivalent_position(&mut session, original, Position { step, time });
             let _ = session.act(action);
         }
-        advance_to_match(&mut session, original, stop);
+        advance_to_equivalent_position(&mut session, original, stop);
         let divergence = Divergence::between(original, &session, stop);
         Some(RuleOffRun {
             session,
@@ -95,7 +96,7 @@ impl RuleOffRun {
 
     /// Returns a copy of `original` whose positions, actions and feedback highlights refer to this run, in which a Raft
     /// rule is disabled.
-    pub(super) fn locate_step(&mut self, step: &Step, original: &PlayedStep) -> PlayedStep {
+    pub(super) fn remap_played_step(&mut self, step: &Step, original: &PlayedStep) -> PlayedStep {
         let session = &mut self.session;
         session.go_live();
         let stop = session.position();
@@ -124,7 +125,11 @@ impl RuleOffRun {
 /// Advances `session` to the point that corresponds to the given position in `other`. Several trace events can share a
 /// timestamp, so this matches both the time and the number of events at that time. Step numbers can't be used:
 /// disabling a Raft rule may remove a timer, which shifts them.
-fn advance_to_match(session: &mut Session, other: &Session, Position { step, time }: Position) {
+fn advance_to_equivalent_position(
+    session: &mut Session,
+    other: &Session,
+    Position { step, time }: Position,
+) {
     let events = other.branch_trace().between(time, time.after(1));
     let wanted = events.take_while(|event| event.step <= step).count();
     let is_behind =
@@ -155,17 +160,17 @@ impl Divergence {
             Some(Divergence {
                 time: event.time,
                 member: acting_member(&event.fact),
-                shared_events: first,
-                delivery: is_delivery.then(|| events[first].clone()),
+                common_event_count: first,
+                triggering_delivery: is_delivery.then(|| events[first].clone()),
             })
         };
         let both = [diverge(&ours), diverge(&theirs)].into_iter().flatten();
-        both.min_by_key(|difference| (difference.time, difference.shared_events))
+        both.min_by_key(|difference| (difference.time, difference.common_event_count))
     }
 
     /// Seeks `session` to just before the two runs diverge, and returns the new position. It may hold either run.
     fn seek_before(&self, session: &mut Session) -> Position {
-        let last = self.shared_events.checked_sub(1);
+        let last = self.common_event_count.checked_sub(1);
         let last = last.and_then(|last| session.branch_trace().get(last));
         match last.map_or((0, SimTime::ZERO), |last| (last.step, last.time)) {
             (step, time) if time == self.time => session.seek_step(step),

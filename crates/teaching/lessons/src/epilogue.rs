@@ -20,7 +20,7 @@ impl Section<'_> {
     /// Returns the byte offset at which the step's first script block ends, or `usize::MAX` if it has no script.
     pub(super) fn script_end(&self) -> usize {
         let script = self.fences_tagged("quorum").next();
-        script.map_or(usize::MAX, |script| script.bytes.end)
+        script.map_or(usize::MAX, |script| script.byte_range.end)
     }
 
     /// Returns the byte range in which epilogue text is allowed: everything after a task's script, or the gap between a
@@ -30,7 +30,7 @@ impl Section<'_> {
         let rest = self.fences_tagged("quorum").nth(1);
         let to = match rest {
             _ if self.fences_tagged("do").next().is_some() => usize::MAX,
-            Some(rest) if self.fences_tagged("ask").next().is_some() => rest.bytes.start,
+            Some(rest) if self.fences_tagged("ask").next().is_some() => rest.byte_range.start,
             _ => from,
         };
         from..to

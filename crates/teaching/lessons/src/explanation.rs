@@ -1,7 +1,7 @@
 //! The `explain` block of a lesson: a free-text question that students answer for their teacher.
 
 use super::lesson::Lesson;
-use super::lint::{Lint, compare_extras};
+use super::lint::{Lint, compare_translated_extras};
 use super::text::Text;
 
 /// Returns the free-text question (`explain` block), if any, of each step in a lesson's Markdown source. The list is
@@ -12,9 +12,9 @@ pub fn explain_prompts(lesson: &str) -> Vec<Option<Text>> {
 }
 
 /// Reports steps that have an `explain` block in only one of two translations. Line numbers refer to `lesson`.
-pub fn compare_explanations(lesson: &str, other: &str) -> Vec<Lint> {
+pub fn compare_translated_prompts(lesson: &str, other: &str) -> Vec<Lint> {
     let message = "this step has an `explain` block in only one language";
-    compare_extras(lesson, other, message, &|a, b| {
+    compare_translated_extras(lesson, other, message, &|a, b| {
         a.explain_prompt.is_some() != b.explain_prompt.is_some()
     })
 }
@@ -61,7 +61,7 @@ mod tests {
     #[test]
     fn explain_block_in_only_one_language_is_reported() {
         let [with, without] = [EXPLAIN, "Words.\n"].map(|step| format!("{START}## A\n{step}"));
-        assert_eq!(compare_explanations(&with, &with), []);
-        assert_eq!(compare_explanations(&with, &without).len(), 1);
+        assert_eq!(compare_translated_prompts(&with, &with), []);
+        assert_eq!(compare_translated_prompts(&with, &without).len(), 1);
     }
 }

@@ -29,7 +29,7 @@ fn first_statement(script: &str) -> Option<&str> {
 }
 
 /// Converts a `.quorum` script into the Markdown source of a lesson. Returns `None` if the input is not a script.
-pub fn from_script(script: &str) -> Option<String> {
+pub fn script_to_lesson_markdown(script: &str) -> Option<String> {
     let script = extract_script(script)?;
     let start = first_statement(&script)?;
     let mut lines = script.lines().map(str::trim);
@@ -75,7 +75,7 @@ mod tests {
     #[test]
     fn each_scenario_can_be_read_as_a_lesson() {
         for scenario in SCENARIOS {
-            let text = from_script(scenario.script).unwrap();
+            let text = script_to_lesson_markdown(scenario.script).unwrap();
             let lesson = Lesson::parse(&text)
                 .unwrap_or_else(|errors| panic!("{}\n{text}", errors.render(scenario.name)));
             let is_comment = |line: &&str| line.starts_with('#');
@@ -87,8 +87,10 @@ mod tests {
 
     #[test]
     fn uncommented_script_is_one_step_and_other_text_is_rejected() {
-        let lesson =
-            Lesson::parse(&from_script("start 3 members\nwait until leader").unwrap()).unwrap();
+        let lesson = Lesson::parse(
+            &script_to_lesson_markdown("start 3 members\nwait until leader").unwrap(),
+        )
+        .unwrap();
         assert_eq!((lesson.steps.len(), &*lesson.title), (1, "A script"));
         for text in [
             "",
@@ -97,7 +99,7 @@ mod tests {
             "---\ntitle: T\n---",
             "put name joe via infra1",
         ] {
-            assert_eq!(from_script(text), None, "{text}");
+            assert_eq!(script_to_lesson_markdown(text), None, "{text}");
         }
     }
 }

@@ -15,7 +15,7 @@ pub(super) struct GoalTracker {
     /// The branch and the trace cursor up to which goals have been checked.
     checked_until: (BranchId, TraceCursor),
     /// The number of goals reached up to `checked_until`.
-    reached: usize,
+    reached_count: usize,
 }
 
 impl GoalTracker {
@@ -25,12 +25,12 @@ impl GoalTracker {
         GoalTracker {
             checked_until: (session.current_branch(), start.clone()),
             task_start: start,
-            reached: 0,
+            reached_count: 0,
         }
     }
 
-    pub(super) fn reached(&self) -> usize {
-        self.reached
+    pub(super) fn reached_count(&self) -> usize {
+        self.reached_count
     }
 
     /// Checks the goals at each simulation step since the last call. Returns the position of the last newly reached
@@ -45,10 +45,10 @@ impl GoalTracker {
         let (branch, now) = (session.current_branch(), session.position());
         if self.checked_until.0 != branch || now < self.checked_until.1.position() {
             self.checked_until = (branch, self.task_start.clone());
-            self.reached = 0;
+            self.reached_count = 0;
         }
         let mut last = None;
-        let reached = &mut self.reached;
+        let reached = &mut self.reached_count;
         let mut visit = |moment: Moment<'_>| {
             let holds = |goal: &&Goal| goal.condition.holds(moment, names);
             let more = goals[*reached..].iter().take_while(holds).count();

@@ -39,13 +39,13 @@ pub struct Guide {
     step: usize,
     phase: StepPhase,
     /// The index of the answer chosen for the current step's quiz question.
-    answer: Option<usize>,
+    chosen_answer: Option<usize>,
     /// Each step's parsed data beyond [`Step`], such as its puzzle. Empty until [`Guide::load_extras`] is called.
-    extras: Vec<StepExtras>,
+    step_extras: Vec<StepExtras>,
     /// The member that the student answers as in the current quiz question, if any, and the moment it decides.
     decision: Option<PlayedDecision>,
     /// The Raft rule that the chosen answer breaks, and the step as played with that rule disabled.
-    rule_off: Option<(Rule, PlayedStep)>,
+    rule_off_step: Option<(Rule, PlayedStep)>,
     /// The number of times the guide has replaced the session with a different simulation run.
     session_generation: u64,
     /// The most recently replaced session in which the student had acted.
@@ -60,11 +60,11 @@ pub struct Guide {
     /// The branch on which the student can act freely, or `None` while the lesson's script is playing.
     sandbox: Option<SandboxBranch>,
     /// The tracker of the goals reached while the task's reference solution plays (the *Show me* button).
-    demo_goals: Option<GoalTracker>,
+    demo_goal_tracker: Option<GoalTracker>,
     /// The run in which the student solved the current task, truncated at the moment of completion.
     solved_run: Option<Recording>,
     /// The branch and position at which the student left the previous task.
-    student_run: Option<(BranchId, Position)>,
+    previous_attempt_position: Option<(BranchId, Position)>,
 }
 
 impl Guide {
@@ -85,19 +85,19 @@ impl Guide {
             lesson,
             played,
             phase: StepPhase::Reading,
-            answer: None,
-            extras: Vec::new(),
+            chosen_answer: None,
+            step_extras: Vec::new(),
             decision: None,
-            rule_off: None,
+            rule_off_step: None,
             session_generation: 0,
             replaced_session: None,
             revealed_hints: Vec::new(),
             has_auto_paused: false,
             freeze: None,
             sandbox: None,
-            demo_goals: None,
+            demo_goal_tracker: None,
             solved_run: None,
-            student_run: None,
+            previous_attempt_position: None,
         };
         guide.open_step(step, session);
         guide
@@ -105,16 +105,20 @@ impl Guide {
 
     /// Loads puzzles and decision questions (quiz questions answered as one Raft member) from the lesson's Markdown
     /// source. Until then, they behave as ordinary tasks and questions. Call this after [`Guide::new`],
-    /// [`Guide::resume`] and [`Guide::translate`].
+    /// [`Guide::resume`] and [`Guide::switch_translation`].
     ///
     /// If loading adds or changes the current step's decision question, restarts the step and returns `true`.
     pub fn load_extras(&mut self, text: &str, session: &mut Session) -> bool {
-        let (were_known, before) = (!self.extras.is_empty(), self.decision_key());
-        self.extras = Lesson::parse_extras(text);
+        let (were_known, before) = (
+            !self.step_extras.is_empty(),
+            self.decision_member_and_rules(),
+        );
+        self.step_extras = Lesson::parse_extras(text);
         if !were_known && self.is_puzzle() {
             self.maybe_freeze(session);
         }
-        let has_changed = self.phase != StepPhase::Finished && self.decision_key() != before;
+        let has_changed =
+            self.phase != StepPhase::Finished && self.decision_member_and_rules() != before;
         if has_changed {
             self.open_step(self.step, session)
         } else {
@@ -129,7 +133,7 @@ impl Guide {
 
     /// Switches to a translation of the lesson, keeping the student's progress. Returns `false` and changes nothing if
     /// the translation's script plays differently; use [`Guide::resume`] in that case.
-    pub fn translate(&mut self, lesson: Lesson) -> bool {
+    pub fn switch_translation(&mut self, lesson: Lesson) -> bool {
         // Play it again, since highlights are listed in text order, which depends on the language.
         let Ok((_, mut played)) = play(&lesson) else {
             return false;
@@ -163,7 +167,7 @@ impl Guide {
     /// Returns the current step as played in the simulation run. If the chosen quiz answer breaks a Raft rule, returns
     /// the step as played with that rule disabled.
     pub fn played_step(&self) -> &PlayedStep {
-        match &self.rule_off {
+        match &self.rule_off_step {
             Some((_, played)) => played,
             None => &self.played.steps[self.step],
         }
@@ -191,10 +195,10 @@ impl Guide {
     /// Returns the number of goals reached in the current task. Goals are reached in order.
     pub fn goals_reached(&self) -> usize {
         let goals = self.task().map_or(0, |task| task.goals.len());
-        match (self.phase, &self.sandbox, &self.demo_goals) {
-            (StepPhase::Doing, Some(sandbox), _) => sandbox.goals.reached(),
+        match (self.phase, &self.sandbox, &self.demo_goal_tracker) {
+            (StepPhase::Doing, Some(sandbox), _) => sandbox.goal_tracker.reached_count(),
             (StepPhase::Showing | StepPhase::Done { by_learner: false }, _, Some(demo)) => {
-                demo.reached()
+                demo.reached_count()
             }
             (StepPhase::Done { .. }, ..) => goals,
             _ => 0,
@@ -202,7 +206,7 @@ impl Guide {
     }
 
     /// Returns the number of moves (actions) the student has made in the current task, excluding any that were rewound.
-    pub fn moves(&self, session: &Session) -> usize {
+    pub fn move_count(&self, session: &Session) -> usize {
         let (from, now) = (self.played_step().from, session.position());
         let count = |run: &Recording, until: Position| {
             let actions = run.actions.iter();
@@ -217,13 +221,13 @@ impl Guide {
     }
 
     /// Returns the number of moves (actions) in the current task's reference solution.
-    pub fn fewest_moves(&self) -> usize {
+    pub fn reference_move_count(&self) -> usize {
         self.played_step().actions.len()
     }
 
     /// Returns the index of the answer that the student chose for the current quiz question.
     pub fn chosen_answer(&self) -> Option<usize> {
-        self.answer
+        self.chosen_answer
     }
 
     /// Returns the feedback for the chosen quiz answer while playback is paused on the outcome, and `None` otherwise.
@@ -231,7 +235,7 @@ impl Guide {
         if self.phase != StepPhase::Stopped {
             return None;
         }
-        let choice = self.answer?;
+        let choice = self.chosen_answer?;
         Some(HighlightedText {
             text: &self.question()?.choices.get(choice)?.reply,
             halos: self.played_step().replies.get(choice)?,
@@ -266,7 +270,7 @@ impl Guide {
     /// Returns the UI parts to show: those that the current step or an earlier one mentions or needs.
     pub fn visible_parts(&self) -> Vec<UiPart> {
         let steps = &self.lesson.steps[..=self.step];
-        let mut parts: Vec<UiPart> = steps.iter().flat_map(Step::parts).collect();
+        let mut parts: Vec<UiPart> = steps.iter().flat_map(Step::ui_parts).collect();
         parts.shared_sort();
         parts.dedup();
         parts

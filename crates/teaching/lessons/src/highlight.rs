@@ -32,7 +32,7 @@ pub enum UiPart {
     /// `worker3`: a worker node of the Kubernetes demo.
     Worker(ClientId),
     /// `milestones`: the times at which the latest write became durable, was committed and was acknowledged.
-    Milestones,
+    WriteMilestones,
 }
 
 /// An unresolved highlight target in a lesson's text. Names such as `leader` are resolved against the cluster's state

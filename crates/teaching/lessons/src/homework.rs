@@ -62,7 +62,7 @@ impl Homework {
     }
 
     /// Encodes the homework as a URL fragment, without checking its length.
-    pub fn to_text(&self) -> String {
+    pub fn to_link_unchecked(&self) -> String {
         let runs = { self.runs.iter() }.map(|(step, code)| format!("r{}={code}", step + 1));
         let explanations = self.nonempty_explanations().map(|(step, text)| {
             let number = step.map_or(0, |step| step + 1);
@@ -80,7 +80,7 @@ impl Homework {
     /// # Errors
     /// Fails if the fragment is longer than [`MAX_LINK`].
     pub fn to_link(&self) -> Result<String, OpenError> {
-        match self.to_text() {
+        match self.to_link_unchecked() {
             link if link.len() > MAX_LINK => Err(OpenError::TooLongForALink(link.len())),
             link => Ok(link),
         }

@@ -52,14 +52,15 @@ impl Lesson {
 
     /// Returns the index of the `start` statement that creates the cluster used by `step`. Returns `None` if the step
     /// uses the initial cluster, which is started above the lesson's first step.
-    pub(super) fn cluster_start(&self, step: usize) -> Option<usize> {
+    pub(super) fn cluster_start_statement(&self, step: usize) -> Option<usize> {
         let before = &self.script.statements[..self.steps.get(step)?.story.start];
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
     }
 
     /// Returns whether all steps use the same simulated cluster.
     pub fn has_one_cluster(&self) -> bool {
-        self.cluster_start(0) == self.cluster_start(self.steps.len().saturating_sub(1))
+        self.cluster_start_statement(0)
+            == self.cluster_start_statement(self.steps.len().saturating_sub(1))
     }
 
     /// Returns the links to other lessons, each as (line number of the step with the link, name of the linked lesson).
@@ -93,7 +94,7 @@ impl Step {
     }
 
     /// Returns the UI parts that the step's texts highlight or its task needs.
-    pub fn parts(&self) -> impl Iterator<Item = UiPart> {
+    pub fn ui_parts(&self) -> impl Iterator<Item = UiPart> {
         let needed = self.task.iter().flat_map(|task| &task.show).copied();
         let marks = self.texts().flat_map(|text| &text.marks);
         let mentioned = marks.filter_map(|mark| match mark {
@@ -153,17 +154,17 @@ pub struct Goal {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepExtras {
     pub(super) puzzle: Option<Puzzle>,
-    pub(super) decision: Option<Decision>,
+    pub(super) decision: Option<DecisionQuestion>,
     /// The free-text question of the step's `explain` block.
     pub(super) explain_prompt: Option<Text>,
 }
 
 /// The data of a decision question: a quiz question (`as infra3`) that the student answers as one Raft member.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Decision {
+pub(super) struct DecisionQuestion {
     pub(super) member: Target,
     /// For each quiz answer, the Raft rule that it breaks, if any. Choosing the answer disables that rule.
-    pub(super) broken_rules: Vec<Option<Rule>>,
+    pub(super) broken_rule_by_choice: Vec<Option<Rule>>,
     pub(super) moral: Option<Moral>,
 }
 
@@ -189,7 +190,7 @@ pub(super) struct Puzzle {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct NearMiss {
     /// The index of the goal that the attempt misses.
-    pub(super) goal: usize,
+    pub(super) goal_index: usize,
     pub(super) condition: Condition,
     /// The explanation of why the attempt does not count.
     pub(super) text: Vec<StyledSpan>,

@@ -52,13 +52,13 @@ mod submission;
 mod text;
 mod visibility;
 
-pub use check::{check, check_file, compare_decisions, compare_translation};
-pub use decision::{PlayedDecision, morals};
+pub use check::{check, check_with_source, compare_translated_decisions, compare_translation};
+pub use decision::{PlayedDecision, step_takeaways};
 pub use deprecated::*;
 pub use epilogue::step_epilogues;
-pub use explanation::{compare_explanations, explain_prompts};
+pub use explanation::{compare_translated_prompts, explain_prompts};
 pub use flakiness::find_flaky_puzzles;
-pub use from_script::{from_script, is_script};
+pub use from_script::{is_script, script_to_lesson_markdown};
 pub use guide::{ForwardLabel, Guide, GuideEvent, HelpOutcome, StepPhase};
 pub use highlight::{HighlightTarget, UiPart};
 pub use homework::{Homework, MAX_EXPLANATION_CHARS};
@@ -69,10 +69,10 @@ pub use play::{
     Highlight, HighlightedText, PlayedLesson, PlayedStep, play, play_with_edition_fallback,
 };
 pub use prose::{StepProse, extract_prose};
-pub use puzzle::{compare_puzzles, puzzle_flags};
+pub use puzzle::{compare_translated_puzzles, puzzle_flags};
 pub use scorm::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
 pub use shared_lesson::{LessonLinkError, SharedLesson};
-pub use solution_search::{ShorterSolution, find_shorter_solution};
+pub use solution_search::{SolutionSearchResult, find_shorter_solution};
 pub use submission::{Grade, Submission, SubmissionError, escape_spreadsheet_cell};
 pub use text::{Block, Link, StyledSpan, Text};
 

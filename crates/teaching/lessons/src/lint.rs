@@ -30,7 +30,7 @@ impl Lint {
 
 /// Compares the [`StepExtras`] of two translations of a lesson, given as Markdown. Reports `message` at each step for
 /// which `differ` returns `true`. Reports nothing if either translation has errors.
-pub(super) fn compare_extras(
+pub(super) fn compare_translated_extras(
     source: &str,
     other: &str,
     message: &str,

@@ -20,14 +20,14 @@ pub(super) struct Section<'a> {
     /// The Markdown events of the section's ordinary text.
     events: Vec<SpannedEvent<'a>>,
     /// The byte ranges of images, which lessons do not support.
-    pub(super) images: Vec<Range<usize>>,
+    pub(super) image_ranges: Vec<Range<usize>>,
 }
 
 pub(super) struct Heading {
     /// Whether the heading starts a lesson step: it is a `## ` heading outside any list or quote.
     pub(super) is_step: bool,
     pub(super) title: String,
-    pub(super) bytes: Range<usize>,
+    pub(super) byte_range: Range<usize>,
 }
 
 /// A fenced code block with a special meaning in lessons, such as a script, a quiz question or a task.
@@ -36,9 +36,9 @@ pub(super) struct Fence {
     /// `quorum` becomes `cluster` if the block starts a new cluster for its step.
     pub(super) tag: String,
     pub(super) is_puzzle: bool,
-    pub(super) bytes: Range<usize>,
+    pub(super) byte_range: Range<usize>,
     /// The byte range of the content between the fences, which may be empty.
-    pub(super) body: Range<usize>,
+    pub(super) body_range: Range<usize>,
 }
 
 /// Splits a byte range of Markdown `text` into sections. Fenced blocks tagged with one of `tags` are collected in
@@ -66,7 +66,7 @@ pub(super) fn parse_sections<'a>(
                 heading: Some(Heading {
                     is_step: level == HeadingLevel::H2 && depth == 0,
                     title: plain_text(&title),
-                    bytes,
+                    byte_range: bytes,
                 }),
                 ..Section::default()
             });
@@ -100,11 +100,11 @@ pub(super) fn parse_sections<'a>(
                 section.fences.push(Fence {
                     tag,
                     is_puzzle,
-                    bytes,
-                    body,
+                    byte_range: bytes,
+                    body_range: body,
                 });
             }
-            Event::Start(Tag::Image { .. }) => section.images.push(bytes),
+            Event::Start(Tag::Image { .. }) => section.image_ranges.push(bytes),
             _ => section.events.push((event, bytes)),
         }
     }
@@ -144,7 +144,7 @@ impl Section<'_> {
     }
 
     /// Returns the byte range of the section's first ordinary text at or after `byte`.
-    pub(super) fn text_after(&self, byte: usize) -> Option<Range<usize>> {
+    pub(super) fn first_text_range_after(&self, byte: usize) -> Option<Range<usize>> {
         let mut texts = self.events.iter().map(|(_, bytes)| bytes);
         texts.find(|bytes| bytes.start >= byte).cloned()
     }

@@ -38,7 +38,7 @@ pub(super) fn step_sections(lesson: &str) -> impl Iterator<Item = Section<'_>> {
 /// therefore parsed in display order: its text, its first script block, and then the feedback for its quiz answers.
 struct Parser<'a> {
     source: Source<'a>,
-    script: LineParser,
+    script_parser: LineParser,
     errors: Vec<ScriptError>,
 }
 
@@ -80,7 +80,7 @@ impl Lesson {
         let mut errors = parser.errors;
         errors.shared_sort_by_key(|error| error.place);
         errors.dedup_by_key(|error| error.place);
-        match parser.script.finish() {
+        match parser.script_parser.finish() {
             Some(script) if errors.is_empty() => {
                 let lesson = Lesson {
                     title: front.title,
@@ -101,7 +101,7 @@ impl<'a> Parser<'a> {
     fn new(text: &'a str) -> Parser<'a> {
         Parser {
             source: Source::new(text),
-            script: LineParser::new(EDITION),
+            script_parser: LineParser::new(EDITION),
             errors: Vec::new(),
         }
     }
@@ -116,7 +116,7 @@ impl<'a> Parser<'a> {
 
     /// Parses the content before the first step: the script that starts and prepares the cluster.
     fn parse_preamble(&mut self, section: &Section<'_>) {
-        if let Some(text) = section.text_after(0) {
+        if let Some(text) = section.first_text_range_after(0) {
             let message = "text must be inside a step, which starts with `## `";
             let help = "put the title in the front matter, between two --- lines";
             self.error(text, message, help);
@@ -126,7 +126,7 @@ impl<'a> Parser<'a> {
                 self.parse_script(fence);
             } else {
                 let message = format!("`{tag}` must be inside a step, which starts with `## `");
-                self.error(fence.bytes.clone(), &message, "");
+                self.error(fence.byte_range.clone(), &message, "");
             }
         }
     }
@@ -134,7 +134,7 @@ impl<'a> Parser<'a> {
     fn parse_step(&mut self, section: &Section<'_>) -> Option<(Step, StepExtras)> {
         let heading = section.heading.as_ref()?;
         for fence in section.fences_tagged("cluster") {
-            self.script.reset_for_new_cluster();
+            self.script_parser.reset_for_new_cluster();
             self.parse_script(fence);
         }
         self.check_step(heading, section);
@@ -142,7 +142,7 @@ impl<'a> Parser<'a> {
         text.blocks = self.parse_blocks(section, 0..section.script_end(), &mut text.marks);
         self.check_epilogue(section);
         for fence in section.fences_tagged("look") {
-            self.parse_look_block(fence, &mut text.marks);
+            self.parse_highlight_block(fence, &mut text.marks);
         }
         let quiz = section.fences_tagged("ask").next();
         let (mut question, answers) = quiz.map(|fence| self.parse_question(fence)).unzip();
@@ -152,12 +152,12 @@ impl<'a> Parser<'a> {
         let (task, puzzle) = task.and_then(|fence| self.parse_task(fence)).unzip();
         self.check_highlight_count(heading, &text, question.as_ref());
 
-        let start = self.script.statement_count();
+        let start = self.script_parser.statement_count();
         let mut scripts = section.fences_tagged("quorum");
         if let Some(fence) = scripts.next() {
             self.parse_script(fence);
         }
-        let stop = self.script.statement_count();
+        let stop = self.script_parser.statement_count();
         if let Some(Question { choices, .. }) = &mut question {
             for (choice, answer) in choices.iter_mut().zip(answers) {
                 choice.reply = self.parse_text(answer.feedback);
@@ -167,13 +167,13 @@ impl<'a> Parser<'a> {
             self.parse_script(fence);
         }
         let step = Step {
-            line: self.source.line_at(heading.bytes.start),
+            line: self.source.line_at(heading.byte_range.start),
             title: heading.title.clone(),
             text,
             question,
             task,
             story: start..stop,
-            rest: stop..self.script.statement_count(),
+            rest: stop..self.script_parser.statement_count(),
         };
         let explain = section.fences_tagged("explain").next();
         let extras = StepExtras {
@@ -186,7 +186,7 @@ impl<'a> Parser<'a> {
 
     /// Checks a step's heading and that its blocks form a valid combination.
     fn check_step(&mut self, heading: &Heading, section: &Section<'_>) {
-        let at = heading.bytes.clone();
+        let at = heading.byte_range.clone();
         if !heading.is_step {
             let message = "only `## ` headings are allowed; each starts a step";
             self.error(at.clone(), message, "use bold text if this is not a step");
@@ -195,11 +195,11 @@ impl<'a> Parser<'a> {
             let help = "for example: ## Leader election";
             self.error(at.clone(), "a step needs a heading", help);
         }
-        if !self.script.has_started() {
+        if !self.script_parser.has_started() {
             let message = "the first block must be a `quorum` block that starts the cluster";
             self.error(at, message, "for example: start 5 members seed 7");
         }
-        for image in &section.images {
+        for image in &section.image_ranges {
             let message = "images are not supported in lessons";
             self.error(image.clone(), message, "");
         }
@@ -215,19 +215,19 @@ impl<'a> Parser<'a> {
         ] {
             let help = "start a new step with `## `";
             for fence in section.fences_tagged(tag).skip(max) {
-                self.error(fence.bytes.clone(), message, help);
+                self.error(fence.byte_range.clone(), message, help);
             }
         }
         if let Some(task) = section.fences_tagged("do").next_back() {
             if section.fences_tagged("ask").next().is_some() {
                 let message = "a step can have `ask` or `do`, but not both";
                 let help = "start a new step with `## ` between them";
-                self.error(task.bytes.clone(), message, help);
+                self.error(task.byte_range.clone(), message, help);
             }
             if section.fences_tagged("quorum").next().is_none() {
                 let message = "this task needs a solution script for *Show me* to play";
                 let help = "add a `quorum` block below it";
-                self.error(task.bytes.clone(), message, help);
+                self.error(task.byte_range.clone(), message, help);
             }
         }
         self.check_block_order(section);
@@ -244,10 +244,10 @@ impl<'a> Parser<'a> {
         let is_interactive = has_block("do") || has_block("ask");
         let late = fences
             .find(|fence| fence.tag != "quorum" && !(is_interactive && fence.tag == "explain"));
-        let late = late.map(|fence| fence.bytes.clone());
+        let late = late.map(|fence| fence.byte_range.clone());
         // A decision question may end with its takeaway (`Moral`).
-        let text = section.text_after(section.epilogue_range().end);
-        let text = text.filter(|_| self.decider_range(section).is_none());
+        let text = section.first_text_range_after(section.epilogue_range().end);
+        let text = text.filter(|_| self.deciding_member_range(section).is_none());
         if let Some(late) = text.or(late) {
             let message = "move this above the step's script, since it is shown first";
             self.error(late, message, "or start a new step with `## `");
@@ -264,14 +264,15 @@ impl<'a> Parser<'a> {
 
     /// Parses a `quorum` block and appends its statements to the lesson's script.
     fn parse_script(&mut self, fence: &Fence) {
-        for number in self.line_numbers(&fence.body) {
+        for number in self.line_numbers(&fence.body_range) {
             let line = self.source.line(number);
-            let is_late = self.script.has_started() && line.trim_start().starts_with("start ");
-            let result = self.script.parse_line(number, line).map_err(|error| if is_late { error.with_help("start a new cluster in a step's first `quorum` block, above its question or task") } else { error });
+            let is_late =
+                self.script_parser.has_started() && line.trim_start().starts_with("start ");
+            let result = self.script_parser.parse_line(number, line).map_err(|error| if is_late { error.with_help("start a new cluster in a step's first `quorum` block, above its question or task") } else { error });
             self.ok_or_report(result);
-            if self.script.statement_count() == MAX_STATEMENTS + 1 {
+            if self.script_parser.statement_count() == MAX_STATEMENTS + 1 {
                 let message = format!("a lesson can have at most {MAX_STATEMENTS} statements");
-                return self.error(fence.bytes.clone(), &message, "");
+                return self.error(fence.byte_range.clone(), &message, "");
             }
         }
     }

@@ -92,11 +92,11 @@ pub enum Highlight {
 /// # Errors
 /// Returns the first failing statement, with its line number in the lesson's Markdown file.
 pub fn play(lesson: &Lesson) -> Result<(Session, PlayedLesson), Failure> {
-    play_for_step(lesson, 0)
+    play_and_seek_to_step(lesson, 0)
 }
 
 /// Plays a lesson like [`play`], but rewinds to step `wanted`. The returned session simulates that step's cluster.
-pub(super) fn play_for_step(
+pub(super) fn play_and_seek_to_step(
     lesson: &Lesson,
     wanted: usize,
 ) -> Result<(Session, PlayedLesson), Failure> {
@@ -105,7 +105,8 @@ pub(super) fn play_for_step(
     let mut session = session.map_err(|error| start_failure(lesson, error.to_string()))?;
     let (mut steps, mut saved) = (Vec::new(), None);
     for (index, step) in lesson.steps.iter().enumerate() {
-        let is_over = index > wanted && lesson.cluster_start(index) != lesson.cluster_start(wanted);
+        let is_over = index > wanted
+            && lesson.cluster_start_statement(index) != lesson.cluster_start_statement(wanted);
         if is_over && saved.is_none() {
             saved = Some(session.clone());
         }
@@ -123,10 +124,10 @@ pub(super) fn play_for_step(
 }
 
 /// Plays only the part of a lesson's script that runs on the given step's cluster. Returns `None` if the script fails.
-pub(super) fn play_step_cluster(lesson: &Lesson, step: usize) -> Option<Session> {
-    let start = lesson.cluster_start(step);
+pub(super) fn replay_cluster_of_step(lesson: &Lesson, step: usize) -> Option<Session> {
+    let start = lesson.cluster_start_statement(step);
     let mut steps = lesson.steps.iter().enumerate();
-    let (_, last) = steps.rfind(|(other, _)| lesson.cluster_start(*other) == start)?;
+    let (_, last) = steps.rfind(|(other, _)| lesson.cluster_start_statement(*other) == start)?;
     let mut session = lesson.script.session(None).ok()?;
     let (script, first) = (lesson.script.clone(), start.unwrap_or(0));
     let mut runner = Runner::new_at_statement(script, first, NameBindings::new());

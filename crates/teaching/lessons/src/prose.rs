@@ -11,10 +11,10 @@ pub struct StepProse {
     /// The 1-based line number of the step's heading.
     pub line: usize,
     /// Text that every student who completes the step has time to read.
-    pub essential: Vec<StyledSpan>,
+    pub always_seen: Vec<StyledSpan>,
     /// The text that a student may miss: headings, answers, feedback, goals, hints, and text shown during playback. The
     /// last step also holds the lesson's title and summary.
-    pub incidental: Vec<StyledSpan>,
+    pub possibly_missed: Vec<StyledSpan>,
 }
 
 /// Returns the prose of each step in a lesson's Markdown source. The list is empty if the source has errors.
@@ -31,7 +31,7 @@ pub fn extract_prose(source: &str) -> Vec<StepProse> {
         let spans = front_matter
             .chain(&lesson.more)
             .map(|text| StyledSpan::plain(text));
-        last.incidental.extend(spans);
+        last.possibly_missed.extend(spans);
     }
     steps
 }
@@ -76,7 +76,7 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
     }
     StepProse {
         line: step.line,
-        essential,
-        incidental,
+        always_seen: essential,
+        possibly_missed: incidental,
     }
 }

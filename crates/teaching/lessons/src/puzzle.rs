@@ -1,7 +1,7 @@
 //! Finds a lesson's puzzles (tasks whose moves are counted) and compares them between translations.
 
 use super::lesson::StepExtras;
-use super::lint::{Lint, compare_extras};
+use super::lint::{Lint, compare_translated_extras};
 use super::markdown::Section;
 use super::parser::step_sections;
 
@@ -12,15 +12,15 @@ pub fn puzzle_flags(lesson: &str) -> Vec<bool> {
 }
 
 /// Reports puzzles whose conditions differ between two translations of a lesson. Line numbers refer to `lesson`.
-pub fn compare_puzzles(lesson: &str, other: &str) -> Vec<Lint> {
+pub fn compare_translated_puzzles(lesson: &str, other: &str) -> Vec<Lint> {
     let key = |extras: &StepExtras| -> Option<(Vec<_>, Vec<_>)> {
         let puzzle = extras.puzzle.clone()?;
         let misses = puzzle.near_misses.into_iter();
-        let misses = misses.map(|miss| (miss.goal, miss.condition.tests));
+        let misses = misses.map(|miss| (miss.goal_index, miss.condition.tests));
         let skip_if = puzzle.hint_skip_conditions.into_iter();
         let skip_if = skip_if.map(|condition| condition.map(|condition| condition.tests));
         Some((misses.collect(), skip_if.collect()))
     };
     let message = "the puzzle differs from the other language";
-    compare_extras(lesson, other, message, &|a, b| key(a) != key(b))
+    compare_translated_extras(lesson, other, message, &|a, b| key(a) != key(b))
 }

@@ -2,7 +2,7 @@
 
 use super::goal_tracker::GoalTracker;
 use super::lesson::{Lesson, Task};
-use super::play::{PlayedStep, play_for_step};
+use super::play::{PlayedStep, play_and_seek_to_step};
 use quorum_cluster::{Action, World};
 use quorum_raft::NodeId;
 use quorum_script::Failure;
@@ -18,7 +18,7 @@ const GOAL_TIMEOUT_US: u64 = 2_500_000;
 
 /// The result of searching for a puzzle solution with fewer moves than the reference solution.
 #[derive(Clone, PartialEq, Debug)]
-pub struct ShorterSolution {
+pub struct SolutionSearchResult {
     /// The number of random simulation runs tried.
     pub runs: usize,
     /// The moves of the shorter solution, or `None` if none was found.
@@ -34,9 +34,9 @@ pub fn find_shorter_solution(
     lesson: &Lesson,
     step: usize,
     runs: usize,
-) -> Result<ShorterSolution, Failure> {
-    let (mut session, played) = play_for_step(lesson, step)?;
-    let nothing = ShorterSolution {
+) -> Result<SolutionSearchResult, Failure> {
+    let (mut session, played) = play_and_seek_to_step(lesson, step)?;
+    let nothing = SolutionSearchResult {
         runs: 0,
         moves: None,
     };
@@ -52,13 +52,13 @@ pub fn find_shorter_solution(
     let mut random = Pcg32::new(0, 0);
     for run in 0..runs {
         if let Some(moves) = try_random_moves(session.clone(), played, task, max, &mut random) {
-            return Ok(ShorterSolution {
+            return Ok(SolutionSearchResult {
                 runs: run + 1,
                 moves: Some(moves),
             });
         }
     }
-    Ok(ShorterSolution { runs, ..nothing })
+    Ok(SolutionSearchResult { runs, ..nothing })
 }
 
 /// Plays up to `max` random moves. Returns the moves made if they reach all of the task's goals.
@@ -79,7 +79,7 @@ fn try_random_moves(
         let is_last = number == max;
         session.advance(if is_last { GOAL_TIMEOUT_US } else { pause });
         tracker.update(&session, &task.goals, &played.names);
-        if tracker.reached() == task.goals.len() {
+        if tracker.reached_count() == task.goals.len() {
             return Some(moves);
         }
         if number < max {

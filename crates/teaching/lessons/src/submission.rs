@@ -7,7 +7,7 @@
 use super::goal_tracker::GoalTracker;
 use super::legacy_puzzles::legacy_puzzle;
 use super::lesson::Lesson;
-use super::play::{PlayedStep, play_for_step};
+use super::play::{PlayedStep, play_and_seek_to_step};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use quorum_timeline::{OpenError, Recording, ReplayError, Saved, Session};
@@ -164,7 +164,7 @@ impl Submission {
 
     /// Returns whether the submission passes [`grade`](Self::grade). Skips the trace hash, which keeps the hashing code
     /// out of the lazily loaded Wasm chunk for lessons.
-    pub fn reaches_goal(&self, lesson: &Lesson) -> bool {
+    pub fn passes_grading(&self, lesson: &Lesson) -> bool {
         let grade = self.grade_with_hasher(lesson, |_| 0);
         grade.is_ok_and(|grade| grade.is_reached)
     }
@@ -206,7 +206,7 @@ impl Submission {
         // Play the lesson under the edition (simulator version) with which the run was recorded.
         let mut lesson = lesson.clone();
         lesson.script.start.options.edition = self.run.options.edition;
-        let played = play_for_step(&lesson, self.step);
+        let played = play_and_seek_to_step(&lesson, self.step);
         let (expected, played) =
             played.map_err(|error| SubmissionError::Lesson(error.to_string()))?;
         let PlayedStep { from, names, .. } = &played.steps[self.step];
@@ -225,7 +225,7 @@ impl Submission {
         let mut tracker = GoalTracker::new(&session);
         session.go_live();
         let last = tracker.update(&session, goals, names);
-        let reached = last.filter(|_| tracker.reached() == goals.len());
+        let reached = last.filter(|_| tracker.reached_count() == goals.len());
         session.seek_position(reached.unwrap_or(session.end()));
         let graded = from.step + 1..=session.steps();
         let action_steps = recording.actions.iter().map(|action| action.step);

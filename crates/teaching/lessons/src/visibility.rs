@@ -9,11 +9,11 @@ use quorum_timeline::Session;
 
 /// The percentage of its path that a message must have travelled so that it no longer overlaps its sender in the
 /// diagram.
-const MIN_TRAVEL_PERCENT: u64 = 12;
+const MIN_MESSAGE_TRAVEL_PERCENT: u64 = 12;
 
 /// Returns a lint for each message or log entry that a lesson step highlights while it is not visible. Checks the
 /// step's text, quiz question and feedback.
-pub(super) fn check_visibility(
+pub(super) fn lint_hidden_highlights(
     step: &Step,
     played: &PlayedStep,
     session: &mut Session,
@@ -28,7 +28,8 @@ pub(super) fn check_visibility(
         session.seek_position(at);
         let world = session.world();
         let highlights = highlights.into_iter();
-        for message in highlights.filter_map(|highlight| hidden_reason(highlight, world)) {
+        for message in highlights.filter_map(|highlight| highlight_hidden_reason(highlight, world))
+        {
             let lint = Lint::at_step(step, message);
             if !lints.contains(&lint) {
                 lints.push(lint);
@@ -39,7 +40,7 @@ pub(super) fn check_visibility(
 }
 
 /// Returns the reason why a highlight's target is not visible, or `None` if it is visible.
-fn hidden_reason(highlight: &Highlight, world: &World) -> Option<String> {
+fn highlight_hidden_reason(highlight: &Highlight, world: &World) -> Option<String> {
     match highlight {
         Highlight::Messages => messages_hidden_reason(world),
         Highlight::Entry(index) => entry_hidden_reason(*index, world),
@@ -73,7 +74,7 @@ fn messages_hidden_reason(world: &World) -> Option<String> {
     });
     match covered.max() {
         None => Some("no message is in flight at this point".to_owned()),
-        Some(covered) if covered < MIN_TRAVEL_PERCENT => {
+        Some(covered) if covered < MIN_MESSAGE_TRAVEL_PERCENT => {
             let message = "the messages have only just been sent, so they overlap; end the preceding \
                            script with `wait 8ms`";
             Some(message.to_owned())

@@ -1,7 +1,7 @@
 //! Tests of homework: the student's submission, the teacher's grading page, and the printed handout.
 
 use super::*;
-use crate::lessons::{Homework, Lesson, check_file};
+use crate::lessons::{Homework, Lesson, check_with_source};
 use crate::ui::tools::lesson::{self, FormMessage};
 use crate::ui::tools::submissions;
 use crate::words::set_language;
@@ -44,7 +44,7 @@ fn submission_link(page: &mut Page) -> String {
 #[test]
 fn example_homework_passes_lint() {
     let text = homework_text();
-    assert_eq!(check_file(&Lesson::parse(text).unwrap(), text), []);
+    assert_eq!(check_with_source(&Lesson::parse(text).unwrap(), text), []);
 }
 
 #[test]

@@ -140,7 +140,7 @@ fn submission_link_includes_the_custom_lesson() {
     let submission = Homework::from_link(&link).unwrap().submission(1).unwrap();
     let handout = SharedLesson::from_link(&link).unwrap().unwrap();
     assert_eq!(submission.lesson, handout.name());
-    let lesson = crate::lessons::Lesson::parse(handout.in_language("en")).unwrap();
+    let lesson = crate::lessons::Lesson::parse(handout.source_in_language("en")).unwrap();
     assert!(submission.grade(&lesson).unwrap().is_reached);
     teacher.send_to_form(FormMessage::SetName("Ada".to_owned()));
     let link = teacher.tools.lesson.submission_link();

@@ -1,7 +1,7 @@
 //! The editor for the user's draft lesson. Every edit replays the lesson and stays at the same step.
 
 use super::{Message, State};
-use crate::lessons::{MAX_LESSON_BYTES, check_file};
+use crate::lessons::{MAX_LESSON_BYTES, check_with_source};
 use crate::ui::browser::read_file;
 use crate::ui::components::{button, file_button, on_input};
 use crate::ui::player::dispatcher;
@@ -64,7 +64,7 @@ impl State {
     pub(super) fn lint_draft(&mut self) {
         self.needs_lint = false;
         let open = self.open.as_ref().filter(|open| open.name == DRAFT_NAME);
-        let lints = open.map(|open| check_file(open.guide.lesson(), &open.source));
+        let lints = open.map(|open| check_with_source(open.guide.lesson(), &open.source));
         let lines = lints.into_iter().flatten().map(|lint| lint.to_string());
         self.lint_output = lines.collect::<Vec<_>>().join("\n");
     }

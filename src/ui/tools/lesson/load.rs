@@ -5,7 +5,8 @@ use super::submission::load_homework;
 use super::{Message, OpenLesson, State};
 use crate::base::pasted;
 use crate::lessons::{
-    Guide, Lesson, SharedLesson, from_script, play_with_edition_fallback, step_epilogues,
+    Guide, Lesson, SharedLesson, play_with_edition_fallback, script_to_lesson_markdown,
+    step_epilogues,
 };
 use crate::script::Failure;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
@@ -28,7 +29,7 @@ impl State {
         match SharedLesson::from_link(&name) {
             Some(Ok(shared)) => {
                 self.loading_name = None;
-                let text = shared.in_language(language().code()).to_owned();
+                let text = shared.source_in_language(language().code()).to_owned();
                 self.parse_and_open(shared.name(), shared.to_link(), "lesson", text, player);
             }
             Some(Err(error)) => {
@@ -63,7 +64,7 @@ impl State {
     /// Opens the contents of a file, either a lesson or a script, as the user's draft.
     pub(super) fn open_file(&mut self, file: Result<String, String>, player: &mut Player) {
         match file {
-            Ok(text) => self.set_draft(from_script(&text).unwrap_or(text), player),
+            Ok(text) => self.set_draft(script_to_lesson_markdown(&text).unwrap_or(text), player),
             Err(why) => self.error = Some(why),
         }
         if self.error.is_some() {
@@ -138,7 +139,7 @@ impl State {
         player: &mut Player,
     ) -> Result<(), String> {
         if let Some(open) = self.open.as_mut().filter(|open| open.name == name)
-            && open.guide.translate(lesson.clone())
+            && open.guide.switch_translation(lesson.clone())
         {
             let restarts = open.guide.load_extras(&text, &mut player.session);
             open.assignment = Assignment::new(lesson, &text);

@@ -62,7 +62,7 @@ use submission::SubmissionForm;
 use yew::prelude::*;
 
 /// The UI parts that show when the latest write became certain (impossible to lose).
-const CERTAINTY_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::Milestones];
+const CERTAINTY_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestones];
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
@@ -203,7 +203,7 @@ impl Tool for State {
             Message::Submission(message) => self.update_submission(message, player),
             Message::ShowStudentRun => {
                 if let Some(open) = &self.open {
-                    open.guide.show_student_run(&mut player.session);
+                    open.guide.show_previous_attempt(&mut player.session);
                     player.playback.is_playing = false;
                 }
             }
@@ -415,7 +415,9 @@ impl State {
         let guide = self.guide();
         // A decision step always shows the Raft logs, where its outcome is visible.
         let decides = |guide: &Guide| part == UiPart::Log && guide.decision().is_some();
-        guide.is_some_and(|guide| decides(guide) || guide.step().parts().any(|named| named == part))
+        guide.is_some_and(|guide| {
+            decides(guide) || guide.step().ui_parts().any(|named| named == part)
+        })
     }
 
     /// Returns whether the current task may require a network partition: either the lesson's script creates one, or the
@@ -447,7 +449,7 @@ impl State {
             Message::Next | Message::Skip => guide.next(session),
             Message::Back => guide.back(session),
             Message::GoToStep(step) => guide.open_step(*step, session),
-            Message::Answer(choice) => guide.answer(*choice, session),
+            Message::Answer(choice) => guide.choose_answer(*choice, session),
             Message::ShowSolution => self.pacer.start_solution(),
             Message::RestartPuzzle => guide.start_again(session),
             _ => guide.return_to_lesson(session),

@@ -175,7 +175,7 @@ impl Pacer {
         if let Some(set) = self.last_speed.filter(|set| *set != chosen) {
             self.speed_offset += chosen.step() as isize - set.step() as isize;
         }
-        let left = guide.us_to_next_moment(&player.session).unwrap_or(0);
+        let left = guide.us_until_key_moment(&player.session).unwrap_or(0);
         // After a decision the whole script matters, not just its end.
         let left = match guide.decision() {
             Some(_) if left < FAST_FORWARD_TIERS[0].0 => 0,

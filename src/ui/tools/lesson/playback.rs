@@ -23,7 +23,7 @@ impl State {
             return true;
         }
         if self.pacer.tick_highlight(wall_us) {
-            guide.show_me(&mut player.session);
+            guide.play_solution(&mut player.session);
             self.pacer.enter_phase(guide, player);
         }
         if let Some(event) = guide.poll(&mut player.session) {
@@ -154,7 +154,7 @@ impl State {
 /// something. Always `false` if the step shows a chart in place of the diagram.
 fn is_about_cluster_diagram(guide: &Guide) -> bool {
     let step = guide.step();
-    let has_chart = step.parts().any(|part| CERTAINTY_PARTS.contains(&part));
+    let has_chart = step.ui_parts().any(|part| CERTAINTY_PARTS.contains(&part));
     !has_chart && (!step.story.is_empty() || !guide.highlights().is_empty())
 }
 

@@ -54,7 +54,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
             explanation_prompt: explain.unwrap_or_default(),
             player,
             has_question: guide.step().question.is_some(),
-            parts: guide.step().parts().collect(),
+            parts: guide.step().ui_parts().collect(),
             decision: decision.map(|decision| (decision.member, decision.arrival.clone())),
         }
     });

@@ -28,7 +28,7 @@ impl PuzzleStatus {
     /// Returns the status of the current puzzle, or `None` if the lesson step is not a puzzle.
     pub fn from_guide(guide: &Guide, session: &Session) -> Option<PuzzleStatus> {
         guide.is_puzzle().then(|| PuzzleStatus {
-            moves_and_par: (guide.moves(session), guide.fewest_moves()),
+            moves_and_par: (guide.move_count(session), guide.reference_move_count()),
             has_hint: guide.has_hint(session),
             near_miss: guide.near_miss(session).map(<[StyledSpan]>::to_vec),
             is_exploring: guide.is_exploring(session),

@@ -46,7 +46,7 @@ impl State {
         let texts = self.translations.iter();
         match self.translations.len() {
             0 => SharedLesson::new(self.draft.as_deref().unwrap_or_default()),
-            _ => SharedLesson::translated(texts.map(|(code, text)| (&code[..], &text[..]))),
+            _ => SharedLesson::from_translations(texts.map(|(code, text)| (&code[..], &text[..]))),
         }
     }
 }

@@ -56,7 +56,7 @@ pub(super) fn load_homework(name: &str, assignment: &Assignment) -> Homework {
     let saved = homework.clone();
     homework.runs.retain(|step, _| {
         let submission = saved.submission(*step);
-        submission.is_ok_and(|submission| submission.reaches_goal(&assignment.lesson))
+        submission.is_ok_and(|submission| submission.passes_grading(&assignment.lesson))
     });
     name.clone_into(&mut homework.lesson);
     homework
@@ -76,7 +76,7 @@ impl OpenLesson {
     fn save_homework(&self, player: &mut Player) {
         if self.name != DRAFT_NAME {
             let key = storage_key(&self.name);
-            player.emit(Effect::SaveLocal(key, self.homework.to_text()));
+            player.emit(Effect::SaveLocal(key, self.homework.to_link_unchecked()));
         }
     }
 

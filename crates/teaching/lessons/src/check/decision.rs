@@ -5,8 +5,8 @@
 
 use super::check_highlights;
 use crate::decision::{Divergence, RuleOffRun};
-use crate::lesson::{Decision, Step, StepExtras};
-use crate::lint::{Lint, compare_extras};
+use crate::lesson::{DecisionQuestion, Step, StepExtras};
+use crate::lint::{Lint, compare_translated_extras};
 use crate::play::PlayedStep;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -15,7 +15,7 @@ use quorum_timeline::Session;
 pub(super) fn check_decision(
     step: &Step,
     played: &PlayedStep,
-    decision: &Decision,
+    decision: &DecisionQuestion,
     session: &mut Session,
 ) -> Vec<Lint> {
     session.seek_position(played.from);
@@ -24,10 +24,10 @@ pub(super) fn check_decision(
         return vec![Lint::at_step(step, "`as` matches no member")];
     };
     let mut lints = Vec::new();
-    for (choice, rule) in decision.broken_rules.iter().enumerate() {
+    for (choice, rule) in decision.broken_rule_by_choice.iter().enumerate() {
         let run = rule.and_then(|rule| Some((rule, RuleOffRun::play(rule, played.stop, session)?)));
         let Some((rule, mut run)) = run else {
-            let played = keep_choice_highlights(choice, played.clone());
+            let played = retain_chosen_feedback_highlights(choice, played.clone());
             lints.extend(check_highlights(step, &played, session));
             continue;
         };
@@ -36,7 +36,8 @@ pub(super) fn check_decision(
             let message = format!("`without {}` {error}", rule.info().name);
             lints.push(Lint::at_step(step, message));
         }
-        let replayed = keep_choice_highlights(choice, run.locate_step(step, played));
+        let replayed =
+            retain_chosen_feedback_highlights(choice, run.remap_played_step(step, played));
         lints.extend(check_highlights(step, &replayed, &mut run.session));
     }
     lints.dedup();
@@ -56,7 +57,9 @@ fn divergence_error(
     };
     let (time, asked_at) = (first.time, played.from.time);
     let when = match first.member {
-        _ if first.shared_events < prior_events => format!("before the question at {asked_at}"),
+        _ if first.common_event_count < prior_events => {
+            format!("before the question at {asked_at}")
+        }
         Some(actor) if actor == member => return None,
         _ => format!("before infra{member} decides"),
     };
@@ -69,7 +72,7 @@ fn divergence_error(
 
 /// Clears the feedback highlights of every quiz answer except `choice`. Each answer may have its own simulation run, so
 /// its highlights must be checked against that run only.
-fn keep_choice_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
+fn retain_chosen_feedback_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
     for (other, highlights) in played.replies.iter_mut().enumerate() {
         highlights.retain(|_| other == choice);
     }
@@ -78,12 +81,12 @@ fn keep_choice_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
 
 /// Reports quiz questions answered as a Raft member that differ between two translations of a lesson, for example in
 /// the member or the Raft rules that they name. Line numbers refer to `lesson`.
-pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Lint> {
+pub fn compare_translated_decisions(lesson: &str, other: &str) -> Vec<Lint> {
     let key = |extras: &StepExtras| {
         let decision = extras.decision.clone()?;
         let has_moral = decision.moral.is_some();
-        Some((decision.member, decision.broken_rules, has_moral))
+        Some((decision.member, decision.broken_rule_by_choice, has_moral))
     };
     let message = "the decision differs from the other language";
-    compare_extras(lesson, other, message, &|a, b| key(a) != key(b))
+    compare_translated_extras(lesson, other, message, &|a, b| key(a) != key(b))
 }

@@ -2,8 +2,8 @@
 
 use super::{Guide, StepPhase};
 use crate::decision::{PlayedDecision, RuleOffRun};
-use crate::lesson::{Decision, Moral};
-use crate::play::play_step_cluster;
+use crate::lesson::{DecisionQuestion, Moral};
+use crate::play::replay_cluster_of_step;
 use quorum_raft::rules::Rule;
 use quorum_script::Target;
 use quorum_timeline::{Position, Session};
@@ -18,33 +18,41 @@ impl Guide {
     /// Returns the Raft rule that the chosen answer breaks, if any. The session then plays with that rule disabled, and
     /// afterwards [`Guide::next`] returns to the question.
     pub fn broken_rule(&self) -> Option<Rule> {
-        self.rule_off.as_ref().map(|(rule, _)| *rule)
+        self.rule_off_step.as_ref().map(|(rule, _)| *rule)
     }
 
     /// Returns the given step's closing takeaway, if any. Only questions answered as a Raft member can have one.
     pub fn moral(&self, step: usize) -> Option<&Moral> {
-        self.extras.get(step)?.decision.as_ref()?.moral.as_ref()
+        self.step_extras
+            .get(step)?
+            .decision
+            .as_ref()?
+            .moral
+            .as_ref()
     }
 
     /// Returns whether the lesson has a quiz question that the student answers as one Raft member.
     pub fn has_decisions(&self) -> bool {
-        self.extras.iter().any(|step| step.decision.is_some())
+        self.step_extras.iter().any(|step| step.decision.is_some())
     }
 
-    fn parsed_decision(&self) -> Option<&Decision> {
-        self.extras.get(self.step)?.decision.as_ref()
+    fn parsed_decision(&self) -> Option<&DecisionQuestion> {
+        self.step_extras.get(self.step)?.decision.as_ref()
     }
 
     /// Returns the member that the student answers as in the current quiz question, and the Raft rule that each answer
     /// breaks. [`Guide::load_extras`] compares this value to detect that the question has changed.
-    pub(super) fn decision_key(&self) -> Option<(Target, Vec<Option<Rule>>)> {
+    pub(super) fn decision_member_and_rules(&self) -> Option<(Target, Vec<Option<Rule>>)> {
         let decision = self.parsed_decision()?;
-        Some((decision.member.clone(), decision.broken_rules.clone()))
+        Some((
+            decision.member.clone(),
+            decision.broken_rule_by_choice.clone(),
+        ))
     }
 
     /// Returns the position in the run at which the step's text is shown and from which its script plays.
     pub(super) fn start_position(&self) -> Position {
-        match (&self.decision, &self.rule_off) {
+        match (&self.decision, &self.rule_off_step) {
             (Some(decision), None) => decision.moment,
             _ => self.played_step().from,
         }
@@ -65,10 +73,12 @@ impl Guide {
     /// If quiz answer `choice` breaks a Raft rule, replaces the session with a run in which that rule is disabled.
     pub(super) fn switch_to_rule_off_run(&mut self, choice: usize, session: &mut Session) {
         let parsed = self.decision.as_ref().and(self.parsed_decision());
-        if let Some(rule) = parsed.and_then(|decision| *decision.broken_rules.get(choice)?)
+        if let Some(rule) =
+            parsed.and_then(|decision| *decision.broken_rule_by_choice.get(choice)?)
             && let Some(mut run) = self.play_without_rule(rule)
         {
-            self.rule_off = Some((rule, run.locate_step(self.step(), self.played_step())));
+            self.rule_off_step =
+                Some((rule, run.remap_played_step(self.step(), self.played_step())));
             self.replace_session(run.session, session);
         }
     }
@@ -79,13 +89,17 @@ impl Guide {
         if let Some(rule) = self.broken_rule()
             && let Some(mut run) = self.play_without_rule(rule)
         {
-            let played = run.locate_step(self.step(), &self.played.steps[self.step]);
-            self.rule_off = Some((rule, played));
+            let played = run.remap_played_step(self.step(), &self.played.steps[self.step]);
+            self.rule_off_step = Some((rule, played));
         }
     }
 
     pub(super) fn play_without_rule(&self, rule: Rule) -> Option<RuleOffRun> {
         let stop = self.played.steps[self.step].stop;
-        RuleOffRun::play(rule, stop, &play_step_cluster(&self.lesson, self.step)?)
+        RuleOffRun::play(
+            rule,
+            stop,
+            &replay_cluster_of_step(&self.lesson, self.step)?,
+        )
     }
 }

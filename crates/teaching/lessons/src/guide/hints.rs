@@ -7,16 +7,16 @@ use std::ops::Range;
 impl Guide {
     /// Reveals one more hint for the task's next goal. Returns `false` if there is none.
     pub fn reveal_hint(&mut self) -> bool {
-        let next = self.next_hint(|_| false);
+        let next = self.next_hint_index(|_| false);
         let next = next.filter(|_| self.phase == StepPhase::Doing);
         self.revealed_hints.extend(next);
         next.is_some()
     }
 
     /// Returns the index into the task's hints of the next one to reveal, skipping obsolete hints.
-    pub(super) fn next_hint(&self, is_obsolete: impl Fn(usize) -> bool) -> Option<usize> {
+    pub(super) fn next_hint_index(&self, is_obsolete: impl Fn(usize) -> bool) -> Option<usize> {
         let from = self.revealed_hints.last().map_or(0, |last| last + 1);
-        let mut hints = self.next_goal_hints();
+        let mut hints = self.next_goal_hint_indices();
         hints.find(|index| *index >= from && !is_obsolete(*index))
     }
 
@@ -33,7 +33,7 @@ impl Guide {
     }
 
     /// Returns the index range of the hints for the task's next goal, or for its last goal once all are reached.
-    pub(super) fn next_goal_hints(&self) -> Range<usize> {
+    pub(super) fn next_goal_hint_indices(&self) -> Range<usize> {
         let goals = self.task().map_or(&[][..], |task| &task.goals);
         let goal = goals.get(self.goals_reached()).or(goals.last());
         goal.map_or(0..0, |goal| goal.hints.clone())

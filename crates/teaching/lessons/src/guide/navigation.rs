@@ -27,7 +27,7 @@ impl Guide {
             Reading if from < stop => self.start_playback(Playing, from, session),
             Stopped if stop < end => self.start_playback(GoingOn, stop, session),
             Playing | GoingOn | Showing => self.finish_playback(session),
-            Stopped if self.rule_off.is_some() => self.open_step(self.step, session),
+            Stopped if self.rule_off_step.is_some() => self.open_step(self.step, session),
             Finished => {}
             _ => self.open_step(self.step + 1, session),
         }
@@ -36,29 +36,29 @@ impl Guide {
     /// Handles the back button: restarts the current step if it is past its first phase, or else opens the previous
     /// one.
     pub fn back(&mut self, session: &mut Session) {
-        let steps_back = usize::from(!self.has_step_started());
+        let steps_back = usize::from(!self.is_past_first_phase());
         self.open_step(self.step.saturating_sub(steps_back), session);
     }
 
     pub fn can_go_back(&self) -> bool {
-        self.step > 0 || self.has_step_started()
+        self.step > 0 || self.is_past_first_phase()
     }
 
-    fn has_step_started(&self) -> bool {
+    fn is_past_first_phase(&self) -> bool {
         !matches!(self.phase, Reading | Asking | Doing)
     }
 
     /// Opens the lesson step with the given 0-based index. An index past the last step finishes the lesson.
     pub fn open_step(&mut self, step: usize, session: &mut Session) {
         let last = self.lesson.steps.len() - 1;
-        self.student_run = self.current_student_run(session);
+        self.previous_attempt_position = self.current_attempt_position(session);
         let previous = std::mem::replace(&mut self.step, step.min(last));
-        let is_new_cluster =
-            self.lesson.cluster_start(previous) != self.lesson.cluster_start(self.step);
-        if self.rule_off.take().is_some() || is_new_cluster {
+        let is_new_cluster = self.lesson.cluster_start_statement(previous)
+            != self.lesson.cluster_start_statement(self.step);
+        if self.rule_off_step.take().is_some() || is_new_cluster {
             self.rebuild_session(session);
         }
-        (self.answer, self.revealed_hints, self.solved_run) = (None, Vec::new(), None);
+        (self.chosen_answer, self.revealed_hints, self.solved_run) = (None, Vec::new(), None);
         self.phase = match self.step() {
             _ if step > last => Finished,
             current if current.question.is_some() => Asking,
@@ -67,13 +67,13 @@ impl Guide {
         };
         self.locate_decision(session);
         // A finished lesson has no text that describes a particular moment, so the student's own run stays on screen.
-        if self.phase != Finished || self.student_run.is_none() {
+        if self.phase != Finished || self.previous_attempt_position.is_none() {
             self.pause_in_sandbox(session);
         }
     }
 
     /// Returns the current branch and position if the student has acted in the current task.
-    fn current_student_run(&self, session: &Session) -> Option<(BranchId, Position)> {
+    fn current_attempt_position(&self, session: &Session) -> Option<(BranchId, Position)> {
         let is_in_task = matches!(self.phase, Doing | Done { by_learner: true });
         let has_acted = self.sandbox.as_ref()?.has_new_actions(session);
         let is_student = is_in_task && has_acted && !self.is_exploring(session);
@@ -81,13 +81,13 @@ impl Guide {
     }
 
     /// Returns whether the UI should offer to return to the student's own simulation run from the previous task.
-    pub fn has_student_run(&self) -> bool {
-        self.student_run.is_some() && !self.has_step_started()
+    pub fn has_previous_attempt(&self) -> bool {
+        self.previous_attempt_position.is_some() && !self.is_past_first_phase()
     }
 
     /// Switches the session to the branch and position at which the student left the previous task.
-    pub fn show_student_run(&self, session: &mut Session) {
-        if let Some((branch, at)) = self.student_run
+    pub fn show_previous_attempt(&self, session: &mut Session) {
+        if let Some((branch, at)) = self.previous_attempt_position
             && session.switch_branch(branch).is_ok()
         {
             session.seek_position(at);
@@ -95,10 +95,10 @@ impl Guide {
     }
 
     /// Chooses the quiz answer with the given index and starts playback.
-    pub fn answer(&mut self, choice: usize, session: &mut Session) {
+    pub fn choose_answer(&mut self, choice: usize, session: &mut Session) {
         let choices = self.question().map_or(0, |question| question.choices.len());
         if self.phase == Asking && choice < choices {
-            self.answer = Some(choice);
+            self.chosen_answer = Some(choice);
             self.switch_to_rule_off_run(choice, session);
             self.start_playback(Playing, self.start_position(), session);
         }
@@ -106,10 +106,10 @@ impl Guide {
 
     /// Starts playing the task's reference solution (*Show me*), whose actions are listed in
     /// [`PlayedStep::actions`](crate::PlayedStep::actions).
-    pub fn show_me(&mut self, session: &mut Session) {
+    pub fn play_solution(&mut self, session: &mut Session) {
         if self.phase == Doing {
             self.start_playback(Showing, self.played_step().from, session);
-            self.demo_goals = Some(GoalTracker::new(session));
+            self.demo_goal_tracker = Some(GoalTracker::new(session));
         }
     }
 
@@ -118,7 +118,9 @@ impl Guide {
         match self.phase {
             Playing | Showing => self.start_playback(self.phase, self.start_position(), session),
             GoingOn => self.start_playback(self.phase, self.played_step().stop, session),
-            Finished if self.student_run.is_some() => self.show_student_run(session),
+            Finished if self.previous_attempt_position.is_some() => {
+                self.show_previous_attempt(session)
+            }
             _ => self.pause_in_sandbox(session),
         }
     }

@@ -1,7 +1,7 @@
 //! [`Guide`] methods that start and finish playback, and that seek, fork or replace the session.
 
 use super::{Guide, SandboxBranch, StepPhase};
-use crate::play::{PlayedStep, play_step_cluster};
+use crate::play::{PlayedStep, replay_cluster_of_step};
 use quorum_timeline::{Position, Session};
 
 impl Guide {
@@ -26,7 +26,7 @@ impl Guide {
         let PlayedStep { stop, end, .. } = *self.played_step();
         self.phase = match self.phase {
             // Stop only if there is feedback to show or more of the script to play.
-            StepPhase::Playing if self.answer.is_some() || stop < end => StepPhase::Stopped,
+            StepPhase::Playing if self.chosen_answer.is_some() || stop < end => StepPhase::Stopped,
             StepPhase::Showing => StepPhase::Done { by_learner: false },
             _ => return self.open_step(self.step + 1, session),
         };
@@ -74,9 +74,9 @@ impl Guide {
     /// Replaces the session with a fresh one, by replaying the part of the lesson's script that runs on the current
     /// step's cluster. A Raft rule that the chosen quiz answer has disabled stays disabled.
     pub(super) fn rebuild_session(&mut self, session: &mut Session) {
-        let run = match &self.rule_off {
+        let run = match &self.rule_off_step {
             Some((rule, _)) => self.play_without_rule(*rule).map(|run| run.session),
-            None => play_step_cluster(&self.lesson, self.step),
+            None => replay_cluster_of_step(&self.lesson, self.step),
         };
         if let Some(run) = run {
             self.replace_session(run, session);
@@ -92,7 +92,8 @@ impl Guide {
             self.replaced_session = Some(Box::new(old));
         }
         self.played.branch = session.current_branch();
-        (self.student_run, self.session_generation) = (None, self.session_generation + 1);
+        (self.previous_attempt_position, self.session_generation) =
+            (None, self.session_generation + 1);
     }
 
     /// Returns a counter that increases whenever the guide replaces the session with a different simulation run.

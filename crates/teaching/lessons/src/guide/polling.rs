@@ -67,15 +67,15 @@ impl Guide {
     /// Updates the reached goals and revealed hints while the student works on a task, and freezes or unfreezes time.
     fn poll_task(&mut self, session: &mut Session) -> Option<GuideEvent> {
         let unfrozen = self.maybe_unfreeze(session);
-        let hints = self.next_goal_hints();
+        let hints = self.next_goal_hint_indices();
         let goals = &self.lesson.steps[self.step].task.as_ref()?.goals;
         let names = &self.played.steps[self.step].names;
-        let tracker = &mut self.sandbox.as_mut()?.goals;
-        let before = tracker.reached();
+        let tracker = &mut self.sandbox.as_mut()?.goal_tracker;
+        let before = tracker.reached_count();
         let at = tracker.update(session, goals, names);
-        let (reached, all) = (tracker.reached(), goals.len());
+        let (reached, all) = (tracker.reached_count(), goals.len());
         // The revealed hints belong to a goal that has now been reached.
-        if self.next_goal_hints() != hints {
+        if self.next_goal_hint_indices() != hints {
             self.revealed_hints.clear();
         }
         let needed = |hint: &usize| !self.is_hint_obsolete(*hint, session);
@@ -101,7 +101,7 @@ impl Guide {
 
     /// Returns the microseconds until playback next satisfies a `wait until` statement or shows a quiz question's
     /// outcome. Returns `None` if nothing is playing or the step has no such moment left.
-    pub fn us_to_next_moment(&self, session: &Session) -> Option<u64> {
+    pub fn us_until_key_moment(&self, session: &Session) -> Option<u64> {
         let (now, played) = (session.position(), self.played_step());
         // The stop position shows the outcome of a quiz question.
         let stop = self.question().map(|_| &played.stop);
@@ -113,7 +113,7 @@ impl Guide {
     /// Updates the goals reached so far by the playback of the task's reference solution (the *Show me* button).
     pub(super) fn update_demo_goals(&mut self, session: &Session) {
         let task = self.lesson.steps[self.step].task.as_ref();
-        if let (Some(task), Some(demo)) = (task, &mut self.demo_goals) {
+        if let (Some(task), Some(demo)) = (task, &mut self.demo_goal_tracker) {
             let names = &self.played.steps[self.step].names;
             demo.update(session, &task.goals, names);
         }

@@ -6,7 +6,7 @@ use crate::text::StyledSpan;
 use quorum_timeline::Session;
 
 /// The simulated time to look ahead when checking whether waiting alone reaches the next goal.
-const GOAL_TIMEOUT_US: u64 = 5_000_000;
+const GOAL_LOOKAHEAD_US: u64 = 5_000_000;
 
 /// The result of a student's request for help in a puzzle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,14 +27,14 @@ impl Guide {
     }
 
     pub(super) fn puzzle(&self) -> Option<&Puzzle> {
-        self.extras.get(self.step)?.puzzle.as_ref()
+        self.step_extras.get(self.step)?.puzzle.as_ref()
     }
 
     /// Restarts the current task and resets its move count.
     pub fn start_again(&mut self, session: &mut Session) {
         self.open_step(self.step, session);
         // Don't offer a way back to the abandoned attempt.
-        self.student_run = None;
+        self.previous_attempt_position = None;
     }
 
     /// Returns the lesson's explanation of why the current puzzle attempt looks like a solution but isn't, if any.
@@ -44,8 +44,8 @@ impl Guide {
         }
         let (goal, names) = (self.goals_reached(), &self.played_step().names);
         let mut misses = self.puzzle()?.near_misses.iter();
-        let miss =
-            misses.find(|miss| miss.goal == goal && miss.condition.holds(session.moment(), names));
+        let miss = misses
+            .find(|miss| miss.goal_index == goal && miss.condition.holds(session.moment(), names));
         miss.map(|miss| &miss.text[..])
     }
 
@@ -68,7 +68,7 @@ impl Guide {
     }
 
     fn next_needed_hint(&self, session: &Session) -> Option<usize> {
-        self.next_hint(|hint| self.is_hint_obsolete(hint, session))
+        self.next_hint_index(|hint| self.is_hint_obsolete(hint, session))
     }
 
     /// Returns whether a hint's `unless` condition holds, meaning that the student has already done what it suggests.
@@ -88,9 +88,9 @@ impl Guide {
         let mut ahead = session.clone();
         // Fork, so that actions recorded after the playhead are not replayed.
         ahead.fork();
-        ahead.advance(GOAL_TIMEOUT_US);
-        let mut tracker = sandbox.goals.clone();
+        ahead.advance(GOAL_LOOKAHEAD_US);
+        let mut tracker = sandbox.goal_tracker.clone();
         tracker.update(&ahead, &task.goals, &self.played_step().names);
-        tracker.reached() > self.goals_reached()
+        tracker.reached_count() > self.goals_reached()
     }
 }

@@ -3,7 +3,7 @@
 use super::sandbox::SandboxBranch;
 use super::{Guide, StepPhase};
 use crate::lesson::Lesson;
-use crate::play::play_for_step;
+use crate::play::play_and_seek_to_step;
 use quorum_script::Failure;
 use quorum_timeline::Session;
 
@@ -22,10 +22,10 @@ impl Guide {
         let edition = session.options().edition;
         let latest = std::mem::replace(&mut lesson.script.start.options.edition, edition);
         let index = step.min(lesson.steps.len() - 1);
-        let result = play_for_step(&lesson, index);
+        let result = play_and_seek_to_step(&lesson, index);
         let (fresh, mut played) = if result.is_err() && latest != edition {
             lesson.script.start.options.edition = latest;
-            play_for_step(&lesson, index)?
+            play_and_seek_to_step(&lesson, index)?
         } else {
             result?
         };
@@ -54,7 +54,7 @@ impl Guide {
             let unused = guide.sandbox.take();
             session.seek_position(from);
             guide.sandbox = Some(SandboxBranch {
-                prior_actions: run.clone().truncated_to(from).actions.len(),
+                action_count_at_fork: run.clone().truncated_to(from).actions.len(),
                 ..SandboxBranch::new(session)
             });
             session.seek_position(saved_position);

@@ -10,8 +10,8 @@ pub(super) struct SandboxBranch {
     /// The position at which the branch was forked.
     pub(super) start: Position,
     /// The number of actions before `start`.
-    pub(super) prior_actions: usize,
-    pub(super) goals: GoalTracker,
+    pub(super) action_count_at_fork: usize,
+    pub(super) goal_tracker: GoalTracker,
 }
 
 impl SandboxBranch {
@@ -20,19 +20,19 @@ impl SandboxBranch {
         SandboxBranch {
             branch: session.current_branch(),
             start: session.position(),
-            prior_actions: count_actions(session.current_branch(), session),
-            goals: GoalTracker::new(session),
+            action_count_at_fork: count_actions(session.current_branch(), session),
+            goal_tracker: GoalTracker::new(session),
         }
     }
 
     /// Returns whether the student has not acted on the sandbox branch.
     pub(super) fn is_untouched(&self, session: &Session) -> bool {
-        count_actions(self.branch, session) == self.prior_actions
+        count_actions(self.branch, session) == self.action_count_at_fork
     }
 
     /// Returns whether the student has acted on the session's current branch, which is the sandbox or a fork of it.
     pub(super) fn has_new_actions(&self, session: &Session) -> bool {
-        count_actions(session.current_branch(), session) > self.prior_actions
+        count_actions(session.current_branch(), session) > self.action_count_at_fork
     }
 
     /// Deletes the sandbox branch if it still exists and the student has not acted on it.
@@ -48,7 +48,7 @@ impl SandboxBranch {
         if self.branch == old {
             self.branch = session.current_branch();
         }
-        self.goals.follow_fork(session);
+        self.goal_tracker.follow_fork(session);
     }
 
     /// Returns whether `branch` is the sandbox branch or descends from it at or after the sandbox's start.

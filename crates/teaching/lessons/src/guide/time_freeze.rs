@@ -10,7 +10,7 @@ use quorum_timeline::{Position, Session};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TimeFreeze {
     frozen_at: SimTime,
-    prior_actions: usize,
+    action_count_at_freeze: usize,
 }
 
 impl Guide {
@@ -31,7 +31,7 @@ impl Guide {
         };
         self.freeze = freezes.then(|| TimeFreeze {
             frozen_at: session.now(),
-            prior_actions: count_actions(session.current_branch(), session),
+            action_count_at_freeze: count_actions(session.current_branch(), session),
         });
     }
 
@@ -42,7 +42,9 @@ impl Guide {
         };
         let has_acted = match self.unfreeze_condition() {
             Some(until) => until.holds(session.moment(), &self.played_step().names),
-            None => count_actions(session.current_branch(), session) > freeze.prior_actions,
+            None => {
+                count_actions(session.current_branch(), session) > freeze.action_count_at_freeze
+            }
         };
         let unfreezes = has_acted || session.now() != freeze.frozen_at;
         if unfreezes {

@@ -21,10 +21,10 @@ impl Parser<'_> {
     pub(super) fn parse_question(&mut self, fence: &Fence) -> (Question, Vec<AnswerRanges>) {
         let (mut choices, mut answers) = (Vec::new(), Vec::new());
         let errors = self.errors.len();
-        let member = self.as_member_range(fence);
-        let first = member.map_or(fence.body.start, |member| member.end);
+        let member = self.decider_range_in_fence(fence);
+        let first = member.map_or(fence.body_range.start, |member| member.end);
         let mut prompt = first..first;
-        for number in self.line_numbers(&fence.body) {
+        for number in self.line_numbers(&fence.body_range) {
             let (bytes, line) = (self.source.line_range(number), self.source.line(number));
             let indent = line.len() - line.trim_start().len();
             let start = bytes.start + indent + 2;
@@ -68,7 +68,7 @@ impl Parser<'_> {
             _ => "",
         };
         if is_valid && !problem.is_empty() {
-            self.error(fence.bytes.clone(), problem, CHOICE_HELP);
+            self.error(fence.byte_range.clone(), problem, CHOICE_HELP);
         }
         (Question { text, choices }, answers)
     }
@@ -80,7 +80,7 @@ impl Parser<'_> {
         let mut still_until = None;
         // For each hint, the number of goals written above it.
         let mut above = Vec::new();
-        for number in self.line_numbers(&fence.body) {
+        for number in self.line_numbers(&fence.body_range) {
             let (bytes, line) = (self.source.line_range(number), self.source.line(number));
             let text = line.trim_start();
             let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
@@ -102,7 +102,7 @@ impl Parser<'_> {
                 }
                 "unless" if fence.is_puzzle => {
                     let condition =
-                        self.parse_fragment(rest_bytes, rest, |words| words.condition());
+                        self.parse_script_fragment(rest_bytes, rest, |words| words.condition());
                     match puzzle.hint_skip_conditions.last_mut() {
                         Some(skip_if) => *skip_if = condition,
                         None => {
@@ -112,8 +112,9 @@ impl Parser<'_> {
                     }
                 }
                 "still" => {
-                    still_until = self
-                        .parse_fragment(rest_bytes, rest, |words| words.parse_until_condition());
+                    still_until = self.parse_script_fragment(rest_bytes, rest, |words| {
+                        words.parse_until_condition()
+                    });
                 }
                 _ => {
                     let (words, expected) = if fence.is_puzzle {
@@ -143,12 +144,12 @@ impl Parser<'_> {
         };
         if !problem.is_empty() {
             let help = "for example: goal value name = joe at all | All members have the key.";
-            self.error(fence.bytes.clone(), problem, help);
+            self.error(fence.byte_range.clone(), problem, help);
         }
         let goals: Option<Vec<Goal>> = goals.into_iter().collect();
         let mut goals = goals?;
         for (index, goal) in goals.iter_mut().enumerate() {
-            goal.hints = goal_hint_range(index, &above);
+            goal.hints = goal_hint_indices(index, &above);
         }
         let task = Task {
             show,
@@ -162,11 +163,11 @@ impl Parser<'_> {
     /// Parses an `explain` block (free-text question). Links are errors, because the question is also shown outside its
     /// step, at the end of the lesson.
     pub(super) fn parse_explain(&mut self, fence: &Fence) -> Text {
-        let blocks = self.parse_linkless_blocks(fence.body.clone());
+        let blocks = self.parse_linkless_blocks(fence.body_range.clone());
         if blocks.is_empty() {
             let message = "the question is missing; write it inside the block";
             let help = "for example: Why couldn't the old leader commit?";
-            self.error(fence.bytes.clone(), message, help);
+            self.error(fence.byte_range.clone(), message, help);
         }
         Text {
             blocks,
@@ -182,7 +183,7 @@ impl Parser<'_> {
             self.error(bytes, "after ` | `, explain why this does not count", help);
         }
         Some(NearMiss {
-            goal,
+            goal_index: goal,
             condition: parsed.condition,
             text: parsed.text,
         })
@@ -193,7 +194,8 @@ impl Parser<'_> {
         let line = &self.source.text[bytes.clone()];
         let end = line.find(FIELD_SEPARATOR).unwrap_or(line.len());
         let condition = bytes.start..bytes.start + end;
-        let condition = self.parse_fragment(condition, &line[..end], |words| words.condition());
+        let condition =
+            self.parse_script_fragment(condition, &line[..end], |words| words.condition());
         let text = (bytes.start + end + FIELD_SEPARATOR.len()).min(bytes.end)..bytes.end;
         Some(Goal {
             text: self.parse_inline(text),
@@ -231,7 +233,7 @@ impl Parser<'_> {
 
 /// Returns the index range of a goal's hints: those written between that goal and the next. If no goal line separates
 /// the task's hints, all of them apply to every goal. `above[i]` is the number of goals written above hint `i`.
-fn goal_hint_range(goal: usize, above: &[usize]) -> Range<usize> {
+fn goal_hint_indices(goal: usize, above: &[usize]) -> Range<usize> {
     if above.first() == above.last() {
         0..above.len()
     } else {

@@ -2,7 +2,7 @@
 //! answer breaks (`without RULE`) and the closing takeaway ([`Moral`]).
 
 use super::{FIELD_SEPARATOR, Parser};
-use crate::lesson::{Decision, Moral, Question};
+use crate::lesson::{DecisionQuestion, Moral, Question};
 use crate::markdown::{Fence, Section};
 use crate::text::{Block, Text};
 use std::ops::Range;
@@ -17,7 +17,7 @@ pub(super) struct AnswerRanges {
 impl Parser<'_> {
     /// Returns the byte range of `WORD` if the text at `bytes` is exactly `{first} WORD`, as in `as infra3`. Returns
     /// `None` if `WORD` ends with `?` or `.`, since the text is then ordinary prose.
-    fn word_after(&self, first: &str, bytes: Range<usize>) -> Option<Range<usize>> {
+    fn word_after_keyword(&self, first: &str, bytes: Range<usize>) -> Option<Range<usize>> {
         let text = self.source.text[bytes.clone()].trim_end();
         let word = text.trim_start().strip_prefix(first)?;
         let word = word.strip_prefix(char::is_whitespace)?.trim_start();
@@ -27,22 +27,22 @@ impl Parser<'_> {
     }
 
     /// Returns the byte range of the member name if an `ask` block starts with a line such as `as infra3`.
-    pub(super) fn as_member_range(&self, ask: &Fence) -> Option<Range<usize>> {
-        let mut lines = self.line_numbers(&ask.body);
+    pub(super) fn decider_range_in_fence(&self, ask: &Fence) -> Option<Range<usize>> {
+        let mut lines = self.line_numbers(&ask.body_range);
         let first = lines.find(|number| !self.source.line(*number).trim().is_empty())?;
-        self.word_after("as", self.source.line_range(first))
+        self.word_after_keyword("as", self.source.line_range(first))
     }
 
     /// Returns the byte range of `MEMBER` if the step's quiz question starts with the line `as MEMBER`.
-    pub(super) fn decider_range(&self, section: &Section<'_>) -> Option<Range<usize>> {
-        self.as_member_range(section.fences_tagged("ask").next()?)
+    pub(super) fn deciding_member_range(&self, section: &Section<'_>) -> Option<Range<usize>> {
+        self.decider_range_in_fence(section.fences_tagged("ask").next()?)
     }
 
     /// Splits the fields after a quiz answer's text: `[without RULE | ]FEEDBACK`.
     pub(super) fn split_answer(&self, bytes: Range<usize>) -> AnswerRanges {
         let bar = self.source.text[bytes.clone()].find(FIELD_SEPARATOR);
         let bar = bar.map(|bar| bytes.start + bar);
-        let broken_rule = bar.and_then(|bar| self.word_after("without", bytes.start..bar));
+        let broken_rule = bar.and_then(|bar| self.word_after_keyword("without", bytes.start..bar));
         let feedback = match (&broken_rule, bar) {
             (Some(_), Some(bar)) => bar + FIELD_SEPARATOR.len()..bytes.end,
             _ => bytes,
@@ -53,16 +53,16 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses a step's [`Decision`] if its quiz question starts with `as MEMBER`. `text` is the step's main text.
+    /// Parses a step's [`DecisionQuestion`] if its quiz question starts with `as MEMBER`. `text` is the step's main text.
     pub(super) fn parse_decision(
         &mut self,
         section: &Section<'_>,
         text: &Text,
         question: Option<&Question>,
         answers: &[AnswerRanges],
-    ) -> Option<Decision> {
+    ) -> Option<DecisionQuestion> {
         let (question, source) = (question?, self.source.text);
-        let decider = self.decider_range(section);
+        let decider = self.deciding_member_range(section);
         let mut without = Vec::new();
         for (choice, answer) in question.choices.iter().zip(answers) {
             let Some(name) = answer.broken_rule.clone() else {
@@ -83,7 +83,9 @@ impl Parser<'_> {
                 let help = "use `without` only on answers that start with `- `";
                 self.error(name.clone(), "the correct answer cannot break a rule", help);
             }
-            without.push(self.parse_fragment(name.clone(), &source[name], |parser| parser.rule()));
+            without.push(
+                self.parse_script_fragment(name.clone(), &source[name], |parser| parser.rule()),
+            );
         }
         let decider = decider?;
         if !text.marks.is_empty() || !question.text.marks.is_empty() {
@@ -97,11 +99,11 @@ impl Parser<'_> {
             self.error(decider.clone(), message, help);
         }
         let moral = self.parse_moral(section);
-        let member =
-            self.parse_fragment(decider.clone(), &source[decider], |parser| parser.target())?;
-        Some(Decision {
+        let member = self
+            .parse_script_fragment(decider.clone(), &source[decider], |parser| parser.target())?;
+        Some(DecisionQuestion {
             member,
-            broken_rules: without,
+            broken_rule_by_choice: without,
             moral,
         })
     }
@@ -109,8 +111,8 @@ impl Parser<'_> {
     /// Parses the [`Moral`]: the paragraph below the step's last script block, which states a Raft rule and its
     /// purpose.
     fn parse_moral(&mut self, section: &Section<'_>) -> Option<Moral> {
-        let from = section.fences_tagged("quorum").next_back()?.bytes.end;
-        let at = section.text_after(from)?;
+        let from = section.fences_tagged("quorum").next_back()?.byte_range.end;
+        let at = section.first_text_range_after(from)?;
         let blocks = section.blocks(from..usize::MAX, &mut |_, at| {
             self.error(at, "links are not allowed here", "");
             None

@@ -19,7 +19,7 @@ const UI_PART_NAMES: [(&str, UiPart); 7] = [
     ("timeline", UiPart::Timeline),
     ("console", UiPart::Console),
     ("futures", UiPart::Futures),
-    ("milestones", UiPart::Milestones),
+    ("milestones", UiPart::WriteMilestones),
 ];
 
 /// The UI parts that a lesson can highlight only if it uses the Kubernetes demo. Worker nodes are parsed separately.
@@ -79,7 +79,7 @@ pub(super) fn parse_ui_part(parser: &mut FragmentParser<'_>) -> Result<UiPart, S
 
 impl Parser<'_> {
     /// Parses `text` with the script grammar function `rule`. Errors are recorded at the source range `bytes`.
-    pub(super) fn parse_fragment<T>(
+    pub(super) fn parse_script_fragment<T>(
         &mut self,
         bytes: Range<usize>,
         text: &str,
@@ -87,7 +87,7 @@ impl Parser<'_> {
     ) -> Option<T> {
         let span = self.source.span(bytes);
         let (start, line) = ((span.line, span.column), self.source.line(span.line));
-        let result = self.script.parse_fragment(start, line, text, rule);
+        let result = self.script_parser.parse_fragment(start, line, text, rule);
         self.ok_or_report(result)
     }
 
@@ -101,15 +101,19 @@ impl Parser<'_> {
         let mut items = Vec::new();
         for item in self.source.text[bytes].split(',') {
             let end = start + item.len();
-            items.extend(self.parse_fragment(start..end, item, rule));
+            items.extend(self.parse_script_fragment(start..end, item, rule));
             start = end + 1;
         }
         items
     }
 
     /// Parses a `look` block, which lists extra highlight targets, and adds them to `marks`.
-    pub(super) fn parse_look_block(&mut self, fence: &Fence, marks: &mut Vec<HighlightTarget>) {
-        for number in self.line_numbers(&fence.body) {
+    pub(super) fn parse_highlight_block(
+        &mut self,
+        fence: &Fence,
+        marks: &mut Vec<HighlightTarget>,
+    ) {
+        for number in self.line_numbers(&fence.body_range) {
             let bytes = self.source.line_range(number);
             if !self.source.line(number).trim().is_empty() {
                 for mark in self.parse_list(bytes, parse_target) {
@@ -163,7 +167,7 @@ impl Parser<'_> {
             } else {
                 target.to_owned()
             };
-            let mark = self.parse_fragment(at.start + 1..at.end, &target, parse_target)?;
+            let mark = self.parse_script_fragment(at.start + 1..at.end, &target, parse_target)?;
             return Some(Link::Mark(intern_target(mark, marks)));
         }
         let lesson = url.strip_prefix("../").and_then(|path| {
@@ -188,7 +192,7 @@ impl Parser<'_> {
     ) {
         let in_question = question.map_or(0, |question| question.text.marks.len());
         if text.marks.len() + in_question > MAX_HIGHLIGHTS {
-            self.report_too_many_highlights(heading.bytes.clone());
+            self.report_too_many_highlights(heading.byte_range.clone());
         }
     }
 

@@ -2,8 +2,8 @@
 
 use super::{assert_next_event, parse, put, run_until_event};
 use crate::{
-    ForwardLabel, Guide, GuideEvent, Highlight, Lesson, StepPhase, Submission, check_file,
-    compare_decisions, compare_translation, play, step_epilogues,
+    ForwardLabel, Guide, GuideEvent, Highlight, Lesson, StepPhase, Submission, check_with_source,
+    compare_translated_decisions, compare_translation, play, step_epilogues,
 };
 use quorum_cluster::{Address, TraceEventKind};
 use quorum_raft::rules::Rule;
@@ -87,7 +87,7 @@ fn lints_after_edit(from: &str, to: &str) -> String {
     assert!(LESSON.contains(from), "{from}");
     let text = LESSON.replace(from, to);
     let lints = match Lesson::parse(&text) {
-        Ok(lesson) => check_file(&lesson, &text),
+        Ok(lesson) => check_with_source(&lesson, &text),
         Err(errors) => return errors.render("lesson"),
     };
     lints.iter().map(ToString::to_string).collect()
@@ -113,7 +113,7 @@ fn each_step_plays_in_its_own_cluster_with_hidden_setup() {
 fn a_lesson_needs_no_cluster_before_a_step_that_has_its_own() {
     let (head, rest) = LESSON.split_once("```quorum").unwrap();
     let text = format!("{head}{}", &rest[rest.find("## Vote").unwrap()..]);
-    assert_eq!(check_file(&parse(&text), &text), []);
+    assert_eq!(check_with_source(&parse(&text), &text), []);
     assert_eq!(play(&parse(&text)).unwrap().0.options().members, 5);
 }
 
@@ -141,7 +141,7 @@ fn time_freezes_just_before_the_decisive_message() {
 fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     let (mut guide, mut session) = start_at_decision(LESSON);
     let before = (session.position(), session.trace_hash());
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
     assert_eq!(session.position(), before.0);
     assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
@@ -157,7 +157,7 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     assert_eq!((guide.step_index(), guide.phase()), (1, StepPhase::Asking));
     assert_eq!((session.position(), session.trace_hash()), before);
     assert!(session.options().raft.rules.all_on());
-    guide.answer(1, &mut session);
+    guide.choose_answer(1, &mut session);
     run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
     assert_eq!(guide.forward_label(), ForwardLabel::GoOn);
@@ -169,7 +169,7 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
 #[test]
 fn an_answer_that_names_no_rule_plays_with_all_of_them() {
     let (mut guide, mut session) = start_at_decision(LESSON);
-    guide.answer(2, &mut session);
+    guide.choose_answer(2, &mut session);
     run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
 }
@@ -177,7 +177,7 @@ fn an_answer_that_names_no_rule_plays_with_all_of_them() {
 #[test]
 fn deleted_rule_off_run_is_rebuilt() {
     let (mut guide, mut session) = start_at_decision(LESSON);
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     run_until_event(&mut guide, &mut session);
     put(&mut session, "other", 1);
     session.delete_branch(guide.played().branch).unwrap();
@@ -191,7 +191,7 @@ fn resume_reopens_the_decision_after_any_answer() {
     for answer in [0, 1] {
         let (mut guide, mut session) = start_at_decision(LESSON);
         let before = session.trace_hash();
-        guide.answer(answer, &mut session);
+        guide.choose_answer(answer, &mut session);
         run_until_event(&mut guide, &mut session);
         let mut guide = Guide::resume(parse(LESSON), 1, &mut session).unwrap();
         assert!(guide.load_extras(LESSON, &mut session));
@@ -203,15 +203,15 @@ fn resume_reopens_the_decision_after_any_answer() {
 #[test]
 fn translation_keeps_the_answer_but_a_changed_rule_resets_it() {
     let (mut guide, mut session) = start_at_decision(LESSON);
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     run_until_event(&mut guide, &mut session);
     let other = LESSON.replace("Both lead:", "[It](#entry-1), and");
-    assert!(guide.translate(parse(&other)) && !guide.load_extras(&other, &mut session));
+    assert!(guide.switch_translation(parse(&other)) && !guide.load_extras(&other, &mut session));
     let entry = Highlight::Entry(Index(1));
     let leader = Highlight::Members(vec![NodeId(5)]);
     assert_eq!(guide.highlights(), [&entry, &leader]);
     let other = LESSON.replace("one-vote-per-term", "step-down");
-    assert!(guide.translate(parse(&other)) && guide.load_extras(&other, &mut session));
+    assert!(guide.switch_translation(parse(&other)) && guide.load_extras(&other, &mut session));
     assert_eq!(guide.phase(), StepPhase::Asking);
     assert_eq!(guide.broken_rule(), None);
 }
@@ -271,7 +271,7 @@ fn irrelevant_rule_causes_no_divergence_at_any_action_step() {
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\nstart 5 members with latency 5ms\ntime-out infra1\nstep {steps}\n\
              crash infra5\n```\n```ask\nas infra3\nDo I?\n- Yes. | without read-fresh-round | So.\n+ No. | So.\n```\n```quorum\nstep 1\n```\n"
         );
-        let lints = check_file(&parse(&text), &text);
+        let lints = check_with_source(&parse(&text), &text);
         let has_no_effect = lints[0].message.contains("has no effect");
         assert!(has_no_effect, "{steps}: {lints:?}");
     }
@@ -340,7 +340,7 @@ fn decision_parses_with_no_break_spaces_and_crlf() {
         .replace("without one", "without\u{a0}one")
         .replace('\n', "\r\n");
     let (mut guide, mut session) = start_at_decision(&text);
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
 }
 
@@ -348,14 +348,14 @@ fn decision_parses_with_no_break_spaces_and_crlf() {
 fn a_translation_has_the_same_clusters_and_decisions() {
     let longer = LESSON.replace("The [leader]", "More\nwords. The [leader]");
     assert_eq!(compare_translation(&parse(&longer), &parse(LESSON)), []);
-    assert_eq!(compare_decisions(&longer, LESSON), []);
+    assert_eq!(compare_translated_decisions(&longer, LESSON), []);
     let seed = LESSON.replace("seed 7", "seed 8");
     assert_eq!(compare_translation(&parse(&seed), &parse(LESSON)).len(), 1);
     for (from, to) in [
         ("as infra3", "as infra2"),
         ("one-vote-per-term", "step-down"),
     ] {
-        let lints = compare_decisions(&LESSON.replace(from, to), LESSON);
+        let lints = compare_translated_decisions(&LESSON.replace(from, to), LESSON);
         assert_eq!(lints.len(), 1, "{to}");
     }
 }

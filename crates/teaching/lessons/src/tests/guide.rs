@@ -48,11 +48,11 @@ fn guide_passes_through_reading_question_playback_and_task() {
 
     guide.next(&mut session);
     assert_phase(&guide, StepPhase::Asking, ForwardLabel::Skip);
-    assert_eq!(guide.us_to_next_moment(&session), None);
-    guide.answer(0, &mut session);
+    assert_eq!(guide.us_until_key_moment(&session), None);
+    guide.choose_answer(0, &mut session);
     assert_phase(&guide, StepPhase::Playing, ForwardLabel::Skip);
     assert!(guide.feedback().is_none(), "feedback waits for the stop");
-    assert!(guide.us_to_next_moment(&session).unwrap() > 100_000);
+    assert!(guide.us_until_key_moment(&session).unwrap() > 100_000);
 
     assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
     assert_eq!(session.position(), guide.played_step().stop);
@@ -82,12 +82,12 @@ fn guide_passes_through_reading_question_playback_and_task() {
 #[test]
 fn time_to_next_moment_skips_the_current_one() {
     let (mut guide, mut session) = start_at_question();
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     let moments = guide.played_step().moments.clone();
     assert!(!moments.is_empty());
     for moment in moments {
         session.seek_position(moment);
-        assert_ne!(guide.us_to_next_moment(&session), Some(0));
+        assert_ne!(guide.us_until_key_moment(&session), Some(0));
     }
 }
 
@@ -100,7 +100,7 @@ fn time_passes_during_a_question_without_running_the_script() {
     assert!(session.now() >= from.time.after(3_000_000));
     assert!(is_running(&session, 3));
     assert!(!guide.is_exploring(&session));
-    guide.answer(1, &mut session);
+    guide.choose_answer(1, &mut session);
     assert_eq!(session.position(), from);
     assert_eq!(session.branches().count(), 1, "the sandbox is deleted");
 }
@@ -127,7 +127,7 @@ fn exploring_student_returns_to_the_same_position() {
 #[test]
 fn acting_during_playback_starts_exploring_and_skips_the_stop() {
     let (mut guide, mut session) = start_at_question();
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     session.advance(10_000);
     assert!(!guide.is_exploring(&session));
     session.act(Action::Crash { member: NodeId(1) }).unwrap();
@@ -141,7 +141,7 @@ fn acting_during_playback_starts_exploring_and_skips_the_stop() {
 #[test]
 fn skip_jumps_to_the_end_of_playback() {
     let (mut guide, mut session) = start_at_question();
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     guide.next(&mut session);
     assert_eq!(guide.phase(), StepPhase::Stopped);
     assert_eq!(session.position(), guide.played_step().stop);
@@ -158,7 +158,7 @@ fn skip_jumps_to_the_end_of_playback() {
 #[test]
 fn back_leads_to_the_beginning_of_the_step_and_then_to_the_step_before() {
     let (mut guide, mut session) = start_at_question();
-    guide.answer(0, &mut session);
+    guide.choose_answer(0, &mut session);
     guide.next(&mut session);
     for (number, phase) in [
         (1, StepPhase::Asking),
@@ -174,7 +174,7 @@ fn back_leads_to_the_beginning_of_the_step_and_then_to_the_step_before() {
 #[test]
 fn show_me_solves_the_task_and_lists_its_actions() {
     let (mut guide, mut session) = start_at_task(LESSON);
-    guide.show_me(&mut session);
+    guide.play_solution(&mut session);
     assert_eq!(guide.phase(), StepPhase::Showing);
     let [put] = &guide.played_step().actions[..] else {
         panic!("{:?}", guide.played_step().actions);
@@ -199,7 +199,7 @@ fn show_me_marks_a_goal_only_once_the_script_reaches_it() {
              ## Write\n```do\nshow write\ngoal value name = joe at leader\n```\n```quorum\n{script}\nwait 1s\n```\n"
         );
         let (mut guide, mut session) = start_lesson(&text);
-        guide.show_me(&mut session);
+        guide.play_solution(&mut session);
         assert_eq!(guide.goals_reached(), 0);
         session.advance(500_000);
         guide.poll(&mut session);
@@ -269,17 +269,17 @@ fn lesson_continues_after_its_branch_is_deleted() {
 #[test]
 fn language_can_change_mid_lesson() {
     let (mut guide, mut session) = start_at_question();
-    guide.answer(1, &mut session);
+    guide.choose_answer(1, &mut session);
     run_until_event(&mut guide, &mut session);
     let highlights: Vec<Highlight> = guide.highlights().into_iter().cloned().collect();
     let position = session.position();
     let english = "Yes: [this one](#candidate:1) asks [the old leader](#old), too.";
     let other = "Sim: também [ao antigo líder](#old) pede o voto [este aqui](#candidate:1).";
-    assert!(guide.translate(parse(&LESSON.replace(english, other))));
+    assert!(guide.switch_translation(parse(&LESSON.replace(english, other))));
     assert_eq!(session.position(), position);
     let is_reversed = guide.highlights().into_iter().eq(highlights.iter().rev());
     assert!(is_reversed, "highlights follow the order of the text");
-    assert!(!guide.translate(parse(&LESSON.replace("seed 7", "seed 8"))));
+    assert!(!guide.switch_translation(parse(&LESSON.replace("seed 7", "seed 8"))));
 }
 
 #[test]
@@ -429,20 +429,23 @@ fn finished_lesson_keeps_the_student_run() {
 fn student_run_stays_reachable_for_one_step_after_a_task() {
     let lesson = format!("{LESSON}## Read on\nWords.\n## The end\nWords.\n");
     let (mut guide, mut session) = start_at_task(&lesson);
-    assert!(!guide.has_student_run());
+    assert!(!guide.has_previous_attempt());
     put(&mut session, "name", 1);
     assert_next_event(&mut guide, &mut session, GuideEvent::Done);
     let position = (session.current_branch(), session.position());
     guide.next(&mut session);
-    assert!(guide.has_student_run() && !guide.is_exploring(&session));
+    assert!(guide.has_previous_attempt() && !guide.is_exploring(&session));
     assert_eq!(session.position(), guide.played_step().from);
-    guide.show_student_run(&mut session);
+    guide.show_previous_attempt(&mut session);
     assert_eq!((session.current_branch(), session.position()), position);
     assert!(guide.is_exploring(&session));
     guide.return_to_lesson(&mut session);
     assert_eq!(session.position(), guide.played_step().from);
     guide.next(&mut session);
-    assert!(!guide.has_student_run(), "it is offered for one step only");
+    assert!(
+        !guide.has_previous_attempt(),
+        "it is offered for one step only"
+    );
 }
 
 #[test]

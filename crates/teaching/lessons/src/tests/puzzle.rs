@@ -2,7 +2,8 @@
 
 use super::{assert_next_event, parse, put, run_until_event, start_lesson};
 use crate::{
-    Guide, GuideEvent, HelpOutcome, Lesson, StepPhase, compare_puzzles, find_flaky_puzzles,
+    Guide, GuideEvent, HelpOutcome, Lesson, StepPhase, compare_translated_puzzles,
+    find_flaky_puzzles,
 };
 use quorum_cluster::Action;
 use quorum_raft::NodeId;
@@ -65,7 +66,10 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
     assert_next_event(&mut guide, &mut session, GuideEvent::Done);
     assert_eq!(session.position(), guide.solved_run().unwrap().end);
     assert!(guide.is_frozen(), "time freezes at the last goal");
-    assert_eq!((guide.moves(&session), guide.fewest_moves()), (2, 2));
+    assert_eq!(
+        (guide.move_count(&session), guide.reference_move_count()),
+        (2, 2)
+    );
     session.advance(1_000);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
     assert_eq!(session.branches().count(), 2, "the lesson and the sandbox");
@@ -91,18 +95,18 @@ fn restart_resets_the_move_count_even_after_resume() {
     let mut session = session.save().replay().unwrap();
     let mut guide = Guide::resume(parse(PUZZLE), 0, &mut session).unwrap();
     guide.load_extras(PUZZLE, &mut session);
-    assert_eq!(guide.moves(&session), 1);
+    assert_eq!(guide.move_count(&session), 1);
     assert!(guide.is_frozen(), "a resumed puzzle starts frozen");
     guide.start_again(&mut session);
-    assert_eq!(guide.moves(&session), 0);
+    assert_eq!(guide.move_count(&session), 0);
     assert_eq!(guide.phase(), StepPhase::Doing);
     assert_eq!(session.position(), guide.played_step().from);
-    assert!(guide.is_frozen() && !guide.has_student_run());
+    assert!(guide.is_frozen() && !guide.has_previous_attempt());
     crash(&mut session, 1);
     put(&mut session, "name", 3);
     while run_until_event(&mut guide, &mut session) != Some(GuideEvent::Done) {}
     guide.start_again(&mut session);
-    assert_eq!((guide.moves(&session), guide.solved_run()), (0, None));
+    assert_eq!((guide.move_count(&session), guide.solved_run()), (0, None));
 }
 
 #[test]
@@ -199,12 +203,12 @@ fn almost_and_unless_lines_are_validated() {
     assert!(errors.contains("must follow a `hint`"));
     assert!(errors_for("almost infra2", "almost infar2").contains("infar2"));
     let other = PUZZLE.replace("That is infra2.", "Esse é o infra2.");
-    assert_eq!(compare_puzzles(PUZZLE, &other), []);
+    assert_eq!(compare_translated_puzzles(PUZZLE, &other), []);
     for (from, to) in [
         ("almost infra2", "almost infra3"),
         ("joe at any", "ann at any"),
     ] {
         let other = PUZZLE.replace(from, to);
-        assert_eq!(compare_puzzles(PUZZLE, &other)[0].line, 11);
+        assert_eq!(compare_translated_puzzles(PUZZLE, &other)[0].line, 11);
     }
 }

@@ -18,11 +18,11 @@ fn lesson_round_trips_through_a_link() {
     }
     let with_run = format!("#r=AAAA&step=2&{}", &link[1..]);
     assert_eq!(parse_link(&with_run), Ok(single.clone()));
-    assert_eq!(single.in_language("pt"), TEXT);
+    assert_eq!(single.source_in_language("pt"), TEXT);
 
-    let both = SharedLesson::translated([("en", "Who?"), ("pt", "Quem?")]);
+    let both = SharedLesson::from_translations([("en", "Who?"), ("pt", "Quem?")]);
     assert_eq!(parse_link(&both.to_link()), Ok(both.clone()));
-    let texts = ["pt", "en", "fr"].map(|code| both.in_language(code));
+    let texts = ["pt", "en", "fr"].map(|code| both.source_in_language(code));
     assert_eq!(texts, ["Quem?", "Who?", "Who?"]);
     let files: Vec<(String, String)> = both.files().collect();
     assert_eq!(files[1], ("pt.md".to_owned(), "Quem?".to_owned()));
@@ -32,7 +32,7 @@ fn lesson_round_trips_through_a_link() {
 fn link_from_the_first_release_still_opens() {
     // Written by the first release that supported lesson links.
     let lesson = parse_link("#l=AldobyBsZWFkcz8qjDX1").unwrap();
-    assert_eq!(lesson.in_language("en"), "Who leads?");
+    assert_eq!(lesson.source_in_language("en"), "Who leads?");
     assert_eq!(lesson.name(), "own-0475cb29");
 }
 

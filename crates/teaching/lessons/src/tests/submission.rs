@@ -24,7 +24,7 @@ fn submission_round_trips_through_a_link_and_passes() {
     let read_back = Submission::from_link(&link).unwrap();
     assert_eq!(read_back, submission);
     let grade = read_back.grade(&parse(LESSON)).unwrap();
-    assert!(grade.is_reached && read_back.reaches_goal(&parse(LESSON)));
+    assert!(grade.is_reached && read_back.passes_grading(&parse(LESSON)));
     assert_eq!(grade.actions, 2);
     let (same, _) = solve_and_submit("somebody else");
     let same_grade = same.grade(&parse(LESSON)).unwrap();
@@ -41,7 +41,7 @@ fn submission_that_misses_the_goal_fails() {
     recording.end.time = last.time;
     submission.run = recording.into();
     let grade = submission.grade(&parse(LESSON)).unwrap();
-    assert!(!grade.is_reached && !submission.reaches_goal(&parse(LESSON)));
+    assert!(!grade.is_reached && !submission.passes_grading(&parse(LESSON)));
     assert_eq!(grade.actions, 1);
 }
 
