@@ -155,7 +155,7 @@ fn inline_texts() -> Vec<InlineText> {
         add(
             format!("{key}.section"),
             info.section,
-            Box::new(move || rules::rule_source(rule).to_owned()),
+            Box::new(move || rules::rule_citation(rule).to_owned()),
         );
         add(
             key,
@@ -177,8 +177,8 @@ fn inline_texts() -> Vec<InlineText> {
         );
         add(
             format!("{key}.section"),
-            rules::property_source(property),
-            Box::new(move || rules::property_source(property).to_owned()),
+            rules::property_citation(property),
+            Box::new(move || rules::property_citation(property).to_owned()),
         );
         add(
             key,

@@ -8,10 +8,10 @@ use quorum::raft::{Index, Term};
 use quorum::script::{Runner, SCENARIOS, Script, Verdict};
 use quorum::sim::SimTime;
 use quorum::timeline::{EntryOutcome, Position, RequestEnd, Session};
-use quorum::view::certainty::{self, certainty, latest_write};
+use quorum::view::certainty::{self, certainty_diagram, latest_write_entry};
 use quorum::view::timeline::{Window, outage_summary, timeline};
 use quorum::view::what_if::{Metric, WhatIf};
-use quorum::view::{Names, WriteAvailability, frame, names::duration};
+use quorum::view::{Names, WriteAvailability, frame, names::format_duration};
 
 /// Runs a script to its end, asserting that it passes.
 fn run_script(script: &str) -> Session {
@@ -52,15 +52,22 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     let mut options = session.options().clone();
     options.client_timeout_us += 1;
     let mut what_if = WhatIf::new(&session, &options, session.seed()).unwrap();
-    while what_if.has_more() {
+    while what_if.has_remaining_seeds() {
         what_if.advance(100_000);
     }
     let rows = what_if.report().rows;
     let row = rows.iter().find(|row| row.figure == Metric::Leaderless);
-    assert_eq!(row.expect(name).written[0], duration(downtime), "{name}");
+    assert_eq!(
+        row.expect(name).written[0],
+        format_duration(downtime),
+        "{name}"
+    );
 
     let summary = outage_summary(session.summary(), end).unwrap_or_default();
-    let prefix = format!("Writes unavailable for {} out of", duration(downtime));
+    let prefix = format!(
+        "Writes unavailable for {} out of",
+        format_duration(downtime)
+    );
     let is_reported = summary.starts_with(&prefix);
     assert_eq!(is_reported, downtime > 0, "{name}: {summary}");
     // Use one pixel per microsecond.
@@ -71,7 +78,10 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     for (outage, band) in visible.zip(&bands).skip(1) {
         let (from, us) = (outage.from.time, outage.duration_us(end));
         assert_eq!(u64::from(band.from), from.0, "{name}");
-        assert!(band.label.ends_with(&duration(us)), "{name}: {band:?}");
+        assert!(
+            band.label.ends_with(&format_duration(us)),
+            "{name}: {band:?}"
+        );
         let header = |session: &Session| frame(session).vitals.writes;
         session.seek(from.after(us / 2));
         let expected = WriteAvailability::NoneFor(us / 2);
@@ -336,7 +346,7 @@ wait until term = 2 at infra1
 time-out infra1
 wait until infra1 leads
 wait until entry 2 is synced at infra1 infra2";
-    let assess = |script: &str| certainty(&run_script(script), Index(2), Term(1)).unwrap();
+    let assess = |script: &str| certainty_diagram(&run_script(script), Index(2), Term(1)).unwrap();
     let open = assess(until_copied);
     assert_eq!(
         open.answer,
@@ -376,9 +386,9 @@ expect last = 2 at leader",
     assert_eq!(gone[0], gone[1]);
     let sent = summary.requests()[2].called;
     assert!(gone[2] > sent, "a write can't be lost before it is sent");
-    let (index, term) = latest_write(&session).unwrap();
+    let (index, term) = latest_write_entry(&session).unwrap();
     assert_eq!(
-        certainty(&session, index, term).unwrap().verdict,
+        certainty_diagram(&session, index, term).unwrap().verdict,
         certainty::CertaintyStatus::Gone
     );
 }

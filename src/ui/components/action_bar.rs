@@ -27,7 +27,7 @@ pub fn target_name(target: CommandTarget, names: &Names) -> String {
 pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId) -> Html {
     let onclick = on_click(PlayerMessage::RunCommand(view.command, origin));
     // A command and its inverse share a Yew key, so the button keeps the focus when it toggles.
-    let key = view.command.undoes().unwrap_or(view.command) as u64;
+    let key = view.command.undone_command().unwrap_or(view.command) as u64;
     html! {
         <button {key} type="button" class="btn" aria-disabled={view.refused.is_some().to_string()}
             title={view.refused.clone()} {onclick}>{selection.command_label(view)}</button>

@@ -3,7 +3,7 @@
 use super::term_style;
 use crate::timeline::Position;
 use crate::view::inspector::why::EntryHistory;
-use crate::view::{Names, names::seconds};
+use crate::view::{Names, names::format_seconds};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub fn entry_history_table(
     let moment = |at: Option<Position>| match (at, link) {
         (None, _) => html! { {"·"} },
         (Some(at), Some(link)) => link(at),
-        (Some(at), None) => html! { {seconds(at.time)} },
+        (Some(at), None) => html! { {format_seconds(at.time)} },
     };
     let rows = history.copies.iter().map(|copy| {
         html! {

@@ -3,8 +3,8 @@
 use super::button;
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{MotionKind, view_animated};
-use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, format_coord, timer_fraction};
+use crate::view::stage::partition_lines::polyline;
 use crate::view::{RoleView, TimerView};
 use crate::words::tr;
 use std::f64::consts::{FRAC_PI_2, TAU};
@@ -21,7 +21,7 @@ pub fn leader_crown(radius: f64, scale: f64) -> Html {
 pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
     let fires = timer_fraction(timer.started.0, timer.fires.0, timer.scale_us);
     let angle = TAU * fires - FRAC_PI_2;
-    let at = Point::at_angle(angle);
+    let at = Point::on_unit_circle(angle);
     let end = |r: f64| Point::new(r * at.x, r * at.y);
     html! {
         <g class="timer" stroke-width={format_coord(4.0 * scale)}>

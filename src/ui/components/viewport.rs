@@ -126,7 +126,7 @@ impl Viewport {
                 let (new_gap, middle) = (a.x.abs_diff(b.x), a.x.midpoint(b.x));
                 let span_us = window.span_us.saturating_mul(gap.into()) / u64::from(new_gap.max(1));
                 let anchor = window.time_at(middle, self.width);
-                self.zoom_window = window.scaled(span_us, anchor, full);
+                self.zoom_window = window.zoomed_to_span(span_us, anchor, full);
             }
             // One finger of the pinch was lifted. Don't jump the playhead to the other.
             (Some(_), _) => {}
@@ -149,7 +149,7 @@ impl Viewport {
         let window = self.zoom_window.unwrap_or(full);
         if dx.abs() > dy.abs() {
             let thousandths = i64::from(dx) * 1000 / i64::from(self.width);
-            self.zoom_window = self.zoom_window.map(|zoom| zoom.moved(thousandths, full));
+            self.zoom_window = self.zoom_window.map(|zoom| zoom.panned(thousandths, full));
             return;
         }
         let delta = u64::from(dy.unsigned_abs().min(400));
@@ -159,12 +159,15 @@ impl Viewport {
             window.span_us / (400 + delta) * 400
         };
         let anchor = window.time_at(x, self.width);
-        self.zoom_window = window.scaled(span_us, anchor, full);
+        self.zoom_window = window.zoomed_to_span(span_us, anchor, full);
     }
 
     /// Zooms in by `notches` steps around the playhead, or out if `notches` is negative.
     pub fn zoom_by(&mut self, notches: i32, now: SimTime, full: Window) {
-        let window = self.zoom_window.unwrap_or(full).showing(now, full);
+        let window = self
+            .zoom_window
+            .unwrap_or(full)
+            .panned_to_include(now, full);
         self.zoom_window = window.zoomed(notches, now, full);
     }
 }

@@ -16,10 +16,14 @@ pub fn tone_name(tone: WriteTone) -> &'static str {
 /// Renders a write's replication progress as one dot per voter, with as many dots filled as voters have the write. A
 /// tick mark shows how many are needed for a quorum.
 pub fn quorum_dots(write: &WriteView) -> Html {
-    let copies = tr!("writes.copies", n = write.replicas, total = write.voters);
-    let dots = (0..write.voters).map(|index| {
+    let copies = tr!(
+        "writes.copies",
+        n = write.replica_count,
+        total = write.voter_count
+    );
+    let dots = (0..write.voter_count).map(|index| {
         let has_tick = index + 1 == write.quorum();
-        html! { <i class={classes!((index < write.replicas).then_some("filled"), has_tick.then_some("quorum"))}></i> }
+        html! { <i class={classes!((index < write.replica_count).then_some("filled"), has_tick.then_some("quorum"))}></i> }
     });
     html! { <span class="quorum-dots" role="img" aria-label={copies}>{for dots}</span> }
 }

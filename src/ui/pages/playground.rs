@@ -3,7 +3,7 @@
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::player::{Navigation, ViewId, Wait};
 use crate::ui::tools::{Message, log, playground, stage};
-use crate::view::playground::{TOUR_MEMBERS, new_cluster};
+use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -79,7 +79,7 @@ impl Page {
     /// Creates the playground with a cluster that plays at automatic speed. `is_embedded` selects the iframe variant,
     /// which has no tour and no links to other routes.
     pub(crate) fn new_playground(is_embedded: bool, has_finished_tour: bool) -> Page {
-        let mut page = Page::new(new_cluster(TOUR_MEMBERS));
+        let mut page = Page::new(new_cluster(TOUR_CLUSTER_SIZE));
         (page.route, page.is_embedded) = (&PlaygroundRoute, is_embedded);
         // A recording that the playground can't continue opens on the embed route, with these views.
         page.layout.embed_views = vec![ViewId::Log, ViewId::Write];

@@ -10,7 +10,7 @@ use crate::ui::player::{Chunk, Player, ViewId};
 use crate::ui::tools::lesson::PrintedStep;
 use crate::ui::tools::{image_export, knowledge, lesson, log, sequence, stage};
 use crate::view::embed::EmbedContent;
-use crate::view::image_export::key_positions;
+use crate::view::image_export::notable_event_positions;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -71,7 +71,7 @@ impl Page {
             return html! { <>{view_header(tr!("picture.cluster"), None)}{figures}</> };
         }
         let player = Player::paused(session.clone());
-        let events = key_positions(session, MAX_EVENTS).into_iter().map(|at| {
+        let events = notable_event_positions(session, MAX_EVENTS).into_iter().map(|at| {
             let mut past = session.clone();
             past.seek_position(at);
             html! { <tr><th scope="row">{at.time.to_string()}</th><td>{view_status_line(&Player::paused(past))}</td></tr> }

@@ -14,7 +14,7 @@ impl Page {
     /// Creates the workbench as it appears on a first visit.
     pub(crate) fn default_workbench() -> Page {
         let (members, seed) = DEFAULT_MEMBERS_AND_SEED;
-        let session = Session::new(Preset::default().with_members(members), seed);
+        let session = Session::new(Preset::default().options_with_members(members), seed);
         let mut page = Page::new(session.expect("the default cluster is valid"));
         page.player.playback.enable_auto_speed();
         page

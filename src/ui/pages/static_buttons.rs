@@ -4,7 +4,7 @@ use super::Page;
 use crate::ui::layout;
 use crate::ui::player::{Navigation, ViewId};
 use crate::ui::tools::{Message, lesson, playground};
-use crate::view::playground::CLIENTS;
+use crate::view::playground::CLIENT_IDS;
 use crate::words::Language;
 
 /// Returns the message for a prerendered button, given its `data-press` attribute (`name` or `name:argument`). Used for
@@ -13,8 +13,8 @@ pub fn button_message(name: &str) -> Option<Message> {
     use playground::Message::*;
     let (name, argument) = name.split_once(':').unwrap_or((name, ""));
     Some(match name {
-        "write-a" => Write(CLIENTS[0]).into(),
-        "write-b" => Write(CLIENTS[1]).into(),
+        "write-a" => Write(CLIENT_IDS[0]).into(),
+        "write-b" => Write(CLIENT_IDS[1]).into(),
         "crash" => CrashOrRestart.into(),
         "network" => PartitionOrHeal.into(),
         "play" => PlayOrPause.into(),

@@ -4,7 +4,7 @@ use super::{Player, Wait};
 use crate::sim::SimTime;
 use crate::ui::scheduler::MAX_FRAME_US;
 use crate::view::auto_speed::{
-    SpeedState, is_under_steady_load, needs_grace_period, next_change_time,
+    SpeedState, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
 };
 
 /// The wall-clock time for which playback holds still after a commit or an election win.
@@ -55,7 +55,7 @@ impl Player {
         let (session, state) = (&self.session, SpeedState::from_session(&self.session));
         let action = session.last_action();
         let action = action.filter(|last| last.time == session.now());
-        if action.is_some_and(|last| needs_grace_period(&last.action, session.world())) {
+        if action.is_some_and(|last| may_cost_leader_quorum(&last.action, session.world())) {
             self.playback.start_grace_period();
         }
         self.playback.set_speed_level(state.speed());
@@ -68,7 +68,7 @@ impl Player {
     pub(super) fn drop_flights_after_speed_change(&mut self) {
         if self.playback.is_auto_speed()
             && !self.look_ahead.flights.is_empty()
-            && let Some(change) = next_change_time(&self.session, self.look_ahead_us)
+            && let Some(change) = next_speed_change_time(&self.session, self.look_ahead_us)
         {
             let flights = &mut self.look_ahead.flights;
             flights.retain(|flight| flight.sent < change);
@@ -96,7 +96,7 @@ impl Player {
             return scheduled;
         }
         let horizon_us = self.look_ahead_us.max((HORIZON_MS * rate) as u64);
-        let next = next_change_time(&self.session, horizon_us);
+        let next = next_speed_change_time(&self.session, horizon_us);
         let next = next.map(|at| at.since(self.session.now()) as f64 / rate);
         next.into_iter().chain(scheduled).min_by(f64::total_cmp)
     }

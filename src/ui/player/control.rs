@@ -45,11 +45,11 @@ impl Player {
             selected if selected.is_worker_node() && command == Command::Crash => selected,
             _ => CommandTarget::Member(member),
         };
-        let offered = commands::commands(world, target, Direction::Both);
+        let offered = commands::command_views(world, target, Direction::Both);
         let mut offered = offered.iter().map(|view| view.command);
-        let opposite = offered.find(|offered| offered.undoes() == Some(command));
+        let opposite = offered.find(|offered| offered.undone_command() == Some(command));
         let command = opposite.unwrap_or(command);
-        let action = commands::action(world, target, Direction::Both, command, &[]);
+        let action = commands::build_action(world, target, Direction::Both, command, &[]);
         self.try_action(action, ViewId::Stage);
     }
 }

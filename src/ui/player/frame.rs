@@ -4,8 +4,8 @@ use crate::raft::{Index, NodeId};
 use crate::sim::SimTime;
 use crate::ui::scheduler::{Shared, SharedList};
 use crate::view::{
-    ClientView, FaultView, FlightView, Frame, LinkView, LogRow, LossView, MemberView, Names,
-    RecentEvent, TextSpan, Vitals,
+    ClientView, FlightView, Frame, LinkView, LogRow, LossView, MemberView, Names, RecentEvent,
+    TextSpan, TimedFaultView, Vitals,
 };
 
 /// A [`Frame`] (the view model of one moment) split into [`Shared`] parts, so that a component re-renders only when its
@@ -23,7 +23,7 @@ pub struct SharedFrame {
     pub sides: Shared<Vec<Vec<NodeId>>>,
     pub links: Shared<Vec<LinkView>>,
     pub unstarted: Shared<Vec<(NodeId, String)>>,
-    pub faults: Shared<Vec<FaultView>>,
+    pub faults: Shared<Vec<TimedFaultView>>,
     pub flights: SharedList<FlightView>,
     pub losses: SharedList<LossView>,
     pub clients: SharedList<ClientView>,

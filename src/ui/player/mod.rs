@@ -39,7 +39,7 @@ use crate::view::commands::{self, CommandTarget, Direction};
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
-use crate::view::replication::{self, MessageLabels, Replication, ShownKey};
+use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
 use crate::view::stage::LookAhead;
 use crate::view::{Frame, MessageView, Wording, WriteAvailability, message_view};
 use crate::words::{key, language, tr, tr_with};
@@ -88,7 +88,7 @@ pub struct Player {
     pub shown_key: ShownKey,
     /// Each member's value of the etcd key shown in the cluster diagram, and the replication progress, at the same
     /// moment as [`Player::frame`].
-    pub replication: Shared<Replication>,
+    pub replication: Shared<ReplicationView>,
     replication_cache: replication::Cache,
     /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. The predicted network messages
     /// are moved out of this field into `frame`.
@@ -242,7 +242,7 @@ impl Player {
         self.versions[RefreshPriority::Stage as usize] += 1;
         if let Some(incident) = &self.incident {
             let frame = incident.frame();
-            let replication = Replication::from_incident(&frame);
+            let replication = ReplicationView::from_incident(&frame);
             self.replication.set_if_changed(replication);
             self.frame.refresh(frame);
             self.kubernetes = None;
@@ -264,17 +264,18 @@ impl Player {
         let key = self.playground_key.unwrap_or(self.shown_key.get());
         let is_about_messages = self.highlights.has_messages()
             || matches!(self.selection.target, CommandTarget::Message(_));
-        let labelling = MessageLabels::new(key, is_about_messages);
-        let mut frame = labelling.frame(session);
-        let state = Replication::new(session, key, &mut self.replication_cache);
+        let labelling = ValueLabeller::new(key, is_about_messages);
+        let mut frame = labelling.build_labelled_frame(session);
+        let state = ReplicationView::new(session, key, &mut self.replication_cache);
         if self.playground_key.is_some() {
             let columns = (frame.log.first, frame.log.last);
-            frame.log.rows = replication::value_rows(session, key, columns, &state.overwritten);
+            frame.log.rows =
+                replication::log_rows_with_values(session, key, columns, &state.overwritten);
         }
         self.replication.set_if_changed(state);
         self.look_ahead = match ahead_us {
             0 => LookAhead::default(),
-            us => labelling.look_ahead(session, us),
+            us => labelling.labelled_look_ahead(session, us),
         };
         self.drop_flights_after_speed_change();
         frame.flights.append(&mut self.look_ahead.flights);
@@ -440,7 +441,7 @@ impl Player {
         selection.refresh(self.scene());
         let (world, target, way) = (self.session.world(), selection.target, selection.direction);
         selection.commands.retain(|view| {
-            let action = commands::action(world, target, way, view.command, &[]);
+            let action = commands::build_action(world, target, way, view.command, &[]);
             self.permissions.permits_action(&action)
         });
         self.selection.set_if_changed(selection);

@@ -90,7 +90,8 @@ impl Selection {
         let values: Result<Vec<(Parameter, i64)>, String> = typed
             .map(|(parameter, text)| Ok((parameter, parse_input(text, &parameter.knob())?)))
             .collect();
-        let mut action = commands::action(world, self.target, self.direction, command, &values?);
+        let mut action =
+            commands::build_action(world, self.target, self.direction, command, &values?);
         if action.can_end() && !self.duration_input.trim().is_empty() {
             action =
                 action.during(parse_input(&self.duration_input, &DURATION_SPEC)?.unsigned_abs());
@@ -104,7 +105,7 @@ impl Selection {
 
     /// Returns the label of a command's button, including the entered duration if the fault can be temporary.
     pub fn command_label(&self, view: &CommandView) -> String {
-        let command = tr(view.command.name());
+        let command = tr(view.command.label_key());
         let duration = self.duration_input.trim();
         if view.can_end && !duration.is_empty() {
             tr!("command.for-while", what = command, time = duration)

@@ -22,7 +22,7 @@ mod urls;
 use crate::ui::components::render_to_string;
 use crate::ui::pages::chunks;
 use crate::ui::player::Chunk;
-use crate::view::playground::TOUR_MEMBERS;
+use crate::view::playground::TOUR_CLUSTER_SIZE;
 use crate::words::Language;
 use content::{Files, SiteContent};
 use serde::{Deserialize, Serialize};
@@ -87,7 +87,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
     }
     Ok(Output {
         home: home::fill_template(&template, &content).await?,
-        home_picture: render_to_string(faq::draw_plain_cluster(TOUR_MEMBERS)).await,
+        home_picture: render_to_string(faq::draw_plain_cluster(TOUR_CLUSTER_SIZE)).await,
         pages,
         previews: preview::render_previews(&content).await?,
     })

@@ -2,8 +2,8 @@
 
 use crate::raft::NodeId;
 use crate::ui::tools::stage::{PageKind, layout_members, zoom_factor};
-use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, format_coord, ring_angle};
+use crate::view::stage::partition_lines::polyline;
 use serde_json::json;
 use yew::prelude::*;
 
@@ -17,8 +17,8 @@ pub(super) fn draw_placeholder(roles: &str) -> Html {
     let count = roles.len();
     // Coordinates are percentages of the `<svg>`'s size.
     let point = |i| {
-        let direction = Point::at_angle(ring_angle(i, count));
-        Point::new(50.0, 50.0).towards(direction.moved(50.0, 50.0), 50.0)
+        let direction = Point::on_unit_circle(ring_angle(i, count));
+        Point::new(50.0, 50.0).lerp(direction.moved(50.0, 50.0), 50.0)
     };
     let pairs = (0..count).flat_map(|i| (0..i).map(move |j| [point(i), point(j)]));
     let members = roles.chars().enumerate().map(|(i, letter)| html! {

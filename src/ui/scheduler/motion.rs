@@ -111,7 +111,7 @@ impl MotionKind {
         let offset = match self {
             MotionKind::ClockText => return (None, now.to_string()),
             MotionKind::ElapsedText(before, since) => {
-                let elapsed = names::duration(now.since(*since));
+                let elapsed = names::format_duration(now.since(*since));
                 return (None, format!("{before}{elapsed}"));
             }
             MotionKind::TimerArc(timer, radius) => {
@@ -127,7 +127,7 @@ impl MotionKind {
                 format!("{}px", format_coord(now.since(*since) as f64 * scale))
             }
             MotionKind::Message(path) => {
-                let offset = format_px(path.start.towards(path.end, path.progress(timing)));
+                let offset = format_px(path.start.lerp(path.end, path.progress(timing)));
                 let mut style = format!("transform:translate({offset})");
                 if !path.is_visible(now) {
                     style += ";opacity:0";
@@ -146,7 +146,7 @@ impl MotionKind {
         let now = timing.now;
         Some(match self {
             MotionKind::Message(path) if path.stopped_at.is_none() => {
-                let target = path.start.towards(path.end, path.max_progress);
+                let target = path.start.lerp(path.end, path.max_progress);
                 let sent = path.sent_at.0 as f64;
                 let total = path.arrives_at.since(path.sent_at) as f64;
                 let times = (sent, sent + total * path.max_progress);

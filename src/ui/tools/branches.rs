@@ -84,7 +84,7 @@ impl State {
         };
         let (current_name, other_name) = (player.branch_name(current), player.branch_name(other));
         let names = &player.frame.names;
-        let lines = names.describe_comparison(&comparison, &current_name, &other_name, at);
+        let lines = names.describe_branch_comparison(&comparison, &current_name, &other_name, at);
         self.comparison = Some((other, lines));
     }
 }

@@ -3,7 +3,7 @@
 use crate::ui::components::{on_click, term_button, term_style};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
-use crate::view::{Names, Vitals, WriteAvailability, names::duration};
+use crate::view::{Names, Vitals, WriteAvailability, names::format_duration};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -29,9 +29,10 @@ fn render_availability(vitals: &Vitals) -> Html {
     let (class, text) = match vitals.writes {
         WriteAvailability::Possible => ("vital available", tr!("vital.available").to_owned()),
         WriteAvailability::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
-        WriteAvailability::NoneFor(us) => {
-            ("vital warn", tr!("vital.unavailable", time = duration(us)))
-        }
+        WriteAvailability::NoneFor(us) => (
+            "vital warn",
+            tr!("vital.unavailable", time = format_duration(us)),
+        ),
     };
     let is_available = vitals.writes == WriteAvailability::Possible;
     let tolerance = vitals.fault_tolerance().filter(|_| is_available);

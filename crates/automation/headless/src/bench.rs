@@ -101,7 +101,7 @@ fn analysis_benchmarks() -> Vec<Benchmark> {
         let seed = session.seed();
         let mut what_if = WhatIf::new(&session, &variant, seed).expect("the settings differ");
         what_if.set_seed_count(WHAT_IF_SEEDS);
-        while what_if.has_more() {
+        while what_if.has_remaining_seeds() {
             what_if.advance(u64::MAX);
         }
         vec![("runs/s", 2 * WHAT_IF_SEEDS as u64)]

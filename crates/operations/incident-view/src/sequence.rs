@@ -52,7 +52,7 @@ fn lane_views(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> V
         LaneView {
             of: Some(Address::Member(member_id(index))),
             name,
-            y: plot.y(index, all.len()),
+            y: plot.lane_y(index, all.len()),
             term: Term(last.map_or(0, |last| last.term)),
             selected: selected == Some(member_id(index)),
         }
@@ -99,7 +99,7 @@ fn draw_votes(diagram: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: Si
             Some(_) => DeliveryStatus::Delivered,
         };
         let message = MessageArrow {
-            flight: FlightId(index as u64),
+            message_id: FlightId(index as u64),
             from: Address::Member(member_id(vote.from)),
             to: Address::Member(member_id(vote.to)),
             sent_at: sent,

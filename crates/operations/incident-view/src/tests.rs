@@ -298,7 +298,7 @@ fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
     };
     let incident = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
     let ids = [1, 2].map(NodeId);
-    let names = |scene: &dyn Scene| scene.frame().names.members(&ids);
+    let names = |scene: &dyn Scene| scene.frame().names.comma_separated(&ids);
     let scenes: [&dyn Scene; 3] = [&run, &incident, &run];
     let expected = ["infra1, blue", "etcd-0, infra2", "infra1, blue"];
     assert_eq!(scenes.map(names), expected);

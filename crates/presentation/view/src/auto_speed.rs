@@ -4,15 +4,15 @@
 //! playback slows down while non-routine messages are in flight, and runs in real time while waiting for a timeout.
 
 use crate::kubernetes::{involves_component, is_keepalive};
-use crate::members::{is_active, running_nodes};
-use crate::packets::{classify_vote_message, is_routine};
+use crate::members::{is_running_unpaused, running_nodes};
+use crate::packets::{classify_vote_message, is_heartbeat_or_redundant};
 use crate::reachability::reaches_quorum;
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MemberStatus, Session};
 
-/// The maximum number of simulation steps that [`next_change_time`] looks ahead.
+/// The maximum number of simulation steps that [`next_speed_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
 
 /// A playback speed that the automatic speed control can choose.
@@ -107,7 +107,7 @@ pub fn is_under_steady_load(session: &Session) -> bool {
 }
 
 /// Returns the next time within `us` microseconds at which playback changes speed or pauses briefly.
-pub fn next_change_time(session: &Session, us: u64) -> Option<SimTime> {
+pub fn next_speed_change_time(session: &Session, us: u64) -> Option<SimTime> {
     if is_under_steady_load(session) {
         return None;
     }
@@ -126,7 +126,7 @@ pub fn next_change_time(session: &Session, us: u64) -> Option<SimTime> {
 
 /// Returns whether `action`, which was just applied, may cost a leader its quorum. Playback then stays slow for a
 /// while, so that the user has time to write to that leader before it steps down.
-pub fn needs_grace_period(action: &Action, world: &World) -> bool {
+pub fn may_cost_leader_quorum(action: &Action, world: &World) -> bool {
     match action {
         Action::Partition { .. } => true,
         Action::Crash { .. } => leaders(world).any(|leader| !reaches_quorum(world, leader)),
@@ -153,14 +153,16 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
             Message::PreVoteResponse { .. } => !futile.contains(&envelope.to),
             // During an outage under load, only the election is worth slow motion.
             _ if has_load => classify_vote_message(&envelope.message).is_some(),
-            _ => !is_routine(world, packet) && !is_keepalive(world, ends, packet),
+            _ => !is_heartbeat_or_redundant(world, packet) && !is_keepalive(world, ends, packet),
         },
         _ => !has_load && !involves_component(ends),
     };
     let flights = world.messages_in_flight().map(|(_, flight)| flight);
     let flights = flights.filter(|f| f.held.is_none() && matters((f.from, f.to), &f.payload));
     let is_busy = has_load || world.has_kubernetes();
-    let disks = world.members().filter(|m| !is_busy && is_active(m));
+    let disks = world
+        .members()
+        .filter(|m| !is_busy && is_running_unpaused(m));
     let syncs = disks.filter_map(|member| Some(member.disk().next_sync()?.since(world.now())));
     let durations = flights.map(|f| f.arrives.since(f.departs)).chain(syncs);
     if let Some(shortest_us) = durations.min() {

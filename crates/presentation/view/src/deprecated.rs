@@ -31,7 +31,7 @@ named! {
     entry_label = entry_label(entry: &Entry) -> String
     message_label = message_label(envelope: &Envelope) -> MessageLabel
     packet_label = packet_label(packet: &Packet) -> MessageLabel
-    refusal_words = refusal_words(refusal: &VoteRefusal) -> String
+    refusal_words = vote_refusal_text(refusal: &VoteRefusal) -> String
 }
 
 /// Now [`view::inspector::checks`](super::inspector::checks).
@@ -71,7 +71,7 @@ pub mod wall {
     use crate::stage::geometry::{Point, StageLayout};
     use quorum_raft::NodeId;
 
-    pub use crate::stage::cut::*;
+    pub use crate::stage::partition_lines::*;
 
     /// Now [`Cut`].
     pub type Wall = Cut;
@@ -83,7 +83,7 @@ pub mod wall {
 
     /// Now [`cuts`].
     pub fn walls(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Wall> {
-        crate::stage::cut::cuts_without_detours(layout, groups)
+        crate::stage::partition_lines::cuts_ignoring_obstacles(layout, groups)
     }
 
     /// Now [`meets_cut`].
@@ -177,7 +177,7 @@ pub mod deeds {
     impl Deed {
         /// Its name in the catalogue.
         pub fn name(self) -> Key {
-            Command::from(self).name()
+            Command::from(self).label_key()
         }
 
         /// The section of the form that it belongs to.
@@ -223,7 +223,7 @@ pub mod deeds {
 
     /// Now [`commands::commands`]. Lists only the commands of the first release.
     pub fn deeds(world: &World, target: CommandTarget, way: Direction) -> Vec<DeedView> {
-        let views = commands::commands(world, target, way).into_iter();
+        let views = commands::command_views(world, target, way).into_iter();
         let deeds = views.filter_map(|view| match (target, Deed::of(view.command)?) {
             // Clients could not be paused.
             (CommandTarget::Client(_), Deed::Pause | Deed::Resume) => None,
@@ -250,7 +250,7 @@ pub mod deeds {
         let values = values.iter().copied().chain(std::iter::repeat(0));
         let values: Vec<(Parameter, i64)> =
             command.parameters().iter().copied().zip(values).collect();
-        commands::action(world, target, way, command, &values)
+        commands::build_action(world, target, way, command, &values)
     }
 
     /// Now [`commands::usual`].
@@ -260,7 +260,7 @@ pub mod deeds {
         way: Direction,
         deed: Deed,
     ) -> Option<Vec<i64>> {
-        let usual = commands::reset_values(world, target, way, deed.into())?;
+        let usual = commands::initial_values_if_changed(world, target, way, deed.into())?;
         Some(usual.into_iter().map(|(_, value)| value).collect())
     }
 }
@@ -268,8 +268,10 @@ pub mod deeds {
 quorum_base::deprecated_aliases! {
     "EventDescription" => pub type Described = crate::wording::describe::EventDescription;
     "TextSpan" => pub use crate::frame::TextSpan as Span;
+    "TimedFaultView" => pub type FaultView = crate::TimedFaultView;
     "WriteAvailability" => pub use crate::frame::WriteAvailability as WritesView;
     "cluster_export" => pub mod real { pub use crate::cluster_export::*; }
+    "format_etcdctl_command" => pub fn command_line(request: &quorum_kv::Request) -> String { crate::format_etcdctl_command(request) }
     "image_export" => pub mod picture { pub use crate::image_export::*; }
     "kubernetes" => pub mod shop { pub use crate::kubernetes::*; }
     "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::wording::labels::lossy_text(bytes) }
@@ -282,17 +284,20 @@ quorum_base::deprecated_aliases! {
 
 impl crate::settings::Field {
     quorum_base::deprecated_aliases! {
+        "Field::copy_value" => pub fn copy(self, from: &quorum_cluster::WorldOptions, to: &mut quorum_cluster::WorldOptions) { self.copy_value(from, to) }
         "Field::format_value" => pub fn written(self, options: &quorum_cluster::WorldOptions) -> String { self.format_value(options) }
     }
 }
 
 impl crate::member_names::Names {
     quorum_base::deprecated_aliases! {
-        "Names::describe_comparison" => pub fn comparison_words(&self, comparison: &quorum_timeline::Comparison, first: &str, second: &str, at: quorum_sim::SimTime) -> Vec<String> { self.describe_comparison(comparison, first, second, at) }
+        "Names::comma_separated" => pub fn members(&self, ids: &[quorum_raft::NodeId]) -> String { self.comma_separated(ids) }
+        "Names::describe_branch_comparison" => pub fn comparison_words(&self, comparison: &quorum_timeline::Comparison, first: &str, second: &str, at: quorum_sim::SimTime) -> Vec<String> { self.describe_branch_comparison(comparison, first, second, at) }
         "Names::describe_marker" => pub fn happening_words(&self, kind: quorum_timeline::MarkerKind) -> String { self.describe_marker(kind) }
         "Names::from_world" => pub fn of(world: &quorum_cluster::World) -> crate::member_names::Names { Self::from_world(world) }
         "Names::localize" => pub fn wording(&self, value: &(impl quorum_base::Localize + ?Sized)) -> String { self.localize(value) }
         "Names::plain_text" => pub fn plain(&self, sentence: &[crate::frame::TextSpan]) -> String { self.plain_text(sentence) }
+        "Names::vote_refusal_text" => pub fn refusal_words(&self, refusal: &quorum_raft::VoteRefusal) -> String { self.vote_refusal_text(refusal) }
     }
 }
 
@@ -302,7 +307,7 @@ impl crate::frame::Vitals {
     }
 }
 
-impl crate::certainty::LogTimeAxis {
+impl crate::certainty::LogScaleTimeAxis {
     quorum_base::deprecated_aliases! {
         "LogTimeAxis::fraction_at" => pub fn place(&self, us: u64) -> f64 { self.fraction_at(us) }
         "LogTimeAxis::time_at" => pub fn moment(&self, fraction: f64) -> quorum_sim::SimTime { self.time_at(fraction) }
@@ -328,7 +333,7 @@ impl crate::embed::EmbedContent {
     }
 }
 
-impl crate::embed::Embedding {
+impl crate::embed::EmbedOptions {
     quorum_base::deprecated_aliases! {
         "Embedding::to_snippet" => pub fn write(&self, format: crate::embed::EmbedFormat, home: &str) -> String { self.to_snippet(format, home) }
         "Embedding::url" => pub fn address(&self, home: &str) -> String { self.url(home) }
@@ -362,6 +367,7 @@ impl crate::knowledge::MessageHistory {
 
 impl crate::request_form::ResponseList {
     quorum_base::deprecated_aliases! {
+        "ResponseList::from_recent_operations" => pub fn latest(operations: &quorum_timeline::Operations) -> crate::request_form::ResponseList { Self::from_recent_operations(operations) }
         "ResponseList::is_up_to_date" => pub fn are_latest(&self, operations: &quorum_timeline::Operations) -> bool { self.is_up_to_date(operations) }
     }
 }
@@ -380,6 +386,7 @@ impl crate::search::Search {
         "Search::apply_report" => pub fn take(&mut self, thread: usize, report: crate::search::ShardReport) { self.apply_report(thread, report) }
         "Search::no_result_text" => pub fn nothing(&self) -> String { self.no_result_text() }
         "Search::query" => pub fn wanted(&self) -> &crate::search::SearchQuery { self.query() }
+        "Search::replay_counterexample" => pub fn session(&self) -> Option<quorum_timeline::Session> { self.replay_counterexample() }
         "Search::shards" => pub fn hunts(&self) -> impl Iterator<Item = crate::search::SearchShard> { self.shards() }
         "Search::shrinking_thread" => pub fn finder(&self) -> Option<usize> { self.shrinking_thread() }
     }
@@ -415,7 +422,10 @@ impl crate::sequence::Diagram {
 
 impl crate::sequence::Plot {
     quorum_base::deprecated_aliases! {
+        "Plot::clamped_x" => pub fn x_within(&self, time: quorum_sim::SimTime) -> f64 { self.clamped_x(time) }
         "Plot::fraction_at" => pub fn share(&self, x: f64) -> f64 { self.fraction_at(x) }
+        "Plot::lane_y" => pub fn y(&self, index: usize, lanes: usize) -> f64 { self.lane_y(index, lanes) }
+        "Plot::px_per_us" => pub fn scale(&self) -> f64 { self.px_per_us() }
         "Plot::time_at" => pub fn moment(&self, x: f64) -> quorum_sim::SimTime { self.time_at(x) }
         "Plot::vertical_extent" => pub fn edges(&self) -> (f64, f64) { self.vertical_extent() }
     }
@@ -436,12 +446,17 @@ impl crate::settings::Latencies {
 impl crate::settings::Preset {
     quorum_base::deprecated_aliases! {
         "Preset::from_options" => pub fn of(options: &quorum_cluster::WorldOptions) -> Option<crate::settings::Preset> { Self::from_options(options) }
+        "Preset::options_with_members" => pub fn with_members(self, members: usize) -> quorum_cluster::WorldOptions { self.options_with_members(members) }
     }
 }
 
 impl crate::stage::CutDraft {
     quorum_base::deprecated_aliases! {
         "CutDraft::cycle_group" => pub fn move_on(&mut self, member: quorum_raft::NodeId) { self.cycle_group(member) }
+        "CutDraft::has_same_members" => pub fn is_for(&self, ids: &[quorum_raft::NodeId]) -> bool { self.has_same_members(ids) }
+        "CutDraft::initial" => pub fn proposed(ids: &[quorum_raft::NodeId], learners: &[quorum_raft::NodeId], groups: &[Vec<quorum_raft::NodeId>]) -> crate::stage::CutDraft { Self::initial(ids, learners, groups) }
+        "CutDraft::links_to_cut" => pub fn links(&self, way: crate::commands::Direction) -> Vec<(quorum_cluster::Address, quorum_cluster::Address)> { self.links_to_cut(way) }
+        "CutDraft::set_group_count" => pub fn set_groups(&mut self, groups: usize) { self.set_group_count(groups) }
         "CutDraft::voter_counts" => pub fn sizes(&self) -> Vec<usize> { self.voter_counts() }
     }
 }
@@ -449,6 +464,7 @@ impl crate::stage::CutDraft {
 impl crate::stage::geometry::KubernetesLayout {
     quorum_base::deprecated_aliases! {
         "KubernetesLayout::name_position" => pub fn name(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Point { self.name_position(slab) }
+        "KubernetesLayout::pod_positions" => pub fn pods(&self, slab: &crate::stage::geometry::Rect, count: usize) -> (Vec<crate::stage::geometry::Point>, f64) { self.pod_positions(slab, count) }
         "KubernetesLayout::worker_area" => pub fn worker(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Rect { self.worker_area(slab) }
     }
 }
@@ -463,8 +479,11 @@ impl crate::stage::geometry::StageLayout {
     quorum_base::deprecated_aliases! {
         "StageLayout::below_kubernetes" => pub fn below_shop(ids: &[quorum_raft::NodeId], shop: &crate::stage::geometry::KubernetesLayout, arg2: (f64, f64)) -> crate::stage::geometry::StageLayout { Self::below_kubernetes(ids, shop, arg2) }
         "StageLayout::cut_offset_y" => pub fn below_name(&self, index: usize) -> f64 { self.cut_offset_y(index) }
+        "StageLayout::decoration_scale" => pub fn scale(&self) -> f64 { self.decoration_scale() }
         "StageLayout::first_point_past_names" => pub fn beyond_names(&self, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> crate::stage::geometry::Point { self.first_point_past_names(from, to) }
+        "StageLayout::gap_angle_before_member" => pub fn angle_before(&self, index: usize) -> f64 { self.gap_angle_before_member(index) }
         "StageLayout::label_sides" => pub fn sides(&self, marks: &[crate::stage::geometry::StageMarker], cards: &[crate::stage::geometry::Point]) -> Vec<Option<crate::stage::geometry::LabelSide>> { self.label_sides(marks, cards) }
+        "StageLayout::label_visible_interval" => pub fn label_times(&self, path: &crate::stage::geometry::Trajectory, others: &[(crate::stage::geometry::Trajectory, Option<crate::stage::geometry::LabelInterval>)], cards: &[crate::stage::geometry::Point]) -> Option<crate::stage::geometry::LabelInterval> { self.label_visible_interval(path, others, cards) }
         "StageLayout::outer_radius" => pub fn rim(&self) -> f64 { self.outer_radius() }
         "StageLayout::place_clients" => pub fn clients(&self, endpoints: &[quorum_raft::NodeId]) -> Vec<crate::stage::geometry::Point> { self.place_clients(endpoints) }
     }
@@ -472,8 +491,11 @@ impl crate::stage::geometry::StageLayout {
 
 impl crate::timeline::Window {
     quorum_base::deprecated_aliases! {
+        "Window::panned" => pub fn moved(self, thousandths: i64, full: crate::timeline::Window) -> crate::timeline::Window { self.panned(thousandths, full) }
+        "Window::panned_to_include" => pub fn showing(self, time: quorum_sim::SimTime, full: crate::timeline::Window) -> crate::timeline::Window { self.panned_to_include(time, full) }
         "Window::time_at" => pub fn moment(self, x: u32, width: u32) -> quorum_sim::SimTime { self.time_at(x, width) }
         "Window::x_at" => pub fn place(self, time: quorum_sim::SimTime, width: u32) -> u32 { self.x_at(time, width) }
+        "Window::zoomed_to_span" => pub fn scaled(self, span_us: u64, around: quorum_sim::SimTime, full: crate::timeline::Window) -> Option<crate::timeline::Window> { self.zoomed_to_span(span_us, around, full) }
     }
 }
 
@@ -493,8 +515,11 @@ impl crate::topology::Location {
 
 impl crate::topology::Placement {
     quorum_base::deprecated_aliases! {
+        "Placement::apply_to_session" => pub fn set_up(&self, session: &mut quorum_timeline::Session) -> Result<(), crate::topology::PlacementError> { self.apply_to_session(session) }
         "Placement::from_arrangement" => pub fn arranged(arrangement: crate::topology::Arrangement, members: usize) -> crate::topology::Placement { Self::from_arrangement(arrangement, members) }
         "Placement::from_session" => pub fn of(session: &quorum_timeline::Session) -> Option<crate::topology::Placement> { Self::from_session(session) }
+        "Placement::matching_arrangement" => pub fn arrangement(&self) -> Option<crate::topology::Arrangement> { self.matching_arrangement() }
+        "Placement::member_latencies" => pub fn distances(&self, options: &quorum_cluster::WorldOptions) -> Result<crate::settings::Latencies, crate::topology::PlacementError> { self.member_latencies(options) }
         "Placement::one_way_us" => pub fn way_us(&self, pair: crate::topology::RegionPair) -> Result<u64, String> { self.one_way_us(pair) }
         "Placement::region_pairs" => pub fn pairs(&self) -> Vec<crate::topology::RegionPair> { self.region_pairs() }
         "Placement::resize" => pub fn fit(&mut self, members: usize) { self.resize(members) }
@@ -515,13 +540,68 @@ impl crate::what_if::WhatIf {
         "WhatIf::advance" => pub fn go_on(&mut self, steps: u64) { self.advance(steps) }
         "WhatIf::decode" => pub fn open(session: &quorum_timeline::Session, code: &str) -> Result<crate::what_if::WhatIf, String> { Self::decode(session, code) }
         "WhatIf::encode" => pub fn code(&self) -> String { self.encode() }
+        "WhatIf::has_remaining_seeds" => pub fn has_more(&self) -> bool { self.has_remaining_seeds() }
         "WhatIf::is_first_seed_done" => pub fn has_first(&self) -> bool { self.is_first_seed_done() }
         "WhatIf::rebuild_for" => pub fn again(&self, session: &quorum_timeline::Session) -> Option<crate::what_if::WhatIf> { self.rebuild_for(session) }
         "WhatIf::report" => pub fn found(&self) -> crate::what_if::ComparisonReport { self.report() }
         "WhatIf::run_task" => pub fn work(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> { Self::run_task(task, emit) }
         "WhatIf::session_at" => pub fn run_at(&self, moment: crate::what_if::ViolationMoment) -> Option<quorum_timeline::Session> { self.session_at(moment) }
         "WhatIf::set_seed_count" => pub fn want(&mut self, seeds: usize) { self.set_seed_count(seeds) }
+        "WhatIf::share_link" => pub fn link(&self) -> Result<String, String> { self.share_link() }
         "WhatIf::variant_session" => pub fn other(&self, session: &quorum_timeline::Session) -> Option<quorum_timeline::Session> { self.variant_session(session) }
         "WhatIf::worker_tasks" => pub fn parts(&self, threads: usize) -> Vec<String> { self.worker_tasks(threads) }
+    }
+}
+
+impl crate::commands::Command {
+    quorum_base::deprecated_aliases! {
+        "Command::label_key" => pub fn name(self) -> quorum_words::Key { self.label_key() }
+        "Command::undone_command" => pub fn undoes(self) -> Option<crate::commands::Command> { self.undone_command() }
+    }
+}
+
+impl crate::commands::Section {
+    quorum_base::deprecated_aliases! {
+        "Section::SHOWN_IN_FORM" => pub const FORM: [crate::commands::Section; 5] = Self::SHOWN_IN_FORM;
+    }
+}
+
+impl crate::inspector::why::EntryHistory {
+    quorum_base::deprecated_aliases! {
+        "EntryHistory::copy_on_member" => pub fn copy(&self, member: quorum_raft::NodeId) -> Option<&crate::inspector::why::EntryCopy> { self.copy_on_member(member) }
+    }
+}
+
+impl crate::sequence::TimeWindow {
+    quorum_base::deprecated_aliases! {
+        "TimeWindow::covering" => pub fn around(from: quorum_sim::SimTime, to: quorum_sim::SimTime, min_us: u64) -> crate::sequence::TimeWindow { Self::covering(from, to, min_us) }
+        "TimeWindow::following_playhead" => pub fn following(self, now: quorum_sim::SimTime) -> crate::sequence::TimeWindow { self.following_playhead(now) }
+    }
+}
+
+impl crate::settings::FieldInput {
+    quorum_base::deprecated_aliases! {
+        "FieldInput::label_key" => pub const fn name(&self) -> quorum_words::Key { self.label_key() }
+    }
+}
+
+impl crate::stage::geometry::Point {
+    quorum_base::deprecated_aliases! {
+        "Point::lerp" => pub fn towards(self, other: crate::stage::geometry::Point, fraction: f64) -> crate::stage::geometry::Point { self.lerp(other, fraction) }
+        "Point::on_unit_circle" => pub fn at_angle(angle: f64) -> crate::stage::geometry::Point { Self::on_unit_circle(angle) }
+    }
+}
+
+impl crate::timeline::TimelineView {
+    quorum_base::deprecated_aliases! {
+        "TimelineView::mark_for_request" => pub fn mark_of(&self, summary: &quorum_timeline::RunSummary, id: quorum_cluster::OperationId, end: quorum_sim::SimTime) -> Option<crate::timeline::RequestMark> { self.mark_for_request(summary, id, end) }
+        "TimelineView::nearest_request_mark" => pub fn request_near(&self, x: u32, height: i32, reach: (u32, u32)) -> Option<crate::timeline::RequestMark> { self.nearest_request_mark(x, height, reach) }
+        "TimelineView::request_for_mark" => pub fn request_of(&self, summary: &quorum_timeline::RunSummary, mark: crate::timeline::RequestMark) -> Option<quorum_cluster::OperationId> { self.request_for_mark(summary, mark) }
+    }
+}
+
+impl crate::topology::Region {
+    quorum_base::deprecated_aliases! {
+        "Region::name_key" => pub const fn name(self) -> quorum_words::Key { self.name_key() }
     }
 }

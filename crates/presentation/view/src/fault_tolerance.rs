@@ -1,6 +1,6 @@
 //! Computes a cluster's current fault tolerance, taking crashes, pauses and cut links into account.
 
-use super::members::is_active;
+use super::members::is_running_unpaused;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
 use quorum_raft::quorum::majority;
@@ -13,7 +13,7 @@ type VoterMask = u64;
 /// Two members reach each other only if their direct link works in both directions, since Raft messages aren't relayed.
 /// They must also belong to the same cluster and accept each other's certificates.
 pub(super) fn best_connected_voters(world: &World, voters: &[NodeId]) -> Vec<NodeId> {
-    let all = reachable_sets(world, voters).into_iter();
+    let all = reachable_voter_masks(world, voters).into_iter();
     let best = all.max_by_key(|set| set.count_ones()).unwrap_or(0);
     let voters = voters.iter().enumerate();
     let placed = voters.filter(|(i, _)| best & voter_bit(*i) != 0);
@@ -22,7 +22,10 @@ pub(super) fn best_connected_voters(world: &World, voters: &[NodeId]) -> Vec<Nod
 
 /// Returns how many `voters` can fail, in the worst case, without losing quorum. `None` if quorum is already lost.
 pub(super) fn fault_tolerance(world: &World, voters: &[NodeId]) -> Option<usize> {
-    tolerated_failures(&reachable_sets(world, voters), majority(voters.len()))
+    tolerated_failures(
+        &reachable_voter_masks(world, voters),
+        majority(voters.len()),
+    )
 }
 
 fn voter_bit(i: usize) -> VoterMask {
@@ -31,8 +34,8 @@ fn voter_bit(i: usize) -> VoterMask {
 
 /// Returns one set per voter, containing that voter and the voters that it can exchange messages with directly. The set
 /// of a crashed or paused voter is empty.
-fn reachable_sets(world: &World, voters: &[NodeId]) -> Vec<VoterMask> {
-    let awake = |id: NodeId| world.member(id).is_some_and(is_active);
+fn reachable_voter_masks(world: &World, voters: &[NodeId]) -> Vec<VoterMask> {
+    let awake = |id: NodeId| world.member(id).is_some_and(is_running_unpaused);
     let cluster = |id| Some(world.member(id)?.data_dir_owner().cluster);
     let both_ways = |a: NodeId, b: NodeId| {
         let connected = world.connected(a, b) && world.connected(b, a);

@@ -31,7 +31,7 @@ pub struct Frame {
     /// The ids and names of members that were added to the cluster but never started.
     pub unstarted: Vec<(NodeId, String)>,
     /// The active faults that have a time limit, followed by the scheduled actions, each in the order of creation.
-    pub faults: Vec<FaultView>,
+    pub faults: Vec<TimedFaultView>,
     /// The messages in flight.
     #[doc(alias = "messages")]
     pub flights: Vec<FlightView>,
@@ -186,7 +186,7 @@ pub struct LinkView {
 
 /// An active fault with a time limit, or an action that is scheduled for later.
 #[derive(Clone, PartialEq, Debug)]
-pub struct FaultView {
+pub struct TimedFaultView {
     #[doc(alias = "description")]
     pub sentence: Vec<TextSpan>,
     /// The time at which the fault ends, or at which the scheduled action runs.

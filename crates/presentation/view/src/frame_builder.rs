@@ -9,9 +9,9 @@ use super::inspector::member::first_keys;
 use super::log::build_matrix;
 use super::member_names::Names;
 use super::members::{
-    connected_groups, last_index, leader_node, main_leader, persisted_index, voters,
+    connected_groups, last_index, leader_node, main_cluster_leader, persisted_index, voters,
 };
-use super::stage::{machine, sides::ordered_sides};
+use super::stage::{fault_views, partition_side_order::ordered_sides};
 use super::status_line::{recent_events, status_line};
 use super::wording::names::remember;
 use quorum_cluster::{Member, Server, World};
@@ -66,9 +66,9 @@ pub(crate) fn build_frame_with_labeller(session: &Session, label: MessageLabelle
             .collect(),
         sides: ordered_sides(session, &groups),
         groups,
-        links: machine::faulty_links(world),
+        links: fault_views::faulty_links(world),
         unstarted,
-        faults: machine::fault_views(world, &names),
+        faults: fault_views::fault_views(world, &names),
         flights: world
             .messages_in_flight()
             .map(|flight| labelled_flight(flight, world, &names, label))
@@ -99,7 +99,7 @@ fn cluster_vitals(world: &World) -> Vitals {
         let members = cluster.into_iter().flat_map(|id| world.members_of(id));
         members.filter_map(Member::server)
     };
-    let leader = main_leader(world);
+    let leader = main_cluster_leader(world);
     let furthest = running().max_by_key(|server| server.node().applied_index());
     let informed = leader.and_then(Member::server).or(furthest);
     let voters = informed.map_or_else(
@@ -141,7 +141,7 @@ fn member_view(world: &World, member: &Member) -> MemberView {
         revision: 1,
         note: tr!("state.crashed"),
         learner: is_learner(world, member),
-        machine: machine::machine_view(world, member),
+        machine: fault_views::machine_fault_view(world, member),
         ..MemberView::default()
     };
     if member.failure().is_some() {

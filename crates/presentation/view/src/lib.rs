@@ -63,7 +63,9 @@ pub use log::log_matrix;
 pub use member_names::Names;
 pub use scene::Scene;
 pub use wording::describe::EventDescription;
-pub use wording::labels::{MessageLabel, client_name, command_line, lossy_text, response_lines};
+pub use wording::labels::{
+    MessageLabel, client_name, format_etcdctl_command, lossy_text, response_lines,
+};
 pub use wording::spans::{text_span, tr_spans};
 pub use wording::{Wording, names};
 

@@ -2,7 +2,9 @@
 
 use super::frame::{CellState, LogCell, LogMatrix, LogRow};
 use super::member_names::Names;
-use super::members::{last_index, lease_seconds_left, log_entry, main_leader, persisted_index};
+use super::members::{
+    last_index, lease_seconds_left, log_entry, main_cluster_leader, persisted_index,
+};
 use quorum_cluster::{self as cluster, Member, World};
 use quorum_kv::{LeaseId, Request};
 use quorum_raft::{Entry, Index, Payload, Term};
@@ -47,7 +49,7 @@ pub(crate) fn build_matrix(
 
 /// Returns the remaining TTL of each lease on the leader, in seconds.
 fn remaining_lease_ttls(world: &World) -> Vec<(LeaseId, u64)> {
-    let leader = main_leader(world).and_then(Member::server);
+    let leader = main_cluster_leader(world).and_then(Member::server);
     let leases = leader.iter().flat_map(|server| server.store().leases());
     let left = leases.filter_map(|lease| Some((lease.id, lease_seconds_left(world, lease.id)?)));
     left.collect()

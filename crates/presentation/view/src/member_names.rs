@@ -36,7 +36,7 @@ impl Names {
     }
 
     /// Returns the members' names as a comma-separated list, such as `infra1, infra2`.
-    pub fn members(&self, ids: &[NodeId]) -> String {
+    pub fn comma_separated(&self, ids: &[NodeId]) -> String {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
         names.join(", ")
     }

@@ -33,24 +33,24 @@ pub(super) fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
 
 /// Returns the current leader. If several clusters coexist, as after a snapshot restore, uses the cluster with the most
 /// running members.
-pub(super) fn main_leader(world: &World) -> Option<&Member> {
+pub(super) fn main_cluster_leader(world: &World) -> Option<&Member> {
     world.leader_of(world.main_cluster()?)
 }
 
-/// Returns the Raft node of [`main_leader`].
+/// Returns the Raft node of [`main_cluster_leader`].
 pub(super) fn leader_node(world: &World) -> Option<&Node> {
-    Some(main_leader(world)?.server()?.node())
+    Some(main_cluster_leader(world)?.server()?.node())
 }
 
 /// Returns a lease's remaining TTL in seconds, rounded up. Only the leader's clock determines when a lease expires.
 pub(super) fn lease_seconds_left(world: &World, id: LeaseId) -> Option<u64> {
-    let leader = main_leader(world)?;
+    let leader = main_cluster_leader(world)?;
     let ends = leader.time_of_tick(leader.server()?.lease_expiry_tick(id)?)?;
     Some(ends.since(world.now()).div_ceil(1_000_000))
 }
 
 /// Returns the candidate or pre-candidate with the highest term.
-pub(super) fn latest_candidate(world: &World) -> Option<&Node> {
+pub(super) fn highest_term_candidate(world: &World) -> Option<&Node> {
     running_nodes(world)
         .filter(|node| matches!(node.role(), Role::PreCandidate | Role::Candidate))
         .max_by_key(|node| (node.term(), node.role() == Role::Candidate))
@@ -68,13 +68,13 @@ pub(super) fn next_election_timeout(world: &World) -> Option<(bool, u64, NodeId)
 }
 
 /// Returns whether a member is running and not paused.
-pub(super) fn is_active(member: &Member) -> bool {
+pub(super) fn is_running_unpaused(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }
 
 /// Returns the trace event of a member's last disk write, or `None` if the member has synced or crashed since. `events`
 /// must be ordered newest first.
-pub(super) fn unsynced_write<'a>(
+pub(super) fn unsynced_write_event<'a>(
     mut events: impl Iterator<Item = &'a TraceEvent>,
     id: NodeId,
 ) -> Option<&'a TraceEvent> {

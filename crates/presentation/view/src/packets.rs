@@ -6,7 +6,7 @@ use quorum_sim::FlightId;
 use quorum_timeline::Position;
 use std::sync::Arc;
 
-pub(super) fn position_of(event: &TraceEvent) -> Position {
+pub(super) fn event_timeline_position(event: &TraceEvent) -> Position {
     Position {
         step: event.step,
         time: event.time,
@@ -59,7 +59,7 @@ pub(super) fn classify_vote_message(message: &Message) -> Option<(bool, bool)> {
 
 /// Returns whether a message tells its receiver nothing new. Such messages are plain heartbeats and their responses,
 /// empty appends that don't advance the follower's commit index, and redundant acknowledgements.
-pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
+pub(super) fn is_heartbeat_or_redundant(world: &World, packet: &Packet) -> bool {
     let Packet::Raft(envelope) = packet else {
         return false;
     };

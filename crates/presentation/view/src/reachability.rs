@@ -1,6 +1,6 @@
 //! Checks whether a member can currently reach a quorum over the network.
 
-use crate::members::is_active;
+use crate::members::is_running_unpaused;
 use quorum_cluster::World;
 use quorum_raft::quorum::majority;
 use quorum_raft::{ConfState, Node, NodeId, Role};
@@ -23,7 +23,7 @@ pub(crate) fn is_quorum(conf: &ConfState, members: &[NodeId]) -> bool {
 /// term are left out, since they reject its messages.
 pub(crate) fn reachable_members(world: &World, node: &Node) -> Vec<NodeId> {
     let from = node.id();
-    let running = world.members().filter(|member| is_active(member));
+    let running = world.members().filter(|member| is_running_unpaused(member));
     let running = running.filter_map(|member| Some(member.server()?.node()));
     running
         .filter(|other| node.role() != Role::Leader || other.term() <= node.term())

@@ -17,7 +17,7 @@ pub fn consequence_if_off(rule: Rule) -> &'static str {
 }
 
 /// Returns the source of a Raft rule, such as a section of the Raft paper.
-pub fn rule_source(rule: Rule) -> &'static str {
+pub fn rule_citation(rule: Rule) -> &'static str {
     let info = rule.info();
     translation_or_english(&format!("rule.{}.section", info.name), info.section)
 }
@@ -38,7 +38,7 @@ pub fn property_description(property: Property) -> &'static str {
 }
 
 /// Returns the source of a safety property, such as a section of the Raft paper.
-pub fn property_source(property: Property) -> &'static str {
+pub fn property_citation(property: Property) -> &'static str {
     let name = slug(property.name());
     translation_or_english(&format!("property.{name}.section"), property.origin())
 }
@@ -54,7 +54,7 @@ quorum_base::deprecated_aliases! {
     "description" => pub fn sentence(rule: quorum_raft::rules::Rule) -> &'static str { description(rule) }
     "property_description" => pub fn demand(property: quorum_cluster::Property) -> &'static str { property_description(property) }
     "property_name" => pub fn name(property: quorum_cluster::Property) -> String { property_name(property) }
-    "property_source" => pub fn origin(property: quorum_cluster::Property) -> &'static str { property_source(property) }
+    "property_citation" => pub fn origin(property: quorum_cluster::Property) -> &'static str { property_citation(property) }
     "protected_property" => pub fn protects(rule: quorum_raft::rules::Rule) -> &'static str { protected_property(rule) }
-    "rule_source" => pub fn section(rule: quorum_raft::rules::Rule) -> &'static str { rule_source(rule) }
+    "rule_citation" => pub fn section(rule: quorum_raft::rules::Rule) -> &'static str { rule_citation(rule) }
 }

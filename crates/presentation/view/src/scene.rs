@@ -99,7 +99,7 @@ pub trait Scene {
     /// Returns the hover text for position `x` on the timeline: the time, followed by the events at that time.
     #[doc(alias = "describe_hover")]
     fn under_words(&self, view: &TimelineView, x: u32) -> String {
-        with_timeline_text(self, &|texts| {
+        with_timeline_formatter(self, &|texts| {
             timeline::describe_hover(self.outline(), texts, view, x)
         })
     }
@@ -109,7 +109,7 @@ pub trait Scene {
     #[doc(alias = "describe_playhead")]
     fn playhead_words(&self) -> String {
         let (outline, now) = (self.outline(), self.position().time);
-        let text = with_timeline_text(self, &|texts| {
+        let text = with_timeline_formatter(self, &|texts| {
             timeline::describe_playhead(outline, texts, now)
         });
         let oldest = timeline::oldest_pending_request(outline, now);
@@ -121,7 +121,7 @@ pub trait Scene {
 }
 
 /// Calls `f` with a `TimelineFormatter` that delegates to the scene's formatting methods.
-fn with_timeline_text<S: Scene + ?Sized>(
+fn with_timeline_formatter<S: Scene + ?Sized>(
     scene: &S,
     f: &dyn Fn(&TimelineFormatter) -> String,
 ) -> String {
@@ -193,7 +193,7 @@ impl Scene for Session {
     }
 
     fn commands(&self, target: CommandTarget, direction: Direction) -> Vec<CommandView> {
-        commands::commands(self.world(), target, direction)
+        commands::command_views(self.world(), target, direction)
     }
 }
 
@@ -222,7 +222,10 @@ mod tests {
     fn a_session_uses_the_names_that_members_were_launched_with() {
         let run = session_with_renamed_member();
         let ids = [1, 2].map(NodeId);
-        assert_eq!(Scene::frame(&run).names.members(&ids), "infra1, blue");
+        assert_eq!(
+            Scene::frame(&run).names.comma_separated(&ids),
+            "infra1, blue"
+        );
         let cut = Action::Partition {
             groups: vec![ids.into()],
         };

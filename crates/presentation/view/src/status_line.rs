@@ -5,8 +5,8 @@ use super::inspector::checks::describe_violation;
 use super::kubernetes;
 use super::member_names::Names;
 use super::members::{
-    latest_candidate, leader_node, log_entry, main_leader, next_election_timeout, running_nodes,
-    term_of, voters,
+    highest_term_candidate, leader_node, log_entry, main_cluster_leader, next_election_timeout,
+    running_nodes, term_of, voters,
 };
 use super::packets::endpoints_of;
 use super::reachability::reaches_quorum;
@@ -233,8 +233,8 @@ fn replica_count(leader: &Node, index: Index) -> usize {
 /// Explains why writes are blocked during an outage. Returns `None` if there is no leader.
 fn describe_outage(session: &Session, names: &Names) -> Option<Vec<TextSpan>> {
     let world = session.world();
-    let leader = main_leader(world)?;
-    let (server, certain) = (leader.server()?, count_certain_uncommitted(session));
+    let leader = main_cluster_leader(world)?;
+    let (server, certain) = (leader.server()?, count_writes_certain_to_commit(session));
     let node = server.node();
     let term_of = |id| term_of(world, id);
     let mut out = SpanBuilder::new(names, &term_of);
@@ -257,7 +257,7 @@ fn describe_outage(session: &Session, names: &Names) -> Option<Vec<TextSpan>> {
     } else {
         key!("said.no-writes-alone")
     };
-    out.push_for_member(key, leader.id());
+    out.push_tr_with_member(key, leader.id());
     let key = match certain {
         0 => return Some(out.spans),
         1 => key!("said.certain-unheard-one"),
@@ -269,7 +269,7 @@ fn describe_outage(session: &Session, names: &Names) -> Option<Vec<TextSpan>> {
 }
 
 /// Counts the writes in the leader's log that can no longer be lost, although no member knows that they are committed.
-fn count_certain_uncommitted(session: &Session) -> usize {
+fn count_writes_certain_to_commit(session: &Session) -> usize {
     let (world, summary) = (session.world(), session.summary());
     let known = world.members().map(Member::commit_index).max();
     let open = known.unwrap_or_default().next()..=summary.certain_index_at(session.position());
@@ -299,7 +299,7 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
         if next > leader.last_index() {
             let term = leader.term();
             out.push_tr(key!("said.leads"), &[member, ("term", Text(&term))]);
-            push_log_agreement(&mut out, world, leader);
+            push_logs_match_text(&mut out, world, leader);
             return out.spans;
         }
         let copies = replica_count(leader, next);
@@ -321,7 +321,7 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
         out.push_tr(key, &[("n", Text(&missing))]);
         return out.spans;
     }
-    if let Some(candidate) = latest_candidate(world) {
+    if let Some(candidate) = highest_term_candidate(world) {
         let ballots = candidate.ballots();
         let quorum = majority(ballots.len());
         let granted = ballots
@@ -341,7 +341,7 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
         return out.spans;
     }
     match next_election_timeout(world) {
-        Some((.., id)) => out.push_for_member(key!("said.next-timer"), id),
+        Some((.., id)) => out.push_tr_with_member(key!("said.next-timer"), id),
         None => out.push_tr(key!("said.all-crashed"), &[]),
     }
     out.spans
@@ -350,7 +350,7 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
 /// Appends a sentence that says whether all logs match the leader's. By Log Matching (Raft paper §5.3), comparing the
 /// last entry is enough. The user can break that property by disabling a Raft rule, so the entry's content is compared
 /// as well as its term.
-fn push_log_agreement(out: &mut SpanBuilder, world: &World, leader: &Node) {
+fn push_logs_match_text(out: &mut SpanBuilder, world: &World, leader: &Node) {
     let last = leader.last_index();
     let members = leader.conf().members();
     let has = |member: &Member| match (log_entry(member, last), leader.entry(last)) {

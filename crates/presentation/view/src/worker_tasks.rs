@@ -6,7 +6,7 @@ use super::what_if::WhatIf;
 use quorum_script::{Runner, Script};
 
 /// Encodes one shard of a randomized search for safety violations as a worker task.
-pub fn shard(shard: &SearchShard) -> String {
+pub fn search_shard_task(shard: &SearchShard) -> String {
     format!("hunt {}", shard.to_json())
 }
 
@@ -43,5 +43,5 @@ pub fn run_task(text: &str, emit: &mut dyn FnMut(String)) {
 quorum_base::deprecated_aliases! {
     "comparison_task" => pub fn compare(part: &str) -> String { comparison_task(part) }
     "run_task" => pub fn work(text: &str, emit: &mut dyn FnMut(String)) { run_task(text, emit) }
-    "shard" => pub fn hunt(hunt: &crate::search::SearchShard) -> String { shard(hunt) }
+    "search_shard_task" => pub fn hunt(hunt: &crate::search::SearchShard) -> String { search_shard_task(hunt) }
 }

@@ -5,7 +5,7 @@ use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
-use quorum_view::commands::{Command, CommandTarget, Direction, action, commands};
+use quorum_view::commands::{Command, CommandTarget, Direction, build_action, command_views};
 use quorum_view::kubernetes::{controller_wait_us, kubernetes_view, start_demo};
 use quorum_view::request_form::ResponseList;
 use quorum_view::settings::Preset;
@@ -38,8 +38,11 @@ fn three_member_demo() -> Session {
 /// Presses the first action button of a member or worker node, asserting that it is `command`.
 fn press_button(session: &mut Session, target: CommandTarget, command: Command) {
     let world = session.world();
-    assert_eq!(commands(world, target, Direction::Both)[0].command, command);
-    let action = action(world, target, Direction::Both, command, &[]);
+    assert_eq!(
+        command_views(world, target, Direction::Both)[0].command,
+        command
+    );
+    let action = build_action(world, target, Direction::Both, command, &[]);
     session.act(action).unwrap();
 }
 
@@ -69,7 +72,7 @@ const WORKER3: CommandTarget = CommandTarget::Client(ClientId::worker(3));
 #[test]
 fn demo_starts_with_every_preset_and_survives_election() {
     for preset in Preset::ALL {
-        let mut session = demo_session(preset.with_members(5));
+        let mut session = demo_session(preset.options_with_members(5));
         let status = session.world().kubernetes_status().unwrap();
         assert_eq!(status.serving_pods(), 6, "{preset:?}");
         let member = session.world().leader().unwrap().id();
@@ -219,7 +222,12 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
     let clients = client_views(&session);
     assert_eq!(clients.len(), 1);
     assert_eq!(clients[0].last.as_ref().unwrap().command, "put name joe");
-    assert_eq!(ResponseList::latest(session.operations()).iter().len(), 1);
+    assert_eq!(
+        ResponseList::from_recent_operations(session.operations())
+            .iter()
+            .len(),
+        1
+    );
     let has_marks =
         |session: &Session| timeline(session, Window::whole(session.now()), 800).has_marks;
     assert!(!has_marks(&session));

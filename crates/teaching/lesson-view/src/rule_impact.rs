@@ -6,7 +6,7 @@ use quorum_lessons::Guide;
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_view::inspector::checks::{ViolatedProperty, last_write_before, violated_properties};
-use quorum_view::inspector::operations::share_keys;
+use quorum_view::inspector::operations::have_common_key;
 use quorum_view::{OutcomeView, client_name, operation_view};
 use quorum_words::tr;
 
@@ -67,7 +67,9 @@ fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     let id = culprit.id;
     let since = last_write_before(session, id);
     let matters = |other: &&Operation| {
-        has_response(other) && Some(other.id) >= since && share_keys(&other.call, &culprit.call)
+        has_response(other)
+            && Some(other.id) >= since
+            && have_common_key(&other.call, &culprit.call)
     };
     let related: Vec<&Operation> = session.operations().iter().filter(matters).collect();
     // Flag the reads that expose the violation. An acknowledged write is flagged only if no read follows it.

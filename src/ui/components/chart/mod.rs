@@ -13,7 +13,7 @@ use crate::sim::SimTime;
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{Shared, memo};
 use crate::view::commands::CommandTarget;
-use crate::view::sequence::{Diagram, GUTTER, LaneView, Selectable};
+use crate::view::sequence::{Diagram, GUTTER_WIDTH, LaneView, Selectable};
 use crate::view::stage::geometry::Point;
 use crate::words::{Key, tr, tr_with};
 use svg::ChartSvgProps;
@@ -41,7 +41,7 @@ impl ChartScroll {
     pub fn new(viewport: &ChartViewport, rendered_at: SimTime) -> ChartScroll {
         ChartScroll {
             rendered_at,
-            px_per_us: viewport.plot().scale(),
+            px_per_us: viewport.plot().px_per_us(),
             follows_playhead: viewport.follows_playhead,
             // Until the first window of a run is full, the playhead moves instead of the content.
             is_scrolling: viewport.follows_playhead && viewport.window.from > 0,
@@ -153,7 +153,11 @@ fn tooltip_style(at: Point, plot: &NodeRef) -> String {
 
 /// Renders a lane's label. A member's label is a button that selects the member.
 fn view_lane_label(lane: &LaneView, focus_on_select: bool) -> Html {
-    let style = format!("top:{}px;width:{}px", lane.y as i32, GUTTER as i32 - 6);
+    let style = format!(
+        "top:{}px;width:{}px",
+        lane.y as i32,
+        GUTTER_WIDTH as i32 - 6
+    );
     match lane.of {
         Some(Address::Member(id)) => html! {
             <button type="button" class="sq-name" style={format!("{style};{}", term_style(lane.term))}

@@ -3,7 +3,7 @@
 use super::ChartScroll;
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
-use crate::view::sequence::{Diagram, GUTTER, Geometry, Shape};
+use crate::view::sequence::{Diagram, GUTTER_WIDTH, Geometry, Shape};
 use crate::view::stage::geometry::format_coord;
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ impl Memo for ChartSvgProps {
         let (scale, scrolls) = (self.scroll.px_per_us, self.scroll.is_scrolling);
         html! {
             <svg width="100%" height="100%" aria-hidden="true">
-                <clipPath id={clip.clone()}><rect x={format_coord(GUTTER)} y="0" width="100%" height="100%" /></clipPath>
+                <clipPath id={clip.clone()}><rect x={format_coord(GUTTER_WIDTH)} y="0" width="100%" height="100%" /></clipPath>
                 <g clip-path={format!("url(#{clip})")}>
                     {animate(content, if scrolls { -scale } else { 0.0 })}
                     {animate(playhead, if scrolls { 0.0 } else { scale })}

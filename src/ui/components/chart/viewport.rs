@@ -2,7 +2,7 @@
 
 use super::{DRAG_THRESHOLD_PX, Gesture, HIT_RADIUS_PX};
 use crate::sim::SimTime;
-use crate::view::sequence::{Diagram, GUTTER, Plot, TimeWindow};
+use crate::view::sequence::{Diagram, GUTTER_WIDTH, Plot, TimeWindow};
 use crate::view::stage::geometry::Point;
 
 /// A chart's visible time range, size and pointer state.
@@ -70,7 +70,7 @@ impl ChartViewport {
     /// Pans to keep `now` visible, if `follows_playhead` is set.
     pub fn follow_playhead(&mut self, now: SimTime) {
         if self.follows_playhead {
-            self.window = self.window.following(now);
+            self.window = self.window.following_playhead(now);
         }
     }
 
@@ -117,7 +117,7 @@ impl ChartViewport {
                 let plot = self.plot();
                 let x = plot.x(now);
                 let middle = self.size.0 / 2.0;
-                let anchor = if x == plot.x_within(now) { x } else { middle };
+                let anchor = if x == plot.clamped_x(now) { x } else { middle };
                 return self.zoom(thousandths, self.zoom_anchor(Point::new(anchor, 0.0), now));
             }
             Gesture::Pan(thousandths) => return self.pan(f64::from(thousandths) / 1_000.0, end),
@@ -164,13 +164,13 @@ impl ChartViewport {
         self.click_start = None;
         let before = self.pointers.clone();
         self.pointers[pointer].1 = at;
-        let plot_width = (self.size.0 - GUTTER).max(1.0);
+        let plot_width = (self.size.0 - GUTTER_WIDTH).max(1.0);
         match (&before[..], &self.pointers[..]) {
             ([(_, from)], _) => self.pan((from.x - at.x) / plot_width, end),
             ([(_, a), (_, b)], [(_, c), (_, d)]) => {
                 let gap = |a: &Point, b: &Point| (a.x - b.x).abs().max(1.0);
                 let thousandths = (gap(a, b) / gap(c, d) * 1_000.0) as u64;
-                let middle = c.towards(*d, 0.5);
+                let middle = c.lerp(*d, 0.5);
                 self.follows_playhead = false;
                 self.zoom(thousandths, self.zoom_anchor(middle, now))
             }

@@ -114,7 +114,12 @@ fn renaming_a_member_affects_the_incident_but_not_the_run() {
     let mut page = page_with_incident();
     let before = playhead(&page);
     page.send(incident::Message::RenameMember(0, "blue".to_owned()));
-    let names = |page: &Page| page.player.frame.names.members(&[NodeId(1), NodeId(2)]);
+    let names = |page: &Page| {
+        page.player
+            .frame
+            .names
+            .comma_separated(&[NodeId(1), NodeId(2)])
+    };
     assert_eq!(names(&page), "blue, infra2");
     assert_eq!(page.player.frame.members[0].name, "blue");
     assert_eq!(playhead(&page), before);

@@ -6,7 +6,7 @@ use crate::cluster::Action;
 use crate::ui::player::{Chunk, Wait};
 use crate::ui::tools::playground::Message as Play;
 use crate::ui::tools::share;
-use crate::view::playground::CLIENTS;
+use crate::view::playground::CLIENT_IDS;
 
 const FRAME_US: u64 = 20_000;
 const STATUS_LINE: &str = "[data-testid=status]";
@@ -261,7 +261,7 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
 fn markup_in_a_value_stays_text() {
     let mut visit = Harness::new();
     let value = "<i>**[x]**=1";
-    visit.send(Play::SetValue(CLIENTS[1], value.to_owned()));
+    visit.send(Play::SetValue(CLIENT_IDS[1], value.to_owned()));
     visit.click("write-b");
     visit.wait_for(STATUS_LINE, "it is committed");
     assert_eq!(visit.dom.text("[data-testid=status] code"), value);
@@ -275,7 +275,7 @@ fn markup_in_a_value_stays_text() {
 fn fifty_quick_writes_all_commit() {
     let mut visit = Harness::new();
     for _ in 0..50 {
-        visit.page.send(Play::Write(CLIENTS[0]));
+        visit.page.send(Play::Write(CLIENT_IDS[0]));
         visit.page.elapse(100_000);
     }
     visit.page.elapse(1_000_000);
@@ -363,8 +363,8 @@ fn playground_needs_no_other_chunk_and_respects_url_parameters() {
 #[test]
 fn automatic_playback_continues_from_between_two_events_of_one_moment() {
     let mut page = Page::new_playground(false, true);
-    page.send(Play::Write(CLIENTS[0]));
-    page.send(Play::Write(CLIENTS[1]));
+    page.send(Play::Write(CLIENT_IDS[0]));
+    page.send(Play::Write(CLIENT_IDS[1]));
     let now = page.player.session.now();
     page.player.session.undo();
     let polls = std::cell::Cell::new(0);

@@ -5,8 +5,8 @@ use crate::ui::components::{customer_icon, pod_icon};
 use crate::ui::prerender::content::{
     ClientOutcome, ClusterState, FaqMember, FaqQuestion, FaqRole, MemberFault, SceneEvent,
 };
-use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, format_coord, ring_angle, translate};
+use crate::view::stage::partition_lines::polyline;
 use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ fn ring_layout(count: usize) -> (f64, Vec<Point>) {
         _ => 32.0,
     };
     let unit: Vec<Point> = (0..count)
-        .map(|i| Point::at_angle(ring_angle(i, count)))
+        .map(|i| Point::on_unit_circle(ring_angle(i, count)))
         .collect();
     let widest = unit.iter().fold(0.1, |widest, at| at.x.max(widest));
     let lowest = unit.iter().fold(0.0, |lowest, at| at.y.max(lowest));
@@ -58,7 +58,7 @@ pub(super) fn centroid(points: &[Point]) -> Point {
 
 /// Returns the point `distance` units from `from` in the direction of `to`.
 pub(super) fn step_towards(from: Point, to: Point, distance: f64) -> Point {
-    from.towards(to, distance / from.distance(to).max(1.0))
+    from.lerp(to, distance / from.distance(to).max(1.0))
 }
 
 /// The fixed positions of all members that appear in an FAQ animation.

@@ -3,8 +3,8 @@
 use super::diagram::{centroid, step_towards};
 use crate::raft::quorum::majority;
 use crate::ui::prerender::content::{ClusterState, FaqRole};
-use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, format_coord};
+use crate::view::stage::partition_lines::polyline;
 use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::cluster::{Action, Certificates, DataChange, WorldOptions, default_pee
 use crate::raft::NodeId;
 use crate::timeline::Session;
 use crate::ui::player::{Permission, Permissions, Player, Tool};
-use crate::view::inspector::checks::checks;
+use crate::view::inspector::checks::checks_view;
 use crate::view::settings::set_up_by_kubeadm;
 
 /// A simulation run with its console.
@@ -608,7 +608,7 @@ fn violations_after_a_restore_name_the_restore_as_the_cause() {
     page.run_line("etcdctl get a");
     page.play_secs(1);
     page.assert_output_ends_with("a\n1\n");
-    let checks = checks(&page.player.session);
+    let checks = checks_view(&page.player.session);
     assert!(checks.violated > 0);
     for found in checks.rows.iter().flat_map(|row| &row.violations) {
         let claim = &found.last().unwrap().claim;

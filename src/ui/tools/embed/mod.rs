@@ -8,7 +8,7 @@ mod tests;
 
 use crate::ui::player::{Effect, Permission, Player, Tool, ViewId};
 use crate::view::embed::{
-    EmbedContent, EmbedFormat, Embedding, POSTER_FILE_NAME, ShareableLesson, poster_svg,
+    EmbedContent, EmbedFormat, EmbedOptions, POSTER_FILE_NAME, ShareableLesson, poster_svg,
     role_letters,
 };
 use crate::view::frame;
@@ -149,8 +149,8 @@ impl State {
         self.lesson.as_ref().filter(|_| !self.embeds_run)
     }
 
-    /// Builds the `Embedding` from the dialog's options, or returns the message that says why embedding is impossible.
-    fn embedding(&self) -> Result<Embedding, String> {
+    /// Builds the `EmbedOptions` from the dialog's options, or returns the message that says why embedding is impossible.
+    fn embedding(&self) -> Result<EmbedOptions, String> {
         let (subject, title) = match (self.embedded_lesson(), &self.link) {
             (Some(lesson), _) => {
                 let step = self.start_step.trim().parse().unwrap_or(1).max(1);
@@ -197,7 +197,7 @@ impl State {
             parameters.push(("poster", self.poster_code.clone()));
         }
         let height = self.height.trim().parse();
-        Ok(Embedding {
+        Ok(EmbedOptions {
             subject,
             title,
             parameters,

@@ -7,7 +7,7 @@ use crate::ui::components::{
     Dialog, button, close_button, copy_status_text, input_value, on_input, segment_button,
 };
 use crate::ui::player::{Navigation, Permission, ViewId, dispatcher};
-use crate::view::embed::{EmbedFormat, Embedding, ShareableLesson};
+use crate::view::embed::{EmbedFormat, EmbedOptions, ShareableLesson};
 use crate::words::{Language, key, tr};
 use yew::prelude::*;
 
@@ -121,7 +121,7 @@ impl State {
         }
     }
 
-    fn view_snippet(&self, embedding: &Embedding, home: &str) -> Html {
+    fn view_snippet(&self, embedding: &EmbedOptions, home: &str) -> Html {
         let formats = [
             (EmbedFormat::Frame, "HTML"),
             (EmbedFormat::Element, "<quorum-cluster>"),
@@ -180,7 +180,7 @@ impl State {
 }
 
 /// Renders a live preview of the embed in an iframe, scaled down to fit the dialog.
-fn view_preview(embedding: &Embedding, home: &str) -> Html {
+fn view_preview(embedding: &EmbedOptions, home: &str) -> Html {
     let width = if embedding.width == 0 {
         800
     } else {

@@ -126,7 +126,7 @@ pub enum ImageSource {
 /// Renders the share panel's buttons for saving an image, opening the storyboard and printing.
 pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
     let has_image = source != ImageSource::Unavailable;
-    let name = format!("quorum-{}", names::seconds(player.session.now()));
+    let name = format!("quorum-{}", names::format_seconds(player.session.now()));
     let title = player.status_line_text();
     let save = move |extension: &str| {
         let svg = match &source {

@@ -22,7 +22,7 @@ pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
     let captions: Vec<(String, String)> = { state.panels.iter() }
         .map(|panel| (panel.player.frame.time.to_string(), panel.caption.clone()))
         .collect();
-    let [from, to] = [state.range.from, state.range.to].map(names::seconds);
+    let [from, to] = [state.range.from, state.range.to].map(names::format_seconds);
     let save = move |extension: &str| {
         let drawings = capture_svgs(".page .strip .still", EXCLUDED_SELECTOR);
         let pairs = drawings.into_iter().zip(captions.clone());

@@ -91,7 +91,7 @@ fn view_evidence(name: &'static str, evidence: &EvidenceView, now: Position) -> 
         <li aria-current={is_current.then_some("step")}>
             <span><b>{name}</b>{" "}{claim}</span>
             <button type="button" class="moment" onclick={on_click(Navigation::Seek(at))}
-                aria-label={tr!("why.page.go", time = at.time)}>{names::seconds(at.time)}</button>
+                aria-label={tr!("why.page.go", time = at.time)}>{names::format_seconds(at.time)}</button>
         </li>
     }
 }

@@ -18,7 +18,7 @@ pub fn view_form(player: &Player) -> Html {
 impl Memo for Shared<Selection> {
     fn view(&self) -> Html {
         let selection: &Selection = self;
-        let sections = Section::FORM.map(|section| view_section(section, selection));
+        let sections = Section::SHOWN_IN_FORM.map(|section| view_section(section, selection));
         let lasts = labeled_number_input(
             "lasts".to_owned(),
             DURATION_SPEC.name,

@@ -13,7 +13,7 @@ pub fn view_faults(frame: &SharedFrame) -> Html {
     }
     let items = frame.faults.iter().map(|fault| {
         let key = if fault.planned { key!("faults.planned") } else { key!("faults.until") };
-        let when = tr_with(key, &[("time", &names::seconds(fault.at))]);
+        let when = tr_with(key, &[("time", &names::format_seconds(fault.at))]);
         html! { <li>{view_spans(&fault.sentence, &frame.names)}{" "}<span class="faint">{when}</span></li> }
     });
     html! {

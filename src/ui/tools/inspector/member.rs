@@ -43,7 +43,7 @@ impl State {
         let role = match member.role {
             // The note says whether the member crashed, was removed, or failed to start.
             RoleView::Crashed => member.note.to_string(),
-            role => names::role(role, member.term),
+            role => names::role_and_term_text(role, member.term),
         };
         html! {
             <>
@@ -165,7 +165,7 @@ fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> 
                     {row(term_button(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
                 }
                 if let Some(progress) = member.progress {
-                    {row(term_button(key!("word.progress"), tr!("log.progress")), "progress", names::format_progress(progress))}
+                    {row(term_button(key!("word.progress"), tr!("log.progress")), "progress", names::format_match_and_next(progress))}
                 }
                 if !remarks.is_empty() {
                     {row(name(tr!("command.machine")), "machine", remarks.join(", "))}

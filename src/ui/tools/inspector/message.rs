@@ -5,7 +5,7 @@ use crate::cluster::LossReason;
 use crate::ui::components::{button, error_alert, term_style, view_action_bar};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::why::Topic;
-use crate::view::{MessageState, names::seconds};
+use crate::view::{MessageState, names::format_seconds};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub fn view(player: &Player) -> Html {
         <div class="sect" data-testid="message" style={message.term.map_or("", term_style)}>
             <p><b class="title name">{message.label.clone()}</b>{" "}<span class="dim">{message.kind}</span></p>
             <p>{format!("{} → {}", names.address_name(message.from), names.address_name(message.to))}{", "}
-                {tr!("message.sent", time = seconds(message.sent))}</p>
+                {tr!("message.sent", time = format_seconds(message.sent))}</p>
             <p data-testid="message-state" class={if lost { "error" } else { "dim" }}>{describe_delivery(message.state)}</p>
             {view_action_bar(&player.selection, names, ViewId::Selected)}
             {button("btn", tr!("why.page.ask"), why)}
@@ -50,5 +50,5 @@ fn describe_delivery(state: MessageState) -> String {
         MessageState::Lost(_, LossReason::Dropped) => tr!("message.reason-dropped"),
         _ => "",
     };
-    tr_with(key, &[("time", &seconds(at)), ("reason", &reason)])
+    tr_with(key, &[("time", &format_seconds(at)), ("reason", &reason)])
 }

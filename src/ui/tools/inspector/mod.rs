@@ -31,7 +31,7 @@ use crate::ui::components::{sheet_header, target_name};
 use crate::ui::player::{Effect, Navigation, Player, RefreshPriority, Tool, ViewId, impl_dispatch};
 use crate::view::cluster_export;
 use crate::view::commands::{self, Command, CommandTarget, Parameter};
-use crate::view::inspector::checks::{ChecksView, checks};
+use crate::view::inspector::checks::{ChecksView, checks_view};
 use crate::words::tr;
 use tabs::Tabs;
 use yew::prelude::*;
@@ -138,7 +138,7 @@ impl Tool for State {
         } else {
             self.operations.hide()
         }
-        self.checks = shows(ViewId::Checks).then(|| checks(&player.session));
+        self.checks = shows(ViewId::Checks).then(|| checks_view(&player.session));
     }
 
     fn reset(&mut self) {
@@ -191,10 +191,11 @@ fn restore_default(command: Command, player: &mut Player) {
     let world = player.session.world();
     let (target, direction) = (player.selection.target, player.selection.direction);
     // A temporary fault may have ended since the button was rendered.
-    let Some(defaults) = commands::reset_values(world, target, direction, command) else {
+    let Some(defaults) = commands::initial_values_if_changed(world, target, direction, command)
+    else {
         return;
     };
-    let action = commands::action(world, target, direction, command, &defaults);
+    let action = commands::build_action(world, target, direction, command, &defaults);
     player.try_action(action, ViewId::Selected);
 }
 

@@ -37,7 +37,7 @@ impl Memo for RecentEventsProps {
             // The key lets Yew reuse each row's element when newer events are appended.
             html! {
                 <li key={event.number} class={if event.major { "major" } else { "faint" }}>
-                    <span class="mono">{names::seconds(event.time)}</span>
+                    <span class="mono">{names::format_seconds(event.time)}</span>
                     <span>{view_spans(&event.sentence, &self.names)}</span>
                 </li>
             }

@@ -7,7 +7,7 @@ use crate::view::Names;
 use crate::view::topology::{
     FailureDomain, LatencyRange, LatencyTable, Region, RegionLatency, WritePhase, Zone,
     are_region_delays_reset, estimate_latencies, failure_domains, last_write_latency_us,
-    restore_delay_actions, write_actions,
+    restore_delay_actions, write_from_region_actions,
 };
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
@@ -47,7 +47,7 @@ impl State {
                 row.map_or_else(Vec::new, |row| {
                     // Later requests from the write form use the same endpoint.
                     player.pin_endpoint(row.through);
-                    write_actions(&player.session, &row)
+                    write_from_region_actions(&player.session, &row)
                 })
             }
             Message::RestoreLatencies => restore_delay_actions(&player.session),
@@ -104,7 +104,7 @@ impl State {
             };
         };
         let rows = rows.iter().map(|row| {
-            let name = tr(row.region.name());
+            let name = tr(row.region.name_key());
             let is_selected = row.region == selected.region;
             html! {
                 <tr data-from={row.region.slug()} aria-current={is_selected.then_some("true")}>
@@ -117,7 +117,7 @@ impl State {
             }
         });
         let names = &player.panel_frame.names;
-        let (leader, region) = (names.member(table.leader), tr(table.at.region.name()));
+        let (leader, region) = (names.member(table.leader), tr(table.at.region.name_key()));
         html! {
             <div class="sect prices" data-testid="costs">
                 <h2>{tr!("places.costs")}</h2>
@@ -167,7 +167,7 @@ fn view_area(area: &FailureDomain, names: &Names) -> Html {
     html! {
         <li data-area={name.clone()} data-cut={area.is_cut.to_string()} data-zone={area.zone.is_some().to_string()}
             data-stands={area.has_quorum_outside().to_string()}>
-            <span><b>{name.clone()}</b>{" "}{names.members(&area.members)}<br />
+            <span><b>{name.clone()}</b>{" "}{names.comma_separated(&area.members)}<br />
                 <span class="faint">{without}</span></span>
             <button type="button" class="btn" aria-label={tr_with(title, &[("place", &name)])}
                 onclick={on_click(message)}>{tr(text)}</button>
@@ -178,7 +178,7 @@ fn view_area(area: &FailureDomain, names: &Names) -> Html {
 /// Renders the estimated latency of a write from one region, split into phases. `measured` is the latency of the last
 /// actual write, in microseconds.
 fn view_write_breakdown(row: &RegionLatency, measured: Option<u64>, names: &Names) -> Html {
-    let region = tr(row.region.name());
+    let region = tr(row.region.name_key());
     let member = names.member(row.through);
     let legs = row.legs.iter().map(|(leg, time)| {
         let key = match leg {
@@ -206,7 +206,7 @@ fn view_write_breakdown(row: &RegionLatency, measured: Option<u64>, names: &Name
 
 /// Returns the name of a region (`Frankfurt`) or zone (`Frankfurt a`).
 fn area_name(region: Region, zone: Option<Zone>) -> String {
-    let name = tr(region.name());
+    let name = tr(region.name_key());
     match zone {
         Some(zone) => format!("{name} {}", zone.letter()),
         None => name.to_owned(),
@@ -242,7 +242,7 @@ mod tests {
     fn three_zone_player() -> Player {
         let mut session = Session::new(WorldOptions::default(), 7).unwrap();
         let plan = Placement::from_arrangement(Arrangement::ThreeZones, 5);
-        plan.set_up(&mut session).unwrap();
+        plan.apply_to_session(&mut session).unwrap();
         session.advance(2_000_000);
         let mut player = Player::new(session);
         player.playback.is_playing = false;

@@ -67,7 +67,7 @@ pub fn view_diagram(state: &State) -> Html {
 /// Returns a member's position, with both coordinates from -1 to 1. The members lie on a square instead of a circle,
 /// which leaves more space for the message in the center.
 fn member_position(member: usize, count: usize) -> Point {
-    let at = Point::at_angle(ring_angle(member, count));
+    let at = Point::on_unit_circle(ring_angle(member, count));
     let edge = at.x.abs().max(at.y.abs());
     Point::new(at.x / edge, at.y / edge)
 }
@@ -91,7 +91,7 @@ fn view_self(known: &Knowledge, me: &Peer) -> Html {
     html! {
         <>
             <svg viewBox="-50 -50 100 100" style={term_style(known.term)} role="img"
-                aria-label={format!("{}, {}", me.name, names::role(known.role, known.term))}>
+                aria-label={format!("{}, {}", me.name, names::role_and_term_text(known.role, known.term))}>
                 <circle class="spoken-ring" r="47" />
                 <g class="member" data-role={role}>
                     if let Some(running) = known.timer { {election_timer_arc(running, TIMER_RADIUS, 1.0)} }

@@ -16,7 +16,7 @@ use crate::sim::SimTime;
 use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::view::knowledge::{
-    Knowledge, MessageHistory, knowledge, seek_member_event, vote_position,
+    Knowledge, MessageHistory, knowledge, seek_member_event, vote_timeline_position,
 };
 
 /// The cluster size from which there is no longer enough space to show every member's name.
@@ -53,7 +53,8 @@ impl Tool for State {
                 player.seek(player.session.position());
             }
             Message::SeekToVote => {
-                if let Some(vote) = vote_position(&player.session, player.selected_member) {
+                if let Some(vote) = vote_timeline_position(&player.session, player.selected_member)
+                {
                     player.seek(vote);
                 }
             }

@@ -3,7 +3,7 @@
 use super::{Message, State};
 use crate::lessons::StepPhase;
 use crate::ui::components::{on_click, term_style};
-use crate::view::names::duration;
+use crate::view::names::format_duration;
 use crate::view::timeline::leaderless_text;
 use crate::words::tr;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub fn view_timeline(state: &State) -> Html {
             None => tr!("time.vacant").to_owned(),
         };
         // If the label doesn't fit, the style sheet shows only the duration.
-        let time = bar.vacant_us.map(duration);
+        let time = bar.vacant_us.map(format_duration);
         html! { <i class="open" style={style}><span>{text}</span><span class="brief" aria-hidden="true">{time}</span></i> }
     });
     let steps = timeline.steps.iter().enumerate().map(|(step, at)| {

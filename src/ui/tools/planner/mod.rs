@@ -8,8 +8,8 @@ use crate::ui::components::{button, on_click, on_input, segment_button};
 use crate::ui::player::{Effect, Player, Tool};
 use crate::view::planner::{
     DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, Split,
-    availability_percent, cluster_with_lost_zone, fault_tolerance, nines, split_cluster, splits,
-    yearly_downtime,
+    availability_percent, cluster_with_lost_zone, fault_tolerance, nines, partitioned_cluster,
+    splits, yearly_downtime,
 };
 use crate::view::topology::Zone;
 use crate::words::{Key, key, tr};
@@ -62,7 +62,7 @@ impl Tool for State {
                     [all] => tr!("planner.started", n = all),
                     _ => tr!("planner.tried", shape = format_sides(&sides, " | ")),
                 };
-                open_session(split_cluster(&sides).ok(), status, player);
+                open_session(partitioned_cluster(&sides).ok(), status, player);
             }
             Message::SetZones(zones) => self.zones = zones.clamp(1, MAX_ZONES),
             Message::SimulateZoneLoss(zone) => {

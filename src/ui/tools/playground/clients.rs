@@ -6,7 +6,7 @@ use crate::ui::components::{on_click, on_input, selected_index, tone_name};
 use crate::ui::player::{Permission, Player, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::RoleView;
-use crate::view::playground::{CLIENTS, ClientCard, TourButton};
+use crate::view::playground::{CLIENT_IDS, ClientCard, TourButton};
 use crate::view::replication::truncate;
 use crate::words::tr;
 use yew::prelude::*;
@@ -38,7 +38,7 @@ impl Memo for ClientCardProps {
     fn view(&self) -> Html {
         let (card, id, letter) = (&self.card, self.card.id, self.card.letter());
         let name = tr!("playground.client", client = letter);
-        let (corner, button_id) = if id == CLIENTS[0] {
+        let (corner, button_id) = if id == CLIENT_IDS[0] {
             ("first", "write-a")
         } else {
             ("second", "write-b")

@@ -5,7 +5,7 @@ use crate::raft::quorum::majority;
 use crate::sim::SimTime;
 use crate::ui::components::{input_value, on_click, selected_index, term_button, term_style};
 use crate::ui::player::{Permission, Player, Speed, dispatcher};
-use crate::view::names::duration;
+use crate::view::names::format_duration;
 use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourButton, TrackSegment};
 use crate::view::stage::geometry::format_coord;
 use crate::words::{key, tr};
@@ -100,12 +100,12 @@ fn render_rewind_slider(state: &State, player: &Player) -> Html {
     });
     let render_segment = |segment: &TrackSegment| {
         html! {
-            <rect x={format!("{}%", format_coord(segment.start))} width={format!("{}%", format_coord(segment.length))} height="100%"
+            <rect x={format!("{}%", format_coord(segment.start_percent))} width={format!("{}%", format_coord(segment.length_percent))} height="100%"
                 class={if segment.term.is_some() { "led" } else { "outage" }} style={segment.term.map(term_style)} />
         }
     };
     let now = player.session.now();
-    let clock = duration(now.0);
+    let clock = format_duration(now.0);
     html! {
         <>
             <label class="pg-rewind">

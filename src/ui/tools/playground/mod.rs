@@ -20,8 +20,8 @@ use crate::timeline::{BranchId, Session};
 use crate::ui::player::{Chunk, Effect, Player, RefreshPriority, Speed, Tool, ViewId, Wait};
 use crate::ui::scheduler::Shared;
 use crate::view::playground::{
-    self, CLIENTS, CLUSTER_SIZES, ClientCard, ClientSettings, CrashButton, KEY, Prompt,
-    RewindTrack, TOUR_MEMBERS, Tour, TourButton, WriteTracker, WriteView,
+    self, CLIENT_IDS, CLUSTER_SIZES, ClientCard, ClientSettings, CrashButton, KEY, Prompt,
+    RewindTrack, TOUR_CLUSTER_SIZE, Tour, TourButton, WriteTracker, WriteView,
 };
 use crate::words::tr;
 use status::StatusLine;
@@ -82,7 +82,7 @@ pub struct State {
 impl Default for State {
     fn default() -> State {
         State {
-            clients: ClientSettings::new(TOUR_MEMBERS),
+            clients: ClientSettings::new(TOUR_CLUSTER_SIZE),
             tour: None,
             has_finished_tour: false,
             outcomes: Default::default(),
@@ -127,7 +127,9 @@ impl Tool for State {
         }
         self.clients.fail_over(session.world());
         let (clients, writes) = (&self.clients, &self.writes[..]);
-        self.client_cards = CLIENTS.map(|client| clients.card(client, writes)).to_vec();
+        self.client_cards = CLIENT_IDS
+            .map(|client| clients.card(client, writes))
+            .to_vec();
         let status = playground::status_line(session, replication, writes, clients);
         self.status.set_latest(status, !player.playback.is_playing);
         self.tour_prompt = self.tour.as_mut().map(|tour| {
@@ -220,7 +222,7 @@ impl State {
         let members = player.session.options().members;
         match message {
             Message::SetValue(client, text) => self.clients.set_value(client, text),
-            Message::SetEndpoint(client, member) => self.clients.connect(client, member),
+            Message::SetEndpoint(client, member) => self.clients.set_endpoint(client, member),
             Message::Reset => {
                 let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
                 self.restart_cluster(members, with_tour, player);
@@ -233,7 +235,7 @@ impl State {
                 self.restart_cluster(members, false, player);
             }
             Message::RestartTour => {
-                self.restart_cluster(TOUR_MEMBERS, true, player);
+                self.restart_cluster(TOUR_CLUSTER_SIZE, true, player);
                 player.emit(Effect::Focus("[data-press=write-a]"));
             }
             Message::PlayOrPause => player.toggle_playback(),

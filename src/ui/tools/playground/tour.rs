@@ -4,14 +4,14 @@ use super::status::render_markup;
 use super::{Message, State};
 use crate::ui::components::button;
 use crate::ui::player::Player;
-use crate::view::playground::TOUR_STEPS;
+use crate::view::playground::TOUR_STEP_COUNT;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the button that starts the tour, unless the tour is in progress.
 pub fn render_restart_tour_button(state: &State) -> Html {
     html! {
-        if state.tour_prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEPS) {
+        if state.tour_prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEP_COUNT) {
             <div class="pg-tour-again">{button("btn ghost", tr!("tour.again"), Message::RestartTour)}</div>
         }
     }
@@ -22,10 +22,10 @@ pub fn render_tour(state: &State, player: &Player) -> Html {
     let Some(prompt) = &state.tour_prompt else {
         return Html::default();
     };
-    let current = TOUR_STEPS.min(prompt.step + 1);
-    let progress = tr!("tour.progress", n = current, total = TOUR_STEPS);
-    let steps =
-        (0..TOUR_STEPS).map(|step| html! { <i data-done={(step < prompt.step).to_string()}></i> });
+    let current = TOUR_STEP_COUNT.min(prompt.step + 1);
+    let progress = tr!("tour.progress", n = current, total = TOUR_STEP_COUNT);
+    let steps = (0..TOUR_STEP_COUNT)
+        .map(|step| html! { <i data-done={(step < prompt.step).to_string()}></i> });
     html! {
         <section class="pg-tour" aria-label={tr!("tour.title")} data-step={prompt.step.to_string()}>
             <h2>{tr!("tour.title")}</h2>

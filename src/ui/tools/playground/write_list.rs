@@ -37,7 +37,11 @@ impl Memo for WriteRowProps {
     fn view(&self) -> Html {
         let write = &self.write;
         let via = self.names.member(write.via);
-        let source = tr!("writes.source", client = write.letter(), member = via);
+        let source = tr!(
+            "writes.source",
+            client = write.client_letter(),
+            member = via
+        );
         html! {
             <li>
                 <button type="button" class="pg-write" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}

@@ -72,7 +72,7 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         let operations = player.session.operations();
         if !self.responses.is_up_to_date(operations) {
-            self.responses = Shared::new(ResponseList::latest(operations));
+            self.responses = Shared::new(ResponseList::from_recent_operations(operations));
         }
         let branch = Some((player.generation, player.session.current_branch()));
         if self.outcomes.0 != branch {

@@ -113,7 +113,7 @@ impl ResponseRowProps {
     /// Renders a write's replication progress, with a dot per voter.
     fn render_write_progress(&self, write: &WriteView) -> Html {
         // Without a term, the write's entry is in no log yet, or is too old for its replicas to be counted.
-        let has_dots = write.term.is_some() && write.voters <= MAX_VOTER_DOTS;
+        let has_dots = write.term.is_some() && write.voter_count <= MAX_VOTER_DOTS;
         html! {
             <div class="write-state" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}>
                 <b>{write.state_text()}</b>{" "}

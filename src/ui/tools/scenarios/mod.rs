@@ -8,7 +8,7 @@ use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
 use crate::ui::player::{Effect, Player, Tool};
 use crate::view::scenarios::{
-    ScriptProgress, ScriptTimeline, open, script_progress, script_timeline,
+    ScriptProgress, ScriptTimeline, load_recording, script_progress, script_timeline,
 };
 use crate::words::tr;
 use yew::Html;
@@ -140,7 +140,7 @@ impl State {
     }
 
     fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {
-        let session = match open(scenario) {
+        let session = match load_recording(scenario) {
             Ok((session, _)) => session,
             Err(error) => return player.emit(Effect::ShowOpenError(error)),
         };

@@ -5,7 +5,7 @@ use crate::script::Scenario;
 use crate::ui::browser::{scroll_to, site_root};
 use crate::ui::components::{button, on_click};
 use crate::view::lesson::faq_url;
-use crate::view::names::seconds;
+use crate::view::names::format_seconds;
 use crate::view::scenarios::{ScriptProgress, Step, listed_by_theme, translate_comment};
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -145,7 +145,7 @@ impl ActiveScenario {
             }
             false => ("▶", "now", tr!("scenario.line.now")),
         };
-        let moment = seconds(step.from.time);
+        let moment = format_seconds(step.from.time);
         html! {
             <li data-state={state} data-line={step.line.to_string()}>
                 <button type="button" class="script-line" aria-current={(state == "now").then_some("step")}

@@ -129,7 +129,7 @@ impl State {
     /// explains what happened to the write.
     fn open_counterexample(&self, player: &mut Player) {
         let Some(search) = &self.search else { return };
-        let Some(session) = search.session() else {
+        let Some(session) = search.replay_counterexample() else {
             return;
         };
         player.status = Some(tr!("search.watched").to_owned());
@@ -143,7 +143,9 @@ impl State {
     fn start(&mut self) {
         let query = self.form.query.clone();
         let search = Search::new(query.clone(), WorkerPool::default_size());
-        let tasks = search.shards().map(|shard| worker_tasks::shard(&shard));
+        let tasks = search
+            .shards()
+            .map(|shard| worker_tasks::search_shard_task(&shard));
         self.workers = WorkerPool::new(tasks.collect());
         match self.workers {
             Some(_) => (self.search, self.seconds_left) = (Some(Box::new(search)), None),

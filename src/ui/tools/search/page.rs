@@ -6,7 +6,7 @@ use crate::raft::rules::Rule;
 use crate::ui::browser::scroll_into_view;
 use crate::ui::components::{button, error_alert, on_click, on_input, selected_index};
 use crate::ui::player::dispatcher;
-use crate::view::names::seconds;
+use crate::view::names::format_seconds;
 use crate::view::rules;
 use crate::view::search::{
     CounterexampleView, MAX_RUNS, PRESET_CONDITIONS, SearchProgress, profile_name,
@@ -149,7 +149,7 @@ impl State {
 /// Renders the failing run that the search found: the failure, its actions, and a button that opens it.
 fn view_counterexample(found: &CounterexampleView) -> Html {
     let steps = found.steps.iter().map(|(time, text)| {
-        html! { <li><span class="mono faint">{seconds(*time)}</span>{" "}{text.clone()}</li> }
+        html! { <li><span class="mono faint">{format_seconds(*time)}</span>{" "}{text.clone()}</li> }
     });
     html! {
         <>

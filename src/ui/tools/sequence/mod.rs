@@ -155,7 +155,7 @@ impl State {
 
 /// Returns the effect that downloads the sequence diagram as an SVG file.
 fn save_svg_effect(state: &State, player: &Player) -> Effect {
-    let file = format!("quorum-{}.svg", names::seconds(player.session.now()));
+    let file = format!("quorum-{}.svg", names::format_seconds(player.session.now()));
     Effect::Download(file, export_svg(state, player))
 }
 

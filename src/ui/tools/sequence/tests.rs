@@ -120,7 +120,7 @@ fn keyboard_zooms_around_visible_playhead() {
 fn click_selects_message_and_keyboard_moves_selection() {
     let mut app = fixture();
     let line = app.state.diagram.as_ref().unwrap().spots[1].clone();
-    let middle = line.from.towards(line.to, 0.5);
+    let middle = line.from.lerp(line.to, 0.5);
     app.send(Gesture::PointerDown(1, middle));
     app.send(Gesture::PointerUp(1, middle));
     let selected = app.selected_message().expect("a message is selected");

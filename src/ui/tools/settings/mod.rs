@@ -253,10 +253,11 @@ impl State {
         if self.uses_kubeadm {
             set_up_by_kubeadm(&mut session).map_err(|error| error.wording())?;
         } else if let Some(plan) = &self.placement {
-            plan.set_up(&mut session).map_err(|error| match error {
-                PlacementError::RoundTrip(_, message) => message,
-                PlacementError::Action(error) => error.wording(),
-            })?;
+            plan.apply_to_session(&mut session)
+                .map_err(|error| match error {
+                    PlacementError::RoundTrip(_, message) => message,
+                    PlacementError::Action(error) => error.wording(),
+                })?;
         }
         if self.has_kubernetes_demo {
             kubernetes::start_demo(&mut session).map_err(|error| error.wording())?;
@@ -296,7 +297,7 @@ impl State {
     /// Returns the one-way latencies between members. Fails if a typed round-trip time is invalid.
     fn distances(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
         match &self.placement {
-            Some(plan) if !self.uses_kubeadm => plan.distances(options),
+            Some(plan) if !self.uses_kubeadm => plan.member_latencies(options),
             _ => Ok(Latencies::uniform(options)),
         }
     }

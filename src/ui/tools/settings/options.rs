@@ -74,7 +74,7 @@ fn view_rules(state: &State) -> Html {
                 <input type="checkbox" checked={on} data-rule={info.name} onclick={on_click(Message::ToggleRule(rule))} />
                 <span>
                     <code>{name}</code>
-                    {" "}{rules::description(rule)}{" "}<span class="faint">{rules::rule_source(rule)}</span>
+                    {" "}{rules::description(rule)}{" "}<span class="faint">{rules::rule_citation(rule)}</span>
                 </span>
             </label>
         }

@@ -11,7 +11,10 @@ use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view_arrangement_select(state: &State) -> Html {
-    let current = state.placement.as_ref().map(Placement::arrangement);
+    let current = state
+        .placement
+        .as_ref()
+        .map(Placement::matching_arrangement);
     let onchange = dispatcher().reform(|event: Event| {
         // The first option means no regions.
         let index = selected_index(&event).checked_sub(1);
@@ -38,7 +41,7 @@ pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(index, (id, location))| {
         let name = names::default_member_name(id);
-        let regions = Region::ALL.map(|region| (tr(region.name()), region == location.region));
+        let regions = Region::ALL.map(|region| (tr(region.name_key()), region == location.region));
         let zones = Zone::ALL.map(|zone| (zone.letter(), zone == location.zone));
         let region = move |chosen| {
             Message::ChangePlacement(PlacementChange::Region(index, Region::ALL[chosen]))
@@ -82,7 +85,7 @@ fn view_rtt_input(
     let change = move |text| Message::ChangePlacement(PlacementChange::RoundTrip(pair, text));
     html! {
         <div class="trip">
-            <label for={id.clone()}>{format!("{} – {}", tr(pair.0.name()), tr(pair.1.name()))}</label>
+            <label for={id.clone()}>{format!("{} – {}", tr(pair.0.name_key()), tr(pair.1.name_key()))}</label>
             {validated_input(id.clone(), "decimal", plan.rtt_text(pair), message.is_some(), change)}
             <span>{Unit::Millis.symbol()}</span>
             {error_alert(format!("{id}-error"), message)}

@@ -2,9 +2,9 @@
 
 use super::StageProps;
 use crate::raft::NodeId;
-use crate::view::stage::cut;
-use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout, fits_full_cards};
-use crate::view::stage::regions::{self, ConnectedCard, PartitionLayout};
+use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout, fits_full_client_cards};
+use crate::view::stage::partition_areas::{self, ClientRectAndEndpoint, PartitionLayout};
+use crate::view::stage::partition_lines;
 
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
@@ -36,7 +36,7 @@ impl PageKind {
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             PageKind::Lesson => return Vec::new(),
-            PageKind::Playground if fits_full_cards(size) => (14.0, [(188.0, 128.0); 2]),
+            PageKind::Playground if fits_full_client_cards(size) => (14.0, [(188.0, 128.0); 2]),
             PageKind::Playground => (8.0, [(112.0, 82.0); 2]),
             PageKind::Embed if size.0 < NARROW_WIDTH_PX => (4.0, [(0.0, 0.0), (108.0, 44.0)]),
             PageKind::Embed => (8.0, [(0.0, 0.0), (144.0, 50.0)]),
@@ -82,12 +82,12 @@ impl LayoutInputs {
     pub fn new(size: (f64, f64), zoom: f64, props: &StageProps) -> LayoutInputs {
         let frame = &props.frame;
         // If some links are cut one way only, just the fully isolated groups get a line.
-        let mut sides = cut::isolated_groups(&frame.groups, &frame.links);
+        let mut sides = partition_lines::isolated_groups(&frame.groups, &frame.links);
         sides.retain(|side| !side.is_empty());
         let members = frame.member_ids.iter();
         let rest = members.filter(|id| sides.iter().all(|side| !side.contains(id)));
         sides.insert(0, rest.copied().collect());
-        if !props.replication.sides.is_empty() {
+        if !props.replication.partition_sides.is_empty() {
             sides = frame.groups.to_vec();
         }
         let client_links = props.client_links.iter().flatten();
@@ -125,9 +125,9 @@ impl BaseLayout {
         };
         let layout = StageLayout::with_large_members(ids, size, &corners);
         let endpoints = inputs.client_endpoints.iter().copied();
-        let cards: Vec<ConnectedCard> = corners.iter().copied().zip(endpoints).collect();
+        let cards: Vec<ClientRectAndEndpoint> = corners.iter().copied().zip(endpoints).collect();
         let (sides, other_corners) = (&inputs.partition_sides, &corners[cards.len()..]);
-        let partition = regions::layout_partition(&layout, sides, &cards, other_corners);
+        let partition = partition_areas::layout_partition(&layout, sides, &cards, other_corners);
         BaseLayout {
             inputs,
             kubernetes,

@@ -26,7 +26,7 @@ impl Memo for ClientProps {
         let Some(((at, _), (member, radius))) = from.zip(to) else {
             return Html::default();
         };
-        let end = member.towards(at, radius / member.distance(at).max(1.0));
+        let end = member.lerp(at, radius / member.distance(at).max(1.0));
         let target = CommandTarget::Client(client.id);
         let onkeydown = move |event: KeyboardEvent| {
             if event.key() == "Enter" {

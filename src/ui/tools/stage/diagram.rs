@@ -193,7 +193,7 @@ impl StageDiagram {
             self.meters = RegionMeters::default();
         } else {
             self.meters
-                .refresh(&props.replication.meters, &positions.partition);
+                .refresh(&props.replication.quorum_meters, &positions.partition);
         }
         if !positions.is_playground {
             self.labels.refresh(positions, &props.frame.flights);
@@ -309,8 +309,12 @@ impl StageDiagram {
             let card = QuorumMeterProps {
                 meter: meter.clone(),
                 is_shown,
-                position: positions.partition.regions.get(region)?.meter_centre?,
-                size: positions.layout.meter_size(meter.tallies.len()),
+                position: positions
+                    .partition
+                    .side_areas
+                    .get(region)?
+                    .quorum_meter_centre?,
+                size: positions.layout.quorum_meter_size(meter.tallies.len()),
                 names: props.frame.names.clone(),
             };
             Some((region, card))
@@ -357,8 +361,8 @@ impl StageDiagram {
                 // A lesson that highlights messages means the requests, not the replies.
                 highlight: highlighted.filter(|is_self| !is_self || is_request(flight)),
                 label_path,
-                metrics: positions.layout.metrics(),
-                scale: positions.layout.scale(),
+                metrics: positions.layout.member_metrics(),
+                scale: positions.layout.decoration_scale(),
             };
             Some(keyed_memo(flight.id.0, message))
         });
@@ -371,7 +375,7 @@ fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     if props.hides_spoilers {
         &[]
     } else {
-        &props.replication.sides
+        &props.replication.partition_sides
     }
 }
 
@@ -414,10 +418,12 @@ fn render_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             side_has_quorum: { tinted_sides(props).iter() }
                 .find(|side| side.members.contains(&member.id))
                 .map(|side| side.has_quorum),
-            value: replication.value(member.id).map(|value| KeyValueProps {
-                key: replication.key.clone(),
-                value: value.clone(),
-            }),
+            value: replication
+                .member_value(member.id)
+                .map(|value| KeyValueProps {
+                    key: replication.key.clone(),
+                    value: value.clone(),
+                }),
             hides_spoilers: props.hides_spoilers,
             has_fast_heartbeats: props.has_fast_heartbeats
                 && heartbeats.any(|(_, to)| *to == member.id),

@@ -98,7 +98,7 @@ fn render_process_badge(machine: &MachineView, at: String) -> Html {
     }
     let text = match machine.delay_us {
         0 => format!("+{}", machine.inbox),
-        us => format!("+{} · {}", machine.inbox, names::duration(us)),
+        us => format!("+{} · {}", machine.inbox, names::format_duration(us)),
     };
     let width = (14.0 + 6.2 * text.chars().count() as f64).floor();
     html! {

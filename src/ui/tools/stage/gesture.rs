@@ -5,8 +5,8 @@ use super::Message;
 use super::positions::Positions;
 use crate::raft::NodeId;
 use crate::ui::player::{Navigation, dispatcher};
-use crate::view::stage::cut::{self, polyline};
 use crate::view::stage::geometry::{Point, format_coord};
+use crate::view::stage::partition_lines::{self, polyline};
 use yew::prelude::*;
 
 /// The maximum pointer movement that still counts as a click, in CSS pixels.
@@ -24,7 +24,7 @@ pub enum Gesture {
 
 /// Returns the members on each side of a line that the user drew, larger group first. `None` if the line is too short.
 fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
-    let (near, far) = cut::split_by_stroke(&positions.layout, stroke)?;
+    let (near, far) = partition_lines::split_by_stroke(&positions.layout, stroke)?;
     Some(if far.len() <= near.len() {
         (near, far)
     } else {
@@ -72,7 +72,7 @@ impl Gesture {
         match self {
             Gesture::DrawLine(stroke) => stroke.clone(),
             Gesture::DragCut(index, from, to) => match positions.partition_lines().get(*index) {
-                Some(cut) => cut::drag_line(&cut.points, *from, *to),
+                Some(cut) => partition_lines::points_after_drag(&cut.points, *from, *to),
                 None => Vec::new(),
             },
         }
@@ -85,7 +85,7 @@ impl Gesture {
         from_members: &[NodeId],
         line: &[Point],
     ) -> Option<Vec<NodeId>> {
-        let (near, far) = cut::split_by_stroke(&positions.layout, line)?;
+        let (near, far) = partition_lines::split_by_stroke(&positions.layout, line)?;
         let kept = |side: &[NodeId]| from_members.iter().filter(|id| side.contains(id)).count();
         let (a, b) = (kept(&near), kept(&far));
         let smaller = if near.len() < far.len() { &near } else { &far };

@@ -144,7 +144,7 @@ impl Memo for WorkerNodeProps {
                 dispatcher().emit(select);
             }
         };
-        let (corners, width) = layout.pods(slab, worker.pods.len());
+        let (corners, width) = layout.pod_positions(slab, worker.pods.len());
         let scale = width / POD_SIZE.0;
         let pods = worker.pods.iter().zip(&corners).map(|(p, at)| {
             let transform = format!("{} scale({scale:.3})", translate(*at));

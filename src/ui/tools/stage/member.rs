@@ -46,7 +46,10 @@ impl Memo for MemberProps {
             return Html::default();
         };
         let (radius, arc) = (layout.radius, layout.timer_radius());
-        let (scale, decoration) = (layout.scale(), layout.metrics().decoration_scale);
+        let (scale, decoration) = (
+            layout.decoration_scale(),
+            layout.member_metrics().decoration_scale,
+        );
         let is_playground = self.positions.is_playground;
         let (onclick, onkeydown) = if is_playground {
             click_and_key_handlers(PlayerMessage::ToggleFault(Command::Crash, member.id), false)
@@ -158,7 +161,7 @@ impl MemberProps {
         let value = value.map(|v| truncate(&v.value.description(&v.key), 200));
         match (value, &self.member) {
             (Some(value), member) if self.positions.is_playground => {
-                let role = names::role(member.role, member.term);
+                let role = names::role_and_term_text(member.role, member.term);
                 format!("{} ({role}, {value})", self.click_action_label())
             }
             (Some(value), member) => format!("{}, {value}", member_label(member, self.side_letter)),
@@ -172,14 +175,14 @@ impl MemberProps {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
         let font = (radius * 0.28).clamp(10.0, 12.0);
         let heading = match value {
-            Some(value) if layout.fits_key_line() => {
+            Some(value) if layout.fits_key_name() => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
                 let key = truncate_key(&value.key, columns);
                 Some(("applied-key", format!("{key} =")))
             }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
             // The label below the circle already shows the term.
-            _ if layout.fits_key_line() => None,
+            _ if layout.fits_key_name() => None,
             _ => (radius >= MIN_TWO_LINE_RADIUS_PX && member.knows_term())
                 .then(|| ("term-number", format!("T{}", member.term))),
         };
@@ -201,7 +204,7 @@ impl MemberProps {
 
     /// Renders a member's label: its name, with its role and term below.
     fn render_label(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
-        let (member, sizes) = (&self.member, layout.metrics());
+        let (member, sizes) = (&self.member, layout.member_metrics());
         let name = match self.is_student {
             true => tr!("know.you").to_owned(),
             // The student's own member is labelled even when the other labels are hidden.
@@ -229,8 +232,8 @@ impl MemberProps {
         };
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
-            <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font)}>
-                if self.is_highlighted { {render_name_highlight(&name, baseline, sizes.name_font)} }
+            <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font_size)}>
+                if self.is_highlighted { {render_name_highlight(&name, baseline, sizes.name_font_size)} }
                 <text class="name" y={format_coord(baseline)}>{name}</text>
                 if pos.label == LabelPlace::Below {
                     <text class="note" y={format_coord(sizes.role_baseline + lower)}>

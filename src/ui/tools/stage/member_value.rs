@@ -33,7 +33,7 @@ impl KeyValueProps {
     ) -> Html {
         html! {
             <>
-                if layout.fits_chips() { {self.render_unapplied_chip(pos, layout)} }
+                if layout.fits_unapplied_badges() { {self.render_unapplied_chip(pos, layout)} }
                 if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.render_stale_badge(pos, layout)} }
             </>
         }
@@ -41,10 +41,10 @@ impl KeyValueProps {
 
     /// Renders the applied value, centred `dy` pixels below the centre of the member's circle.
     pub fn render_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
-        let sizes = layout.metrics();
+        let sizes = layout.member_metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
-        let shown = truncate(full, sizes.value_columns());
-        let font = sizes.value_font(display_width(&shown));
+        let shown = truncate(full, sizes.max_value_columns());
+        let font = sizes.value_font_size(display_width(&shown));
         let full = truncate(full, MAX_TOOLTIP_COLUMNS);
         // A new Yew key recreates the element, which restarts the CSS animation that slides it in from the chip.
         let value = html! {
@@ -61,18 +61,18 @@ impl KeyValueProps {
         let Some(write) = &self.value.unapplied else {
             return Html::default();
         };
-        let sizes = layout.metrics();
+        let sizes = layout.member_metrics();
         let text = format!("+{}", truncate(&write.value, MAX_CHIP_COLUMNS));
-        let size = sizes.card_size(display_width(&text));
+        let size = sizes.badge_size(display_width(&text));
         let full = truncate(&write.value, MAX_TOOLTIP_COLUMNS);
         let title = tr!("value.unapplied", value = full);
-        let at = sizes.chip_centre(size.0, layout.width - pos.at.x);
+        let at = sizes.unapplied_badge_centre(size.0, layout.width - pos.at.x);
         html! {
             <g class="unapplied" transform={translate(at)} style={term_style(write.term)}
                 data-discarded={write.is_discarded.to_string()}>
                 <title>{title}</title>
                 {render_centred_rect(size, 5.0)}
-                <text dy="0.34em" font-size={format_coord(sizes.chip_font)}>{text}</text>
+                <text dy="0.34em" font-size={format_coord(sizes.badge_font_size)}>{text}</text>
             </g>
         }
     }

@@ -32,7 +32,9 @@ impl MessageLabels {
         let max_labels = (positions.area() / AREA_PER_LABEL_PX2).max(6.0) as usize;
         let before = std::mem::take(&mut self.schedule);
         let course = |flight: &Shared<FlightView>| {
-            let card = layout.metrics().card_size(display_width(&flight.label));
+            let card = layout
+                .member_metrics()
+                .badge_size(display_width(&flight.label));
             let course = to_trajectory(&positions.message_path(flight)?, card, self.reduced_motion);
             let known = before
                 .iter()
@@ -93,11 +95,11 @@ impl MessageLabels {
 }
 
 fn to_trajectory(path: &MessagePath, card: (f64, f64), is_static: bool) -> Trajectory {
-    let stops = path.start.towards(path.end, path.max_progress);
+    let stops = path.start.lerp(path.end, path.max_progress);
     let total_us = path.arrives_at.since(path.sent_at) as f64;
     let ends = path.sent_at.0 + (total_us * path.max_progress) as u64;
     let (start, end) = if is_static {
-        [path.start.towards(stops, 0.5); 2].into()
+        [path.start.lerp(stops, 0.5); 2].into()
     } else {
         (path.start, stops)
     };

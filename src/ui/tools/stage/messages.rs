@@ -5,9 +5,9 @@ use crate::ui::player::Navigation;
 use crate::ui::scheduler::{Memo, MessagePath, MotionKind, Shared, view_animated};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::display_width;
-use crate::view::stage::aria_labels::loss_label;
+use crate::view::stage::aria_labels::lost_message_label;
 use crate::view::stage::geometry::{
-    LabelSide, MemberMetrics, NAME_OFFSET, Point, StageMarker, flight_fraction, format_coord,
+    LABEL_OFFSET_PX, LabelSide, MemberMetrics, Point, StageMarker, flight_fraction, format_coord,
     translate,
 };
 use crate::view::{FlightView, LossView, MessageShape};
@@ -53,7 +53,7 @@ impl Memo for MessageProps {
                 </div>
             };
         }
-        let card = self.metrics.card_size(display_width(&flight.label));
+        let card = self.metrics.badge_size(display_width(&flight.label));
         let (width, height) = UNLABELLED_SIZE;
         let unlabelled = (width * self.scale, height * self.scale);
         let (shape, corner) = match flight.shape {
@@ -81,7 +81,7 @@ impl Memo for MessageProps {
         };
         let label = self.label_path.map(|path| {
             let text = html! {
-                <>{shape(card)}<g font-size={format_coord(self.metrics.chip_font)}><text dy="0.34em">{flight.label.clone()}</text></g></>
+                <>{shape(card)}<g font-size={format_coord(self.metrics.badge_font_size)}><text dy="0.34em">{flight.label.clone()}</text></g></>
             };
             view_animated("svg", "label", MotionKind::Message(path), text)
         });
@@ -112,7 +112,7 @@ impl LostMessageProps {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);
         StageMarker {
-            at: path.start.towards(path.end, fraction),
+            at: path.start.lerp(path.end, fraction),
             name: label_width(&loss.flight.label),
             side: if path.start.x <= path.end.x {
                 LabelSide::Left
@@ -128,14 +128,14 @@ impl Memo for LostMessageProps {
         let flight = &self.loss.flight;
         let name = self.label_side.map(|side| {
             let (x, anchor) = match side {
-                LabelSide::Left => (-NAME_OFFSET, "end"),
-                LabelSide::Right => (NAME_OFFSET, "start"),
+                LabelSide::Left => (-LABEL_OFFSET_PX, "end"),
+                LabelSide::Right => (LABEL_OFFSET_PX, "start"),
             };
             html! { <text x={format_coord(x)} y="4" text-anchor={anchor}>{flight.label.clone()}</text> }
         });
         html! {
             <g class="loss" transform={translate(self.position)} style={color_style(flight)} role="img" data-testid="loss"
-                aria-label={loss_label(&self.loss)}>
+                aria-label={lost_message_label(&self.loss)}>
                 <path d="M-6 -6L6 6M6 -6L-6 6" />
                 {name}
             </g>

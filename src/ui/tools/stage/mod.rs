@@ -36,7 +36,7 @@ use crate::ui::player::{
 use crate::ui::scheduler::{FrozenAt, Shared};
 use crate::view::commands::{CommandTarget, Direction};
 use crate::view::kubernetes::KubernetesView;
-use crate::view::replication::Replication;
+use crate::view::replication::ReplicationView;
 use crate::view::stage::CutDraft;
 pub(crate) use base_layout::{PageKind, layout_members};
 pub(crate) use controls::has_action_bar;
@@ -103,7 +103,9 @@ impl Tool for State {
             Message::Isolate(members) => partition::isolate_members(&members, player),
             Message::MoveCut { from, to } => partition::move_cut(&from, &to, player),
             Message::CycleGroup(member) => self.edit_draft(player, |cut| cut.cycle_group(member)),
-            Message::SetGroupCount(groups) => self.edit_draft(player, |cut| cut.set_groups(groups)),
+            Message::SetGroupCount(groups) => {
+                self.edit_draft(player, |cut| cut.set_group_count(groups))
+            }
             Message::SetDirection(direction) => self.direction = direction,
             Message::ApplyLinkFault(fault) => {
                 is_done = partition::apply_link_fault(&self.draft, self.direction, fault, player)
@@ -134,7 +136,7 @@ impl Tool for State {
     /// Resets the groups in the open partition panel if the cluster's membership has changed.
     fn refresh(&mut self, player: &Player) {
         let is_panel_open = player.open_views.contains(&ViewId::Cut);
-        if is_panel_open && !self.draft.is_for(&player.frame.member_ids) {
+        if is_panel_open && !self.draft.has_same_members(&player.frame.member_ids) {
             self.propose_partition(player);
         }
     }
@@ -160,7 +162,7 @@ impl State {
     pub fn propose_partition(&mut self, player: &Player) {
         let learners = player.frame.members.iter().filter(|member| member.learner);
         let learners: Vec<NodeId> = learners.map(|member| member.id).collect();
-        let proposed = CutDraft::proposed(&player.frame.member_ids, &learners, &player.frame.sides);
+        let proposed = CutDraft::initial(&player.frame.member_ids, &learners, &player.frame.sides);
         self.draft.set_if_changed(proposed);
         self.direction = Direction::Both;
     }
@@ -195,7 +197,7 @@ pub struct StageProps {
     /// The stage's width and height in pixels, or `None` to fill its container.
     pub fixed_size: Option<(f64, f64)>,
     pub(crate) is_embedded: bool,
-    pub(crate) replication: Shared<Replication>,
+    pub(crate) replication: Shared<ReplicationView>,
     /// Whether to hide clues to a quiz answer: vote and acknowledgement counts, quorum colours and *stale* badges.
     pub(crate) hides_spoilers: bool,
     /// Whether heartbeats are too frequent to draw individually, so that their links glow instead.

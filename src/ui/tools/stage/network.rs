@@ -7,8 +7,8 @@ use crate::raft::NodeId;
 use crate::ui::player::{Highlights, dispatcher};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
-use crate::view::stage::cut::{self, polyline};
-use crate::view::stage::geometry::{Point, format_coord, translate, wave};
+use crate::view::stage::geometry::{Point, format_coord, translate, wavy_line_path};
+use crate::view::stage::partition_lines::{self, polyline};
 use crate::view::{LinkView, Names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -52,7 +52,8 @@ impl Memo for LinksProps {
         let members = &positions.layout.members;
         let lines = members.iter().enumerate().flat_map(|(i, a)| {
             members[i + 1..].iter().map(move |b| {
-                let cut = cut::separates(&positions.isolated_groups, a.id, b.id);
+                let cut =
+                    partition_lines::is_pair_separated(&positions.isolated_groups, a.id, b.id);
                 let (links, glow) = &self.heartbeats;
                 let class = match links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
                     true if *glow => "link heartbeats glow",
@@ -65,7 +66,7 @@ impl Memo for LinksProps {
         });
         let is_on_partition = |link: &&LinkView| match (link.from, link.to) {
             (Address::Member(a), Address::Member(b)) => {
-                cut::separates(&positions.isolated_groups, a, b)
+                partition_lines::is_pair_separated(&positions.isolated_groups, a, b)
             }
             _ => false,
         };
@@ -124,13 +125,13 @@ fn render_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Opt
     let (a, a_radius) = positions.circle_of(link.from)?;
     let (b, b_radius) = positions.circle_of(link.to)?;
     let length = a.distance(b).max(1.0);
-    let start = a.towards(b, a_radius / length);
-    let end = b.towards(a, b_radius / length);
+    let start = a.lerp(b, a_radius / length);
+    let end = b.lerp(a, b_radius / length);
     let (from, to) = (names.address_name(link.from), names.address_name(link.to));
     Some(html! {
         <g class="trouble cut" role="img" aria-label={format!("{from} ↔ {to}: {}", link.label)} data-link={format!("{from}-{to}")}>
             <path class="lane" d={polyline(&[start, end])} />
-            {render_cross(start.towards(end, DEFAULT_CUT_FRACTION))}
+            {render_cross(start.lerp(end, DEFAULT_CUT_FRACTION))}
         </g>
     })
 }
@@ -165,7 +166,7 @@ fn render_link_faults(
     let length = start.distance(end).max(1.0);
     let (x, y) = ((end.x - start.x) / length, (end.y - start.y) / length);
     let path = match link.delay_us {
-        Some(_) => wave(start, end),
+        Some(_) => wavy_line_path(start, end),
         None => polyline(&[start, end]),
     };
     let across = |at: Point, reach: f64| {
@@ -173,7 +174,7 @@ fn render_link_faults(
         polyline(&[at.moved(-dx, dy), at.moved(dx, -dy)])
     };
     let held = |back: f64| across(end.moved(-x * back, -y * back), 7.0);
-    let middle = start.towards(end, DEFAULT_CUT_FRACTION);
+    let middle = start.lerp(end, DEFAULT_CUT_FRACTION);
     let is_cut = link.cut || link.refused;
     // The arrow ends where messages stop. At the far end of a cut link, a ring around the member would hide it.
     let tip = if is_cut {

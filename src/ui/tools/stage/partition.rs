@@ -4,7 +4,7 @@ use crate::cluster::{Action, ActionError, Address, LinkFault, Links};
 use crate::raft::NodeId;
 use crate::ui::player::{Player, ViewId};
 use crate::view::commands::{Direction, Parameter};
-use crate::view::stage::{CutDraft, cut};
+use crate::view::stage::{CutDraft, partition_lines};
 
 /// Partitions the network into `groups`. On failure, shows an error in the partition panel and returns `false`.
 pub fn apply_partition(groups: Vec<Vec<NodeId>>, player: &mut Player) -> bool {
@@ -34,7 +34,7 @@ pub fn apply_link_fault(
     fault: GroupLinkFault,
     player: &mut Player,
 ) -> bool {
-    let links = draft.links(direction);
+    let links = draft.links_to_cut(direction);
     if links.is_empty() {
         player.set_error(&ActionError::OneSided, ViewId::Cut);
         return false;
@@ -59,9 +59,9 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     if members.is_empty() || !has_others {
         return player.set_error(&ActionError::OneSided, ViewId::Stage);
     }
-    let groups = cut::split_groups(&frame.sides, members);
+    let groups = partition_lines::split_groups(&frame.sides, members);
     let is_new = groups.len() > frame.sides.len();
-    if !is_new && !cut::has_partial_cuts(&frame.groups, &frame.links) {
+    if !is_new && !partition_lines::has_partial_cuts(&frame.groups, &frame.links) {
         return player.set_error(&ActionError::AlreadyCut, ViewId::Stage);
     }
     repartition(groups, player);
@@ -70,12 +70,15 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
 /// Updates the partition after the user drags a partition line. The line enclosed the members in `around`, and now
 /// encloses those in `to`. If `to` is empty, the line is removed and its links are healed.
 pub fn move_cut(around: &[NodeId], to: &[NodeId], player: &mut Player) {
-    repartition(cut::regrouped(&player.frame.sides, around, to), player);
+    repartition(
+        partition_lines::groups_after_drag(&player.frame.sides, around, to),
+        player,
+    );
 }
 
 /// Cuts and heals links to partition the network into `groups`. Individually cut links stay cut.
 fn repartition(groups: Vec<Vec<NodeId>>, player: &mut Player) {
-    if !cut::has_partial_cuts(&player.frame.groups, &player.frame.links) {
+    if !partition_lines::has_partial_cuts(&player.frame.groups, &player.frame.links) {
         let action = match groups.len() {
             0 | 1 => Action::Heal,
             _ => Action::Partition { groups },

@@ -2,16 +2,16 @@
 
 use super::positions::Positions;
 use crate::view::replication::PartitionSide;
-use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::translate;
-use crate::view::stage::regions::Region;
+use crate::view::stage::partition_areas::PartitionArea;
+use crate::view::stage::partition_lines::polyline;
 use yew::prelude::*;
 
 fn zip_with_regions<'a>(
     positions: &'a Positions,
     sides: &'a [PartitionSide],
-) -> impl Iterator<Item = (&'a PartitionSide, &'a Region)> {
-    sides.iter().zip(&positions.partition.regions)
+) -> impl Iterator<Item = (&'a PartitionSide, &'a PartitionArea)> {
+    sides.iter().zip(&positions.partition.side_areas)
 }
 
 /// Renders the background tint of each side of a partition, coloured by whether the side has a quorum.
@@ -26,13 +26,13 @@ pub fn render_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
 
 pub fn render_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
     let labels = zip_with_regions(positions, sides).filter_map(|(side, region)| {
-        let (at, is_full) = region.label?;
+        let (at, is_full) = region.label_placement?;
         let (class, title, detail) = if is_full {
             let detail = side.can_commit_text().to_owned();
             ("side-label", side.title(), detail)
         } else {
-            let title = side.name().to_owned();
-            ("side-label small", title, side.count_text())
+            let title = side.majority_label().to_owned();
+            ("side-label small", title, side.voter_count_text())
         };
         Some(html! {
             <g {class} transform={translate(at)} data-quorum={side.has_quorum.to_string()}>

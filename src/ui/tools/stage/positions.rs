@@ -7,9 +7,9 @@ use crate::raft::NodeId;
 use crate::ui::scheduler::{MessagePath, Shared};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::display_width;
-use crate::view::stage::cut::{self, Cut};
 use crate::view::stage::geometry::{Point, Rect, distance_to_segment, message_path};
-use crate::view::stage::regions;
+use crate::view::stage::partition_areas;
+use crate::view::stage::partition_lines::{self, Cut};
 use crate::view::{FlightView, LinkView};
 use std::ops::Deref;
 use std::rc::Rc;
@@ -68,8 +68,10 @@ fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId
 /// partition, since only a partition can move a meter to where a client is drawn.
 fn meter_members(props: &StageProps) -> impl Iterator<Item = NodeId> {
     let is_partitioned = props.frame.groups.len() > 1;
-    let meters = props.replication.meters.iter();
-    meters.filter(move |_| is_partitioned).map(|m| m.member)
+    let meters = props.replication.quorum_meters.iter();
+    meters
+        .filter(move |_| is_partitioned)
+        .map(|m| m.leader_or_candidate)
 }
 
 impl Positions {
@@ -85,20 +87,26 @@ impl Positions {
         let metered: Vec<NodeId> = meter_members(props).collect();
         let is_playground = props.client_links.is_some();
         let clients = if is_playground {
-            corners.iter().map(regions::wire_start).collect()
+            corners
+                .iter()
+                .map(partition_areas::client_link_start)
+                .collect()
         } else {
-            partition.place_cards(layout, &members, &metered, CLIENT_CARD_SIZE)
+            partition.place_client_cards(layout, &members, &metered, CLIENT_CARD_SIZE)
         };
         let cards = clients.iter().filter(|_| !is_playground);
         let cards = cards.map(|at| Rect::around(*at, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1));
         let cards: Vec<Rect> = cards.collect();
-        let needs_caption = !is_playground && !layout.fits_key_line();
+        let needs_caption = !is_playground && !layout.fits_key_name();
         Positions {
             groups: props.frame.groups.clone(),
             faulty_links: props.frame.links.clone(),
             client_endpoints: endpoints,
             meter_members: metered,
-            isolated_groups: cut::isolated_groups(&props.frame.groups, &props.frame.links),
+            isolated_groups: partition_lines::isolated_groups(
+                &props.frame.groups,
+                &props.frame.links,
+            ),
             clients,
             key_caption: needs_caption
                 .then(|| partition.place_caption(layout, CAPTION_SIZE, &cards))
@@ -171,7 +179,9 @@ impl Positions {
         let layout = &self.layout;
         // Only the playground shows a label along the whole path.
         let card = if self.is_playground {
-            layout.metrics().card_size(display_width(&flight.label))
+            layout
+                .member_metrics()
+                .badge_size(display_width(&flight.label))
         } else {
             messages::UNLABELLED_SIZE
         };
@@ -185,7 +195,8 @@ impl Positions {
         // end.
         let end = if is_cut { full_end } else { end };
         let stop = if is_cut {
-            cut::first_crossing(self.partition_lines(), start, end).unwrap_or(DEFAULT_CUT_FRACTION)
+            partition_lines::first_crossing(self.partition_lines(), start, end)
+                .unwrap_or(DEFAULT_CUT_FRACTION)
         } else {
             1.0
         };
@@ -241,12 +252,12 @@ impl Positions {
             CommandTarget::Link(from, to) => {
                 let (from, _) = self.circle_of(from)?;
                 let (to, _) = self.circle_of(to)?;
-                Some((from.towards(to, 0.5), 14.0))
+                Some((from.lerp(to, 0.5), 14.0))
             }
             CommandTarget::Message(id) => {
                 let flight = flights.iter().find(|flight| flight.id == id)?;
                 let path = self.message_path(flight)?;
-                Some((path.start.towards(path.end, 0.5), 20.0))
+                Some((path.start.lerp(path.end, 0.5), 20.0))
             }
         }
     }

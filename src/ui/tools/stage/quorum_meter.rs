@@ -2,9 +2,9 @@
 
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::replication::{Meter, MeterState, Tally, truncate};
-use crate::view::stage::geometry::{MeterSize, Point, format_coord, translate};
-use crate::view::stage::regions::PartitionLayout;
+use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate};
+use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, translate};
+use crate::view::stage::partition_areas::PartitionLayout;
 use crate::view::{Names, TextSpan};
 use crate::words::tr;
 use yew::prelude::*;
@@ -17,24 +17,24 @@ const MIN_NUMBERED_SLOT_PX: f64 = 12.0;
 /// The quorum meter (vote or acknowledgement counter) for each side of a partition, or for the whole diagram if there
 /// is no partition. The `bool` is whether the meter is visible; a hidden meter is kept so that it can fade out.
 #[derive(Default)]
-pub struct RegionMeters(Vec<Option<(Meter, bool)>>);
+pub struct RegionMeters(Vec<Option<(QuorumMeter, bool)>>);
 
 impl RegionMeters {
-    pub fn refresh(&mut self, meters: &[Meter], partition: &PartitionLayout) {
-        let regions = partition.regions.len();
+    pub fn refresh(&mut self, meters: &[QuorumMeter], partition: &PartitionLayout) {
+        let regions = partition.side_areas.len();
         if self.0.len() != regions {
             self.0 = vec![None; regions];
         }
         self.0.iter_mut().flatten().for_each(|slot| slot.1 = false);
         // Groups can share a region. The largest group's meter comes first, so iterate in reverse to let it win.
         for meter in meters.iter().rev() {
-            let region = partition.region_index(meter.member).unwrap_or(0);
+            let region = partition.side_index(meter.leader_or_candidate).unwrap_or(0);
             self.0[region] = Some((meter.clone(), true));
         }
     }
 
     /// Returns `(index of the partition side, meter, whether it is visible)` for each quorum meter.
-    pub fn iter(&self) -> impl Iterator<Item = (usize, &Meter, bool)> {
+    pub fn iter(&self) -> impl Iterator<Item = (usize, &QuorumMeter, bool)> {
         let all = self.0.iter().enumerate();
         all.filter_map(|(region, slot)| slot.as_ref().map(|(meter, shown)| (region, meter, *shown)))
     }
@@ -42,10 +42,10 @@ impl RegionMeters {
 
 #[derive(PartialEq)]
 pub struct QuorumMeterProps {
-    pub meter: Meter,
+    pub meter: QuorumMeter,
     pub is_shown: bool,
     pub position: Point,
-    pub size: MeterSize,
+    pub size: QuorumMeterSize,
     pub names: Shared<Names>,
 }
 
@@ -94,13 +94,13 @@ impl Memo for QuorumMeterProps {
 
 /// Renders a row of the quorum meter: a slot per voter, filled from the left with the ids of the members counted so
 /// far.
-fn render_slots(tally: &Tally, size: MeterSize, y: f64) -> Html {
+fn render_slots(tally: &Tally, size: QuorumMeterSize, y: f64) -> Html {
     let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
-    let left = -(tally.voters as f64 * pitch - size.gap + tick) / 2.0;
-    let slots = (0..tally.voters).map(|i| {
+    let left = -(tally.voter_count as f64 * pitch - size.gap + tick) / 2.0;
+    let slots = (0..tally.voter_count).map(|i| {
         let after_tick = if i < tally.quorum { 0.0 } else { tick };
         let x = left + i as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
-        let member = tally.counted.get(i);
+        let member = tally.counted_voters.get(i);
         html! {
             <g class="slot" transform={translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
                 <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />

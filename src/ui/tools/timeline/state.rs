@@ -144,7 +144,8 @@ impl Tool for State {
         if position != self.last_playhead {
             self.last_playhead = position;
             let zoom = self.viewport.zoom_window;
-            self.viewport.zoom_window = zoom.map(|window| window.showing(position.time, full));
+            self.viewport.zoom_window =
+                zoom.map(|window| window.panned_to_include(position.time, full));
         }
         let (window, width) = (self.window(player), self.viewport.width);
         let end = scene.end().time;
@@ -180,7 +181,7 @@ impl Tool for State {
         self.outage_summary = summary.flatten();
         let is_why_open = player.open_views.contains(&ViewId::Why);
         self.selected_mark = match player.why_topic.filter(|_| is_why_open) {
-            Some(Topic::Operation(id)) => self.timeline.mark_of(scene.outline(), id, end),
+            Some(Topic::Operation(id)) => self.timeline.mark_for_request(scene.outline(), id, end),
             _ => None,
         };
         let hover_x = self.viewport.hover_x;
@@ -219,8 +220,8 @@ impl State {
         let timeline = &self.timeline;
         let layout = VerticalLayout::new(self.height, timeline);
         let (height, reach) = layout.y_to_latency(self.pointer.y, HIT_RADIUS_PX)?;
-        let mark = timeline.request_near(x, height, (HIT_RADIUS_PX, reach))?;
-        timeline.request_of(player.scene().outline(), mark)
+        let mark = timeline.nearest_request_mark(x, height, (HIT_RADIUS_PX, reach))?;
+        timeline.request_for_mark(player.scene().outline(), mark)
     }
 
     /// Tracks the pointer and the chart's height, and selects a request when its mark is clicked rather than dragged.
@@ -255,7 +256,7 @@ impl State {
             _ => (sent + 1, sent),
         };
         let marks = self.timeline.requests.iter();
-        let marked = marks.filter_map(|mark| self.timeline.request_of(summary, *mark));
+        let marked = marks.filter_map(|mark| self.timeline.request_for_mark(summary, *mark));
         let next = if forward {
             marked.filter(|id| id.0 > after).min()
         } else {

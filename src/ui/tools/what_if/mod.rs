@@ -107,7 +107,9 @@ impl Tool for State {
                 self.load_variant(player);
                 player.emit(Navigation::Open(ViewId::SideBySide));
             }
-            Message::CreateLink => (self.link, self.is_link_copied) = (Some(what_if.link()), None),
+            Message::CreateLink => {
+                (self.link, self.is_link_copied) = (Some(what_if.share_link()), None)
+            }
             Message::LinkCopied(copied) => self.is_link_copied = Some(copied),
         }
         if !self.has_more() {
@@ -154,7 +156,9 @@ impl Tool for State {
 impl State {
     /// Returns whether a comparison is in progress.
     fn has_more(&self) -> bool {
-        self.what_if.as_deref().is_some_and(WhatIf::has_more)
+        self.what_if
+            .as_deref()
+            .is_some_and(WhatIf::has_remaining_seeds)
     }
 
     fn is_first_seed_done(&self) -> bool {

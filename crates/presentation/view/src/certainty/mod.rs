@@ -12,7 +12,7 @@ use crate::inspector::why::{EntryHistory, entry_history_until_response};
 use crate::member_names::Names;
 use crate::retries::find_operation;
 use crate::wording::labels::{client_name, format_call};
-use crate::wording::names::{duration, seconds};
+use crate::wording::names::{format_duration, format_seconds};
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
@@ -23,7 +23,7 @@ use quorum_words::{key, tr};
 
 /// The view model of a diagram that shows whether one log entry can still be lost, with the entry's history so far.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Certainty {
+pub struct CertaintyDiagram {
     /// The entry formatted as a command, e.g. `put name joe`.
     pub command: String,
     /// Whether the entry is the no-op that starts a leader's term.
@@ -47,7 +47,7 @@ pub struct Certainty {
     /// The labelled points on the diagram's time axis, oldest first.
     #[doc(alias = "milestones")]
     pub marks: Vec<Milestone>,
-    pub axis: LogTimeAxis,
+    pub axis: LogScaleTimeAxis,
     /// The events in the entry's history, oldest first.
     #[doc(alias = "events")]
     pub told: Vec<EntryEvent>,
@@ -86,14 +86,14 @@ pub struct EntryEvent {
 /// The logarithmic time axis for a log entry's history. The scale keeps the first milliseconds, in which the entry is
 /// replicated, readable even if the leader learns of the commit seconds later.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct LogTimeAxis {
+pub struct LogScaleTimeAxis {
     pub begin: SimTime,
     pub span_us: u64,
     /// The duration up to which the axis is roughly linear.
     linear_range_us: u64,
 }
 
-impl LogTimeAxis {
+impl LogScaleTimeAxis {
     /// Returns the position on the axis, from 0 to 1, of the time `us` microseconds after `begin`.
     pub fn fraction_at(&self, us: u64) -> f64 {
         let stretched = |us: u64| (1.0 + us as f64 / self.linear_range_us as f64).ln();
@@ -109,7 +109,7 @@ impl LogTimeAxis {
 }
 
 /// Returns the index and term of the latest client write that a leader has appended, as of the playback position.
-pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
+pub fn latest_write_entry(session: &Session) -> Option<(Index, Term)> {
     let summary = session.summary();
     let count = session.operations().len() as u64;
     let mut writes = (1..=count).rev().map(OperationId);
@@ -119,7 +119,7 @@ pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
 
 /// Builds the diagram that shows when a log entry became impossible to lose. Returns `None` if the entry doesn't exist,
 /// or if the event of its proposal is no longer in the session's history.
-pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
+pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<CertaintyDiagram> {
     let write = session.summary().write_for_entry(index, term);
     let request = write.and_then(|id| find_operation(session.operations(), id));
     let mut history = entry_history_until_response(session, (index, term), request);
@@ -177,10 +177,10 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         EntryOutcome::Certain(_) => history.committed.is_some() && has_returned,
     };
     let persisted = &analysis.persisted_at;
-    Some(Certainty {
+    Some(CertaintyDiagram {
         is_over,
         about: describe_origin(&history, request, &names, leader),
-        remark: describe_knowledge(&marks, verdict, survival),
+        remark: describe_commit_awareness(&marks, verdict, survival),
         told: entry_events(&history, outcome, persisted, (request, answered), start),
         command: history.command,
         is_empty: history.is_empty,
@@ -189,7 +189,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         futures: analysis.scenarios,
         shares: analysis.survival_counts,
         marks,
-        axis: LogTimeAxis {
+        axis: LogScaleTimeAxis {
             begin: start,
             span_us,
             linear_range_us,
@@ -209,7 +209,7 @@ fn describe_origin(
             "certain.about",
             client = client_name(request.client),
             member = names.member(request.member),
-            time = seconds(request.called),
+            time = format_seconds(request.called),
             index = index
         ),
         None => tr!(
@@ -228,11 +228,11 @@ fn describe_outcome(
 ) -> (CertaintyStatus, String) {
     match outcome {
         EntryOutcome::Certain(at) => {
-            let after = duration(at.time.since(start));
+            let after = format_duration(at.time.since(start));
             (CertaintyStatus::Certain, tr!("certain.after", time = after))
         }
         EntryOutcome::Gone(at) => {
-            let after = duration(at.time.since(start));
+            let after = format_duration(at.time.since(start));
             (CertaintyStatus::Gone, tr!("certain.gone", time = after))
         }
         EntryOutcome::Open => {
@@ -244,7 +244,7 @@ fn describe_outcome(
 
 /// Describes how long after the entry became impossible to lose the leader and client learned of it, as in
 /// `infra1 knew it 10 ms later, client B 15 ms later.` Otherwise, says that the entry was lost or still could be.
-fn describe_knowledge(
+fn describe_commit_awareness(
     marks: &[Milestone],
     status: CertaintyStatus,
     count: SurvivalCount,
@@ -253,11 +253,11 @@ fn describe_knowledge(
     let since = certain.map_or(u64::MAX, |mark| mark.at_us);
     // An entry that can still be lost is committed or acknowledged only if a Raft rule is switched off.
     if let Some(early) = marks.iter().find(|mark| mark.at_us < since) {
-        let time = duration(early.at_us);
+        let time = format_duration(early.at_us);
         return tr!("certain.early", who = early.name, time = time);
     }
     let mut later = marks.iter().filter(|mark| !mark.is_certain);
-    let after = |mark: &Milestone| duration(mark.at_us - since);
+    let after = |mark: &Milestone| format_duration(mark.at_us - since);
     match (status, later.next(), later.next()) {
         (CertaintyStatus::Gone, ..) => tr!("certain.never").to_owned(),
         (CertaintyStatus::Open, ..) if count.kept == 0 => tr!("certain.would-be-lost").to_owned(),
@@ -330,11 +330,14 @@ fn entry_events(
 }
 
 quorum_base::deprecated_aliases! {
+    "CertaintyDiagram" => pub type Certainty = CertaintyDiagram;
     "CertaintyStatus" => pub use self::CertaintyStatus as Verdict;
     "EntryEvent" => pub type Told = EntryEvent;
     "FailureScenario" => pub type Future = FailureScenario;
-    "LogTimeAxis" => pub type Axis = LogTimeAxis;
+    "LogScaleTimeAxis" => pub type Axis = LogScaleTimeAxis;
     "Milestone" => pub type Mark = Milestone;
     "SurvivalCount" => pub type Share = SurvivalCount;
+    "certainty_diagram" => pub fn certainty(session: &quorum_timeline::Session, index: quorum_raft::Index, term: quorum_raft::Term) -> Option<crate::certainty::CertaintyDiagram> { certainty_diagram(session, index, term) }
+    "latest_write_entry" => pub fn latest_write(session: &quorum_timeline::Session) -> Option<(quorum_raft::Index, quorum_raft::Term)> { latest_write_entry(session) }
     "scenario_actions" => pub fn actions(world: &quorum_cluster::World, without: &[quorum_raft::NodeId]) -> Vec<quorum_cluster::Action> { scenario_actions(world, without) }
 }

@@ -10,7 +10,7 @@ use quorum_raft::{Index, NodeId, Term};
 use quorum_timeline::{Position, Session};
 
 /// The maximum number of power-outage scenarios (one per bare majority) to list. A five-member cluster has ten.
-const MAX_ROWS: u64 = 10;
+const MAX_LISTED_SCENARIOS: u64 = 10;
 
 /// A summary of one member's persisted log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,7 +52,7 @@ pub struct SurvivalCount {
 #[derive(Debug, Default)]
 pub(super) struct ScenarioAnalysis {
     /// One scenario for each bare majority that could restart after a power outage. Empty if there are more than
-    /// `MAX_ROWS`, or if the set of voters changes during the analyzed period.
+    /// `MAX_LISTED_SCENARIOS`, or if the set of voters changes during the analyzed period.
     pub scenarios: Vec<FailureScenario>,
     pub survival_counts: Vec<SurvivalCount>,
     /// The simulation step and time at which each member persisted the entry, oldest first.
@@ -87,7 +87,9 @@ pub(super) fn analyze(
         all_voters.dedup();
     });
     survival_counts.dedup_by_key(|count| (count.kept, count.all));
-    let is_few = survival_counts.iter().all(|count| count.all <= MAX_ROWS);
+    let is_few = survival_counts
+        .iter()
+        .all(|count| count.all <= MAX_LISTED_SCENARIOS);
     let mut scenarios = Vec::new();
     if let ([voters], true) = (&all_voters[..], is_few) {
         scenarios = combinations(voters, majority(voters.len()))

@@ -18,10 +18,10 @@ fn session_with_write(options: WorldOptions) -> Session {
     session
 }
 
-fn latest_certainty(session: &Session) -> Certainty {
+fn latest_certainty(session: &Session) -> CertaintyDiagram {
     let write = OperationId(session.operations().len() as u64);
     let (index, term) = session.summary().entry_for_write(write).unwrap();
-    certainty(session, index, term).unwrap()
+    certainty_diagram(session, index, term).unwrap()
 }
 
 #[test]
@@ -86,25 +86,25 @@ fn write_stays_open_until_certain_or_overwritten() {
     send(&mut session, 0, leader, Request::put("name", "lost"));
     session.advance(50_000);
     let (index, term) = session.summary().entry_for_write(OperationId(1)).unwrap();
-    let open = certainty(&session, index, term).unwrap();
+    let open = certainty_diagram(&session, index, term).unwrap();
     assert_eq!(open.verdict, CertaintyStatus::Open);
     assert!(!open.is_over);
     let then = session.now();
     session.advance(1_000_000);
     session.act(Action::Heal).unwrap();
     session.advance(3_000_000);
-    let gone = certainty(&session, index, term).unwrap();
+    let gone = certainty_diagram(&session, index, term).unwrap();
     assert_eq!(gone.verdict, CertaintyStatus::Gone);
     // The command is known although no log contains the entry any more.
     assert_eq!(gone.command, "put name lost");
     session.seek(then);
-    let rewound = certainty(&session, index, term);
+    let rewound = certainty_diagram(&session, index, term);
     assert_eq!(rewound, Some(open), "later events must be ignored");
 }
 
 #[test]
 fn log_axis_gives_early_events_space_and_is_invertible() {
-    let axis = LogTimeAxis {
+    let axis = LogScaleTimeAxis {
         begin: SimTime(5),
         span_us: 2_000_000,
         linear_range_us: 20_000,
@@ -127,7 +127,7 @@ fn old_term_entry_becomes_certain_with_later_entry() {
     let mut session = script.session(None).unwrap();
     let verdict = Runner::new(script).run(&mut session);
     assert_eq!(verdict, quorum_script::Verdict::Passed);
-    let view = certainty(&session, Index(2), Term(2)).unwrap();
+    let view = certainty_diagram(&session, Index(2), Term(2)).unwrap();
     assert_eq!(view.verdict, CertaintyStatus::Certain);
     let names = Names::from_world(session.world());
     let events = view.told.iter().map(|it| names.plain_text(&it.sentence));

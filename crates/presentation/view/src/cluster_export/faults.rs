@@ -17,8 +17,8 @@ use std::fmt::Write;
 /// A translator from simulated faults to shell commands. It tracks earlier faults, because later commands depend on
 /// them.
 pub(super) struct FaultTranslator<'a> {
-    servers: &'a [MemberSpec],
-    target: ExportTarget,
+    members: &'a [MemberSpec],
+    export_target: ExportTarget,
     /// The desired settings of each link, by sender and receiver. Timed faults are kept apart so they can be undone.
     links: BTreeMap<(NodeId, NodeId), Layered<LinkSettings, LinkChange>>,
     /// The link settings that the commands so far have applied: `tc` options on the sender, `iptables` on the receiver.
@@ -26,7 +26,7 @@ pub(super) struct FaultTranslator<'a> {
     /// The members that are temporarily down or paused, each with the timed fault that stopped it.
     stopped_by_fault: BTreeMap<NodeId, FaultId>,
     /// The members that were added during the run and have been started.
-    joined: BTreeSet<NodeId>,
+    joined_members: BTreeSet<NodeId>,
     /// The command lines of members that were relaunched with different flags.
     restart_commands: BTreeMap<NodeId, String>,
     /// Whether the script calls the `signal` shell function.
@@ -43,12 +43,12 @@ pub(super) fn format_seconds(us: u64) -> String {
 impl<'a> FaultTranslator<'a> {
     pub fn new(servers: &'a [MemberSpec], target: ExportTarget) -> FaultTranslator<'a> {
         FaultTranslator {
-            servers,
-            target,
+            members: servers,
+            export_target: target,
             links: BTreeMap::new(),
             applied_links: BTreeMap::new(),
             stopped_by_fault: BTreeMap::new(),
-            joined: BTreeSet::new(),
+            joined_members: BTreeSet::new(),
             restart_commands: BTreeMap::new(),
             needs_signal_helper: false,
             needs_network_helpers: false,
@@ -58,8 +58,8 @@ impl<'a> FaultTranslator<'a> {
     /// Returns the definitions of the shell functions that the translated commands call.
     pub fn helper_functions(&self) -> String {
         let mut text = String::new();
-        if self.target == ExportTarget::Compose
-            && self.servers.iter().any(|server| server.is_added_later)
+        if self.export_target == ExportTarget::Compose
+            && self.members.iter().any(|server| server.is_added_later)
         {
             text.push_str("export COMPOSE_PROFILES=late\n");
         }
@@ -86,14 +86,14 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
     pub fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
         let mut events = Vec::new();
         for (number, recorded) in actions.iter().enumerate() {
-            let (_, start, end) = unwrap_schedule(recorded);
+            let (_, start, end) = action_with_start_end(recorded);
             events.push((start, number, false));
             events.extend(end.map(|end| (end, number, true)));
         }
         events.shared_sort();
         let mut lines: Vec<Option<String>> = vec![None; actions.len()];
         for (time, number, ends) in events {
-            let (action, _, end) = unwrap_schedule(actions[number]);
+            let (action, _, end) = action_with_start_end(actions[number]);
             let fault = FaultId(number as u64);
             let new = match ends {
                 false => self.start_fault(action, end.map(|_| fault)),
@@ -111,28 +111,29 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
     /// Returns the commands that start a fault. `fault` identifies a timed fault, and is `None` for a permanent one.
     fn start_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
         match (action, action.fault()) {
-            (Action::Launch { machine, launch }, _) => self.launch(*machine, launch),
-            (Action::Data { change }, _) => self.change_data(change),
+            (Action::Launch { machine, launch }, _) => self.translate_launch(*machine, launch),
+            (Action::Data { change }, _) => self.translate_data_change(change),
             (_, Some(Fault::Member(member, kind))) => self.apply_member_fault(member, kind, fault),
             _ => self.apply_network_fault(action, fault),
         }
     }
 
     /// Returns the command that deletes a member's data directory, or `None` for any other data change.
-    fn change_data(&mut self, change: &DataChange) -> Option<String> {
+    fn translate_data_change(&mut self, change: &DataChange) -> Option<String> {
         let DataChange::Remove(directory) = change else {
             return None;
         };
-        let mut servers = self.servers.iter();
+        let mut servers = self.members.iter();
         let owner = servers.find(|server| default_data_dir(server.process_name()) == *directory)?;
         self.apply_member_fault(owner.id, MemberFault::Wipe, None)
     }
 
     /// Returns the commands that start a newly added member for the first time, or an existing member with new flags.
-    fn launch(&mut self, machine: NodeId, launch: &Launch) -> Option<String> {
-        let mut on_machine = (self.servers.iter()).filter(|server| server.machine == machine);
-        let is_new =
-            |server: &&MemberSpec| server.is_added_later && !self.joined.contains(&server.id);
+    fn translate_launch(&mut self, machine: NodeId, launch: &Launch) -> Option<String> {
+        let mut on_machine = (self.members.iter()).filter(|server| server.machine == machine);
+        let is_new = |server: &&MemberSpec| {
+            server.is_added_later && !self.joined_members.contains(&server.id)
+        };
         if let Some(new) = on_machine.clone().find(is_new) {
             return self.apply_member_fault(new.id, MemberFault::Join, None);
         }
@@ -142,7 +143,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             flags.push(("--data-dir", launch.data_dir.clone()));
         }
         let line = command_line(&flags);
-        if self.target != ExportTarget::Procfile || !is_shell_safe(&launch.data_dir) {
+        if self.export_target != ExportTarget::Procfile || !is_shell_safe(&launch.data_dir) {
             let advice = sanitize_comment(&tr!("real.other-flags", name = server.name));
             return Some(format!("# {advice}\n# {}\n", sanitize_comment(&line)));
         }
@@ -175,8 +176,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         }
     }
 
-    fn server(&self, member: NodeId) -> Option<&'a MemberSpec> {
-        self.servers.iter().find(|server| server.id == member)
+    fn find_member(&self, member: NodeId) -> Option<&'a MemberSpec> {
+        self.members.iter().find(|server| server.id == member)
     }
 
     /// Returns the commands for a fault of a member's process or disk, or `None` if there is no equivalent.
@@ -202,12 +203,12 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             None if fault != Wipe => drop(self.stopped_by_fault.remove(&member)),
             None => {}
         }
-        let server = self.server(member)?;
+        let server = self.find_member(member)?;
         let (name, process) = (&server.name, server.process_name());
         if fault == Join {
-            self.joined.insert(member);
+            self.joined_members.insert(member);
         }
-        Some(match (self.target, fault) {
+        Some(match (self.export_target, fault) {
             (ExportTarget::Procfile, Restart) if self.restart_commands.contains_key(&member) => {
                 self.restart_commands[&member].clone()
             }
@@ -251,10 +252,10 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
     /// Returns the commands for a network fault. Returns `None` unless the export target is Docker Compose, because on
     /// the other targets all members share one IP address.
     fn apply_network_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
-        if self.target != ExportTarget::Compose {
+        if self.export_target != ExportTarget::Compose {
             return None;
         }
-        let servers = self.servers;
+        let servers = self.members;
         let ids = || servers.iter().map(|server| server.id);
         let all = ids().flat_map(|from| ids().map(move |to| (from, to)));
         let all: Vec<(NodeId, NodeId)> = all.filter(|(from, to)| from != to).collect();
@@ -312,9 +313,9 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
     /// Returns the `iptables` and `tc` commands for the link changes that have not been applied yet.
     fn flush_link_changes(&mut self) -> String {
         let mut lines = String::new();
-        for from in self.servers {
+        for from in self.members {
             let mut options = None;
-            for to in self.servers.iter().filter(|to| to.id != from.id) {
+            for to in self.members.iter().filter(|to| to.id != from.id) {
                 let ends = (from.id, to.id);
                 let now = self.links.get(&ends).map(|link| *link.current());
                 let now = now.unwrap_or_default();
@@ -353,7 +354,7 @@ fn netem_command(server: &MemberSpec, options: LinkOptions) -> String {
 }
 
 /// Unwraps `Action::At` and `Action::During`. Returns the inner action, its start time and, for `During`, its end time.
-fn unwrap_schedule(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
+fn action_with_start_end(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
     let (action, start) = match &recorded.action {
         Action::At { action, time } => (&**action, *time),
         action => (action, recorded.time),

@@ -90,7 +90,7 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
         .map(|member| {
             let id = member.id();
             let mut server = if is_added_later(world, id) {
-                let mut starts = start_steps(&actions, member).map(at);
+                let mut starts = member_start_steps(&actions, member).map(at);
                 let first = starts.find(|then| then.world().member(id).is_some());
                 member_spec(first.as_ref().map_or(world, Session::world), id)
             } else {
@@ -140,7 +140,7 @@ fn last_setup_step(actions: &[RecordedAction]) -> u64 {
 }
 
 /// Returns the simulation step of each action that started `member` or launched etcd on its machine.
-fn start_steps<'a>(
+fn member_start_steps<'a>(
     actions: &'a [RecordedAction],
     member: &Member,
 ) -> impl Iterator<Item = u64> + 'a {

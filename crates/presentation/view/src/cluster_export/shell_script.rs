@@ -57,7 +57,7 @@ pub(super) fn render_script(
                     _ => line,
                 };
                 Some(if changes {
-                    format!("{RETRY_FN} {line}\n")
+                    format!("{RETRY_FN_NAME} {line}\n")
                 } else {
                     line + " &\n"
                 })
@@ -85,10 +85,10 @@ pub(super) fn render_script(
     }
     let _ = writeln!(text, "# {}", sanitize_comment(tr!("real.behind")));
     text.push_str(&faults.helper_functions());
-    if body.contains(&format!("\n{RETRY_FN} ")) {
+    if body.contains(&format!("\n{RETRY_FN_NAME} ")) {
         let _ = writeln!(
             text,
-            "{RETRY_FN}() {{ for _ in 1 2 3 4 5 6 7 8 9 10; do \"$@\" && return; sleep 1; done; }}"
+            "{RETRY_FN_NAME}() {{ for _ in 1 2 3 4 5 6 7 8 9 10; do \"$@\" && return; sleep 1; done; }}"
         );
     }
     text.push_str(&define_member_id_fn(&body, servers));
@@ -98,7 +98,7 @@ pub(super) fn render_script(
 }
 
 /// The name of the shell function that retries a command until it succeeds, at most ten times.
-const RETRY_FN: &str = "patiently";
+const RETRY_FN_NAME: &str = "patiently";
 
 /// Returns whether the action is a client command that adds, removes or promotes a member.
 fn changes_members(action: &Action) -> bool {
@@ -274,9 +274,10 @@ fn sanitize_typed_command(
         }
         match named {
             // Member IDs differ in the real cluster, so look them up by name.
-            Some(server) => {
-                text.push_str(&format!("\"$({MEMBER_ID_FN} {})\"", server.process_name()))
-            }
+            Some(server) => text.push_str(&format!(
+                "\"$({MEMBER_ID_FN_NAME} {})\"",
+                server.process_name()
+            )),
             None => text.push_str(&shell_quote(word)),
         }
     }
@@ -295,9 +296,9 @@ fn remove_certificate_flags(words: &mut Vec<String>) {
 }
 
 /// The name of the shell function that looks up a member's ID by its name.
-const MEMBER_ID_FN: &str = "id_of";
+const MEMBER_ID_FN_NAME: &str = "id_of";
 
-/// Returns the definition of the [`MEMBER_ID_FN`] shell function, or an empty string if `body` does not call it.
+/// Returns the definition of the [`MEMBER_ID_FN_NAME`] shell function, or an empty string if `body` does not call it.
 fn define_member_id_fn(body: &str, servers: &[MemberSpec]) -> String {
     if !body.contains("$(id_of ") {
         return String::new();
@@ -307,7 +308,7 @@ fn define_member_id_fn(body: &str, servers: &[MemberSpec]) -> String {
     let urls: Vec<&str> = urls.collect();
     let tls_flags = tls_flags(servers);
     format!(
-        "{MEMBER_ID_FN}() {{ etcdctl{tls_flags} --endpoints {} member list | sed -n \"s/^\\([0-9a-f]*\\), [a-z]*, $1, .*/\\1/p\"; }}\n",
+        "{MEMBER_ID_FN_NAME}() {{ etcdctl{tls_flags} --endpoints {} member list | sed -n \"s/^\\([0-9a-f]*\\), [a-z]*, $1, .*/\\1/p\"; }}\n",
         shell_quote(&urls.join(","))
     )
 }

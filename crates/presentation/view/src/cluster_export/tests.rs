@@ -179,7 +179,7 @@ fn custom_launch_flags_are_exported() {
     options.raft.pre_vote = false;
     let mut regional = Session::new(options, 7).unwrap();
     let plan = Placement::from_arrangement(Arrangement::World, 3);
-    plan.set_up(&mut regional).unwrap();
+    plan.apply_to_session(&mut regional).unwrap();
     regional.advance(9_000_000);
     type_command(&mut regional, "ETCDCTL_API=2 etcdctl get a");
     let single_member = WorldOptions {

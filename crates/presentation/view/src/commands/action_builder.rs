@@ -67,7 +67,7 @@ impl ActionBuilder<'_> {
 
     /// Returns the action that crashes the selected member or Kubernetes worker node.
     pub fn crash(&self) -> Action {
-        self.fault_or_signal(MemberFault::Crash, Signal::Kill)
+        self.member_fault_or_signal(MemberFault::Crash, Signal::Kill)
     }
 
     /// Returns the action that restarts the selected member or Kubernetes worker node.
@@ -79,7 +79,7 @@ impl ActionBuilder<'_> {
     }
 
     /// Returns the action that sends `signal` if the target is a client, and otherwise the one that injects `fault`.
-    pub fn fault_or_signal(&self, fault: MemberFault, signal: Signal) -> Action {
+    pub fn member_fault_or_signal(&self, fault: MemberFault, signal: Signal) -> Action {
         match self.target {
             CommandTarget::Client(_) => self.signal_client(signal),
             _ => self.member_fault(fault),

@@ -3,7 +3,7 @@
 use super::Parameter::{self, *};
 use super::Section::{self, *};
 use super::action_builder::ActionBuilder;
-use super::{CommandTarget, Direction, is_isolated, reset_values};
+use super::{CommandTarget, Direction, initial_values_if_changed, is_isolated};
 use crate::enum_table::enum_table;
 use crate::members::leader_node;
 use quorum_cluster::{
@@ -32,8 +32,8 @@ enum_table! {
         /// Restarts a crashed member as a single-member cluster (`--force-new-cluster`).
         #[doc(alias = "ForceNewCluster")]
         Alone: (key!("command.alone"), Process, &[], |b| b.force_new_cluster());
-        Pause: (key!("command.pause"), Main, &[], |b| b.fault_or_signal(MemberFault::Pause, Signal::Stop));
-        Resume: (key!("command.resume"), Main, &[], |b| b.fault_or_signal(MemberFault::Resume, Signal::Continue));
+        Pause: (key!("command.pause"), Main, &[], |b| b.member_fault_or_signal(MemberFault::Pause, Signal::Stop));
+        Resume: (key!("command.resume"), Main, &[], |b| b.member_fault_or_signal(MemberFault::Resume, Signal::Continue));
         Isolate: (key!("command.isolate"), Main, &[], |b| b.link_fault(LinkFault::Cut));
         Rejoin: (key!("command.rejoin"), Main, &[], |b| b.link_fault(LinkFault::Mend));
         TimeOut: (key!("command.time-out"), Main, &[], |b| b.member_fault(MemberFault::TimeOut));
@@ -97,7 +97,7 @@ enum_table! {
 impl Command {
     /// Returns the command that `self` undoes, if any: `Crash` for `Restart`, for example. The UI offers only one
     /// command of such a pair at a time.
-    pub fn undoes(self) -> Option<Command> {
+    pub fn undone_command(self) -> Option<Command> {
         Some(match self {
             Command::Restart => Command::Crash,
             Command::Resume => Command::Pause,
@@ -110,7 +110,7 @@ impl Command {
         })
     }
 
-    pub fn name(self) -> Key {
+    pub fn label_key(self) -> Key {
         self.spec().0
     }
 
@@ -137,7 +137,7 @@ impl Command {
         match target {
             CommandTarget::Network => vec![Hold, Release, Heal, Reset, Delay, Loss, Duplication],
             CommandTarget::Link(..) => {
-                let speed = match reset_values(world, target, direction, Delay) {
+                let speed = match initial_values_if_changed(world, target, direction, Delay) {
                     None => SlowLink,
                     Some(_) => UsualSpeed,
                 };

@@ -68,7 +68,7 @@ enum_table! {
 
 impl Section {
     /// All sections except `Main`. The UI shows their commands in a form, below the buttons for the `Main` commands.
-    pub const FORM: [Section; 5] = {
+    pub const SHOWN_IN_FORM: [Section; 5] = {
         let [_, form @ ..] = Section::ALL;
         form
     };
@@ -89,16 +89,20 @@ pub struct CommandView {
 
 /// Returns the commands for `target`, most useful first. Of a pair such as crash/restart, only the applicable one is
 /// listed. Commands that would fail for another reason are listed as disabled.
-pub fn commands(world: &World, target: CommandTarget, direction: Direction) -> Vec<CommandView> {
+pub fn command_views(
+    world: &World,
+    target: CommandTarget,
+    direction: Direction,
+) -> Vec<CommandView> {
     let names = Names::from_world(world);
     let view = |command: Command| {
-        let action = action(world, target, direction, command, &[]);
+        let action = build_action(world, target, direction, command, &[]);
         let error = world.check(&action).err();
         CommandView {
             command,
             refused: error.map(|error| names.localize(&error)),
             can_end: action.can_end(),
-            changed: reset_values(world, target, direction, command).is_some(),
+            changed: initial_values_if_changed(world, target, direction, command).is_some(),
         }
     };
     let offered = Command::available_for(world, target, direction).into_iter();
@@ -125,7 +129,7 @@ fn selected_links(target: CommandTarget, direction: Direction) -> Links {
 
 /// Builds the simulation action that executes `command`. `values` must be within the parameters' limits, with times in
 /// microseconds and percentages in parts per million. Missing parameters take their defaults.
-pub fn action(
+pub fn build_action(
     world: &World,
     target: CommandTarget,
     direction: Direction,
@@ -142,7 +146,7 @@ pub fn action(
 
 /// Returns the parameter values that make `command` restore the target's initial settings. Returns `None` if the
 /// settings are unchanged, or if the command controls no setting.
-pub fn reset_values(
+pub fn initial_values_if_changed(
     world: &World,
     target: CommandTarget,
     direction: Direction,
@@ -194,6 +198,8 @@ quorum_base::deprecated_aliases! {
     "Direction" => pub use self::Direction as Way;
     "NumberError" => pub use self::NumberError as KnobError;
     "NumberSpec" => pub type Knob = NumberSpec;
+    "build_action" => pub fn action(world: &quorum_cluster::World, target: crate::commands::CommandTarget, direction: crate::commands::Direction, command: crate::commands::Command, values: &[(Parameter, i64)]) -> quorum_cluster::Action { build_action(world, target, direction, command, values) }
+    "command_views" => pub fn commands(world: &quorum_cluster::World, target: crate::commands::CommandTarget, direction: crate::commands::Direction) -> Vec<crate::commands::CommandView> { command_views(world, target, direction) }
+    "initial_values_if_changed" => pub fn usual(world: &quorum_cluster::World, target: crate::commands::CommandTarget, way: crate::commands::Direction, command: crate::commands::Command) -> Option<Vec<(Parameter, i64)>> { initial_values_if_changed(world, target, way, command) }
     "parse_number" => pub fn parse_knob(text: &str, spec: &crate::commands::NumberSpec) -> Result<i64, crate::commands::NumberError> { parse_number(text, spec) }
-    "reset_values" => pub fn usual(world: &quorum_cluster::World, target: crate::commands::CommandTarget, way: crate::commands::Direction, command: crate::commands::Command) -> Option<Vec<(Parameter, i64)>> { reset_values(world, target, way, command) }
 }

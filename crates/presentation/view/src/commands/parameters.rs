@@ -29,7 +29,7 @@ macro_rules! parameters {
 }
 
 const DELAY_LIMIT_US: i64 = MAX_DELAY_US as i64;
-const JUMP_LIMIT_US: i64 = MAX_JUMP_US as i64;
+const CLOCK_JUMP_LIMIT_US: i64 = MAX_JUMP_US as i64;
 const MAX_PPM: i64 = PPM as i64;
 const MIN_CLOCK_RATE_PPM: i64 = ClockRate::SLOWEST.0 as i64;
 const MAX_CLOCK_RATE_PPM: i64 = ClockRate::FASTEST.0 as i64;
@@ -43,7 +43,7 @@ parameters! {
     #[doc(alias = "RecordOffset")]
     RecordsBack: "knob.back", Count, 0, 0, 1_000_000;
     ClockRate: "knob.faster", Percent, 100_000, MIN_CLOCK_RATE_PPM, MAX_CLOCK_RATE_PPM;
-    ClockJump: "knob.by", Millis, 500_000, -JUMP_LIMIT_US, JUMP_LIMIT_US;
+    ClockJump: "knob.by", Millis, 500_000, -CLOCK_JUMP_LIMIT_US, CLOCK_JUMP_LIMIT_US;
     Latency: "knob.latency", Millis, 100_000, 0, DELAY_LIMIT_US;
     Jitter: "knob.jitter", Millis, 20_000, 0, DELAY_LIMIT_US;
     Loss: "knob.loss", Percent, 200_000, 0, MAX_PPM;

@@ -12,19 +12,19 @@ const LINK: CommandTarget =
     CommandTarget::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
 
 fn available(world: &World, target: CommandTarget) -> Vec<Command> {
-    let views = commands(world, target, Direction::Both);
+    let views = command_views(world, target, Direction::Both);
     views.into_iter().map(|view| view.command).collect()
 }
 
 fn refusal(world: &World, target: CommandTarget, command: Command) -> Option<String> {
-    let views = commands(world, target, Direction::Both);
+    let views = command_views(world, target, Direction::Both);
     let view = views.into_iter().find(|view| view.command == command);
     view.expect("the command should be offered").refused
 }
 
 fn execute(world: &mut World, target: CommandTarget, command: Command) {
     world
-        .act(action(world, target, Direction::Both, command, &[]))
+        .act(build_action(world, target, Direction::Both, command, &[]))
         .unwrap_or_else(|error| panic!("{command:?}: {error}"));
 }
 
@@ -55,7 +55,7 @@ fn every_enabled_command_succeeds() {
     let message = flight.map(|(id, _)| CommandTarget::Message(id));
     let targets = [MEMBER_1, LINK, client_link, CommandTarget::Network];
     for target in targets.into_iter().chain(message) {
-        for view in commands(&world, target, Direction::Both) {
+        for view in command_views(&world, target, Direction::Both) {
             if view.refused.is_none() {
                 execute(&mut world.clone(), target, view.command);
             }
@@ -91,7 +91,7 @@ fn one_way_cut_blocks_only_that_direction() {
         (Direction::There, false, true),
         (Direction::Back, false, false),
     ] {
-        let cut = action(&world, LINK, direction, Command::Cut, &[]);
+        let cut = build_action(&world, LINK, direction, Command::Cut, &[]);
         world.act(cut).unwrap();
         assert_eq!(world.connected(NodeId(1), NodeId(2)), forward);
         assert_eq!(world.connected(NodeId(2), NodeId(1)), back);
@@ -111,11 +111,12 @@ fn reset_values_restore_initial_settings() {
     ];
     for (target, command) in settings {
         let mut world = new_world(3);
-        let reset = |world: &World| reset_values(world, target, Direction::Both, command);
+        let reset =
+            |world: &World| initial_values_if_changed(world, target, Direction::Both, command);
         assert_eq!(reset(&world), None, "{command:?}");
         execute(&mut world, target, command);
         let initial = reset(&world).expect("a setting should have changed");
-        let undo = action(&world, target, Direction::Both, command, &initial);
+        let undo = build_action(&world, target, Direction::Both, command, &initial);
         world.act(undo).unwrap();
         assert_eq!(reset(&world), None, "{command:?}");
     }
@@ -194,7 +195,7 @@ fn client_starts_and_stops_a_workload() {
     assert_eq!((load.reads, load.swaps), (50, 10));
     assert_eq!((load.stale, load.leased), (0, 0));
     let typed = [(Parameter::StaleReads, 25), (Parameter::LeasedPuts, 75)];
-    let start = action(&world, target, Direction::Both, Command::StartLoad, &typed);
+    let start = build_action(&world, target, Direction::Both, Command::StartLoad, &typed);
     world.act(start).unwrap();
     let load = world.workload_of(ClientId(2)).unwrap();
     assert_eq!((load.per_second, load.stale, load.leased), (20, 25, 75));

@@ -49,7 +49,7 @@ pub enum EmbedContent {
 }
 
 impl EmbedContent {
-    fn parameters(&self) -> Vec<(&'static str, String)> {
+    fn query_parameters(&self) -> Vec<(&'static str, String)> {
         let EmbedContent::Lesson(name, step) = self else {
             return Vec::new();
         };
@@ -72,7 +72,7 @@ impl EmbedContent {
     /// Returns the URL that shows this content, with extra query `parameters`. `home` is the app's base URL.
     pub fn url(&self, home: &str, parameters: &[(&'static str, String)]) -> String {
         let (mut url, fragment) = (home.to_owned(), self.fragment());
-        let subject_parameters = self.parameters();
+        let subject_parameters = self.query_parameters();
         for (index, (name, value)) in subject_parameters.iter().chain(parameters).enumerate() {
             url.push(if index == 0 { '?' } else { '&' });
             url += name;
@@ -101,7 +101,7 @@ pub enum EmbedFormat {
 
 /// The settings for embedding a cluster in a host page.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Embedding {
+pub struct EmbedOptions {
     #[doc(alias = "content")]
     pub subject: EmbedContent,
     /// The `title` attribute of the embedded element, or the image's alt text in Markdown.
@@ -114,7 +114,7 @@ pub struct Embedding {
     pub height: u32,
 }
 
-impl Embedding {
+impl EmbedOptions {
     /// Returns the URL of the embedded cluster. `home` is the app's base URL.
     pub fn url(&self, home: &str) -> String {
         let mut parameters = self.parameters.clone();
@@ -155,7 +155,12 @@ impl Embedding {
                 if !file.is_empty() {
                     let _ = write!(text, " home=\"{}\"", escape_markup(home));
                 }
-                for (name, value) in self.subject.parameters().iter().chain(&self.parameters) {
+                for (name, value) in self
+                    .subject
+                    .query_parameters()
+                    .iter()
+                    .chain(&self.parameters)
+                {
                     // Writing to a string cannot fail.
                     let _ = write!(text, " {name}=\"{}\"", escape_markup(value));
                 }
@@ -191,6 +196,7 @@ const QUERY_ESCAPE_SET: &AsciiSet = &NON_ALPHANUMERIC
 quorum_base::deprecated_aliases! {
     "EmbedContent" => pub use self::EmbedContent as Subject;
     "EmbedFormat" => pub use self::EmbedFormat as Form;
+    "EmbedOptions" => pub type Embedding = EmbedOptions;
     "POSTER_FILE_NAME" => pub const PICTURE: &str = POSTER_FILE_NAME;
     "ShareableLesson" => pub type Lesson = ShareableLesson;
     "poster_svg" => pub fn picture(frame: &crate::frame::Frame) -> String { poster_svg(frame) }
@@ -201,8 +207,8 @@ quorum_base::deprecated_aliases! {
 mod tests {
     use super::*;
 
-    fn lesson_embedding() -> Embedding {
-        Embedding {
+    fn lesson_embedding() -> EmbedOptions {
+        EmbedOptions {
             subject: EmbedContent::Lesson("mine/a b.md".to_owned(), 2),
             title: "\"Who\" leads & why?".to_owned(),
             parameters: vec![("allow", "crash,cut".to_owned())],
@@ -223,7 +229,7 @@ mod tests {
 
     #[test]
     fn inline_lesson_is_in_the_url_fragment() {
-        let mut embedding = Embedding {
+        let mut embedding = EmbedOptions {
             subject: EmbedContent::Lesson("#l=abc".to_owned(), 1),
             parameters: vec![("poster", "fLf".to_owned())],
             ..lesson_embedding()
@@ -239,7 +245,7 @@ mod tests {
 
     #[test]
     fn poster_url_has_title_only_for_lessons_outside_the_course() {
-        let poster = |name: &str| Embedding {
+        let poster = |name: &str| EmbedOptions {
             subject: EmbedContent::Lesson(name.to_owned(), 1),
             title: "Why?".to_owned(),
             parameters: vec![("poster", "fLf".to_owned())],
@@ -267,7 +273,7 @@ mod tests {
 
     #[test]
     fn custom_element_has_parameters_as_attributes() {
-        let embedding = Embedding {
+        let embedding = EmbedOptions {
             subject: EmbedContent::Run("#r=abc".to_owned()),
             width: 640,
             ..lesson_embedding()

@@ -2,8 +2,8 @@
 
 use crate::frame::{Frame, MemberView, RoleView};
 use crate::sequence::term_colour;
-use crate::stage::cut::polyline;
 use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, translate};
+use crate::stage::partition_lines::polyline;
 use quorum_raft::{NodeId, Term};
 
 /// The width and height of the poster.

@@ -21,7 +21,7 @@ pub struct TimeRange {
 
 /// The kinds of event that a storyboard can show, most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum KeyEventKind {
+enum NotableEventKind {
     Violation,
     Election,
     Action,
@@ -37,9 +37,9 @@ pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
         from: window.from.min(to),
         to,
     };
-    let acted = key_events(session, visible)
+    let acted = notable_events(session, visible)
         .into_iter()
-        .find(|(_, kind)| *kind == KeyEventKind::Action);
+        .find(|(_, kind)| *kind == NotableEventKind::Action);
     let before = acted.map(|(at, _)| SimTime(at.0.saturating_sub(LEAD_IN_US)));
     TimeRange {
         from: before.unwrap_or_default().max(visible.from),
@@ -49,15 +49,15 @@ pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
 
 /// Returns the user actions, crashes, restarts, elections, commits and safety violations strictly inside `range`, in
 /// time order. Of simultaneous events, only the most important is kept.
-fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind)> {
-    let actions = action_positions(session).map(|at| (at.time, KeyEventKind::Action));
+fn notable_events(session: &Session, range: TimeRange) -> Vec<(SimTime, NotableEventKind)> {
+    let actions = action_positions(session).map(|at| (at.time, NotableEventKind::Action));
     let marks = session.summary().markers().iter().map(|mark| {
         let kind = match mark.what {
-            MarkerKind::Violated => KeyEventKind::Violation,
-            MarkerKind::Elected(..) => KeyEventKind::Election,
-            MarkerKind::Committed(_) => KeyEventKind::Commit,
+            MarkerKind::Violated => NotableEventKind::Violation,
+            MarkerKind::Elected(..) => NotableEventKind::Election,
+            MarkerKind::Committed(_) => NotableEventKind::Commit,
             // A timed fault ends without a recorded action, so these markers count as actions too.
-            MarkerKind::Crashed(_) | MarkerKind::Restarted(_) => KeyEventKind::Action,
+            MarkerKind::Crashed(_) | MarkerKind::Restarted(_) => NotableEventKind::Action,
         };
         (mark.at.time, kind)
     });
@@ -72,7 +72,7 @@ fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind
 
 /// Returns the timeline positions of the last `limit` notable events up to the playhead. Notable events are user
 /// actions, elections, crashes, restarts and safety violations.
-pub fn key_positions(session: &Session, limit: usize) -> Vec<Position> {
+pub fn notable_event_positions(session: &Session, limit: usize) -> Vec<Position> {
     let markers = session.summary().non_commit_markers();
     let mut all: Vec<Position> = action_positions(session)
         .chain(markers.iter().map(|marker| marker.at))
@@ -114,10 +114,10 @@ pub fn caption(session: &Session) -> String {
 /// that action, and the end of `range`. If nothing happens, the times are evenly spaced.
 pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
     let TimeRange { from, to } = range;
-    let all = key_events(session, range);
+    let all = notable_events(session, range);
     let cause = all
         .iter()
-        .find(|(_, kind)| *kind == KeyEventKind::Action)
+        .find(|(_, kind)| *kind == NotableEventKind::Action)
         .map(|(at, _)| *at);
     let later = all
         .iter()
@@ -126,24 +126,26 @@ pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
     let effect = later.min_by_key(|(at, kind)| (*kind, *at));
     // An election or violation is more likely caused by the last action before it than by the first.
     let start = effect
-        .filter(|(_, kind)| *kind < KeyEventKind::Action)
-        .map(|(at, _)| campaign_start(session, *at));
+        .filter(|(_, kind)| *kind < NotableEventKind::Action)
+        .map(|(at, _)| campaign_start_time(session, *at));
     let last = all
         .iter()
-        .rfind(|(at, kind)| *kind == KeyEventKind::Action && Some(*at) < start);
+        .rfind(|(at, kind)| *kind == NotableEventKind::Action && Some(*at) < start);
     let only_commits_after = |time: &SimTime| {
         all.iter()
-            .all(|(at, kind)| at <= time || *kind == KeyEventKind::Commit)
+            .all(|(at, kind)| at <= time || *kind == NotableEventKind::Commit)
     };
     let a_third = to.since(from) / 3;
     let (second, third) = match (last.map(|(at, _)| *at).or(cause), effect) {
         (None, None) => (from.after(a_third), from.after(a_third * 2)),
         (Some(cause), None) => (cause, between(cause, to)),
-        (None, Some((at, KeyEventKind::Election))) => (campaign_start(session, *at).max(from), *at),
+        (None, Some((at, NotableEventKind::Election))) => {
+            (campaign_start_time(session, *at).max(from), *at)
+        }
         (None, Some((at, _))) => (between(from, *at), *at),
         // The last panel will show the new leader, so the third can show its campaign.
-        (Some(cause), Some((at, KeyEventKind::Election))) if only_commits_after(at) => {
-            let start = campaign_start(session, *at);
+        (Some(cause), Some((at, NotableEventKind::Election))) if only_commits_after(at) => {
+            let start = campaign_start_time(session, *at);
             (cause, if start > cause { start } else { *at })
         }
         (Some(cause), Some((at, _))) => (cause, *at),
@@ -155,7 +157,7 @@ pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
 
 /// Returns the time at which the winner of the election at `elected` became a candidate. Returns `elected` itself if no
 /// election was won at that time.
-fn campaign_start(session: &Session, elected: SimTime) -> SimTime {
+fn campaign_start_time(session: &Session, elected: SimTime) -> SimTime {
     let lanes = session.summary().member_timelines().iter();
     let mut pairs = lanes.flat_map(|lane| lane.stretches.windows(2));
     let won =
@@ -282,10 +284,13 @@ mod tests {
     #[test]
     fn key_positions_end_at_the_playhead() {
         let (mut session, _) = session_with_leader_crash();
-        let all = key_positions(&session, 9);
-        assert_eq!((all.len(), &key_positions(&session, 2)[..]), (3, &all[1..]));
+        let all = notable_event_positions(&session, 9);
+        assert_eq!(
+            (all.len(), &notable_event_positions(&session, 2)[..]),
+            (3, &all[1..])
+        );
         session.seek(SimTime(1_000_000));
-        assert_eq!(key_positions(&session, 9), all[..2]);
+        assert_eq!(notable_event_positions(&session, 9), all[..2]);
     }
 
     #[test]
@@ -300,6 +305,6 @@ mod tests {
         let (first, second) = text.split_once(". ").unwrap();
         assert!(first.contains(&format!("infra{member}")), "{text}");
         assert!(second.contains(&old), "{text}");
-        assert_eq!(key_positions(&session, 9).len(), 5);
+        assert_eq!(notable_event_positions(&session, 9).len(), 5);
     }
 }

@@ -53,7 +53,7 @@ pub fn single_image_svg(drawing: &SvgFragment, title: &str) -> String {
     let width = used.right - used.left + 2.0 * MARGIN_PX;
     let height = used.bottom - used.top + 2.0 * MARGIN_PX;
     let (x, y) = (MARGIN_PX - used.left, MARGIN_PX - used.top);
-    let content = translate(x, y, &drawing.content);
+    let content = wrap_in_translate_group(x, y, &drawing.content);
     svg_document((width, height), drawing, title, &content)
 }
 
@@ -70,7 +70,7 @@ pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
         for (column, panel) in pair.iter().enumerate() {
             let left = MARGIN_PX + column as f64 * (width + MARGIN_PX);
             let rendered = render_panel(panel, 2 * row + column + 1, row_height);
-            content += &translate(left, top, &rendered);
+            content += &wrap_in_translate_group(left, top, &rendered);
         }
         top += row_height + MARGIN_PX;
     }
@@ -116,7 +116,7 @@ fn wrap_text(sentence: &str, width: f64) -> Vec<String> {
     lines
 }
 
-fn translate(x: f64, y: f64, content: &str) -> String {
+fn wrap_in_translate_group(x: f64, y: f64, content: &str) -> String {
     let (x, y) = (format_coord(x), format_coord(y));
     format!(r#"<g transform="translate({x} {y})">{content}</g>"#)
 }

@@ -219,7 +219,7 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
             vote_fields(verdict, names)
         }
         Message::SnapshotRequest { snapshot } => {
-            let bytes = tr!("field.bytes", n = snapshot_bytes(&snapshot.data));
+            let bytes = tr!("field.bytes", n = snapshot_size(&snapshot.data));
             vec![
                 ("leaderId", from()),
                 ("lastIncludedIndex", text(snapshot.index)),
@@ -244,7 +244,7 @@ fn vote_fields(verdict: &VoteVerdict, names: &Names) -> Fields {
     let is_granted = *verdict == VoteVerdict::Granted;
     let mut fields = vec![("voteGranted", is_granted.to_string())];
     if let VoteVerdict::Refused(refusal) = verdict {
-        fields.push(("reason", names.refusal_words(refusal)));
+        fields.push(("reason", names.vote_refusal_text(refusal)));
     }
     fields
 }
@@ -268,7 +268,7 @@ fn format_entries(entries: &[Entry], names: &Names) -> String {
 }
 
 /// Returns the size of a snapshot in bytes: that of the database file, which is what etcd sends.
-fn snapshot_bytes(data: &SnapshotData) -> u64 {
+fn snapshot_size(data: &SnapshotData) -> u64 {
     StateSnapshot::from_snapshot_data(data).map_or(0, |state| state.store().size_in_use())
 }
 

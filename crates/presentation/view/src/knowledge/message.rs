@@ -3,7 +3,7 @@
 use crate::frame::MessageShape;
 use crate::member_names::Names;
 use crate::wording::labels::format_call;
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Index, Message, Payload, Term, VoteVerdict};
 use quorum_sim::SimTime;
@@ -32,7 +32,11 @@ pub struct TermSentence {
 impl TermSentence {
     /// Builds a sentence from the translation of `key`. The placeholder `{term}` becomes a label such as `term 3`, and
     /// the placeholder `{what}` becomes `arg`.
-    pub(super) fn from_key(key: Key, term: Term, arg: &dyn std::fmt::Display) -> TermSentence {
+    pub(super) fn from_translation_key(
+        key: Key,
+        term: Term,
+        arg: &dyn std::fmt::Display,
+    ) -> TermSentence {
         const TERM_PLACEHOLDER: char = '\0';
         let text = tr_with(key, &[("term", &TERM_PLACEHOLDER), ("what", arg)]);
         let parts = text.rsplit_once(TERM_PLACEHOLDER);
@@ -85,7 +89,7 @@ pub(super) fn describe_delivery(
         sender: names.address_name(*from),
         label: match now.since(arrival.time) {
             ..500 => kind,
-            us => tr!("know.ago", what = kind, time = duration(us)),
+            us => tr!("know.ago", what = kind, time = format_duration(us)),
         },
         term: label.term,
         lines: if lines.is_empty() {
@@ -99,11 +103,11 @@ pub(super) fn describe_delivery(
 /// Describes a vote, append or heartbeat message in the first person. Returns no sentences for other messages.
 fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermSentence> {
     let term = envelope.term.unwrap_or_default();
-    let in_term = |key: Key| TermSentence::from_key(key, term, &"");
-    let with_index = |key: Key, index: &Index| TermSentence::from_key(key, term, index);
+    let in_term = |key: Key| TermSentence::from_translation_key(key, term, &"");
+    let with_index = |key: Key, index: &Index| TermSentence::from_translation_key(key, term, index);
     let log = |last: &Index, last_term: &Term| match last {
         Index(0) => in_term(key!("know.says.empty")),
-        _ => TermSentence::from_key(key!("know.says.last"), *last_term, last),
+        _ => TermSentence::from_translation_key(key!("know.says.last"), *last_term, last),
     };
     let leads = in_term(key!("know.says.lead"));
     let my_term = in_term(key!("know.says.term"));
@@ -146,7 +150,11 @@ fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermSentence
                     last = last.index
                 )),
             };
-            let before = TermSentence::from_key(key!("know.says.before"), *prev_term, prev_index);
+            let before = TermSentence::from_translation_key(
+                key!("know.says.before"),
+                *prev_term,
+                prev_index,
+            );
             let before = (*prev_index > Index(0)).then_some(before);
             [leads, store].into_iter().chain(before).collect()
         }

@@ -3,24 +3,24 @@
 //! This module never reads another member's state or the network, so two runs that differ only in ways that the member
 //! can't observe produce the same [`Knowledge`].
 
-mod mailbox;
 mod message;
+mod message_history;
 mod navigation;
 mod own_state;
 #[cfg(test)]
 mod tests;
 
-pub use mailbox::MessageHistory;
 pub use message::{ReceivedMessage, TermSentence};
-pub use navigation::{seek_member_event, vote_position};
+pub use message_history::MessageHistory;
+pub use navigation::{seek_member_event, vote_timeline_position};
 
 use crate::frame::{LogCell, RoleView, TimerView};
 use crate::frame_builder::election_timer_view;
 use crate::log::build_cell;
 use crate::member_names::Names;
 use crate::members::last_index;
-use crate::wording::names::{self, duration};
-use mailbox::LOOKBACK_US;
+use crate::wording::names::{self, format_duration};
+use message_history::LOOKBACK_US;
 use quorum_base::CollectByInsert;
 use quorum_cluster::{Member, Server, TICK_US, TraceEvent};
 use quorum_raft::{Index, Node, NodeId, Role, Term};
@@ -122,7 +122,7 @@ pub fn knowledge(
     let recent = last.filter(|last| age_us(last) <= max_age_us);
     let silence = || match (node, last) {
         (None, _) => tr!("know.down").to_owned(),
-        (_, Some(last)) => tr!("know.silence", time = duration(age_us(last))),
+        (_, Some(last)) => tr!("know.silence", time = format_duration(age_us(last))),
         _ if history.is_complete(now) => tr!("know.no-message").to_owned(),
         _ => tr!("know.long-silence", n = LOOKBACK_US / 1_000_000),
     };
@@ -130,7 +130,7 @@ pub fn knowledge(
     let log = (end.saturating_sub(MAX_LOG_ENTRIES) + 1..=end).map(Index);
     // The labels omit the remaining time of leases, which only the leader knows.
     let cell = |index| build_cell(member, index, |entry| names.entry_label(entry));
-    let decision = history.last_decision.as_ref();
+    let decision = history.last_reaction_event.as_ref();
     let decision = decision.filter(|decision| age_us(decision) <= max_age_us);
     let decision = decision.and_then(|decision| names.describe(decision, &|_| Term(0)));
     let timer_us = timer.map(|timer| timer.fires.since(now));
@@ -176,8 +176,8 @@ fn known_peers(
         heard: match contact(&id).map(|contact| (now.since(contact.at), contact.was_leader)) {
             Some((..500, true)) => tr!("know.leads-now").to_owned(),
             Some((..500, false)) => tr!("know.heard-now").to_owned(),
-            Some((us, true)) => tr!("know.led-ago", time = duration(us)),
-            Some((us, false)) => tr!("know.heard", time = duration(us)),
+            Some((us, true)) => tr!("know.led-ago", time = format_duration(us)),
+            Some((us, false)) => tr!("know.heard", time = format_duration(us)),
             None if node.is_none() => String::new(),
             None if history.is_complete(now) => tr!("know.not-heard").to_owned(),
             None => tr!("know.long-not-heard", n = LOOKBACK_US / 1_000_000),
@@ -195,5 +195,5 @@ quorum_base::deprecated_aliases! {
     "ReceivedMessage" => pub type Received = ReceivedMessage;
     "TermSentence" => pub type Line = TermSentence;
     "seek_member_event" => pub fn next_moment(session: &mut quorum_timeline::Session, member: quorum_raft::NodeId, forward: bool) -> bool { seek_member_event(session, member, forward) }
-    "vote_position" => pub fn vote_moment(session: &quorum_timeline::Session, id: quorum_raft::NodeId) -> Option<quorum_timeline::Position> { vote_position(session, id) }
+    "vote_timeline_position" => pub fn vote_moment(session: &quorum_timeline::Session, id: quorum_raft::NodeId) -> Option<quorum_timeline::Position> { vote_timeline_position(session, id) }
 }

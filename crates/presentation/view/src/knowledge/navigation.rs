@@ -1,7 +1,7 @@
 //! Moves the playhead between the trace events that involve one member, and finds the position of its vote.
 
-use super::mailbox::is_decision;
-use crate::packets::{CastVote, position_of};
+use super::message_history::is_member_reaction;
+use crate::packets::{CastVote, event_timeline_position};
 use quorum_cluster::{Address, Server, TraceEvent, TraceEventKind};
 use quorum_raft::{Node, NodeId};
 use quorum_timeline::{Position, Session};
@@ -14,7 +14,7 @@ const MAX_LOOKAHEAD_STEPS: usize = 20_000;
 fn involves_member(event: &TraceEvent, id: NodeId) -> bool {
     match &event.fact {
         TraceEventKind::Delivered { to, .. } => *to == Address::Member(id),
-        TraceEventKind::Learned { member, event } => *member == id && is_decision(event),
+        TraceEventKind::Learned { member, event } => *member == id && is_member_reaction(event),
         TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. } => {
             *member == id
         }
@@ -26,16 +26,22 @@ fn involves_member(event: &TraceEvent, id: NodeId) -> bool {
 /// Returns `false` and leaves the playhead unchanged if there is none.
 pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -> bool {
     let (position, read) = (session.position(), session.trace().len());
-    let is_match =
-        |event: &&TraceEvent| involves_member(event, member) && position_of(event) != position;
+    let is_match = |event: &&TraceEvent| {
+        involves_member(event, member) && event_timeline_position(event) != position
+    };
     let find = |session: &Session, from: usize| {
         let mut events = session.branch_trace().iter_from(from);
-        events.find(is_match).map(position_of)
+        events.find(is_match).map(event_timeline_position)
     };
     let mut found = if forward {
         find(session, read)
     } else {
-        session.trace().iter().rev().find(is_match).map(position_of)
+        session
+            .trace()
+            .iter()
+            .rev()
+            .find(is_match)
+            .map(event_timeline_position)
     };
     if forward && found.is_none() {
         // Simulate on a copy, so that the run is extended only if an event is found.
@@ -58,7 +64,7 @@ pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -
 
 /// Returns the timeline position at which a member cast its vote in the current term. If it hasn't voted in this term,
 /// returns the position of its most recent vote.
-pub fn vote_position(session: &Session, id: NodeId) -> Option<Position> {
+pub fn vote_timeline_position(session: &Session, id: NodeId) -> Option<Position> {
     let member = session.world().member(id)?;
     let node = member.server().map(Server::node);
     // A crash can lose a later vote that was not durable yet.
@@ -69,5 +75,5 @@ pub fn vote_position(session: &Session, id: NodeId) -> Option<Position> {
     };
     let mut past = session.trace().iter().rev();
     past.find(|event| CastVote::from_event(&event.fact).is_some_and(is_current))
-        .map(position_of)
+        .map(event_timeline_position)
 }

@@ -4,7 +4,7 @@ use super::OwnStateRow;
 use super::message::TermSentence;
 use crate::member_names::Names;
 use crate::members::{last_index, log_entry};
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_cluster::{Member, Server};
 use quorum_raft::{Ballot, Index, Node, Role};
 use quorum_words::{Key, key, tr};
@@ -18,35 +18,40 @@ pub(super) fn describe_own_state(
     let node = member.server().map(Server::node);
     let state = node.map_or(member.persistent_state().hard_state, Node::hard_state);
     let (term, vote) = (state.term, state.vote);
-    let in_term = |key: Key| TermSentence::from_key(key, term, &"");
+    let in_term = |key: Key| TermSentence::from_translation_key(key, term, &"");
     let role = match node.map(|node| (node.role(), node.leader(), node)) {
         None => in_term(key!("know.role.down")),
         Some(_) if member.settings().paused => in_term(key!("know.role.paused")),
         Some((Role::Leader, ..)) => in_term(key!("know.role.leader")),
         Some((Role::PreCandidate, ..)) => {
-            TermSentence::from_key(key!("know.role.pre-candidate"), term.next(), &"")
+            TermSentence::from_translation_key(key!("know.role.pre-candidate"), term.next(), &"")
         }
         Some((Role::Candidate, _, node)) => {
             let ballots = node.ballots().into_iter();
             let votes = ballots.filter(|(_, ballot)| *ballot == Some(Ballot::Granted));
-            TermSentence::from_key(key!("know.role.candidate"), term, &votes.count())
+            TermSentence::from_translation_key(key!("know.role.candidate"), term, &votes.count())
         }
-        Some((Role::Follower, Some(leader), _)) => {
-            TermSentence::from_key(key!("know.role.follower"), term, &names.member(leader))
-        }
+        Some((Role::Follower, Some(leader), _)) => TermSentence::from_translation_key(
+            key!("know.role.follower"),
+            term,
+            &names.member(leader),
+        ),
         Some((Role::Follower, None, _)) => in_term(key!("know.role.no-leader")),
     };
     let voted = match vote {
         None => in_term(key!("know.vote.none")),
         Some(id) if id == member.id() => in_term(key!("know.vote.own")),
-        Some(id) => TermSentence::from_key(key!("know.vote.given"), term, &names.member(id)),
+        Some(id) => {
+            TermSentence::from_translation_key(key!("know.vote.given"), term, &names.member(id))
+        }
     };
     let row = |name: &'static str, line: TermSentence| OwnStateRow {
         name,
         line,
         has_voted: None,
     };
-    let timer = timer_us.map(|us| TermSentence::plain(tr!("know.timer.left", time = duration(us))));
+    let timer =
+        timer_us.map(|us| TermSentence::plain(tr!("know.timer.left", time = format_duration(us))));
     let rows = [
         row(tr!("know.role"), role),
         row(tr!("know.log"), describe_log(member)),
@@ -70,7 +75,7 @@ fn describe_log(member: &Member) -> TermSentence {
         .map(|entry| entry.term)
         .or(node.and_then(|node| node.term_at(last)))
         .unwrap_or(member.persistent_state().snapshot.term);
-    let mut line = TermSentence::from_key(key!("know.log.last"), term, &last);
+    let mut line = TermSentence::from_translation_key(key!("know.log.last"), term, &last);
     let committed = match commit {
         _ if commit >= last => tr!("know.log.all").to_owned(),
         Index(0) => tr!("know.log.none").to_owned(),

@@ -178,7 +178,7 @@ fn vote_position_shows_request_and_log_at_that_time() {
         own_state_lines(&knowledge_of(&session, *id))[2].starts_with("You voted for infra")
     };
     let me = (1..=3).map(NodeId).find(has_voted).unwrap();
-    let vote = vote_position(&session, me).unwrap();
+    let vote = vote_timeline_position(&session, me).unwrap();
     session.seek_position(vote);
     let then = knowledge_of(&session, me);
     let term = then.term;
@@ -188,7 +188,7 @@ fn vote_position_shows_request_and_log_at_that_time() {
     let decision = format!("infra{me} votes for infra{leader}");
     assert!(then.deed.unwrap().starts_with(&decision));
     session.seek(SimTime::ZERO);
-    assert_eq!(vote_position(&session, me), None);
+    assert_eq!(vote_timeline_position(&session, me), None);
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn vote_link_leads_to_the_vote_that_is_shown() {
             session.seek_step(step);
             for member in session.world().visible_members().map(Member::id) {
                 let shown = own_state_lines(&knowledge_of(&session, member))[2].clone();
-                let position = vote_position(&session, member);
+                let position = vote_timeline_position(&session, member);
                 let Some(position) = position.filter(|_| shown.starts_with("You voted")) else {
                     assert!(!shown.contains("yourself"), "{shown}");
                     continue;

@@ -56,7 +56,7 @@ impl ComponentHealth {
         }
     }
 
-    fn status(self, key: Key) -> ComponentStatus {
+    fn with_text(self, key: Key) -> ComponentStatus {
         ComponentStatus {
             text: tr(key).to_owned(),
             tone: self,
@@ -104,24 +104,24 @@ fn api_server_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus 
     let is_down = |member: &Member| member.server().is_none();
     if world.visible_members().all(is_down) {
         // Each control plane node runs an API server alongside its etcd member.
-        ComponentHealth::Waits.status(key!("shop.api-server-down"))
+        ComponentHealth::Waits.with_text(key!("shop.api-server-down"))
     } else if kube.controllers == Controllers::AreRefused {
-        ComponentHealth::Waits.status(key!("shop.api-server-refused"))
+        ComponentHealth::Waits.with_text(key!("shop.api-server-refused"))
     } else if world.is_write_available() {
-        ComponentHealth::Well.status(key!("shop.api-server"))
+        ComponentHealth::Well.with_text(key!("shop.api-server"))
     } else {
-        ComponentHealth::Waits.status(key!("shop.api-server-waits"))
+        ComponentHealth::Waits.with_text(key!("shop.api-server-waits"))
     }
 }
 
 fn controllers_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus {
     match kube.controllers {
-        Controllers::AreRefused => ComponentHealth::Waits.status(key!("shop.cannot-write")),
+        Controllers::AreRefused => ComponentHealth::Waits.with_text(key!("shop.cannot-write")),
         state if state == Controllers::HearNothing || !world.is_write_available() => {
-            ComponentHealth::Waits.status(key!("shop.hear-nothing"))
+            ComponentHealth::Waits.with_text(key!("shop.hear-nothing"))
         }
-        Controllers::Wait(_) => ComponentHealth::Well.status(key!("shop.controllers-wait")),
-        Controllers::Open => ComponentHealth::Well.status(key!("shop.controllers-open")),
+        Controllers::Wait(_) => ComponentHealth::Well.with_text(key!("shop.controllers-wait")),
+        Controllers::Open => ComponentHealth::Well.with_text(key!("shop.controllers-open")),
         _ => ComponentStatus {
             text: tr!("shop.see", n = kube.seen, wanted = kube.wanted.unwrap_or(0)),
             tone: ComponentHealth::Well,
@@ -131,12 +131,12 @@ fn controllers_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus
 
 fn kubectl_status(session: &Session) -> ComponentStatus {
     match kubectl_operation(session).map(|command| &command.returned) {
-        None => ComponentHealth::Well.status(key!("shop.kubectl-idle")),
-        Some(None) => ComponentHealth::Waits.status(key!("shop.kubectl-waits")),
+        None => ComponentHealth::Well.with_text(key!("shop.kubectl-idle")),
+        Some(None) => ComponentHealth::Waits.with_text(key!("shop.kubectl-waits")),
         Some(Some((_, Outcome::Answered(_)))) => {
-            ComponentHealth::Well.status(key!("shop.kubectl-answered"))
+            ComponentHealth::Well.with_text(key!("shop.kubectl-answered"))
         }
-        Some(Some((_, Outcome::Failed(error)))) => ComponentHealth::Failed.status(match error {
+        Some(Some((_, Outcome::Failed(error)))) => ComponentHealth::Failed.with_text(match error {
             ClientError::RequestTimedOut | ClientError::DeadlineExceeded => {
                 key!("shop.kubectl-timed-out")
             }
@@ -147,11 +147,11 @@ fn kubectl_status(session: &Session) -> ComponentStatus {
 
 /// Returns kubectl's latest request, if it is pending or has just completed.
 fn kubectl_operation(session: &Session) -> Option<&Operation> {
-    visible_operations(session).find(|operation| operation.client == ClientId::KUBECTL)
+    pending_or_recent_operations(session).find(|operation| operation.client == ClientId::KUBECTL)
 }
 
 /// Returns the client requests that are pending or have just completed, newest first.
-fn visible_operations(session: &Session) -> impl Iterator<Item = &Operation> {
+fn pending_or_recent_operations(session: &Session) -> impl Iterator<Item = &Operation> {
     let (now, options) = (session.now(), session.options());
     let longest_us = options.request_timeout_us + options.client_timeout_us + RESPONSE_VISIBLE_US;
     let is_fresh = move |(at, _): &(SimTime, Outcome)| now.since(*at) <= RESPONSE_VISIBLE_US;
@@ -162,7 +162,7 @@ fn visible_operations(session: &Session) -> impl Iterator<Item = &Operation> {
 
 /// Returns whether a request from a non-Kubernetes client is pending or has just completed.
 pub(crate) fn has_user_request(session: &Session) -> bool {
-    visible_operations(session).any(|operation| !operation.client.is_kubernetes_client())
+    pending_or_recent_operations(session).any(|operation| !operation.client.is_kubernetes_client())
 }
 
 /// Returns the full length, in microseconds, of the Kubernetes controllers' current wait for a crashed worker node to

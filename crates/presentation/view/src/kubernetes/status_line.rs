@@ -23,7 +23,7 @@ pub(crate) fn status_text(session: &Session) -> Option<String> {
 }
 
 /// Finds a non-running Pod that matches `filter`, and returns the client id of its worker node.
-fn dead_pod_host(
+fn find_worker_with_dead_pod(
     kube: &KubernetesStatus,
     filter: impl Fn(&Worker, &Pod) -> bool,
 ) -> Option<ClientId> {
@@ -32,8 +32,8 @@ fn dead_pod_host(
 }
 
 fn etcd_down_text(kube: &KubernetesStatus, kubectl_has_failed: bool) -> String {
-    let crashed_host = dead_pod_host(kube, |worker, _| !worker.runs);
-    let running_host = dead_pod_host(kube, |worker, _| worker.runs);
+    let crashed_host = find_worker_with_dead_pod(kube, |worker, _| !worker.runs);
+    let running_host = find_worker_with_dead_pod(kube, |worker, _| worker.runs);
     let key = match (crashed_host, running_host) {
         (_, Some(worker)) => return tr!("shop.nobody-tells", worker = worker),
         (Some(worker), _) => return tr!("shop.nobody-replaces", worker = worker),
@@ -46,8 +46,11 @@ fn etcd_down_text(kube: &KubernetesStatus, kubectl_has_failed: bool) -> String {
 
 fn etcd_up_text(kube: &KubernetesStatus) -> String {
     let (running, wanted) = (kube.running_pods(), kube.wanted.unwrap_or(0));
-    let unnoticed = dead_pod_host(kube, |worker, pod| !worker.runs && pod.has_address);
-    let key = match (unnoticed, dead_pod_host(kube, |worker, _| !worker.runs)) {
+    let unnoticed = find_worker_with_dead_pod(kube, |worker, pod| !worker.runs && pod.has_address);
+    let key = match (
+        unnoticed,
+        find_worker_with_dead_pod(kube, |worker, _| !worker.runs),
+    ) {
         _ if kube.controllers == Controllers::HearNothing => key!("shop.no-answer-yet"),
         (Some(worker), _) => return tr!("shop.waits-for-worker", worker = worker),
         (_, Some(worker)) => return tr!("shop.waits-to-replace", worker = worker),

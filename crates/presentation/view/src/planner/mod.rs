@@ -191,9 +191,9 @@ fn run_until_leader(session: &mut Session) -> Option<NodeId> {
 ///
 /// # Errors
 /// Fails if the total number of members is invalid.
-pub fn split_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
+pub fn partitioned_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
     let members = sides.iter().sum();
-    let mut session = Session::new(Preset::default().with_members(members), SEED)?;
+    let mut session = Session::new(Preset::default().options_with_members(members), SEED)?;
     if let (Some(leader), 2..) = (run_until_leader(&mut session), sides.len()) {
         let mut ids: Vec<NodeId> = session.options().member_ids().collect();
         ids.retain(|id| *id != leader);
@@ -218,6 +218,7 @@ quorum_base::deprecated_aliases! {
     "cluster_with_lost_zone" => pub fn lose_zone(members: usize, zones: usize, lost: crate::topology::Zone) -> Option<quorum_timeline::Session> { cluster_with_lost_zone(members, zones, lost) }
     "fault_tolerance" => pub fn tolerated(members: usize) -> usize { fault_tolerance(members) }
     "outage_probability" => pub fn outage(members: usize, chance: u32) -> u128 { outage_probability(members, chance) }
+    "partitioned_cluster" => pub fn split_cluster(sides: &[usize]) -> Result<quorum_timeline::Session, quorum_cluster::WorldOptionsError> { partitioned_cluster(sides) }
     "yearly_downtime" => pub fn yearly_outage(members: usize, chance: u32) -> crate::planner::Downtime { yearly_downtime(members, chance) }
     "zone_losses" => pub fn zones(members: usize, zones: usize) -> Vec<crate::planner::ZoneLoss> { zone_losses(members, zones) }
 }
@@ -344,7 +345,7 @@ mod tests {
 
     #[test]
     fn split_cluster_has_leader_exactly_when_predicted() {
-        assert!(split_cluster(&[0]).is_err());
+        assert!(partitioned_cluster(&[0]).is_err());
         for members in 1..=MAX_CLUSTER_SIZE {
             let unsplit = Split {
                 sides: vec![members],
@@ -353,7 +354,7 @@ mod tests {
             };
             let shapes = [vec![unsplit], splits(members, 2), splits(members, 3)];
             for split in shapes.into_iter().flatten() {
-                let mut session = split_cluster(&split.sides).unwrap();
+                let mut session = partitioned_cluster(&split.sides).unwrap();
                 let leader = session.world().leader().unwrap().id();
                 let vitals = crate::frame(&session).vitals;
                 assert_eq!(vitals.leader, Some(leader));

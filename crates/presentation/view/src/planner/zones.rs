@@ -48,9 +48,9 @@ pub fn zone_losses(members: usize, zones: usize) -> Vec<ZoneLoss> {
 /// Creates a cluster spread over `zones` zones, lets it elect a leader, and isolates the zone `lost`. Returns `None`
 /// unless there are members both inside and outside that zone.
 pub fn cluster_with_lost_zone(members: usize, zones: usize, lost: Zone) -> Option<Session> {
-    let mut session = Session::new(Preset::default().with_members(members), SEED).ok()?;
+    let mut session = Session::new(Preset::default().options_with_members(members), SEED).ok()?;
     let placement = spread_over_zones(members, zones);
-    placement.set_up(&mut session).ok()?;
+    placement.apply_to_session(&mut session).ok()?;
     run_until_leader(&mut session)?;
     let domains = failure_domains(session.world());
     let zone = domains.iter().find(|domain| domain.zone == Some(lost))?;

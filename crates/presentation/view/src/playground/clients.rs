@@ -11,7 +11,7 @@ use quorum_words::tr;
 use std::iter::once;
 
 /// The ids of the playground's two clients: A (shown on the left) and B (shown on the right).
-pub const CLIENTS: [ClientId; 2] = [ClientId(0), ClientId(1)];
+pub const CLIENT_IDS: [ClientId; 2] = [ClientId(0), ClientId(1)];
 /// The maximum length of a value, in characters. It keeps a simulation run small enough to share as a link.
 pub const MAX_VALUE_CHARS: usize = 1_000;
 
@@ -59,7 +59,7 @@ impl ClientCard {
 
 impl WriteView {
     /// Returns the letter of the client that sent the write.
-    pub fn letter(&self) -> char {
+    pub fn client_letter(&self) -> char {
         letter(self.client)
     }
 }
@@ -69,7 +69,7 @@ pub(super) fn letter(client: ClientId) -> char {
 }
 
 fn client_index(client: ClientId) -> usize {
-    usize::from(client == CLIENTS[1])
+    usize::from(client == CLIENT_IDS[1])
 }
 
 impl ClientSettings {
@@ -104,7 +104,7 @@ impl ClientSettings {
         self.endpoints[client_index(client)]
     }
 
-    pub fn connect(&mut self, client: ClientId, member: NodeId) {
+    pub fn set_endpoint(&mut self, client: ClientId, member: NodeId) {
         self.endpoints[client_index(client)] = member;
     }
 
@@ -119,8 +119,8 @@ impl ClientSettings {
             .iter()
             .rev()
             .filter(|write| write.response == Response::Waiting);
-        for write in pending.filter(|write| CLIENTS.contains(&write.client)) {
-            self.connect(write.client, write.via);
+        for write in pending.filter(|write| CLIENT_IDS.contains(&write.client)) {
+            self.set_endpoint(write.client, write.via);
         }
     }
 

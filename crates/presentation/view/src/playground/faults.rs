@@ -1,9 +1,9 @@
 //! The playground's two fault-injection buttons: *Crash the leader* and *Partition the network*.
 
-use super::clients::{CLIENTS, ClientSettings, is_running};
+use super::clients::{CLIENT_IDS, ClientSettings, is_running};
 use crate::members::{connected_groups, leader_node};
 use crate::reachability::is_quorum;
-use crate::replication::entries::past_markers;
+use crate::replication::entries::past_timeline_markers;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::NodeId;
 use quorum_timeline::{MarkerKind, MemberStatus, Session};
@@ -27,14 +27,14 @@ pub enum CrashButton {
 /// 3. Crash the current leader.
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
-    let mut down = past_markers(session).filter_map(|mark| match mark.what {
+    let mut down = past_timeline_markers(session).filter_map(|mark| match mark.what {
         MarkerKind::Crashed(id) if !is_running(world, id) => Some(id),
         _ => None,
     });
     let running = world.members().map(Member::id);
     let running: Vec<NodeId> = running.filter(|id| is_running(world, *id)).collect();
     let leader = leader_node(world).filter(|_| is_quorum(&world.conf_state(), &running));
-    let restart = down.find(|id| leader.is_none() || crashed_as_leader(session, *id));
+    let restart = down.find(|id| leader.is_none() || was_leader_at_crash(session, *id));
     match (restart, leader) {
         (Some(id), _) => CrashButton::Restart(id),
         (None, Some(leader)) => CrashButton::Crash(leader.id()),
@@ -43,7 +43,7 @@ pub fn crash_button(session: &Session) -> CrashButton {
 }
 
 /// Returns whether a member is down and was the leader when it crashed.
-pub(super) fn crashed_as_leader(session: &Session, member: NodeId) -> bool {
+pub(super) fn was_leader_at_crash(session: &Session, member: NodeId) -> bool {
     let mut timelines = session.summary().member_timelines().iter();
     let Some(timeline) = timelines.find(|timeline| timeline.member == member) else {
         return false;
@@ -73,7 +73,7 @@ pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<A
         [ring, rest]
     });
     let running = |side: &[NodeId]| side.iter().filter(|id| is_running(world, **id)).count();
-    let [a, b] = CLIENTS.map(|client| clients.endpoint(client));
+    let [a, b] = CLIENT_IDS.map(|client| clients.endpoint(client));
     let [minority, rest] = splits
         .filter(|[minority, _]| leader.is_none_or(|leader| minority.contains(&leader)))
         .min_by_key(|[minority, rest]| {
@@ -94,7 +94,7 @@ pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<A
         // Ids grow clockwise, so the second half of the ring is on the left, with client A.
         let is_left = |id: NodeId| 2 * (id.0 - 1) > ids.len() as u64;
         if let Some(&target) = target {
-            clients.connect(CLIENTS[usize::from(!is_left(target))], target);
+            clients.set_endpoint(CLIENT_IDS[usize::from(!is_left(target))], target);
         }
     }
     Some(Action::Partition {

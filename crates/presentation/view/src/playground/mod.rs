@@ -1,7 +1,7 @@
 //! The playground: a cluster with two clients that write one key, and three actions: write, crash and partition.
 //!
 //! This module has the view models for everything around the cluster diagram. The diagram itself shows a
-//! [`Replication`].
+//! [`ReplicationView`].
 
 mod clients;
 mod faults;
@@ -13,17 +13,17 @@ mod tests;
 mod tour;
 mod writes;
 
-pub use clients::{CLIENTS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
+pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
 pub use faults::{CrashButton, crash_button, is_partitioned, partition_action};
 pub use outcomes::WriteTracker;
 pub use rewind::{RewindTrack, TrackSegment};
 pub use status::{PlaygroundStatus, status_line};
-pub use tour::{Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour, TourButton};
+pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourButton};
 pub use writes::{LossCause, Response, WriteState, WriteTone, WriteView};
 
 use crate::auto_speed::has_workload;
 use crate::frame::{LinkView, MemberView};
-use crate::replication::{Cache, Replication};
+use crate::replication::{Cache, ReplicationView};
 use crate::settings::Preset;
 use quorum_cluster::{Action, Member, World};
 use quorum_kv::Request;
@@ -46,18 +46,18 @@ const FIRST_VALUE: &str = "joe";
 /// [`CLUSTER_SIZES`].
 pub fn new_cluster(members: usize) -> Session {
     let members = members.clamp(*CLUSTER_SIZES.start(), *CLUSTER_SIZES.end());
-    let options = Preset::default().with_members(members);
+    let options = Preset::default().options_with_members(members);
     let mut session = Session::new(options, SEED).expect("the default options are valid");
     let settle = |session: &mut Session| {
         /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
         const SETTLE_US: u64 = 200_000;
-        while is_busy(session.world()) && session.step() {}
+        while is_unsettled_or_pending(session.world()) && session.step() {}
         session.advance(SETTLE_US);
     };
     settle(&mut session);
     let first = Action::Request {
-        client: CLIENTS[0],
-        member: ClientSettings::new(members).endpoint(CLIENTS[0]),
+        client: CLIENT_IDS[0],
+        member: ClientSettings::new(members).endpoint(CLIENT_IDS[0]),
         request: Request::put(KEY, FIRST_VALUE),
     };
     session.act(first).expect("the first write is valid");
@@ -73,8 +73,8 @@ pub fn supports_session(session: &Session) -> bool {
     let ids: Vec<NodeId> = (1..=size as u64).map(NodeId).collect();
     let is_plain =
         |member: &MemberView| member.machine.remarks.is_empty() && member.machine.failure.is_none();
-    let replication = Replication::new(session, "", &mut Cache::default());
-    let is_partition = !replication.sides.is_empty();
+    let replication = ReplicationView::new(session, "", &mut Cache::default());
+    let is_partition = !replication.partition_sides.is_empty();
     let is_partition_cut = |link: &LinkView| is_partition && link.label == tr!("state.cut");
     CLUSTER_SIZES.contains(&size)
         && world.conf_state() == ConfState::from_voters(ids.clone())
@@ -88,7 +88,7 @@ pub fn supports_session(session: &Session) -> bool {
         && frame.vitals.modified.is_empty()
 }
 
-fn is_busy(world: &World) -> bool {
+fn is_unsettled_or_pending(world: &World) -> bool {
     !has_settled(world) || world.pending_operations().next().is_some()
 }
 

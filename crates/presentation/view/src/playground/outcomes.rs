@@ -4,8 +4,10 @@ use super::KEY;
 use super::writes::{LossCause, Response, WriteState, WriteView};
 use crate::members::{last_index, log_entry, persisted_index, running_nodes};
 use crate::reachability::reaches_quorum;
-use crate::replication::entries::{committed_index, find_commit, newest_entries, written_value};
-use crate::replication::meter::{acked_members, can_commit};
+use crate::replication::entries::{
+    committed_index, entries_newest_first, find_commit, written_value,
+};
+use crate::replication::quorum_meter::{acked_members, can_commit};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{
     Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
@@ -56,7 +58,8 @@ impl WriteTracker {
             let state = self.write_state(session, &logs, operation, proposal);
             let is_failed = matches!(state, WriteState::Discarded | WriteState::Lost(_));
             let proposal = proposal.filter(|_| !is_failed);
-            let mut copies = proposal.map_or_else(Vec::new, |proposal| replicas(world, proposal));
+            let mut copies =
+                proposal.map_or_else(Vec::new, |proposal| members_storing_entry(world, proposal));
             copies.retain(|id| voters.contains(id));
             Some(WriteView {
                 operation: operation.id,
@@ -66,8 +69,8 @@ impl WriteTracker {
                 sent_at: operation.called,
                 state,
                 response: Response::from_operation(operation),
-                replicas: copies.len(),
-                voters: voters.len(),
+                replica_count: copies.len(),
+                voter_count: voters.len(),
                 term: proposal.map(|proposal| proposal.term),
             })
         };
@@ -102,10 +105,10 @@ impl WriteTracker {
             {
                 WriteState::Discarded
             }
-            (Some(proposal), None) => return state_in_log(world, proposal),
+            (Some(proposal), None) => return uncommitted_write_state(world, proposal),
             (Some(_), Some(_)) => return WriteState::Unknown,
             // The write's entry has been compacted, or is too far back in the log to be scanned.
-            (None, _) if is_certain(session, id) => return WriteState::Committed,
+            (None, _) if is_certain_to_commit(session, id) => return WriteState::Committed,
             (None, returned) => match state_before_append(world, id) {
                 Some(state) if returned.is_none() => return state,
                 Some(_) => return WriteState::Unknown,
@@ -139,7 +142,7 @@ impl Proposal {
     }
 }
 
-fn is_certain(session: &Session, write: OperationId) -> bool {
+fn is_certain_to_commit(session: &Session, write: OperationId) -> bool {
     let outcome = session.summary().write_outcome(write, session.position());
     matches!(outcome, Some(EntryOutcome::Certain(_)))
 }
@@ -149,7 +152,7 @@ struct ClusterLogs<'a> {
     proposals: Vec<Proposal>,
     commit_index: Index,
     /// The member with the most up-to-date log, which contains every committed entry.
-    most_up_to_date: Option<&'a Member>,
+    most_up_to_date_member: Option<&'a Member>,
 }
 
 impl<'a> ClusterLogs<'a> {
@@ -165,7 +168,7 @@ impl<'a> ClusterLogs<'a> {
         let term_in_reference = |index| Some(log_entry(reference?, index)?.term);
         // By Log Matching, another log equals the reference log up to the last entry that they share.
         let diverging = world.members().flat_map(|member| {
-            let entries = newest_entries(member).take(MAX_SCAN_ENTRIES);
+            let entries = entries_newest_first(member).take(MAX_SCAN_ENTRIES);
             entries.take_while(|it| term_in_reference(it.index) != Some(it.term))
         });
         let in_flight = world
@@ -177,25 +180,25 @@ impl<'a> ClusterLogs<'a> {
                 },
                 _ => &[],
             });
-        let entries = reference.into_iter().flat_map(newest_entries);
+        let entries = reference.into_iter().flat_map(entries_newest_first);
         let entries = entries.take(MAX_SCAN_ENTRIES);
         let entries = entries.chain(diverging).chain(in_flight);
         ClusterLogs {
             proposals: entries.filter_map(Proposal::from_entry).collect(),
             commit_index: committed_index(session),
-            most_up_to_date: reference,
+            most_up_to_date_member: reference,
         }
     }
 
     fn is_committed(&self, proposal: &Proposal) -> bool {
         let has_entry = |member| proposal.is_in_log_of(member);
-        proposal.index <= self.commit_index && self.most_up_to_date.is_some_and(has_entry)
+        proposal.index <= self.commit_index && self.most_up_to_date_member.is_some_and(has_entry)
     }
 
     /// Returns whether an uncommitted entry can never commit. That is the case once another entry is committed at the
     /// same index, or any entry from a later term is committed.
     fn can_never_commit(&self, proposal: &Proposal) -> bool {
-        let reference = self.most_up_to_date;
+        let reference = self.most_up_to_date_member;
         let last = reference.and_then(|member| log_entry(member, self.commit_index));
         proposal.index <= self.commit_index || last.is_some_and(|last| last.term > proposal.term)
     }
@@ -215,7 +218,7 @@ fn leader_with_entry<'a>(world: &'a World, proposal: &'a Proposal) -> Option<&'a
     leaders.max_by_key(|node| node.term())
 }
 
-fn replicas(world: &World, proposal: &Proposal) -> Vec<NodeId> {
+fn members_storing_entry(world: &World, proposal: &Proposal) -> Vec<NodeId> {
     let leader = leader_with_entry(world, proposal);
     if let Some(leader) = leader.filter(|node| node.term() == proposal.term) {
         return acked_members(leader, proposal.index);
@@ -227,7 +230,7 @@ fn replicas(world: &World, proposal: &Proposal) -> Vec<NodeId> {
 }
 
 /// Returns the state of an uncommitted write that has a log entry.
-fn state_in_log(world: &World, proposal: &Proposal) -> WriteState {
+fn uncommitted_write_state(world: &World, proposal: &Proposal) -> WriteState {
     let awaits_election = || {
         !world.is_write_available()
             && nodes_with_entry(world, proposal).any(|node| reaches_quorum(world, node))
@@ -289,7 +292,7 @@ fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
                 ..
             } if packet.carries_request(operation.id) => {
                 state = WriteState::Lost(match reason {
-                    LossReason::Cut => LossCause::OldLeader(*leader),
+                    LossReason::Cut => LossCause::PartitionedLeader(*leader),
                     LossReason::ReceiverCrashed => LossCause::CrashedLeader(*leader),
                     _ => LossCause::Other,
                 });

@@ -22,8 +22,8 @@ pub struct RewindTrack {
 #[non_exhaustive]
 pub struct TrackSegment {
     /// The start position, in percent of the track. `length` has the same unit.
-    pub start: f64,
-    pub length: f64,
+    pub start_percent: f64,
+    pub length_percent: f64,
     /// The leader's term, or `None` for an outage, during which no write can commit.
     pub term: Option<Term>,
 }
@@ -37,8 +37,8 @@ impl RewindTrack {
         let to = end.max(from.after(MIN_TRACK_US));
         let percent = |at: SimTime| 100.0 * at.since(from) as f64 / to.since(from) as f64;
         let segment = |start: SimTime, until: SimTime, term| TrackSegment {
-            start: percent(start),
-            length: percent(until) - percent(start),
+            start_percent: percent(start),
+            length_percent: percent(until) - percent(start),
             term,
         };
         let summary = session.summary();
@@ -51,7 +51,9 @@ impl RewindTrack {
             .outages()
             .iter()
             .map(|outage| segment(outage.from.time, outage.to.map_or(end, |to| to.time), None));
-        let bands = terms.chain(outages).filter(|segment| segment.length > 0.0);
+        let bands = terms
+            .chain(outages)
+            .filter(|segment| segment.length_percent > 0.0);
         RewindTrack {
             from,
             to,

@@ -1,15 +1,15 @@
 //! The playground's status line: one sentence about the most important event at the playhead.
 
 use super::KEY;
-use super::clients::{CLIENTS, ClientSettings, is_running};
-use super::faults::crashed_as_leader;
+use super::clients::{CLIENT_IDS, ClientSettings, is_running};
+use super::faults::was_leader_at_crash;
 use super::writes::{LossCause, Response, WriteState, WriteTone, WriteView};
 use crate::frame::TextSpan;
 use crate::inspector::why::Topic;
 use crate::members::{leader_node, running_nodes, term_of};
 use crate::reachability::reaches_quorum;
-use crate::replication::entries::past_markers;
-use crate::replication::{Meter, MeterState, MeterSubject, Replication, truncate};
+use crate::replication::entries::past_timeline_markers;
+use crate::replication::{MeterState, MeterSubject, QuorumMeter, ReplicationView, truncate};
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::quorum::majority;
@@ -18,7 +18,7 @@ use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{Key, key};
 
 /// The maximum width of a value in the status line, in monospace columns.
-const VALUE_COLUMNS: usize = 12;
+const MAX_VALUE_WIDTH: usize = 12;
 
 /// The content of the playground's status line.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -39,7 +39,7 @@ pub struct PlaygroundStatus {
 /// Returns the playground's status line at the playhead. `writes` must be ordered newest first.
 pub fn status_line(
     session: &Session,
-    replication: &Replication,
+    replication: &ReplicationView,
     writes: &[WriteView],
     clients: &ClientSettings,
 ) -> PlaygroundStatus {
@@ -50,7 +50,7 @@ pub fn status_line(
         replication,
         writes,
         leader: leader_node(world).filter(|leader| reaches_quorum(world, leader)),
-        voters: world.conf_state().voters.len(),
+        voter_count: world.conf_state().voters.len(),
     };
     None.or_else(|| context.commit_status())
         .or_else(|| context.retry_status(clients))
@@ -69,20 +69,20 @@ pub fn status_line(
 struct StatusContext<'a> {
     session: &'a Session,
     world: &'a World,
-    replication: &'a Replication,
+    replication: &'a ReplicationView,
     writes: &'a [WriteView],
     /// The current leader, if it can reach a quorum.
     leader: Option<&'a Node>,
-    voters: usize,
+    voter_count: usize,
 }
 
 impl StatusContext<'_> {
     /// Builds a status line from the translation of `text`. Fills in `args`, plus the placeholders `{quorum}` (the
     /// quorum size) and `{total}` (the number of voters).
-    fn format(&self, text: Key, args: &[(&str, TextSpan)]) -> PlaygroundStatus {
+    fn status_from_key(&self, text: Key, args: &[(&str, TextSpan)]) -> PlaygroundStatus {
         let sizes = [
-            ("quorum", text_span(majority(self.voters))),
-            ("total", text_span(self.voters)),
+            ("quorum", text_span(majority(self.voter_count))),
+            ("total", text_span(self.voter_count)),
         ];
         PlaygroundStatus {
             text: tr_spans(text, &[args, &sizes].concat()),
@@ -92,43 +92,43 @@ impl StatusContext<'_> {
 
     /// Builds a status line about a write from the translation of `text`. Fills in `args`, plus the write's `{value}`,
     /// `{client}` and `{via}` (the member that it was sent to).
-    fn format_write(
+    fn status_for_write(
         &self,
         write: &WriteView,
         text: Key,
         args: &[(&str, TextSpan)],
     ) -> PlaygroundStatus {
-        let value = truncate(&write.value, VALUE_COLUMNS);
+        let value = truncate(&write.value, MAX_VALUE_WIDTH);
         let common = [
             ("value", TextSpan::Code(value)),
-            ("client", text_span(write.letter())),
-            ("via", self.member_span(write.via)),
+            ("client", text_span(write.client_letter())),
+            ("via", self.member_text_span(write.via)),
         ];
         PlaygroundStatus {
             why_topic: Some(Topic::Operation(write.operation)),
             tone: write.state.tone(),
-            ..self.format(text, &[args, &common].concat())
+            ..self.status_from_key(text, &[args, &common].concat())
         }
     }
 
     fn leader_arg(&self, id: NodeId) -> (&'static str, TextSpan) {
-        ("leader", self.member_span(id))
+        ("leader", self.member_text_span(id))
     }
 
-    fn member_span(&self, id: NodeId) -> TextSpan {
+    fn member_text_span(&self, id: NodeId) -> TextSpan {
         TextSpan::Member(id, term_of(self.world, id))
     }
 
     fn is_partitioned(&self) -> bool {
-        !self.replication.sides.is_empty()
+        !self.replication.partition_sides.is_empty()
     }
 
-    fn meter(&self, state: MeterState) -> Option<&Meter> {
-        let mut meters = self.replication.meters.iter();
+    fn find_quorum_meter(&self, state: MeterState) -> Option<&QuorumMeter> {
+        let mut meters = self.replication.quorum_meters.iter();
         meters.find(|meter| meter.state == state)
     }
 
-    fn metered_write(&self, meter: &Meter) -> Option<&WriteView> {
+    fn write_for_meter(&self, meter: &QuorumMeter) -> Option<&WriteView> {
         let MeterSubject::Write { operation, .. } = meter.subject else {
             return None;
         };
@@ -138,21 +138,21 @@ impl StatusContext<'_> {
     /// Returns the status line for a write that has just reached a quorum, for as long as the UI shows its
     /// acknowledgement count. Returns `None` if the user has taken another action since the client got its response.
     fn commit_status(&self) -> Option<PlaygroundStatus> {
-        if let Some(meter) = self.meter(MeterState::EarlierTerm) {
+        if let Some(meter) = self.find_quorum_meter(MeterState::EarlierTerm) {
             let args = [("term", text_span(meter.term))];
-            let write = self.metered_write(meter)?;
-            return Some(self.format_write(write, key!("status.earlier-term"), &args));
+            let write = self.write_for_meter(meter)?;
+            return Some(self.status_for_write(write, key!("status.earlier-term"), &args));
         }
-        let write = self.metered_write(self.meter(MeterState::Committed)?)?;
+        let write = self.write_for_meter(self.find_quorum_meter(MeterState::Committed)?)?;
         let acted = self.session.last_action()?.time;
         let is_superseded =
             matches!(write.response, Response::Ok(us) if acted >= write.sent_at.after(us));
-        let text = match (write.state, self.voters) {
+        let text = match (write.state, self.voter_count) {
             (WriteState::CommittedLate, _) => key!("status.committed-late"),
             (_, 1) => key!("status.committed-alone"),
             _ => key!("status.committed"),
         };
-        (!is_superseded).then(|| self.format_write(write, text, &[]))
+        (!is_superseded).then(|| self.status_for_write(write, text, &[]))
     }
 
     /// Suggests a retry if a client's write was lost and the client's member can now reach a leader.
@@ -166,7 +166,7 @@ impl StatusContext<'_> {
         let mut lost = since_success.filter(|it| matches!(it.state, WriteState::Lost(_)));
         let write = lost.find(|write| {
             let via = clients.endpoint(write.client);
-            CLIENTS.contains(&write.client)
+            CLIENT_IDS.contains(&write.client)
                 && self.replication.side_index(via) == self.replication.side_index(leader)
         })?;
         let text = if self.is_partitioned() {
@@ -177,13 +177,13 @@ impl StatusContext<'_> {
         Some(PlaygroundStatus {
             retry_client: Some(write.client),
             tone: WriteTone::Neutral,
-            ..self.format_write(write, text, &[self.leader_arg(leader)])
+            ..self.status_for_write(write, text, &[self.leader_arg(leader)])
         })
     }
 
     /// Reports the progress of an election that can still reach a quorum.
     fn election_status(&self) -> Option<PlaygroundStatus> {
-        let mut meters = self.replication.meters.iter();
+        let mut meters = self.replication.quorum_meters.iter();
         let meter = meters.find(|meter| {
             matches!(meter.subject, MeterSubject::Votes | MeterSubject::PreVotes)
                 && meter.state != MeterState::NoQuorum
@@ -200,16 +200,16 @@ impl StatusContext<'_> {
             _ => key!("status.vote"),
         };
         let args = [
-            ("member", self.member_span(meter.member)),
+            ("member", self.member_text_span(meter.leader_or_candidate)),
             ("term", text_span(meter.term)),
         ];
-        Some(self.format(text, &args))
+        Some(self.status_from_key(text, &args))
     }
 
     fn has_acted_since_election(&self) -> bool {
         let acted = self.session.last_action().map(|action| action.step);
-        let elected =
-            past_markers(self.session).find(|mark| matches!(mark.what, MarkerKind::Elected(..)));
+        let elected = past_timeline_markers(self.session)
+            .find(|mark| matches!(mark.what, MarkerKind::Elected(..)));
         acted > elected.map(|mark| mark.at.step)
     }
 
@@ -221,7 +221,9 @@ impl StatusContext<'_> {
             .filter(|write| write.response == Response::Waiting);
         waiting.find_map(|write| {
             let (text, leader) = match write.state {
-                WriteState::Lost(LossCause::OldLeader(id)) => (key!("status.lost-old-leader"), id),
+                WriteState::Lost(LossCause::PartitionedLeader(id)) => {
+                    (key!("status.lost-old-leader"), id)
+                }
                 WriteState::Lost(LossCause::CrashedLeader(id)) => {
                     (key!("status.lost-crashed-leader"), id)
                 }
@@ -230,7 +232,7 @@ impl StatusContext<'_> {
             let is_cut_off = self.leader.is_none_or(|leader| {
                 self.replication.side_index(leader.id()) != self.replication.side_index(write.via)
             });
-            is_cut_off.then(|| self.format_write(write, text, &[self.leader_arg(leader)]))
+            is_cut_off.then(|| self.status_for_write(write, text, &[self.leader_arg(leader)]))
         })
     }
 
@@ -239,15 +241,17 @@ impl StatusContext<'_> {
         let oldest = |state| self.writes.iter().rev().find(|it| it.state == state);
         if let Some(write) = oldest(WriteState::Replicating).or(oldest(WriteState::Sending)) {
             let believed = self.world.member(write.via)?.server()?.node().leader();
-            let counting = self.meter(MeterState::Counting).map(|meter| meter.member);
+            let counting = self
+                .find_quorum_meter(MeterState::Counting)
+                .map(|meter| meter.leader_or_candidate);
             let (text, leader) = match (write.state, counting.or(believed)) {
                 (_, None) => (key!("status.sending"), write.via),
-                _ if self.voters == 1 => (key!("status.sending"), write.via),
+                _ if self.voter_count == 1 => (key!("status.sending"), write.via),
                 (_, Some(leader)) if leader == write.via => (key!("status.direct"), leader),
                 (WriteState::Sending, Some(_)) => (key!("status.forwarding"), believed?),
                 (_, Some(leader)) => (key!("status.replicating"), leader),
             };
-            return Some(self.format_write(write, text, &[self.leader_arg(leader)]));
+            return Some(self.status_for_write(write, text, &[self.leader_arg(leader)]));
         }
         // Once the majority side has a leader, reporting that takes priority over an older stuck write.
         let mut waiting = self.writes.iter();
@@ -256,13 +260,15 @@ impl StatusContext<'_> {
         let text = match write.state {
             _ if is_old_news => return None,
             // `unavailable_status` explains the loss of quorum.
-            WriteState::NoMajority if self.running_count() < majority(self.voters) => return None,
+            WriteState::NoMajority if self.running_count() < majority(self.voter_count) => {
+                return None;
+            }
             WriteState::NoMajority => key!("status.no-majority"),
             WriteState::NoLeader => key!("status.no-leader"),
             WriteState::MemberDown => key!("status.member-down"),
             _ => return None,
         };
-        Some(self.format_write(write, text, &[]))
+        Some(self.status_for_write(write, text, &[]))
     }
 
     /// Returns whether a write is the user's latest action and no outage has ended since it was sent.
@@ -281,24 +287,24 @@ impl StatusContext<'_> {
     fn unavailable_status(&self) -> PlaygroundStatus {
         let running = [("running", text_span(self.running_count()))];
         if self.running_count() == 0 {
-            return self.format(key!("status.all-down"), &[]);
+            return self.status_from_key(key!("status.all-down"), &[]);
         }
-        if self.running_count() < majority(self.voters) {
-            return self.format(key!("status.no-quorum"), &running);
+        if self.running_count() < majority(self.voter_count) {
+            return self.status_from_key(key!("status.no-quorum"), &running);
         }
         if !running_nodes(self.world).any(|node| reaches_quorum(self.world, node)) {
-            return self.format(key!("status.no-side"), &[]);
+            return self.status_from_key(key!("status.no-side"), &[]);
         }
         let mut members = self.world.members().map(Member::id);
-        let crashed = members.find(|id| crashed_as_leader(self.session, *id));
+        let crashed = members.find(|id| was_leader_at_crash(self.session, *id));
         match (leader_node(self.world).map(Node::id), crashed) {
             (Some(old), _) if self.is_partitioned() => {
-                self.format(key!("status.leader-cut-off"), &[self.leader_arg(old)])
+                self.status_from_key(key!("status.leader-cut-off"), &[self.leader_arg(old)])
             }
             (None, Some(old)) if !self.is_partitioned() => {
-                self.format(key!("status.leader-crashed"), &[self.leader_arg(old)])
+                self.status_from_key(key!("status.leader-crashed"), &[self.leader_arg(old)])
             }
-            _ => self.format(key!("status.awaiting-election"), &[]),
+            _ => self.status_from_key(key!("status.awaiting-election"), &[]),
         }
     }
 
@@ -306,55 +312,60 @@ impl StatusContext<'_> {
         let values = &self.replication.values;
         let leader_arg = self.leader_arg(leader.id());
         if let Some(stale) = values.iter().find(|value| value.is_stale_leader) {
-            let args = [leader_arg, ("member", self.member_span(stale.member))];
-            return self.format(key!("status.stale-leader"), &args);
+            let args = [leader_arg, ("member", self.member_text_span(stale.member))];
+            return self.status_from_key(key!("status.stale-leader"), &args);
         }
-        if let Some(side) = self.replication.sides.iter().find(|side| side.has_quorum) {
+        if let Some(side) = self
+            .replication
+            .partition_sides
+            .iter()
+            .find(|side| side.has_quorum)
+        {
             let args = [leader_arg, ("running", text_span(side.running_voters))];
-            return self.format(key!("status.partitioned"), &args);
+            return self.status_from_key(key!("status.partitioned"), &args);
         }
         let last_action = self.session.last_action().map(|recorded| recorded.action);
         let is_behind = |node: &Node| node.applied_index() < leader.commit_index();
         match last_action {
             Some(Action::Heal) if !self.world.is_converged() => {
-                return self.format(key!("status.healed"), &[leader_arg]);
+                return self.status_from_key(key!("status.healed"), &[leader_arg]);
             }
             Some(Action::Restart { member })
                 if running_nodes(self.world).any(|node| node.id() == member && is_behind(node)) =>
             {
-                let args = [leader_arg, ("member", self.member_span(member))];
-                return self.format(key!("status.catching-up"), &args);
+                let args = [leader_arg, ("member", self.member_text_span(member))];
+                return self.status_from_key(key!("status.catching-up"), &args);
             }
             Some(Action::Heal) => {
                 if let Some(write) = self.write_discarded_by_heal() {
-                    return self.format_write(write, key!("status.discarded"), &[]);
+                    return self.status_for_write(write, key!("status.discarded"), &[]);
                 }
             }
             _ => {}
         }
         let running = values.iter().filter(|it| is_running(self.world, it.member));
-        let on_leader = self.replication.value(leader.id());
+        let on_leader = self.replication.member_value(leader.id());
         let applied = on_leader.and_then(|value| value.applied.as_ref());
         let agreeing = running.filter(|it| it.applied.as_ref() == applied).count();
-        let value = truncate(applied.map_or("", String::as_str), VALUE_COLUMNS);
+        let value = truncate(applied.map_or("", String::as_str), MAX_VALUE_WIDTH);
         let args = [
             leader_arg,
             ("running", text_span(self.running_count())),
             ("copies", text_span(agreeing)),
             ("value", TextSpan::Code(format!("{KEY} = {value}"))),
         ];
-        let text = if applied.is_none() && self.running_count() == self.voters {
+        let text = if applied.is_none() && self.running_count() == self.voter_count {
             key!("status.no-value")
-        } else if self.voters == 1 {
+        } else if self.voter_count == 1 {
             key!("status.alone")
-        } else if self.running_count() < self.voters {
+        } else if self.running_count() < self.voter_count {
             key!("status.degraded")
         } else {
             key!("status.healthy")
         };
         PlaygroundStatus {
             is_steady: true,
-            ..self.format(text, &args)
+            ..self.status_from_key(text, &args)
         }
     }
 

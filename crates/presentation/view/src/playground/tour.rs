@@ -1,14 +1,14 @@
 //! The playground's five-step guided tour. It suggests one action at a time. A step is complete once the simulation run
 //! shows its result, regardless of the order in which the user acted.
 
-use super::clients::{CLIENTS, ClientSettings, is_running, letter};
-use super::faults::{CrashButton, crash_button, crashed_as_leader, is_partitioned};
+use super::clients::{CLIENT_IDS, ClientSettings, is_running, letter};
+use super::faults::{CrashButton, crash_button, is_partitioned, was_leader_at_crash};
 use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
 use crate::frame::TextSpan;
 use crate::members::{leader_node, running_nodes};
 use crate::reachability::reaches_quorum;
-use crate::replication::{Replication, truncate};
+use crate::replication::{ReplicationView, truncate};
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::NodeId;
@@ -16,8 +16,8 @@ use quorum_timeline::Session;
 use quorum_words::{Key, key};
 
 /// The cluster size that the tour's texts assume.
-pub const TOUR_MEMBERS: usize = 5;
-pub const TOUR_STEPS: usize = 5;
+pub const TOUR_CLUSTER_SIZE: usize = 5;
+pub const TOUR_STEP_COUNT: usize = 5;
 
 const STEP_WRITE: usize = 0;
 const STEP_FAILOVER: usize = 1;
@@ -29,7 +29,7 @@ const STEP_HEAL: usize = 4;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Tour {
-    done: [bool; TOUR_STEPS],
+    is_step_done: [bool; TOUR_STEP_COUNT],
     /// Whether a new leader has been elected while the previous leader was down.
     has_failed_over: bool,
 }
@@ -38,7 +38,7 @@ pub struct Tour {
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Prompt {
-    /// The zero-based index of the current tour step, or [`TOUR_STEPS`] once the tour is finished.
+    /// The zero-based index of the current tour step, or [`TOUR_STEP_COUNT`] once the tour is finished.
     pub step: usize,
     /// The instruction. Text between two `**` is emphasized, and text between `[` and `]` links to the course.
     pub text: Vec<TextSpan>,
@@ -56,29 +56,29 @@ pub enum TourButton {
 
 impl Tour {
     fn current_step(&self) -> usize {
-        self.done.iter().take_while(|done| **done).count()
+        self.is_step_done.iter().take_while(|done| **done).count()
     }
 
     pub fn is_finished(&self) -> bool {
-        self.current_step() == TOUR_STEPS
+        self.current_step() == TOUR_STEP_COUNT
     }
 
     /// Marks the tour steps whose results are visible at the playhead as done. `writes` must be ordered newest first.
     pub fn update_progress(
         &mut self,
         session: &Session,
-        replication: &Replication,
+        replication: &ReplicationView,
         writes: &[WriteView],
     ) {
         let world = session.world();
         let user_writes = &writes[..writes.len().saturating_sub(1)];
         let succeeded = |write: &WriteView| matches!(write.response, Response::Ok(_));
-        self.done[STEP_WRITE] |= user_writes.iter().any(succeeded);
+        self.is_step_done[STEP_WRITE] |= user_writes.iter().any(succeeded);
 
         let mut members = world.members().map(Member::id);
-        self.has_failed_over |=
-            leader_with_quorum(world).is_some() && members.any(|id| crashed_as_leader(session, id));
-        self.done[STEP_FAILOVER] |= self.has_failed_over
+        self.has_failed_over |= leader_with_quorum(world).is_some()
+            && members.any(|id| was_leader_at_crash(session, id));
+        self.is_step_done[STEP_FAILOVER] |= self.has_failed_over
             && world.members().all(|member| member.server().is_some())
             && world.is_converged();
 
@@ -86,24 +86,24 @@ impl Tour {
             Action::Partition { .. } => Some(it.time),
             _ => None,
         });
-        if replication.sides.is_empty() {
-            self.done[STEP_HEAL] |= self.done[STEP_MAJORITY] && has_settled(world);
+        if replication.partition_sides.is_empty() {
+            self.is_step_done[STEP_HEAL] |= self.is_step_done[STEP_MAJORITY] && has_settled(world);
             return;
         }
         let is_during_partition = |write: &&WriteView| Some(write.sent_at) >= partitioned;
         let mut during = user_writes.iter().filter(is_during_partition);
         let is_stuck = |write: &WriteView| {
             let index = replication.side_index(write.via);
-            let side = index.map(|index| &replication.sides[index]);
+            let side = index.map(|index| &replication.partition_sides[index]);
             // The write has either reached every running member of the minority, or can't be replicated there at all.
             side.is_some_and(|side| match write.state {
-                WriteState::NoMajority => write.replicas >= side.running_voters,
+                WriteState::NoMajority => write.replica_count >= side.running_voters,
                 WriteState::Sending => false,
                 _ => !side.has_quorum,
             })
         };
-        self.done[STEP_MINORITY] |= during.clone().any(is_stuck);
-        self.done[STEP_MAJORITY] |= during.any(succeeded);
+        self.is_step_done[STEP_MINORITY] |= during.clone().any(is_stuck);
+        self.is_step_done[STEP_MAJORITY] |= during.any(succeeded);
     }
 
     /// Returns whether playback should pause until the user sends a write. This happens in the tour's third step, right
@@ -119,7 +119,7 @@ impl Tour {
     pub fn prompt(
         &self,
         session: &Session,
-        replication: &Replication,
+        replication: &ReplicationView,
         writes: &[WriteView],
         clients: &ClientSettings,
     ) -> Prompt {
@@ -127,9 +127,11 @@ impl Tour {
         let leader = leader_with_quorum(world);
         let can_commit = running_nodes(world).any(|node| reaches_quorum(world, node));
         let client_on = |majority: bool| {
-            CLIENTS.into_iter().find(|client| {
+            CLIENT_IDS.into_iter().find(|client| {
                 let via = clients.endpoint(*client);
-                let side = replication.side_index(via).map(|it| &replication.sides[it]);
+                let side = replication
+                    .side_index(via)
+                    .map(|it| &replication.partition_sides[it]);
                 is_running(world, via) && side.is_none_or(|side| side.has_quorum == majority)
             })
         };
@@ -137,7 +139,7 @@ impl Tour {
         // If the user has partitioned the network early, show the partition steps first.
         let step = match self.current_step() {
             STEP_WRITE | STEP_FAILOVER if split => (STEP_MINORITY..STEP_HEAL)
-                .find(|step| !self.done[*step])
+                .find(|step| !self.is_step_done[*step])
                 .unwrap_or(STEP_HEAL),
             step => step,
         };

@@ -1,6 +1,6 @@
 //! The rows of the playground's list of writes: each write's state in the cluster, and the client's response.
 
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
 use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};
@@ -21,8 +21,8 @@ pub struct WriteView {
     pub response: Response,
     /// The number of voters that have persisted the write. While the leader that appended it is in office, this is that
     /// leader's count of acknowledgements. Afterwards, it is read from the members' disks.
-    pub replicas: usize,
-    pub voters: usize,
+    pub replica_count: usize,
+    pub voter_count: usize,
     /// The term of the write's log entry. `None` if it has no entry, or if the entry was discarded.
     pub term: Option<Term>,
 }
@@ -56,7 +56,7 @@ pub enum WriteState {
 #[non_exhaustive]
 pub enum LossCause {
     /// The write was forwarded to the given leader, which was on the other side of a partition.
-    OldLeader(NodeId),
+    PartitionedLeader(NodeId),
     /// The write was forwarded to the given leader, which had crashed.
     CrashedLeader(NodeId),
     /// The client's member had no leader until the request timed out.
@@ -103,7 +103,7 @@ impl WriteState {
 
 impl WriteView {
     pub fn quorum(&self) -> usize {
-        majority(self.voters)
+        majority(self.voter_count)
     }
 
     pub fn state_text(&self) -> &'static str {
@@ -120,7 +120,7 @@ impl WriteView {
             WriteState::CommittedLate if timed_out => key!("writes.committed-late"),
             WriteState::CommittedLate => key!("writes.committed-despite-error"),
             WriteState::Discarded => key!("writes.discarded"),
-            WriteState::Lost(LossCause::OldLeader(_)) => key!("writes.lost-old-leader"),
+            WriteState::Lost(LossCause::PartitionedLeader(_)) => key!("writes.lost-old-leader"),
             WriteState::Lost(LossCause::CrashedLeader(_)) => key!("writes.lost-crashed-leader"),
             WriteState::Lost(LossCause::NoLeader) => key!("writes.lost-no-leader"),
             WriteState::Lost(LossCause::Other) => key!("writes.lost"),
@@ -130,7 +130,7 @@ impl WriteView {
     /// Returns the client's response as text, such as `OK after 41 ms`.
     pub fn response_text(&self) -> String {
         match self.response {
-            Response::Ok(us) => tr!("writes.ok-after", time = duration(us)),
+            Response::Ok(us) => tr!("writes.ok-after", time = format_duration(us)),
             other => other.text().to_owned(),
         }
     }

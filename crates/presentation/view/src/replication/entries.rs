@@ -41,21 +41,21 @@ pub(crate) fn written_value(request: &Request, key: &str) -> Option<String> {
 }
 
 /// Returns the entries of a member's log that are not compacted, newest first.
-pub(crate) fn newest_entries(member: &Member) -> impl Iterator<Item = &Entry> {
+pub(crate) fn entries_newest_first(member: &Member) -> impl Iterator<Item = &Entry> {
     let indexes = (1..=last_index(member).0).rev();
     indexes.map_while(|index| log_entry(member, Index(index)))
 }
 
 /// Returns the timeline markers (elections, crashes and commits) up to the playhead, newest first.
-pub(crate) fn past_markers(session: &Session) -> impl Iterator<Item = &Marker> {
+pub(crate) fn past_timeline_markers(session: &Session) -> impl Iterator<Item = &Marker> {
     let markers = session.summary().markers();
     let past = markers.partition_point(|marker| marker.at.step <= session.steps());
     markers[..past].iter().rev()
 }
 
 /// Returns each advance of a leader's commit index before the playhead, newest first.
-fn commits(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
-    past_markers(session).filter_map(|marker| match marker.what {
+fn commits_newest_first(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
+    past_timeline_markers(session).filter_map(|marker| match marker.what {
         MarkerKind::Committed(index) => Some((index, marker.at.time)),
         _ => None,
     })
@@ -63,12 +63,14 @@ fn commits(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
 
 /// Returns the last index that any leader has committed. A member's own commit index may be lower after a restart.
 pub(crate) fn committed_index(session: &Session) -> Index {
-    commits(session).next().map_or(Index(0), |(index, _)| index)
+    commits_newest_first(session)
+        .next()
+        .map_or(Index(0), |(index, _)| index)
 }
 
 /// Finds the moment when a leader's commit index first reached or passed `index`. Returns that commit index and the
 /// time, or `None` if the entry isn't committed yet.
 pub(crate) fn find_commit(session: &Session, index: Index) -> Option<(Index, SimTime)> {
-    let covering = commits(session).take_while(|(reached, _)| *reached >= index);
+    let covering = commits_newest_first(session).take_while(|(reached, _)| *reached >= index);
     covering.last()
 }

@@ -15,7 +15,7 @@ use quorum_words::tr;
 const OVERWRITTEN_SHOWN_US: u64 = 14_000;
 /// The largest cluster size for which overwritten log entries are shown. The limit exists because recovering the
 /// entries replays part of the simulation once per truncated log.
-const MAX_MEMBERS: usize = 9;
+const MAX_MEMBERS_FOR_OVERWRITES: usize = 9;
 
 /// An entry that a member has removed from its log, because it conflicted with the leader's.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -32,15 +32,20 @@ pub struct OverwrittenEntry {
 #[derive(Clone, Debug, Default)]
 pub(super) struct OverwriteCache {
     /// The timeline positions of the log truncations that `entries` was computed for.
-    truncations: Vec<Position>,
-    key: String,
+    truncation_positions: Vec<Position>,
+    etcd_key: String,
     entries: Vec<OverwrittenEntry>,
 }
 
 impl OverwriteCache {
     /// Returns the entries that were overwritten just before the playhead.
-    pub(super) fn recent(&mut self, session: &Session, key: &str) -> &[OverwrittenEntry] {
-        if key.is_empty() || session.world().visible_members().count() > MAX_MEMBERS {
+    pub(super) fn recently_overwritten(
+        &mut self,
+        session: &Session,
+        key: &str,
+    ) -> &[OverwrittenEntry] {
+        if key.is_empty() || session.world().visible_members().count() > MAX_MEMBERS_FOR_OVERWRITES
+        {
             return &[];
         }
         let recent = session.trace().iter().rev();
@@ -49,8 +54,8 @@ impl OverwriteCache {
             .filter_map(as_truncation)
             .collect();
         let positions: Vec<Position> = truncations.iter().map(|(at, ..)| *at).collect();
-        if positions != self.truncations || key != self.key {
-            (self.truncations, self.key) = (positions, key.to_owned());
+        if positions != self.truncation_positions || key != self.etcd_key {
+            (self.truncation_positions, self.etcd_key) = (positions, key.to_owned());
             self.entries.clear();
             for (at, member, from, to) in truncations {
                 let before = Position {
@@ -78,14 +83,19 @@ fn as_truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)>
         TraceEventKind::Learned {
             member,
             event: Event::Truncated { from, to },
-        } => Some((crate::packets::position_of(event), member, from, to)),
+        } => Some((
+            crate::packets::event_timeline_position(event),
+            member,
+            from,
+            to,
+        )),
         _ => None,
     }
 }
 
 /// Returns one log matrix row per member, for the indexes `first..=last`. Each cell shows the value that its entry puts
 /// to `key`. An entry in `overwritten` is shown instead of the entry that replaced it.
-pub fn value_rows(
+pub fn log_rows_with_values(
     session: &Session,
     key: &str,
     (first, last): (Index, Index),

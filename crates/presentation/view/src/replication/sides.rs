@@ -1,6 +1,6 @@
 //! The sides of a network partition, and whether each has a quorum.
 
-use crate::members::is_active;
+use crate::members::is_running_unpaused;
 use crate::reachability::is_quorum;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
@@ -14,7 +14,7 @@ pub struct PartitionSide {
     /// Whether the side's running voters form a quorum.
     pub has_quorum: bool,
     /// The number of voters on this side. `running_voters` counts those that are neither down nor paused.
-    pub voters: usize,
+    pub voter_count: usize,
     pub running_voters: usize,
     /// The number of voters in the cluster.
     pub total_voters: usize,
@@ -23,16 +23,16 @@ pub struct PartitionSide {
 impl PartitionSide {
     /// Returns the side's heading, such as `Majority: 3 of 5`.
     pub fn title(&self) -> String {
-        format!("{}: {}", self.name(), self.count_text())
+        format!("{}: {}", self.majority_label(), self.voter_count_text())
     }
 
     /// Returns the side's name, such as `Minority` or `Half`. Only a side with a quorum is called `Majority`.
-    pub fn name(&self) -> &'static str {
+    pub fn majority_label(&self) -> &'static str {
         tr(if self.has_quorum {
             key!("side.majority")
-        } else if 2 * self.voters > self.total_voters {
+        } else if 2 * self.voter_count > self.total_voters {
             key!("side.too-few")
-        } else if 2 * self.voters == self.total_voters {
+        } else if 2 * self.voter_count == self.total_voters {
             key!("side.half")
         } else {
             key!("side.minority")
@@ -40,7 +40,7 @@ impl PartitionSide {
     }
 
     /// Returns the number of running voters out of all voters, such as `3 of 5`.
-    pub fn count_text(&self) -> String {
+    pub fn voter_count_text(&self) -> String {
         let (running, total) = (self.running_voters, self.total_voters);
         tr!("meter.count", n = running, total = total)
     }
@@ -70,12 +70,12 @@ pub(super) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<Part
     let conf = world.conf_state();
     let side = |group: &Vec<NodeId>| {
         let voters = group.iter().copied().filter(|id| conf.is_voter(*id));
-        let is_running = |id: &NodeId| world.member(*id).is_some_and(is_active);
+        let is_running = |id: &NodeId| world.member(*id).is_some_and(is_running_unpaused);
         let running: Vec<NodeId> = voters.clone().filter(is_running).collect();
         PartitionSide {
             members: group.clone(),
             has_quorum: is_quorum(&conf, &running),
-            voters: voters.count(),
+            voter_count: voters.count(),
             running_voters: running.len(),
             total_voters: conf.voters.len(),
         }

@@ -15,11 +15,11 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
         ..ConfState::from_voters(ids(&[2, 3, 4, 5]))
     };
     let counted = ids(&[3, 6, 1, 4]);
-    let meter = Meter {
-        member: NodeId(3),
+    let meter = QuorumMeter {
+        leader_or_candidate: NodeId(3),
         term: quorum_raft::Term(1),
         subject: MeterSubject::Votes,
-        tallies: meter::tallies(&conf, &counted),
+        tallies: quorum_meter::tallies(&conf, &counted),
         state: MeterState::Counting,
     };
     assert_eq!(meter.caption(true), "2 of 4 + 2 of 3 · needs 3 + 2");
@@ -44,8 +44,8 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     let mut captions = Vec::new();
     for _ in 0..200 {
         session.step();
-        let replication = Replication::new(&session, "name", &mut Cache::default());
-        let meters = replication.meters.into_iter();
+        let replication = ReplicationView::new(&session, "name", &mut Cache::default());
+        let meters = replication.quorum_meters.into_iter();
         let writes = meters.filter(|it| matches!(it.subject, MeterSubject::Write { .. }));
         captions.extend(writes.map(|meter| meter.caption(true)));
     }

@@ -1,6 +1,6 @@
 //! The value that each member has for a key, and whether it is stale.
 
-use super::entries::{PutEntry, newest_entries, written_value};
+use super::entries::{PutEntry, entries_newest_first, written_value};
 use super::log::OverwrittenEntry;
 use crate::members::{last_index, persisted_index};
 use crate::wording::labels::lossy_text;
@@ -59,12 +59,12 @@ impl MemberValue {
 
 /// A cache of the crashed members' key-value stores. Each is rebuilt from the disk whenever the disk changes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct CrashedStores(Vec<(DiskCacheKey, Store)>);
+pub(super) struct CrashedStoreCache(Vec<(DiskCacheKey, Store)>);
 
 /// Identifies the state of a member's disk: the member id, and its applied index, last index and snapshot index.
 type DiskCacheKey = (NodeId, [Index; 3]);
 
-impl CrashedStores {
+impl CrashedStoreCache {
     fn update(&mut self, world: &World) {
         let mut known = std::mem::take(&mut self.0);
         let members = world.visible_members();
@@ -80,7 +80,7 @@ impl CrashedStores {
         }
     }
 
-    fn store<'a>(&'a self, member: &'a Member) -> Option<&'a Store> {
+    fn kv_store_of<'a>(&'a self, member: &'a Member) -> Option<&'a Store> {
         let on_disk = || Some(&self.0.iter().find(|it| it.0.0 == member.id())?.1);
         member.server().map(|it| it.store()).or_else(on_disk)
     }
@@ -91,7 +91,7 @@ pub(super) fn member_values(
     key: &str,
     groups: &[Vec<NodeId>],
     overwritten: &[OverwrittenEntry],
-    stores: &mut CrashedStores,
+    stores: &mut CrashedStoreCache,
 ) -> Vec<MemberValue> {
     if !key.is_empty() {
         stores.update(session.world());
@@ -100,7 +100,7 @@ pub(super) fn member_values(
     let acknowledged = acknowledged_writes(session, key);
     let value = |member: &Member| {
         let group = groups.iter().find(|group| group.contains(&member.id()));
-        let store = stores.store(member);
+        let store = stores.kv_store_of(member);
         MemberValue {
             member: member.id(),
             applied: store.and_then(|store| applied_value(member, store, key)),
@@ -120,7 +120,8 @@ fn applied_value(member: &Member, store: &Store, key: &str) -> Option<String> {
         return Some(lossy_text(&pair.value));
     }
     // A store rebuilt from disk also includes entries that were committed but not yet applied at the crash.
-    let committed = newest_entries(member).filter(|entry| entry.index <= member.commit_index());
+    let committed =
+        entries_newest_first(member).filter(|entry| entry.index <= member.commit_index());
     let mut puts = committed
         .take(MAX_SCAN_ITEMS)
         .filter_map(|entry| PutEntry::from_entry(entry, key))
@@ -171,7 +172,7 @@ fn recently_applied_members(session: &Session) -> Vec<NodeId> {
 }
 
 fn unapplied_write(member: &Member, key: &str) -> Option<UnappliedWrite> {
-    let put = newest_entries(member)
+    let put = entries_newest_first(member)
         .take_while(|entry| entry.index > member.applied_index())
         .take(MAX_SCAN_ITEMS)
         .filter(|entry| entry.index <= persisted_index(member))

@@ -2,11 +2,11 @@
 
 mod request;
 mod responses;
-mod states;
+mod write_states;
 
 pub use request::{Verb, choose_client, request, request_error};
 pub use responses::{ResponseList, ResponseRow};
-pub use states::WriteStates;
+pub use write_states::WriteStates;
 
 quorum_base::deprecated_aliases! {
     "ResponseList" => pub use ResponseList as Answers;

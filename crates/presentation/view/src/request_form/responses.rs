@@ -26,7 +26,7 @@ pub struct ResponseList(Vec<ResponseRow>);
 
 impl ResponseList {
     /// Builds the list from the most recent of `operations`.
-    pub fn latest(operations: &Operations) -> ResponseList {
+    pub fn from_recent_operations(operations: &Operations) -> ResponseList {
         let latest = recent_operations(operations).map(|operation| ResponseRow {
             member: operation.member,
             client: client_name(operation.client),
@@ -82,14 +82,14 @@ mod tests {
     #[test]
     fn list_is_outdated_when_a_response_arrives() {
         let mut operations: Operations = [operation(1), operation(2)].into_iter().collect();
-        let list = ResponseList::latest(&operations);
+        let list = ResponseList::from_recent_operations(&operations);
         assert!(list.is_up_to_date(&operations));
         let late = Outcome::Failed(ClientError::DeadlineExceeded);
         let mut first = operation(1);
         first.returned = Some((SimTime(9), late));
         operations = operations.set(0, first).unwrap();
         assert!(!list.is_up_to_date(&operations));
-        let list = ResponseList::latest(&operations);
+        let list = ResponseList::from_recent_operations(&operations);
         let first = list.iter().next().unwrap();
         assert!(matches!(first.operation.outcome, OutcomeView::Unknown(_)));
     }
@@ -97,7 +97,7 @@ mod tests {
     #[test]
     fn list_keeps_only_the_latest_operations() {
         let operations: Operations = (1..=200).map(operation).collect();
-        let list = ResponseList::latest(&operations);
+        let list = ResponseList::from_recent_operations(&operations);
         assert_eq!(list.iter().count(), MAX_ROWS);
         assert_eq!(list.iter().next().unwrap().operation.id, OperationId(141));
         assert!(list.is_up_to_date(&operations));

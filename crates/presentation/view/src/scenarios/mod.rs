@@ -63,7 +63,7 @@ pub struct ScriptTimeline {
 ///
 /// # Errors
 /// Returns a message if the recording cannot be decoded or replayed.
-pub fn open(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
+pub fn load_recording(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
     let (code, _) = scenario.played.split_once('\n').unwrap_or_default();
     let saved = Saved::from_text(code).map_err(|error| error.wording())?;
     let session = saved.replay().map_err(|error| error.wording())?;
@@ -181,6 +181,7 @@ quorum_base::deprecated_aliases! {
     "ScriptProgress" => pub type Reached = ScriptProgress;
     "ScriptTimeline" => pub type Played = ScriptTimeline;
     "listed_by_theme" => pub fn listed() -> impl Iterator<Item = (quorum_script::Theme, Vec<&'static quorum_script::Scenario>)> { listed_by_theme() }
+    "load_recording" => pub fn open(scenario: &quorum_script::Scenario) -> Result<(quorum_timeline::Session, crate::scenarios::ScriptTimeline), String> { load_recording(scenario) }
     "script_progress" => pub fn reached(timeline: &crate::scenarios::ScriptTimeline, session: &quorum_timeline::Session, branch: quorum_timeline::BranchId) -> crate::scenarios::ScriptProgress { script_progress(timeline, session, branch) }
     "script_timeline" => pub fn played(scenario: &quorum_script::Scenario) -> crate::scenarios::ScriptTimeline { script_timeline(scenario) }
     "translate_comment" => pub fn comment(scenario: &quorum_script::Scenario, line: usize, english: &'static str) -> &'static str { translate_comment(scenario, line, english) }
@@ -227,7 +228,7 @@ mod tests {
 
     fn open_by_name(name: &str) -> (Session, ScriptTimeline) {
         let mut all = SCENARIOS.iter();
-        open(all.find(|scenario| scenario.name == name).unwrap()).unwrap()
+        load_recording(all.find(|scenario| scenario.name == name).unwrap()).unwrap()
     }
 
     /// `UPDATE_GOLDEN=1` regenerates the `.played` files, which is needed whenever a script produces a different run.
@@ -243,7 +244,7 @@ mod tests {
                 continue;
             }
             assert_eq!(std::fs::read_to_string(file).unwrap(), written);
-            let (mut shown, timeline) = open(scenario).unwrap();
+            let (mut shown, timeline) = load_recording(scenario).unwrap();
             assert_eq!(shown.position(), Position::START);
             assert!(!shown.is_live(), "the playhead is at the start");
             shown.go_live();
@@ -258,7 +259,7 @@ mod tests {
     fn every_boundary_is_seekable_and_counts_completed_steps() {
         for scenario in SCENARIOS {
             let name = scenario.name;
-            let (mut session, timeline) = open(scenario).unwrap();
+            let (mut session, timeline) = load_recording(scenario).unwrap();
             let mut position = Position::START;
             while let Some(boundary) = timeline.next_boundary(position) {
                 session.seek_position(boundary);
@@ -333,6 +334,6 @@ mod tests {
             played: "nonsense\n1 2 3",
             ..SCENARIOS[0]
         };
-        assert!(open(&broken).is_err());
+        assert!(load_recording(&broken).is_err());
     }
 }

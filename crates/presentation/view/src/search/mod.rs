@@ -5,7 +5,7 @@ mod shard;
 #[cfg(test)]
 mod tests;
 
-pub use shard::{LOST_WRITE, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
+pub use shard::{LOST_WRITE_CONDITION, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
 
 use super::rules;
 use super::wording::Wording;
@@ -20,11 +20,11 @@ use quorum_words::{Key, key, tr, tr_with};
 
 /// Returns the translation key for the display name of a fault profile (the kinds of faults that a search injects).
 pub const fn profile_name(profile: Profile) -> Key {
-    profile_keys(profile).0
+    profile_translation_keys(profile).0
 }
 
 /// Returns two translation keys for a fault injection profile: `(display name, description of the injected faults)`.
-const fn profile_keys(profile: Profile) -> (Key, Key) {
+const fn profile_translation_keys(profile: Profile) -> (Key, Key) {
     match profile {
         Profile::Calm => (key!("search.calm"), key!("search.tried-calm")),
         Profile::Lossy => (key!("search.lossy"), key!("search.tried-lossy")),
@@ -41,7 +41,7 @@ const fn profile_keys(profile: Profile) -> (Key, Key) {
 
 /// The failure conditions that the search form suggests, as `(label, condition)` pairs.
 pub const PRESET_CONDITIONS: [(Key, &str); 5] = [
-    (key!("search.lost-write"), LOST_WRITE),
+    (key!("search.lost-write"), LOST_WRITE_CONDITION),
     (key!("search.overwritten"), "log has lost write at any"),
     (key!("search.old-value"), "answer of any was stale"),
     (key!("search.own-write"), "answer of any lacks own write"),
@@ -65,7 +65,7 @@ pub fn parse_condition(text: &str) -> Result<Option<Condition>, String> {
     let text = text.trim();
     let read = (!text.is_empty()).then(|| match text {
         // `SearchQuery::condition_holds` evaluates this condition itself.
-        LOST_WRITE => Ok(Condition {
+        LOST_WRITE_CONDITION => Ok(Condition {
             text: text.to_owned(),
             tests: Vec::new(),
         }),
@@ -82,10 +82,10 @@ pub fn parse_condition(text: &str) -> Result<Option<Condition>, String> {
 pub struct Search {
     query: SearchQuery,
     /// The latest report of each thread.
-    reports: Vec<ShardReport>,
+    shard_reports: Vec<ShardReport>,
     /// The index of the thread whose failing run was chosen, and the outcome of replaying that run.
     counterexample: Option<(usize, Outcome)>,
-    /// The acknowledged write that is lost in the counterexample. `None` unless the search condition is `LOST_WRITE`.
+    /// The acknowledged write that is lost in the counterexample. `None` unless the search condition is `LOST_WRITE_CONDITION`.
     lost_write: Option<Operation>,
     is_stopped: bool,
 }
@@ -118,7 +118,7 @@ impl Search {
     pub fn new(query: SearchQuery, threads: usize) -> Search {
         Search {
             query,
-            reports: vec![ShardReport::default(); threads],
+            shard_reports: vec![ShardReport::default(); threads],
             counterexample: None,
             lost_write: None,
             is_stopped: false,
@@ -131,7 +131,7 @@ impl Search {
 
     /// Returns one shard of the seeds for each thread.
     pub fn shards(&self) -> impl Iterator<Item = SearchShard> {
-        let threads = self.reports.len() as u64;
+        let threads = self.shard_reports.len() as u64;
         (0..threads).map(move |first| SearchShard::new(self.query.clone(), first, threads))
     }
 
@@ -140,7 +140,10 @@ impl Search {
         !self.is_stopped
             && match self.shortest_counterexample() {
                 Some(best) => !best.is_shortest,
-                None => self.reports.iter().any(|report| report.next < MAX_RUNS),
+                None => self
+                    .shard_reports
+                    .iter()
+                    .any(|report| report.next < MAX_RUNS),
             }
     }
 
@@ -155,23 +158,23 @@ impl Search {
     }
 
     fn shortest_counterexample(&self) -> Option<&shard::Counterexample> {
-        self.reports[self.shrinking_thread()?].found.as_ref()
+        self.shard_reports[self.shrinking_thread()?].found.as_ref()
     }
 
     pub fn apply_report(&mut self, thread: usize, report: ShardReport) {
-        let is_new = self.reports[thread].found != report.found;
-        self.reports[thread] = report;
+        let is_new = self.shard_reports[thread].found != report.found;
+        self.shard_reports[thread] = report;
         let finder = self
             .shrinking_thread()
             .or_else(|| self.lowest_seed_thread());
         let is_new = is_new && finder == Some(thread) || finder != self.shrinking_thread();
-        let best = finder.and_then(|finder| self.reports[finder].found.as_ref());
+        let best = finder.and_then(|finder| self.shard_reports[finder].found.as_ref());
         if let (Some(finder), Some(best), true) = (finder, best, is_new) {
             self.counterexample = Some((finder, self.query.replay(&best.story)));
             let condition = self.query.condition.as_ref();
             let session = condition
-                .filter(|condition| condition.text == LOST_WRITE)
-                .and_then(|_| self.session());
+                .filter(|condition| condition.text == LOST_WRITE_CONDITION)
+                .and_then(|_| self.replay_counterexample());
             self.lost_write = session.and_then(|session| lost_write(session.moment()).cloned());
         }
     }
@@ -179,32 +182,32 @@ impl Search {
     /// Returns the index of the thread that found the lowest failing seed. Returns `None` while any thread could still
     /// find a lower one, so that the result doesn't depend on the number of threads.
     fn lowest_seed_thread(&self) -> Option<usize> {
-        let reports = self.reports.iter().enumerate();
+        let reports = self.shard_reports.iter().enumerate();
         let found = reports.filter_map(|(thread, report)| {
             let seed = report.found.as_ref()?.seed;
             Some((seed, thread))
         });
         let (seed, thread) = found.min()?;
         let is_beyond = |report: &ShardReport| report.found.is_some() || report.next > seed;
-        self.reports.iter().all(is_beyond).then_some(thread)
+        self.shard_reports.iter().all(is_beyond).then_some(thread)
     }
 
     /// Returns the message for a search that found no failure, including the kinds of faults that it tried.
     pub fn no_result_text(&self) -> String {
-        let (_, tried) = profile_keys(self.query.profile);
+        let (_, tried) = profile_translation_keys(self.query.profile);
         tr!("search.nothing", tried = tr(tried))
     }
 
     pub fn progress(&self) -> SearchProgress {
         SearchProgress {
-            tried: self.reports.iter().map(|report| report.tried).sum(),
-            steps: self.reports.iter().map(|report| report.steps).sum(),
+            tried: self.shard_reports.iter().map(|report| report.tried).sum(),
+            steps: self.shard_reports.iter().map(|report| report.steps).sum(),
             found: self.counterexample_view(),
         }
     }
 
     /// Replays the counterexample, with the playhead at its end. Returns `None` if there is no counterexample yet.
-    pub fn session(&self) -> Option<Session> {
+    pub fn replay_counterexample(&self) -> Option<Session> {
         let (_, outcome) = self.counterexample.as_ref()?;
         Saved::from(outcome.recording.clone()).replay().ok()
     }
@@ -270,6 +273,7 @@ impl Search {
 
 quorum_base::deprecated_aliases! {
     "CounterexampleView" => pub type Found = CounterexampleView;
+    "LOST_WRITE_CONDITION" => pub const LOST_WRITE: &str = LOST_WRITE_CONDITION;
     "MAX_RUNS" => pub const MOST: u64 = MAX_RUNS;
     "PRESET_CONDITIONS" => pub const SOUGHT: [(quorum_words::Key, &str); 5] = PRESET_CONDITIONS;
     "SearchProgress" => pub type Progress = SearchProgress;

@@ -21,7 +21,7 @@ const SHRINK_BATCH_SIZE: usize = 4;
 
 /// The text of the failure condition for a lost acknowledged write. The search evaluates this condition itself, because
 /// the script language can't express it.
-pub const LOST_WRITE: &str = "a confirmed write is lost";
+pub const LOST_WRITE_CONDITION: &str = "a confirmed write is lost";
 
 /// The parameters of a randomized search for a failing simulation run.
 #[derive(Clone, PartialEq, Debug)]
@@ -37,7 +37,7 @@ pub struct SearchQuery {
 }
 
 impl SearchQuery {
-    fn case(&self, seed: u64) -> Case {
+    fn test_case_for_seed(&self, seed: u64) -> Case {
         let all = Rules::all();
         Case {
             seed,
@@ -53,8 +53,10 @@ impl SearchQuery {
         let condition = self.condition.as_ref();
         let predicate = condition.map(|_| &holds as FailurePredicate<'_>);
         match self.profile {
-            Profile::Operators => play_with_operator_errors(&self.case(seed), predicate, |_| ()),
-            _ => play_with_predicate(&self.case(seed), predicate, |_| ()),
+            Profile::Operators => {
+                play_with_operator_errors(&self.test_case_for_seed(seed), predicate, |_| ())
+            }
+            _ => play_with_predicate(&self.test_case_for_seed(seed), predicate, |_| ()),
         }
     }
 
@@ -70,7 +72,7 @@ impl SearchQuery {
     pub fn condition_holds(&self, moment: Moment<'_>) -> bool {
         let condition = self.condition.as_ref();
         condition.is_some_and(|condition| {
-            if condition.text == LOST_WRITE {
+            if condition.text == LOST_WRITE_CONDITION {
                 lost_write(moment).is_some()
             } else {
                 condition.holds(moment, &NameBindings::default())
@@ -116,9 +118,9 @@ pub struct Counterexample {
 #[derive(Debug)]
 struct Shrinker {
     failure: Failure,
-    shortest: Outcome,
+    shortest_failing_run: Outcome,
     /// The candidate schedules that were replayed and did not reproduce the kind of failure in `failure`.
-    rejected: Vec<FaultSchedule>,
+    rejected_schedules: Vec<FaultSchedule>,
 }
 
 impl SearchShard {
@@ -149,7 +151,7 @@ impl SearchShard {
             Some(shrinker) => {
                 let is_shortest = shrinker.shrink_batch(&self.query);
                 if let Some(found) = &mut self.report.found {
-                    found.story.clone_from(&shrinker.shortest.story);
+                    found.story.clone_from(&shrinker.shortest_failing_run.story);
                     found.is_shortest = is_shortest;
                 }
             }
@@ -172,8 +174,8 @@ impl SearchShard {
             });
             self.shrinker = Some(Shrinker {
                 failure,
-                shortest: outcome,
-                rejected: Vec::new(),
+                shortest_failing_run: outcome,
+                rejected_schedules: Vec::new(),
             });
         }
     }
@@ -210,7 +212,7 @@ impl Shrinker {
     /// rejected in earlier calls are skipped. Returns whether shrinking has finished.
     fn shrink_batch(&mut self, query: &SearchQuery) -> bool {
         let (mut left, mut is_truncated) = (SHRINK_BATCH_SIZE, false);
-        let (best, rejected) = (&self.shortest, &mut self.rejected);
+        let (best, rejected) = (&self.shortest_failing_run, &mut self.rejected_schedules);
         let passing = || Outcome {
             failure: None,
             ..best.clone()
@@ -235,7 +237,7 @@ impl Shrinker {
             outcome
         });
         if let Some(shorter) = shorter {
-            self.shortest = shorter;
+            self.shortest_failing_run = shorter;
         }
         !is_truncated
     }

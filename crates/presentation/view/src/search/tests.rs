@@ -53,7 +53,7 @@ fn disabled_rule_yields_a_shrunk_replayable_counterexample() {
     assert!(reports > 2, "progress is reported along the way");
     let found = search.progress().found.unwrap();
     assert!(found.is_shortest && found.steps.len() < 10, "{found:?}");
-    let session = search.session().unwrap();
+    let session = search.replay_counterexample().unwrap();
     assert!(!session.branch_violations().is_empty());
 }
 
@@ -83,7 +83,7 @@ fn search_with_condition_ignores_other_failures() {
         found.failure.contains("log has lost write at any"),
         "{found:?}"
     );
-    let session = search.session().unwrap();
+    let session = search.replay_counterexample().unwrap();
     let condition = query.condition.unwrap();
     assert!(condition.holds(session.moment(), &Default::default()));
 }
@@ -97,7 +97,9 @@ fn a_client_that_does_not_read_its_own_write_is_found() {
         condition: parse_condition("answer of any lacks own write").unwrap(),
         ..query(Profile::Partitions, 3)
     };
-    let session = search_until_found(query.clone()).session().unwrap();
+    let session = search_until_found(query.clone())
+        .replay_counterexample()
+        .unwrap();
     let condition = query.condition.unwrap();
     assert!(condition.holds(session.moment(), &Default::default()));
     assert!(
@@ -147,7 +149,7 @@ fn stopped_search_no_longer_reports_shrinking() {
 #[test]
 fn restarting_wiped_member_as_existing_loses_acknowledged_write() {
     let lost = |profile| SearchQuery {
-        condition: parse_condition(LOST_WRITE).unwrap(),
+        condition: parse_condition(LOST_WRITE_CONDITION).unwrap(),
         ..query(profile, 3)
     };
     let (search, _) = run_search(&lost(Profile::Operators), &[1, 1]);
@@ -158,7 +160,7 @@ fn restarting_wiped_member_as_existing_loses_acknowledged_write() {
     );
     let steps: String = found.steps.iter().map(|(_, text)| text.as_str()).collect();
     assert!(steps.contains("join the existing cluster"), "{steps}");
-    let session = search.session().unwrap();
+    let session = search.replay_counterexample().unwrap();
     assert!(quorum_script::lost_write(session.moment()).is_some());
     // Without operator errors, only unacknowledged writes are overwritten, which must not count as a lost write.
     let mut shard = SearchShard::new(lost(Profile::Partitions), 0, 1);
@@ -179,11 +181,14 @@ fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
     use crate::inspector::why::{Topic, explain};
     let query = SearchQuery {
         without: Some(Rule::UpToDateLog),
-        condition: parse_condition(LOST_WRITE).unwrap(),
+        condition: parse_condition(LOST_WRITE_CONDITION).unwrap(),
         ..query(Profile::Everything, 3)
     };
     let (search, _) = run_search(&query, &[1]);
-    let (found, mut session) = (search.progress().found.unwrap(), search.session().unwrap());
+    let (found, mut session) = (
+        search.progress().found.unwrap(),
+        search.replay_counterexample().unwrap(),
+    );
     let lost = lost_write(session.moment()).unwrap().clone();
     let command = format_call(&lost.call);
     assert!(found.failure.contains(&command), "{found:?}");

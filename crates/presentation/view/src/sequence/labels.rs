@@ -1,6 +1,6 @@
 //! Label placement for the sequence diagram: when two labels would overlap, the one with lower priority is omitted.
 
-use super::plot::{GUTTER, Plot};
+use super::plot::{GUTTER_WIDTH, Plot};
 use super::{Diagram, Geometry, ShapeStyle};
 use crate::stage::geometry::{Point, Rect};
 use quorum_base::SharedSort;
@@ -11,7 +11,7 @@ const CHAR_SIZE: (f64, f64) = (6.1, 12.0);
 
 /// The width and height in pixels that must be free around a label of `Minor` priority. The area is large so that only
 /// one of the heartbeats that a leader sends together gets a label.
-const MINOR_CLEARANCE: (f64, f64) = (120.0, 2_000.0);
+const MINOR_LABEL_CLEARANCE_PX: (f64, f64) = (120.0, 2_000.0);
 
 /// The priority of a label in the sequence diagram, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -29,7 +29,7 @@ pub enum LabelPriority {
 
 struct Label {
     priority: LabelPriority,
-    at: Point,
+    position: Point,
     text: String,
     term: Option<Term>,
 }
@@ -51,10 +51,10 @@ impl LabelPlacer {
         plot: &Plot,
     ) {
         let half = text.chars().count() as f64 * CHAR_SIZE.0 / 2.0;
-        if at.x - half >= GUTTER && at.x + half <= plot.width {
+        if at.x - half >= GUTTER_WIDTH && at.x + half <= plot.width {
             self.candidates.push(Label {
                 priority,
-                at,
+                position: at,
                 text,
                 term,
             });
@@ -71,15 +71,20 @@ impl LabelPlacer {
         self.candidates.shared_sort_by_key(|label| label.priority);
         for label in self.candidates {
             let area = match label.priority {
-                LabelPriority::Minor => {
-                    Rect::around(label.at, MINOR_CLEARANCE.0, MINOR_CLEARANCE.1)
-                }
-                _ => text_bounds(label.at, &label.text),
+                LabelPriority::Minor => Rect::around(
+                    label.position,
+                    MINOR_LABEL_CLEARANCE_PX.0,
+                    MINOR_LABEL_CLEARANCE_PX.1,
+                ),
+                _ => text_bounds(label.position, &label.text),
             };
             if taken.iter().all(|other| other.overlap(&area) <= 0.0) {
                 taken.push(area);
-                let shape =
-                    diagram.add_shape(style, Geometry::Text(label.at, label.text), label.term);
+                let shape = diagram.add_shape(
+                    style,
+                    Geometry::Text(label.position, label.text),
+                    label.term,
+                );
                 shape.selected = label.priority == LabelPriority::Selected;
             }
         }

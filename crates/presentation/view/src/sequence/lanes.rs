@@ -2,7 +2,9 @@
 
 use super::labels::{LabelPlacer, LabelPriority};
 use super::plot::Plot;
-use super::{Diagram, DiagramOptions, GUTTER, Geometry, LaneView, MAX_LANE_NAME_CHARS, ShapeStyle};
+use super::{
+    Diagram, DiagramOptions, GUTTER_WIDTH, Geometry, LaneView, MAX_LANE_NAME_CHARS, ShapeStyle,
+};
 use crate::member_names::Names;
 use crate::members::term_of;
 use crate::stage::geometry::{Point, format_coord};
@@ -47,7 +49,9 @@ pub fn draw_background(
     for (x, _) in diagram.axis.clone() {
         diagram.add_shape(ShapeStyle::Grid, vertical_line(x, top, bottom), None);
     }
-    diagram.axis.retain(|(x, _)| *x >= GUTTER + half_label);
+    diagram
+        .axis
+        .retain(|(x, _)| *x >= GUTTER_WIDTH + half_label);
     draw_partitions(diagram, summary, now, plot);
     draw_member_lanes(diagram, summary, now, plot);
     draw_playhead(diagram, plot);
@@ -58,7 +62,7 @@ fn draw_playhead(diagram: &mut Diagram, plot: &Plot) {
     let (top, bottom) = plot.vertical_extent();
     let x = diagram.playhead;
     if x <= plot.width {
-        let left = x.max(GUTTER);
+        let left = x.max(GUTTER_WIDTH);
         let width = plot.width + OVERSCAN_PX - left;
         let future = Geometry::Rect(Point::new(left, top), width, bottom - top);
         diagram.add_shape(ShapeStyle::Future, future, None);
@@ -87,7 +91,7 @@ fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Ve
     let lane = |(index, (of, name)): (usize, (Address, String))| LaneView {
         of: Some(of),
         name,
-        y: plot.y(index, count),
+        y: plot.lane_y(index, count),
         term: match of {
             Address::Member(id) => term_of(world, id),
             Address::Client(_) => Term(0),
@@ -98,15 +102,15 @@ fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Ve
 }
 
 /// Returns the x coordinate of the end of an interval, or a point beyond the right edge if it hasn't ended by `now`.
-fn end_x(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
+fn interval_end_x(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
     match to.filter(|to| *to <= now) {
-        Some(to) => plot.x_within(to),
+        Some(to) => plot.clamped_x(to),
         None => plot.width + OVERSCAN_PX,
     }
 }
 
 /// Returns whether an interval has started by `now` and overlaps the visible time range.
-fn is_visible(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> bool {
+fn is_interval_visible(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> bool {
     let ended_before = to.is_some_and(|to| to < plot.view.start());
     from <= plot.view.to().min(now) && !ended_before
 }
@@ -115,10 +119,10 @@ fn draw_partitions(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, pl
     let (top, bottom) = plot.vertical_extent();
     for cut in summary.partitions() {
         let (from, to) = (cut.from.time, cut.to.map(|to| to.time));
-        if !is_visible(now, plot, from, to) || to == Some(from) {
+        if !is_interval_visible(now, plot, from, to) || to == Some(from) {
             continue;
         }
-        let (left, right) = (plot.x_within(from), end_x(now, plot, to));
+        let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to));
         let band = Geometry::Rect(Point::new(left, top), right - left, bottom - top);
         diagram.add_shape(ShapeStyle::Cut, band, None);
     }
@@ -140,8 +144,8 @@ fn draw_member_lanes(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, 
             if from > plot.view.to() || from > now {
                 break;
             }
-            let left = plot.x_within(from);
-            let right = end_x(now, plot, next);
+            let left = plot.clamped_x(from);
+            let right = interval_end_x(now, plot, next);
             let style = match interval.standing {
                 MemberStatus::Follower => ShapeStyle::Follower,
                 MemberStatus::Candidate => ShapeStyle::Candidate,
@@ -165,7 +169,7 @@ fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
     let mut labels = LabelPlacer::default();
     for lane in diagram.lanes.clone() {
         if let Some(Address::Client(_)) = lane.of {
-            let line = horizontal_line(GUTTER, plot.width + OVERSCAN_PX, lane.y);
+            let line = horizontal_line(GUTTER_WIDTH, plot.width + OVERSCAN_PX, lane.y);
             diagram.add_shape(ShapeStyle::Client, line, None);
         }
     }
@@ -173,13 +177,13 @@ fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
     for operation in operations.iter().rev() {
         let returned = operation.returned.as_ref();
         let (from, to) = (operation.called, returned.map(|(at, _)| *at));
-        if !is_visible(now, plot, from, to) {
+        if !is_interval_visible(now, plot, from, to) {
             continue;
         }
         let Some(y) = diagram.lane(Address::Client(operation.client)).map(|l| l.y) else {
             continue;
         };
-        let (left, right) = (plot.x_within(from), end_x(now, plot, to));
+        let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to));
         let bar = Geometry::Rect(Point::new(left, y - 4.0), (right - left).max(1.0), 8.0);
         diagram.add_shape(ShapeStyle::Operation, bar, None);
         let sign = match returned.map(|(_, outcome)| outcome) {
@@ -190,7 +194,7 @@ fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
         };
         let text = format!("{} {sign}", format_call(&operation.call));
         let half = text.chars().count() as f64 * 3.1;
-        let at = Point::new((left + half).max(GUTTER + half), y - 8.0);
+        let at = Point::new((left + half).max(GUTTER_WIDTH + half), y - 8.0);
         labels.propose(LabelPriority::Marker, at, text, None, plot);
     }
     labels.draw(diagram, ShapeStyle::Mark);

@@ -2,13 +2,13 @@
 
 use super::labels::{LabelPlacer, LabelPriority};
 use super::lanes::cross_path;
-use super::plot::{GUTTER, Plot};
+use super::plot::{GUTTER_WIDTH, Plot};
 use super::{Diagram, DiagramOptions, Geometry, HitTarget, Selectable, ShapeStyle};
 use crate::frame::MessageShape;
 use crate::member_names::Names;
 use crate::packets::{endpoints_of, packet_of};
-use crate::stage::cut::polyline;
 use crate::stage::geometry::Point;
+use crate::stage::partition_lines::polyline;
 use crate::wording::labels::MessageLabel;
 use quorum_base::SharedSort;
 use quorum_cluster::{Address, Packet, TraceEventKind, World};
@@ -33,7 +33,7 @@ pub enum DeliveryStatus {
 
 /// A message that is at least partly within the sequence diagram's visible time range.
 pub struct MessageArrow {
-    pub flight: FlightId,
+    pub message_id: FlightId,
     pub from: Address,
     pub to: Address,
     pub sent_at: SimTime,
@@ -83,7 +83,7 @@ fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Pa
         let message = endpoints_of(&event.fact).zip(packet_of(&event.fact));
         arrows.extend(message.map(|((from, to), (flight, packet))| {
             let arrow = MessageArrow {
-                flight,
+                message_id: flight,
                 from,
                 to,
                 sent_at: sent,
@@ -95,7 +95,7 @@ fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Pa
     }
     arrows.extend(world.messages_in_flight().map(|(flight, message)| {
         let arrow = MessageArrow {
-            flight,
+            message_id: flight,
             from: message.from,
             to: message.to,
             sent_at: message.sent,
@@ -105,7 +105,7 @@ fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Pa
         (arrow, message.payload.clone())
     }));
     arrows.retain(|(message, _)| message.sent_at <= to && message.ended_at >= start);
-    arrows.shared_sort_by_key(|(message, _)| (message.sent_at, message.flight));
+    arrows.shared_sort_by_key(|(message, _)| (message.sent_at, message.message_id));
     arrows
 }
 
@@ -124,7 +124,7 @@ fn label_priority(
     options: &DiagramOptions,
 ) -> LabelPriority {
     let has_entry = |index| carries_or_acks_entry(packet, index);
-    if options.message == Some(arrow.flight) || options.entry.is_some_and(has_entry) {
+    if options.message == Some(arrow.message_id) || options.entry.is_some_and(has_entry) {
         return LabelPriority::Selected;
     }
     if arrow.status == DeliveryStatus::Lost {
@@ -171,7 +171,7 @@ impl MessageArrow {
         let arrival = Point::new(plot.x(self.ended_at), to.y);
         // Stop short: a cross on the receiver's lane would look like a crash.
         let end = match self.status {
-            DeliveryStatus::Lost => start.towards(arrival, 0.88),
+            DeliveryStatus::Lost => start.lerp(arrival, 0.88),
             _ => arrival,
         };
         let style = match (self.status, label.shape) {
@@ -196,14 +196,14 @@ impl MessageArrow {
         let has_head = self.status == DeliveryStatus::Delivered;
         let path = Geometry::Path(arrow_path(left, right, has_head && right == end));
         diagram.add_shape(style, path, label.term).selected = selected;
-        if self.status == DeliveryStatus::Lost && (GUTTER..=plot.width).contains(&end.x) {
+        if self.status == DeliveryStatus::Lost && (GUTTER_WIDTH..=plot.width).contains(&end.x) {
             diagram.add_shape(ShapeStyle::Lost, cross_path(end.x, end.y, 4.5), None);
         }
         // Place the label near the sender, so that the labels of one broadcast are spread apart.
-        let at = left.towards(right, 0.36).moved(0.0, -3.0);
+        let at = left.lerp(right, 0.36).moved(0.0, -3.0);
         labels.propose(priority, at, label.label, label.term, plot);
         diagram.spots.push(HitTarget {
-            thing: Selectable::Message(self.flight),
+            thing: Selectable::Message(self.message_id),
             from: left,
             to: right,
             description,
@@ -215,9 +215,13 @@ impl MessageArrow {
 fn clip_to_plot(start: Point, end: Point, plot: &Plot) -> (Point, Point) {
     let cut = |x: f64| {
         let width = (end.x - start.x).max(1e-9);
-        start.towards(end, ((x - start.x) / width).clamp(0.0, 1.0))
+        start.lerp(end, ((x - start.x) / width).clamp(0.0, 1.0))
     };
-    let left = if start.x < GUTTER { cut(GUTTER) } else { start };
+    let left = if start.x < GUTTER_WIDTH {
+        cut(GUTTER_WIDTH)
+    } else {
+        start
+    };
     let right = if end.x > plot.width {
         cut(plot.width)
     } else {

@@ -16,7 +16,7 @@ mod tests;
 
 #[doc(hidden)]
 pub use plot::MAX_LANE_NAME_CHARS;
-pub use plot::{GUTTER, Plot, TimeWindow};
+pub use plot::{GUTTER_WIDTH, Plot, TimeWindow};
 pub use svg_export::svg;
 pub(crate) use svg_export::term_colour;
 
@@ -269,6 +269,7 @@ impl Diagram {
 quorum_base::deprecated_aliases! {
     "Diagram" => pub type Picture = Diagram;
     "DiagramOptions" => pub type Wanted = DiagramOptions;
+    "GUTTER_WIDTH" => pub const GUTTER: f64 = GUTTER_WIDTH;
     "Geometry" => pub use self::Geometry as Form;
     "HitTarget" => pub type Spot = HitTarget;
     "Selectable" => pub use self::Selectable as Thing;

@@ -4,7 +4,7 @@ use crate::timeline::{nice_tick_step, tick_times};
 use quorum_sim::SimTime;
 
 /// The width of the column of lane names at the left of the sequence diagram, in pixels.
-pub const GUTTER: f64 = 78.0;
+pub const GUTTER_WIDTH: f64 = 78.0;
 /// The number of characters of a lane name that fit in the gutter.
 pub const MAX_LANE_NAME_CHARS: usize = 10;
 /// The height reserved for the time axis above the lanes, in pixels.
@@ -36,7 +36,7 @@ impl Default for TimeWindow {
 
 impl TimeWindow {
     /// Returns a window of the same length with the playhead (`now`) near its right edge.
-    pub fn following(self, now: SimTime) -> TimeWindow {
+    pub fn following_playhead(self, now: SimTime) -> TimeWindow {
         let ahead = (self.span_us as f64 * LOOKAHEAD_FRACTION) as i64;
         let to = saturating_i64(now.0) + ahead;
         TimeWindow {
@@ -56,7 +56,7 @@ impl TimeWindow {
     }
 
     /// Returns a window that covers `from..to`, extended to at least `min_us`, with a margin on both sides.
-    pub fn around(from: SimTime, to: SimTime, min_us: u64) -> TimeWindow {
+    pub fn covering(from: SimTime, to: SimTime, min_us: u64) -> TimeWindow {
         let span = to.0.saturating_sub(from.0).max(min_us);
         TimeWindow {
             from: saturating_i64(from.0) - saturating_i64(span / 20),
@@ -110,33 +110,34 @@ impl Plot {
     }
 
     /// Returns the horizontal scale, in pixels per microsecond.
-    pub fn scale(&self) -> f64 {
-        (self.width - GUTTER).max(1.0) / self.view.span_us as f64
+    pub fn px_per_us(&self) -> f64 {
+        (self.width - GUTTER_WIDTH).max(1.0) / self.view.span_us as f64
     }
 
     /// Returns the x coordinate of a time.
     pub fn x(&self, time: SimTime) -> f64 {
-        GUTTER + (time.0 as f64 - self.view.from as f64) * self.scale()
+        GUTTER_WIDTH + (time.0 as f64 - self.view.from as f64) * self.px_per_us()
     }
 
     /// Returns the x coordinate of a time, clamped to the edges of the plot area.
-    pub fn x_within(&self, time: SimTime) -> f64 {
-        self.x(time).clamp(GUTTER, self.width.max(GUTTER))
+    pub fn clamped_x(&self, time: SimTime) -> f64 {
+        self.x(time)
+            .clamp(GUTTER_WIDTH, self.width.max(GUTTER_WIDTH))
     }
 
     /// Returns the time at an x coordinate.
     pub fn time_at(&self, x: f64) -> SimTime {
-        let us = self.view.from as f64 + (x - GUTTER) / self.scale();
+        let us = self.view.from as f64 + (x - GUTTER_WIDTH) / self.px_per_us();
         SimTime(us.max(0.0) as u64)
     }
 
     /// Returns the fraction of the visible time range, from 0 to 1, that lies to the left of `x`.
     pub fn fraction_at(&self, x: f64) -> f64 {
-        ((x - GUTTER) / (self.width - GUTTER).max(1.0)).clamp(0.0, 1.0)
+        ((x - GUTTER_WIDTH) / (self.width - GUTTER_WIDTH).max(1.0)).clamp(0.0, 1.0)
     }
 
     /// Returns the y coordinate of lane `index`, out of `lanes` evenly spaced lanes.
-    pub fn y(&self, index: usize, lanes: usize) -> f64 {
+    pub fn lane_y(&self, index: usize, lanes: usize) -> f64 {
         let height = (self.height - TOP_MARGIN - BOTTOM_MARGIN).max(1.0);
         let pitch = height / lanes.max(1) as f64;
         TOP_MARGIN + pitch * (index as f64 + 0.5)
@@ -149,7 +150,7 @@ impl Plot {
 
     /// Returns the ticks of the time axis, as x coordinate and label.
     pub fn axis(&self) -> Vec<(f64, String)> {
-        let step = nice_tick_step((MIN_TICK_GAP_PX / self.scale()).ceil() as u64);
+        let step = nice_tick_step((MIN_TICK_GAP_PX / self.px_per_us()).ceil() as u64);
         let ticks = tick_times(self.view.start(), self.view.to(), step);
         ticks
             .map(|at| (self.x(at), format_tick(at.0, step)))

@@ -1,7 +1,7 @@
 //! Exports the sequence diagram as a standalone SVG file with a title and legend. All styles are inline and use the
 //! light theme, so that the file looks the same in print and in any viewer.
 
-use super::{Diagram, GUTTER, Geometry, Shape, ShapeStyle};
+use super::{Diagram, GUTTER_WIDTH, Geometry, Shape, ShapeStyle};
 use crate::stage::geometry::{Point, format_coord};
 use quorum_base::escape_markup;
 use quorum_raft::Term;
@@ -20,7 +20,7 @@ const MUTED_COLOUR: &str = "#5e6572";
 const GRID_COLOUR: &str = "#dcd9d1";
 const RED: &str = "#b3261e";
 const GREEN: &str = "#1f7a4d";
-const BACKGROUND: &str = "#fdfcfa";
+const BACKGROUND_COLOUR: &str = "#fdfcfa";
 
 pub(crate) fn term_colour(term: Option<Term>) -> &'static str {
     match term {
@@ -35,20 +35,20 @@ pub fn svg(diagram: &Diagram, size: (f64, f64), name: &str) -> String {
     let (width, height) = (size.0, size.1 + TITLE_HEIGHT + LEGEND_HEIGHT);
     let title = tr!("sequence.paper.title");
     let mut file = SvgWriter::default();
-    file.write_line(&format!(
+    file.push_markup_line(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0} {1}\" width=\"{0}\" height=\"{1}\" \
          font-family=\"system-ui,'DejaVu Sans',sans-serif\" font-size=\"11\" fill=\"none\">",
         format_coord(width),
         format_coord(height)
     ));
-    file.write_line(&format!("<title>{}</title>", escape_markup(title)));
-    file.write_line(&format!("<desc>{}</desc>", escape_markup(name)));
-    file.write_line(&format!(
-        "<rect width=\"100%\" height=\"100%\" fill=\"{BACKGROUND}\"/>"
+    file.push_markup_line(&format!("<title>{}</title>", escape_markup(title)));
+    file.push_markup_line(&format!("<desc>{}</desc>", escape_markup(name)));
+    file.push_markup_line(&format!(
+        "<rect width=\"100%\" height=\"100%\" fill=\"{BACKGROUND_COLOUR}\"/>"
     ));
-    file.write_text(Point::new(12.0, 20.0), title, TEXT_COLOUR, "start", "15");
-    file.write_text(Point::new(12.0, 37.0), name, MUTED_COLOUR, "start", "11");
-    file.write_line(&format!(
+    file.write_text_element(Point::new(12.0, 20.0), title, TEXT_COLOUR, "start", "15");
+    file.write_text_element(Point::new(12.0, 37.0), name, MUTED_COLOUR, "start", "11");
+    file.push_markup_line(&format!(
         "<g transform=\"translate(0 {})\">",
         format_coord(TITLE_HEIGHT)
     ));
@@ -56,20 +56,20 @@ pub fn svg(diagram: &Diagram, size: (f64, f64), name: &str) -> String {
         file.write_shape(shape);
     }
     for (x, time) in &diagram.axis {
-        file.write_text(Point::new(*x, 14.0), time, MUTED_COLOUR, "middle", "10");
+        file.write_text_element(Point::new(*x, 14.0), time, MUTED_COLOUR, "middle", "10");
     }
     for lane in &diagram.lanes {
-        let at = Point::new(GUTTER - 8.0, lane.y + 4.0);
-        file.write_text(at, &lane.name, term_colour(Some(lane.term)), "end", "12");
+        let at = Point::new(GUTTER_WIDTH - 8.0, lane.y + 4.0);
+        file.write_text_element(at, &lane.name, term_colour(Some(lane.term)), "end", "12");
     }
     if diagram.left_out > 0 {
         let text = tr!("sequence.left-out", n = diagram.left_out);
         let at = Point::new(width - 8.0, 4.0);
-        file.write_text(at, &text, MUTED_COLOUR, "end", "10");
+        file.write_text_element(at, &text, MUTED_COLOUR, "end", "10");
     }
-    file.write_line("</g>");
+    file.push_markup_line("</g>");
     file.write_legend(size.1 + TITLE_HEIGHT + 14.0);
-    file.write_line("</svg>");
+    file.push_markup_line("</svg>");
     file.0
 }
 
@@ -77,13 +77,13 @@ pub fn svg(diagram: &Diagram, size: (f64, f64), name: &str) -> String {
 struct SvgWriter(String);
 
 impl SvgWriter {
-    fn write_line(&mut self, line: &str) {
+    fn push_markup_line(&mut self, line: &str) {
         self.0.push_str(line);
         self.0.push('\n');
     }
 
-    fn write_text(&mut self, at: Point, text: &str, fill: &str, anchor: &str, size: &str) {
-        self.write_line(&format!(
+    fn write_text_element(&mut self, at: Point, text: &str, fill: &str, anchor: &str, size: &str) {
+        self.push_markup_line(&format!(
             "<text x=\"{}\" y=\"{}\" fill=\"{fill}\" text-anchor=\"{anchor}\" font-size=\"{size}\">{}</text>",
             format_coord(at.x),
             format_coord(at.y),
@@ -94,15 +94,15 @@ impl SvgWriter {
     fn write_shape(&mut self, shape: &Shape) {
         let style = style_attributes(shape);
         match &shape.form {
-            Geometry::Path(path) => self.write_line(&format!("<path d=\"{path}\" {style}/>")),
-            Geometry::Rect(at, width, height) => self.write_line(&format!(
+            Geometry::Path(path) => self.push_markup_line(&format!("<path d=\"{path}\" {style}/>")),
+            Geometry::Rect(at, width, height) => self.push_markup_line(&format!(
                 "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" {style}/>",
                 format_coord(at.x),
                 format_coord(at.y),
                 format_coord(*width),
                 format_coord(*height)
             )),
-            Geometry::Text(at, text) => self.write_line(&format!(
+            Geometry::Text(at, text) => self.push_markup_line(&format!(
                 "<text x=\"{}\" y=\"{}\" text-anchor=\"middle\" font-size=\"10\" {style}>{}</text>",
                 format_coord(at.x),
                 format_coord(at.y),
@@ -139,7 +139,7 @@ impl SvgWriter {
                 selected: false,
             });
             let text = tr(key);
-            self.write_text(Point::new(x + 28.0, y), text, TEXT_COLOUR, "start", "11");
+            self.write_text_element(Point::new(x + 28.0, y), text, TEXT_COLOUR, "start", "11");
             x += 28.0 + text.chars().count() as f64 * 6.3 + 16.0;
         }
     }
@@ -162,11 +162,11 @@ fn style_attributes(shape: &Shape) -> String {
         ShapeStyle::Leader => stroke_attrs(hue, "6", ""),
         ShapeStyle::Paused => stroke_attrs(hue, "7", "1.5 2.5"),
         ShapeStyle::Crashed => stroke_attrs(TERM_COLOURS[0], "2", "1 6"),
-        ShapeStyle::Operation => format!("fill=\"{BACKGROUND}\" stroke=\"{TEXT_COLOUR}\""),
+        ShapeStyle::Operation => format!("fill=\"{BACKGROUND_COLOUR}\" stroke=\"{TEXT_COLOUR}\""),
         ShapeStyle::Write => format!("fill=\"{GRID_COLOUR}\" stroke=\"{TEXT_COLOUR}\""),
         ShapeStyle::Refused => stroke_attrs(RED, "1.2", "3 2"),
         ShapeStyle::Open => stroke_attrs(TEXT_COLOUR, "1.2", "3 3"),
-        ShapeStyle::Effect => format!("fill=\"{TEXT_COLOUR}\" stroke=\"{BACKGROUND}\""),
+        ShapeStyle::Effect => format!("fill=\"{TEXT_COLOUR}\" stroke=\"{BACKGROUND_COLOUR}\""),
         ShapeStyle::Contradiction => stroke_attrs(RED, "2.5", ""),
         ShapeStyle::Request => stroke_attrs(hue, wide("1.4", "3"), ""),
         ShapeStyle::Reply => stroke_attrs(hue, wide("1.2", "3"), "6 3"),
@@ -174,7 +174,7 @@ fn style_attributes(shape: &Shape) -> String {
         ShapeStyle::Lost => stroke_attrs(RED, "2", ""),
         ShapeStyle::Crash => stroke_attrs(TERM_COLOURS[0], "3", ""),
         ShapeStyle::Elected => format!("fill=\"{hue}\""),
-        ShapeStyle::Commit => format!("fill=\"{GREEN}\" stroke=\"{BACKGROUND}\""),
+        ShapeStyle::Commit => format!("fill=\"{GREEN}\" stroke=\"{BACKGROUND_COLOUR}\""),
         ShapeStyle::Violation => stroke_attrs(RED, "3", ""),
         ShapeStyle::Label | ShapeStyle::Mark => {
             let fill = if shape.look == ShapeStyle::Mark && shape.term.is_none() {
@@ -183,11 +183,11 @@ fn style_attributes(shape: &Shape) -> String {
                 hue
             };
             format!(
-                "fill=\"{fill}\" stroke=\"{BACKGROUND}\" stroke-width=\"3\" paint-order=\"stroke\" \
+                "fill=\"{fill}\" stroke=\"{BACKGROUND_COLOUR}\" stroke-width=\"3\" paint-order=\"stroke\" \
                  font-family=\"ui-monospace,'DejaVu Sans Mono',monospace\""
             )
         }
-        ShapeStyle::Future => format!("fill=\"{BACKGROUND}\" fill-opacity=\".75\""),
+        ShapeStyle::Future => format!("fill=\"{BACKGROUND_COLOUR}\" fill-opacity=\".75\""),
         ShapeStyle::Playhead => stroke_attrs(TEXT_COLOUR, "1.5", ""),
     }
 }

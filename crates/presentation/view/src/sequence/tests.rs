@@ -14,7 +14,7 @@ fn put(session: &mut Session, member: NodeId) {
 
 fn default_options(session: &Session) -> DiagramOptions {
     DiagramOptions {
-        view: TimeWindow::default().following(session.now()),
+        view: TimeWindow::default().following_playhead(session.now()),
         size: SIZE,
         member: None,
         message: None,
@@ -24,7 +24,7 @@ fn default_options(session: &Session) -> DiagramOptions {
 
 #[test]
 fn following_view_keeps_playhead_near_right_edge() {
-    let view = TimeWindow::default().following(SimTime(1_000_000));
+    let view = TimeWindow::default().following_playhead(SimTime(1_000_000));
     let plot = Plot::new(view, SIZE);
     assert!(plot.x(SimTime(1_000_000)) > plot.x(SimTime(999_000)));
     let share = plot.fraction_at(plot.x(SimTime(1_000_000)));
@@ -52,7 +52,7 @@ fn zooming_keeps_the_time_under_the_pointer() {
 #[test]
 fn panning_keeps_part_of_the_run_visible() {
     let end = SimTime(1_000_000);
-    let view = TimeWindow::default().following(end);
+    let view = TimeWindow::default().following_playhead(end);
     let far = view.moved(100.0, end);
     assert!(far.start() < end);
     let early = view.moved(-100.0, end);
@@ -80,7 +80,7 @@ fn axis_labels_are_not_clipped_at_left_edge() {
         options.view.from = from;
         let diagram = sequence(&session, &options);
         assert!(!diagram.axis.is_empty());
-        assert!(diagram.axis.iter().all(|(x, _)| x - 24.0 >= GUTTER));
+        assert!(diagram.axis.iter().all(|(x, _)| x - 24.0 >= GUTTER_WIDTH));
     }
 }
 
@@ -117,7 +117,7 @@ fn message_line_spans_send_to_arrival() {
             continue;
         };
         seen += 1;
-        assert!((line.from.x - plot.x_within(*sent)).abs() < 0.1);
+        assert!((line.from.x - plot.clamped_x(*sent)).abs() < 0.1);
         assert!((line.to.x - plot.x(event.time)).abs() < 0.1);
         assert_eq!(line.to.y, diagram.lane(*to).unwrap().y);
     }
@@ -136,7 +136,7 @@ fn only_visible_range_is_drawn() {
     let all = sequence(&session, &default_options(&session));
     assert!(all.shapes.len() < 400, "{}", all.shapes.len());
     let left = all.spots.iter().map(|line| line.from.x);
-    assert!(left.fold(f64::MAX, f64::min) >= GUTTER - 0.1);
+    assert!(left.fold(f64::MAX, f64::min) >= GUTTER_WIDTH - 0.1);
     assert!(all.spots.iter().all(|line| line.to.x <= SIZE.0 + 0.1));
 }
 
@@ -187,7 +187,7 @@ fn labels_do_not_overlap() {
     for span_us in [20_000, 160_000, 2_000_000] {
         let mut options = default_options(&session);
         options.view.span_us = span_us;
-        options.view = options.view.following(session.now());
+        options.view = options.view.following_playhead(session.now());
         let diagram = sequence(&session, &options);
         let areas: Vec<_> = diagram
             .shapes
@@ -211,7 +211,7 @@ fn hit_test_finds_nearest_message_within_reach() {
     session.advance(40_000);
     let diagram = sequence(&session, &default_options(&session));
     let line = &diagram.spots[2];
-    let middle = line.from.towards(line.to, 0.5);
+    let middle = line.from.lerp(line.to, 0.5);
     let found = diagram.hit_test(middle, 8.0).unwrap();
     assert!(distance_to_segment(middle, found.from, found.to) < 0.1);
     assert!(diagram.hit_test(Point::new(-500.0, -500.0), 8.0).is_none());

@@ -9,7 +9,7 @@ use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
 /// The etcd key and kind of each sample Kubernetes object. They are stored as JSON; a real API server uses protobuf.
-const REGISTRY_OBJECTS: [(&str, &str); 14] = [
+const SAMPLE_KUBERNETES_OBJECTS: [(&str, &str); 14] = [
     ("/registry/namespaces/default", "Namespace"),
     ("/registry/namespaces/kube-system", "Namespace"),
     ("/registry/minions/controlplane", "Node"),
@@ -40,7 +40,7 @@ pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
     let launches: Vec<Launch> = launches.collect();
     let endpoints = launches.iter().flat_map(|launch| &launch.client_urls);
     let endpoints = endpoints.map(|url| with_tls_prefix(url, Security::Trusted));
-    let puts = REGISTRY_OBJECTS.map(|(key, kind)| {
+    let puts = SAMPLE_KUBERNETES_OBJECTS.map(|(key, kind)| {
         let name = key.rsplit('/').next().unwrap_or_default();
         let value = format!(r#"{{"kind":"{kind}","metadata":{{"name":"{name}"}}}}"#);
         RequestOp::Put(PutRequest {
@@ -94,7 +94,7 @@ mod tests {
             let stores: Vec<_> = servers
                 .map(|server| server.store().iter().count())
                 .collect();
-            assert_eq!(stores, vec![REGISTRY_OBJECTS.len(); members]);
+            assert_eq!(stores, vec![SAMPLE_KUBERNETES_OBJECTS.len(); members]);
             let first = world.member_on_machine(NodeId(1)).unwrap();
             let name = if members == 1 { "controlplane" } else { "cp1" };
             assert_eq!(first.name(), name);

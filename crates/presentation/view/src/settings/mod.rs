@@ -85,7 +85,7 @@ macro_rules! fields {
 const HOUR_US: i64 = MAX_DURATION_US as i64;
 const HOUR_MS: i64 = HOUR_US / 1_000;
 const MAX_PPM: i64 = PPM as i64;
-const MAX_SIZE: i64 = 1 << 40;
+const MAX_BYTES_OR_ENTRIES: i64 = 1 << 40;
 
 // Every cluster option except the member count and the Raft rules.
 fields! {
@@ -125,22 +125,22 @@ fields! {
         ClockDrift: "set.drift", number_input(Unit::Count, 0, 999), raft.clock_drift_permille;
     }
     Replication: "set.replication" {
-        MessageBytes: "set.message-bytes", number_input(Unit::Count, 1, MAX_SIZE), raft.max_bytes_per_message;
+        MessageBytes: "set.message-bytes", number_input(Unit::Count, 1, MAX_BYTES_OR_ENTRIES), raft.max_bytes_per_message;
         InflightMessages: "set.inflight-messages", number_input(Unit::Count, 1, 1 << 31), raft.max_inflight_messages;
         InflightBytes: "set.inflight-bytes", Limit, raft.max_inflight_bytes;
-        UncommittedBytes: "set.uncommitted-bytes", number_input(Unit::Count, 1, MAX_SIZE), raft.max_uncommitted_bytes;
+        UncommittedBytes: "set.uncommitted-bytes", number_input(Unit::Count, 1, MAX_BYTES_OR_ENTRIES), raft.max_uncommitted_bytes;
         Forwarding: "set.forwarding", Switch, raft.forward_proposals;
     }
     Snapshots: "set.snapshots" {
-        SnapshotDistance: "set.snapshot-distance", number_input(Unit::Count, 1, MAX_SIZE), raft.compaction_distance;
-        SnapshotTail: "set.snapshot-tail", number_input(Unit::Count, 0, MAX_SIZE), raft.compaction_tail;
+        SnapshotDistance: "set.snapshot-distance", number_input(Unit::Count, 1, MAX_BYTES_OR_ENTRIES), raft.compaction_distance;
+        SnapshotTail: "set.snapshot-tail", number_input(Unit::Count, 0, MAX_BYTES_OR_ENTRIES), raft.compaction_tail;
     }
 }
 
 impl Field {
     /// Returns the translation key of the field's label.
     pub const fn name(self) -> Key {
-        self.input().name()
+        self.input().label_key()
     }
 
     /// Formats the field's value in `options` for display in the form.
@@ -149,7 +149,7 @@ impl Field {
     }
 
     /// Copies this field's value from one set of options to another.
-    pub fn copy(self, from: &WorldOptions, to: &mut WorldOptions) {
+    pub fn copy_value(self, from: &WorldOptions, to: &mut WorldOptions) {
         self.set_value(to, self.value(from));
     }
 
@@ -191,7 +191,7 @@ pub(super) fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
 
 impl FieldInput {
     /// Returns the translation key of the input's label.
-    pub const fn name(&self) -> Key {
+    pub const fn label_key(&self) -> Key {
         match self {
             FieldInput::Number(spec) => spec.name,
             FieldInput::Limit(name) | FieldInput::Switch(name) => *name,

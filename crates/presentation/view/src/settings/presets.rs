@@ -35,7 +35,7 @@ impl Preset {
     }
 
     /// Returns the preset's options for a cluster of the given size.
-    pub fn with_members(self, members: usize) -> WorldOptions {
+    pub fn options_with_members(self, members: usize) -> WorldOptions {
         WorldOptions {
             members,
             ..self.options()

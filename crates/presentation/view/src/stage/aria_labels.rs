@@ -2,7 +2,7 @@
 
 use crate::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
 use crate::member_names::Names;
-use crate::wording::names::{named, role};
+use crate::wording::names::{named, role_and_term_text};
 use quorum_raft::{NodeId, Term};
 use quorum_words::{key, tr, tr_with};
 
@@ -25,7 +25,10 @@ impl Names {
         };
         let mut label = tr_with(key, &[("n", &members), ("leader", &leader)]);
         if groups.len() > 1 {
-            let sides: Vec<_> = groups.iter().map(|group| self.members(group)).collect();
+            let sides: Vec<_> = groups
+                .iter()
+                .map(|group| self.comma_separated(group))
+                .collect();
             let sides = sides.join(&format!(" {} ", tr!("stage.and")));
             label += &tr!("stage.label-cut", sides = sides);
         }
@@ -35,7 +38,7 @@ impl Names {
     /// Returns the ARIA label of a partition line. The label names the members `behind` the line, and says that a click
     /// heals the partition.
     pub fn cut_label(&self, behind: &[NodeId]) -> String {
-        tr!("stage.wall", members = self.members(behind))
+        tr!("stage.wall", members = self.comma_separated(behind))
     }
 }
 
@@ -56,7 +59,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
     let role = match view.role {
         RoleView::Crashed => view.note.to_string(),
         _ if !view.knows_term() => view.note.to_string(),
-        other => role(other, view.term),
+        other => role_and_term_text(other, view.term),
     };
     let mut label = tr_with(
         key,
@@ -80,7 +83,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
 }
 
 /// Returns the ARIA label of a lost message, with the reason for the loss.
-pub fn loss_label(loss: &LossView) -> String {
+pub fn lost_message_label(loss: &LossView) -> String {
     let (what, reason) = (&loss.flight.description, &loss.reason);
     tr!("stage.lost", what = what, reason = reason)
 }
@@ -88,4 +91,8 @@ pub fn loss_label(loss: &LossView) -> String {
 named! {
     stage_label = stage_label(vitals: &Vitals, groups: &[Vec<NodeId>]) -> String
     cut_label = cut_label(behind: &[NodeId]) -> String
+}
+
+quorum_base::deprecated_aliases! {
+    "lost_message_label" => pub fn loss_label(loss: &crate::LossView) -> String { lost_message_label(loss) }
 }

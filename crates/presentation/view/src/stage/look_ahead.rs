@@ -34,7 +34,7 @@ pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
 pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: MessageLabeller) -> LookAhead {
     let (mut look_ahead, names) = (LookAhead::default(), Names::from_world(session.world()));
     let elections = election_states(session.world());
-    let progress = log_progress(session.world());
+    let progress = indexes_and_pending_requests(session.world());
     let sent = session.world().messages_in_flight().map(|(id, _)| id.0 + 1);
     let mut next = sent.max().unwrap_or_default();
     session.look_ahead_within(us, MAX_STEPS, &mut |world| {
@@ -48,7 +48,7 @@ pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: MessageLabe
         if look_ahead.turn.is_none() && election_states(world) != elections {
             look_ahead.turn = Some(world.now());
         }
-        if look_ahead.news.is_none() && log_progress(world) != progress {
+        if look_ahead.news.is_none() && indexes_and_pending_requests(world) != progress {
             look_ahead.news = Some(world.now());
         }
     });
@@ -56,7 +56,7 @@ pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: MessageLabe
 }
 
 /// Returns each running member's last index and commit index, and the pending client requests.
-fn log_progress(world: &World) -> (Vec<(Index, Index)>, Vec<OperationId>) {
+fn indexes_and_pending_requests(world: &World) -> (Vec<(Index, Index)>, Vec<OperationId>) {
     let indexes = running_nodes(world).map(|node| (node.last_index(), node.commit_index()));
     let waiting = world.pending_operations().map(|operation| operation.id);
     (indexes.collect(), waiting.collect())

@@ -2,17 +2,18 @@
 //! ARIA labels, and the look-ahead at upcoming messages.
 
 pub mod aria_labels;
-pub mod cut;
-mod draft;
+pub(crate) mod fault_views;
 pub mod geometry;
 pub(crate) mod look_ahead;
-pub(crate) mod machine;
-pub mod regions;
-pub(crate) mod sides;
+pub mod partition_areas;
+mod partition_draft;
+pub mod partition_lines;
+pub(crate) mod partition_side_order;
 
-pub use draft::CutDraft;
 pub use look_ahead::{LookAhead, look_ahead};
+pub use partition_draft::CutDraft;
 
 quorum_base::deprecated_aliases! {
     "aria_labels" => pub mod wording { pub use crate::stage::aria_labels::*; }
+    "partition_lines" => pub mod cut { pub use super::partition_lines::*; }
 }

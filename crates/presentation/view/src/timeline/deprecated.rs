@@ -12,7 +12,7 @@ use quorum_timeline::{Comparison, MarkerKind, RunSummary, Session};
 
 named! {
     happening_words = describe_marker(what: MarkerKind) -> String
-    comparison_words = describe_comparison(comparison: &Comparison, first: &str, second: &str, at: SimTime) -> Vec<String>
+    comparison_words = describe_branch_comparison(comparison: &Comparison, first: &str, second: &str, at: SimTime) -> Vec<String>
 }
 
 /// A time without a leader.

@@ -35,7 +35,7 @@ use quorum_timeline::{
 const MIN_BAR_WIDTH_PX: u32 = 2;
 
 /// The distance below which ticks of the same kind in the same lane are merged.
-const MIN_TICK_GAP_PX: u32 = 3;
+const MARKER_MERGE_DISTANCE_PX: u32 = 3;
 
 /// The maximum distance from the pointer at which a marker counts as hovered.
 const HIT_RADIUS_PX: u32 = 5;
@@ -53,7 +53,7 @@ pub struct TimelineView {
     /// One lane per member, sorted by ID. Members that are absent throughout the visible range have none.
     pub lanes: Vec<LaneView>,
     /// The markers for elections, crashes, restarts and safety violations, in time order.
-    pub ticks: Vec<TickView>,
+    pub ticks: Vec<EventTickView>,
     /// The left and right edges of each network partition, in pixels. An ongoing partition extends to the right edge.
     #[doc(alias = "partitions")]
     pub cuts: Vec<(u32, u32)>,
@@ -116,7 +116,7 @@ pub enum TickKind {
 
 /// A tick on the timeline, which marks one event or several nearby events of the same kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct TickView {
+pub struct EventTickView {
     /// The x coordinate of the tick's first event, in pixels.
     pub x: u32,
     /// The index of the tick's lane in [`TimelineView::lanes`], or `None` for an event of the whole cluster.
@@ -174,7 +174,7 @@ pub fn lay_out(
     let lanes = summary.member_timelines().iter().map(|lane| {
         let absences = summary.removals().iter();
         let removals = absences.filter(|absence| absence.member == lane.member);
-        let all = status_bars(&lane.stretches, window, width);
+        let all = member_lane_bars(&lane.stretches, window, width);
         LaneView {
             member: lane.member,
             bars: removals.fold(all, |bars, absence| {
@@ -192,7 +192,7 @@ pub fn lay_out(
         ticks: marker_ticks(summary, &lanes, window, width),
         cuts: cuts
             .map(|cut| (x_at(cut.from.time), until(cut.to)))
-            .fold(Vec::new(), merge_band),
+            .fold(Vec::new(), push_or_merge_range),
         outages: outages::outage_bands(summary.outages(), window, width, end, labels),
         has_marks: requests::has_enough_requests(summary),
         requests: requests::request_marks(summary, window, width, end),
@@ -202,7 +202,7 @@ pub fn lay_out(
     }
 }
 
-fn status_bars(intervals: &[StatusInterval], window: Window, width: u32) -> Vec<BarView> {
+fn member_lane_bars(intervals: &[StatusInterval], window: Window, width: u32) -> Vec<BarView> {
     let before = intervals.partition_point(|interval| interval.from.time <= window.from);
     let mut bars: Vec<BarView> = Vec::new();
     for interval in &intervals[before.saturating_sub(1)..] {
@@ -213,11 +213,11 @@ fn status_bars(intervals: &[StatusInterval], window: Window, width: u32) -> Vec<
         if let Some(last) = bars.last_mut() {
             last.to = from;
             if last.to - last.from < MIN_BAR_WIDTH_PX {
-                *last = status_bar(interval, last.from, width);
+                *last = bar_for_interval(interval, last.from, width);
                 continue;
             }
         }
-        bars.push(status_bar(interval, from, width));
+        bars.push(bar_for_interval(interval, from, width));
     }
     bars
 }
@@ -238,7 +238,7 @@ fn subtract_range(bars: &[BarView], from: u32, to: u32) -> Vec<BarView> {
     parts.filter(|bar| bar.from < bar.to).collect()
 }
 
-fn status_bar(interval: &StatusInterval, from: u32, to: u32) -> BarView {
+fn bar_for_interval(interval: &StatusInterval, from: u32, to: u32) -> BarView {
     BarView {
         from,
         to,
@@ -252,16 +252,16 @@ fn marker_ticks(
     lanes: &[LaneView],
     window: Window,
     width: u32,
-) -> Vec<TickView> {
-    let mut ticks: Vec<TickView> = Vec::new();
+) -> Vec<EventTickView> {
+    let mut ticks: Vec<EventTickView> = Vec::new();
     for mark in markers_between(summary.non_commit_markers(), window.from, window.to()) {
         let (kind, member) = tick_kind_and_member(mark.what);
         let lane = member.and_then(|id| lanes.iter().position(|lane| lane.member == id));
         let x = window.x_at(mark.at.time, width);
         let mut before = ticks.iter_mut().rev();
         match before.find(|tick| (tick.kind, tick.lane) == (kind, lane)) {
-            Some(last) if x - last.x < MIN_TICK_GAP_PX => last.count += 1,
-            _ => ticks.push(TickView {
+            Some(last) if x - last.x < MARKER_MERGE_DISTANCE_PX => last.count += 1,
+            _ => ticks.push(EventTickView {
                 x,
                 lane,
                 kind,
@@ -290,7 +290,7 @@ fn markers_between(marks: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
 }
 
 /// Appends a `(left, right)` band, merging it with the previous band if they touch.
-fn merge_band(mut bands: Vec<(u32, u32)>, band: (u32, u32)) -> Vec<(u32, u32)> {
+fn push_or_merge_range(mut bands: Vec<(u32, u32)>, band: (u32, u32)) -> Vec<(u32, u32)> {
     match bands.last_mut().filter(|last| last.1 >= band.0) {
         Some(last) => last.1 = last.1.max(band.1),
         None => bands.push(band),
@@ -375,6 +375,7 @@ pub fn seek_target(
 mod tests;
 
 quorum_base::deprecated_aliases! {
+    "EventTickView" => pub type TickView = EventTickView;
     "changes_with_time" => pub fn grows(summary: &quorum_timeline::RunSummary, end: quorum_sim::SimTime) -> bool { changes_with_time(summary, end) }
     "describe_last_action" => pub fn last_action_words(session: &quorum_timeline::Session) -> Option<String> { describe_last_action(session) }
     "is_partitioned" => pub fn is_cut(summary: &quorum_timeline::RunSummary, time: quorum_sim::SimTime) -> bool { is_partitioned(summary, time) }

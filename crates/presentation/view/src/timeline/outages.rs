@@ -1,7 +1,7 @@
 //! Write outages (periods in which the cluster can't commit writes) as labelled bands on the timeline.
 
 use super::{Window, leaderless_text};
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_sim::SimTime;
 use quorum_timeline::{Outage, RunSummary};
 use quorum_words::tr;
@@ -61,7 +61,7 @@ pub(super) fn outage_bands(
 /// Returns the candidate labels of an outage, longest first: `write outage · 1.6 s`, `1.6 s`. An ongoing outage is
 /// measured up to `end`.
 pub fn outage_labels(outage: &Outage, end: SimTime) -> Vec<String> {
-    let time = duration(outage.duration_us(end));
+    let time = format_duration(outage.duration_us(end));
     if outage.is_startup() {
         vec![
             tr!("time.starting-for", time = time),
@@ -78,7 +78,7 @@ pub(crate) fn leaderless_labels(outage: &Outage) -> Vec<String> {
     match outage.to {
         Some(to) => {
             let lasted = to.time.since(outage.from.time);
-            vec![leaderless_text(lasted), duration(lasted)]
+            vec![leaderless_text(lasted), format_duration(lasted)]
         }
         None => vec![tr!("time.vacant").to_owned()],
     }
@@ -95,7 +95,7 @@ pub fn outage_summary(summary: &RunSummary, end: SimTime) -> Option<String> {
     let (startup, downtime) = (sum(true), sum(false));
     let total = end.0.saturating_sub(startup);
     (downtime > 0).then(|| {
-        let (time, whole) = (duration(downtime), duration(total));
+        let (time, whole) = (format_duration(downtime), format_duration(total));
         tr!("time.outages", time = time, whole = whole)
     })
 }

@@ -3,7 +3,7 @@
 
 use super::{TimelineView, Window};
 use crate::wording::labels::{client_name, format_call};
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
 use quorum_timeline::{
@@ -16,7 +16,7 @@ use std::ops::Range;
 const MIN_MARK_GAP_PX: u32 = 3;
 
 /// The number of client requests that a run needs before the timeline shows their marks.
-const MIN_REQUESTS: usize = 10;
+const MIN_REQUESTS_FOR_MARKS: usize = 10;
 
 /// The time that a pending request must have waited before it gets a mark. Most requests complete sooner.
 const MIN_PENDING_US: u64 = 200_000;
@@ -65,15 +65,15 @@ impl MarkDeduplicator {
 pub(super) fn has_enough_requests(summary: &RunSummary) -> bool {
     let requests = summary.requests().iter();
     let marked = requests.filter(|request| request.class().is_some());
-    marked.take(MIN_REQUESTS).count() == MIN_REQUESTS
+    marked.take(MIN_REQUESTS_FOR_MARKS).count() == MIN_REQUESTS_FOR_MARKS
 }
 
-/// Returns whether fewer than `MIN_REQUESTS` requests come from clients other than Kubernetes components, which send
+/// Returns whether fewer than `MIN_REQUESTS_FOR_MARKS` requests come from clients other than Kubernetes components, which send
 /// liveness updates. If so, the Kubernetes demo needs the screen space more than the timeline's latency marks do.
 pub(super) fn is_mostly_kubernetes_traffic(session: &Session) -> bool {
     let all = session.branch_operations().iter();
     let others = all.filter(|operation| !operation.client.is_kube_component());
-    others.take(MIN_REQUESTS).count() < MIN_REQUESTS
+    others.take(MIN_REQUESTS_FOR_MARKS).count() < MIN_REQUESTS_FOR_MARKS
 }
 
 /// Returns the marks of the requests sent within `window`. Pending requests count as having waited until `end`.
@@ -92,7 +92,8 @@ pub(super) fn request_marks(
     let mut next = summary.count_requests_before(window.from);
     while next < last && has_enough_requests(summary) {
         let x = window.x_at(summary.requests()[next].called, width);
-        let column = next..column_end(summary, window, width, x).clamp(next + 1, last);
+        let column =
+            next..request_index_after_column(summary, window, width, x).clamp(next + 1, last);
         next = column.end;
         let buckets = summary.occupied_latency_buckets(column.clone());
         let mut add = |sign, height| {
@@ -129,7 +130,7 @@ fn is_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
 }
 
 /// Returns the index of the first request after pixel column `x`.
-fn column_end(summary: &RunSummary, window: Window, width: u32, x: u32) -> usize {
+fn request_index_after_column(summary: &RunSummary, window: Window, width: u32, x: u32) -> usize {
     if x >= width {
         return summary.requests().len();
     }
@@ -151,7 +152,12 @@ pub fn changes_with_time(summary: &RunSummary, end: SimTime) -> bool {
 impl TimelineView {
     /// Returns the request mark nearest to `(x, height)`, or `None` if no mark is within `reach`. `reach.0` is the
     /// maximum horizontal distance in pixels, and `reach.1` the maximum vertical distance in latency buckets.
-    pub fn request_near(&self, x: u32, height: i32, reach: (u32, u32)) -> Option<RequestMark> {
+    pub fn nearest_request_mark(
+        &self,
+        x: u32,
+        height: i32,
+        reach: (u32, u32),
+    ) -> Option<RequestMark> {
         let distance = |mark: &RequestMark| {
             let across = mark.x.abs_diff(x);
             let up = i32::from(mark.height.0).abs_diff(height);
@@ -166,7 +172,7 @@ impl TimelineView {
 
     /// Returns the mark for a request, even if it was merged into a nearby mark. Returns `None` if marks are hidden or
     /// the request is outside the visible time range.
-    pub fn mark_of(
+    pub fn mark_for_request(
         &self,
         summary: &RunSummary,
         id: OperationId,
@@ -198,14 +204,14 @@ impl TimelineView {
         let (window, width) = (self.window, self.width);
         let start = match x {
             0 => summary.count_requests_before(window.from),
-            x => column_end(summary, window, width, x - 1),
+            x => request_index_after_column(summary, window, width, x - 1),
         };
-        start..column_end(summary, window, width, x)
+        start..request_index_after_column(summary, window, width, x)
     }
 
     /// Returns the request that a mark represents. If several requests match the mark, returns the earliest, preferring
     /// those that weren't retried.
-    pub fn request_of(&self, summary: &RunSummary, mark: RequestMark) -> Option<OperationId> {
+    pub fn request_for_mark(&self, summary: &RunSummary, mark: RequestMark) -> Option<OperationId> {
         let is_match = |request: &Request| {
             let height = request
                 .returned
@@ -240,7 +246,7 @@ pub(crate) fn describe_request(session: &Session, id: OperationId, now: SimTime)
     let client = client_name(operation.client);
     let label = format!("{client}: {}", format_call(&operation.call));
     let ended = request.returned.filter(|returned| *returned <= now);
-    let time = duration(ended.unwrap_or(now).since(request.called));
+    let time = format_duration(ended.unwrap_or(now).since(request.called));
     Some(match request.class().filter(|_| ended.is_some()) {
         Some(RequestClass::Write | RequestClass::Read) => {
             tr!("time.took", request = label, time = time)
@@ -384,7 +390,7 @@ mod tests {
             let retried = view.retried_marks(summary);
             assert!(!retried.is_empty());
             for mark in &view.requests {
-                let id = view.request_of(summary, *mark).unwrap();
+                let id = view.request_for_mark(summary, *mark).unwrap();
                 let has_retry = summary.request(id).unwrap().next_attempt().is_some();
                 assert_eq!(retried.contains(mark), has_retry, "{mark:?}");
                 let tip = describe_request(&session, id, session.now()).unwrap();
@@ -412,17 +418,20 @@ mod tests {
             let session = session_with_isolated_leader(per_second);
             let (view, summary) = (full_timeline(&session), session.summary());
             for mark in &view.requests {
-                let near = view.request_near(mark.x, mark.height.0.into(), (4, 4));
+                let near = view.nearest_request_mark(mark.x, mark.height.0.into(), (4, 4));
                 // Two marks may have the same position.
                 let position = |mark: RequestMark| (mark.x, mark.height);
                 assert_eq!(near.map(position), Some(position(*mark)));
-                let id = view.request_of(summary, *mark).unwrap();
+                let id = view.request_for_mark(summary, *mark).unwrap();
                 let request = summary.requests()[id.0 as usize - 1];
                 assert_eq!(view.window.x_at(request.called, WIDTH), mark.x);
                 assert_eq!(request.class(), Some(mark.sign));
-                assert_eq!(view.mark_of(summary, id, session.now()), Some(*mark));
+                assert_eq!(
+                    view.mark_for_request(summary, id, session.now()),
+                    Some(*mark)
+                );
             }
-            assert_eq!(view.request_near(500, 200, (4, 4)), None);
+            assert_eq!(view.nearest_request_mark(500, 200, (4, 4)), None);
         }
     }
 
@@ -437,7 +446,7 @@ mod tests {
         session.advance(1_200_000);
         let describe = |id, now| describe_request(&session, OperationId(id), now).unwrap();
         let took = session.summary().requests()[0].latency_us(session.now());
-        let expected = format!("client A: put name joe · {}", duration(took));
+        let expected = format!("client A: put name joe · {}", format_duration(took));
         assert_eq!(describe(1, session.now()), expected);
         let waits = "client B: put name ann · pending for 1.2 s";
         assert_eq!(describe(2, session.now()), waits);

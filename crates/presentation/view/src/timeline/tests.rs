@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::member_names::Names;
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_cluster::{Action, Links, WorldOptions};
 use quorum_timeline::{Comparison, Difference, MemberAttribute, Position, StepFilter};
 use quorum_words::tr;
@@ -102,7 +102,7 @@ fn outage_band_is_labelled_with_its_duration() {
     let crash = session.summary().markers().iter();
     let crash = crash.filter(|mark| matches!(mark.what, MarkerKind::Crashed(_)));
     assert_eq!(Some(all[1].from), crash.map(|mark| mark.at).next());
-    let lasted = duration(all[1].duration_us(session.end().time));
+    let lasted = format_duration(all[1].duration_us(session.end().time));
     let name = format!("write outage · {lasted}");
     let zoomed = |widths: u64| Window {
         from: all[1].from.time,
@@ -147,7 +147,7 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     assert!(changes_with_time(session.summary(), session.now()));
     session.advance(98_000);
     let (from, end) = (session.summary().outages()[1].from, session.end().time);
-    let lasted = duration(end.since(from.time));
+    let lasted = format_duration(end.since(from.time));
     let name = format!("write outage · {lasted}");
     assert_eq!(timeline(&session, window, WIDTH).outages[0].label, name);
     let later = hover_text(&session, &full_timeline(&session), WIDTH - 1);
@@ -290,7 +290,7 @@ fn comparison_lists_divergence_and_differences() {
     let other = session.current_branch();
     let at = session.now();
     let comparison = session.compare_branches(main, other, at).unwrap();
-    let lines = Names::default().describe_comparison(&comparison, "main", "branch 2", at);
+    let lines = Names::default().describe_branch_comparison(&comparison, "main", "branch 2", at);
     assert!(lines[0].contains("1.0"), "{lines:?}");
     assert!(lines[1].starts_with("main: "), "{lines:?}");
     assert!(lines[2].starts_with("branch 2: "), "{lines:?}");
@@ -298,7 +298,7 @@ fn comparison_lists_divergence_and_differences() {
     let is_crash = |line: &String| line.contains("crashed in branch 2");
     assert!(lines.iter().any(is_crash), "{lines:?}");
     let same = session.compare_branches(main, main, at).unwrap();
-    let lines = Names::default().describe_comparison(&same, "main", "main", at);
+    let lines = Names::default().describe_branch_comparison(&same, "main", "main", at);
     assert_eq!(lines.len(), 1);
 }
 
@@ -324,7 +324,8 @@ fn comparison_omits_other_attributes_of_crashed_member() {
             diff(2, MemberAttribute::Term, Some("3"), None),
         ],
     };
-    let lines = Names::default().describe_comparison(&comparison, "main", "branch 2", SimTime(0));
+    let lines =
+        Names::default().describe_branch_comparison(&comparison, "main", "branch 2", SimTime(0));
     let about = |member: &str| {
         lines[3..]
             .iter()
@@ -362,11 +363,11 @@ fn window_zooms_around_anchor_and_stays_within_run() {
     let nearest = near.zoomed(100, around, full).unwrap();
     assert_eq!(nearest.span_us, 1_000);
     assert!(nearest.from <= around && around <= nearest.to());
-    let right = near.moved(100_000, full);
+    let right = near.panned(100_000, full);
     assert_eq!(right.to(), full.to());
-    assert_eq!(near.moved(-100_000, full).from, SimTime::ZERO);
-    assert_eq!(near.showing(around, full), near);
-    let shown = near.showing(SimTime(10_000_000), full);
+    assert_eq!(near.panned(-100_000, full).from, SimTime::ZERO);
+    assert_eq!(near.panned_to_include(around, full), near);
+    let shown = near.panned_to_include(SimTime(10_000_000), full);
     assert!(shown.from <= SimTime(10_000_000) && SimTime(10_000_000) <= shown.to());
 }
 

@@ -2,7 +2,7 @@
 
 use super::{OutageLabelsFn, TimelineView, is_partitioned, markers_near};
 use crate::member_names::Names;
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_cluster::TraceEvent;
 use quorum_raft::Term;
 use quorum_sim::SimTime;
@@ -28,7 +28,7 @@ impl Names {
 
 /// Returns the label of a leaderless period, e.g. `no leader for 1.6 s`.
 pub fn leaderless_text(duration_us: u64) -> String {
-    tr!("time.vacant-for", time = duration(duration_us))
+    tr!("time.vacant-for", time = format_duration(duration_us))
 }
 
 /// The functions that format a timeline's text. A simulation run and an incident read from real etcd logs each supply
@@ -111,7 +111,7 @@ impl Names {
 
     /// Describes the differences between two branches (alternative histories) of a simulation run, one sentence per
     /// line. `first` and `second` are the branches' names, and `at` is the time at which they were compared.
-    pub fn describe_comparison(
+    pub fn describe_branch_comparison(
         &self,
         comparison: &Comparison,
         first: &str,
@@ -143,9 +143,9 @@ impl Names {
                 member = self.member(difference.member),
                 aspect = attribute_label(difference.aspect),
                 first = first,
-                here = translate_value(difference.first.as_deref()),
+                here = translate_attribute_value(difference.first.as_deref()),
                 second = second,
-                there = translate_value(difference.second.as_deref())
+                there = translate_attribute_value(difference.second.as_deref())
             ));
         }
         lines
@@ -153,7 +153,7 @@ impl Names {
 }
 
 /// Translates the value of a member attribute, such as `Leader` or `crashed`, into the UI language.
-fn translate_value(value: Option<&str>) -> &str {
+fn translate_attribute_value(value: Option<&str>) -> &str {
     match value.unwrap_or_default() {
         "" => tr!("time.nothing"),
         "running" => tr!("time.value.running"),

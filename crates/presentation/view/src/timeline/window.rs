@@ -67,12 +67,12 @@ impl Window {
                 span_us.saturating_add(span_us / 3)
             };
         }
-        self.scaled(span_us, around, full)
+        self.zoomed_to_span(span_us, around, full)
     }
 
     /// Zooms to a length of `span_us`, keeping the time `around` in place. `full` is the entire timeline. Returns
     /// `None` if the result would be fully zoomed out.
-    pub fn scaled(self, span_us: u64, around: SimTime, full: Window) -> Option<Window> {
+    pub fn zoomed_to_span(self, span_us: u64, around: SimTime, full: Window) -> Option<Window> {
         let span_us = span_us.max(MIN_SPAN_US);
         if span_us >= full.span_us {
             return None;
@@ -84,7 +84,7 @@ impl Window {
     }
 
     /// Pans the window right by `thousandths / 1000` of its width, or left if negative, staying within `full`.
-    pub fn moved(self, thousandths: i64, full: Window) -> Window {
+    pub fn panned(self, thousandths: i64, full: Window) -> Window {
         let by = (self.span_us / 1000).saturating_mul(thousandths.unsigned_abs());
         let from = if thousandths < 0 {
             self.from.0.saturating_sub(by)
@@ -97,7 +97,7 @@ impl Window {
 
     /// Returns the window unchanged if it contains `time`. Otherwise pans it so that `time` is near the left edge,
     /// without going past the end of `full`, the entire timeline.
-    pub fn showing(self, time: SimTime, full: Window) -> Window {
+    pub fn panned_to_include(self, time: SimTime, full: Window) -> Window {
         if (self.from..=self.to()).contains(&time) {
             return self;
         }

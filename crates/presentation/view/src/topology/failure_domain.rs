@@ -2,8 +2,8 @@
 
 use super::{Location, Region, Zone, member_locations};
 use crate::members::connected_groups;
-use crate::stage::cut::has_partial_cuts;
-use crate::stage::machine::faulty_links;
+use crate::stage::fault_views::faulty_links;
+use crate::stage::partition_lines::has_partial_cuts;
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Address, Links, World};
 use quorum_raft::NodeId;
@@ -72,7 +72,7 @@ impl FailureDomain {
 
     /// Returns the action that isolates this domain from all other members. Links that are already cut stay cut.
     pub fn isolate_action(&self, session: &Session) -> Action {
-        let Some(mut groups) = split_off_groups(session) else {
+        let Some(mut groups) = partitioned_groups(session) else {
             let links = self.boundary_links(session.world());
             return Action::CutLinks { links };
         };
@@ -84,7 +84,7 @@ impl FailureDomain {
     /// Returns the action that reconnects this domain, leaving other isolated domains isolated. If this domain is the
     /// main side of the network partition rather than a split-off group, the action heals the entire partition.
     pub fn reconnect_action(&self, session: &Session) -> Action {
-        let Some(mut groups) = split_off_groups(session) else {
+        let Some(mut groups) = partitioned_groups(session) else {
             let links = self.boundary_links(session.world());
             return Action::MendLinks { links };
         };
@@ -120,7 +120,7 @@ impl FailureDomain {
 
 /// Returns the groups of members that the current network partition separates from the rest of the cluster. Returns
 /// `None` if individual links are also cut: applying a new `Action::Partition` would then undo those cuts.
-fn split_off_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
+fn partitioned_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
     let world = session.world();
     if has_partial_cuts(&connected_groups(world), &faulty_links(world)) {
         return None;

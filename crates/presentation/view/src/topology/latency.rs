@@ -1,7 +1,7 @@
 //! Estimates of read and write latency for a client in each region, from link delays, quorum round trips and disks.
 
 use super::{Location, Region, latency_between, link_latency, member_locations};
-use crate::members::{is_active, leader_node};
+use crate::members::{is_running_unpaused, leader_node};
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Address, ClientId, Links, Outcome, World};
 use quorum_kv::Request;
@@ -144,7 +144,7 @@ fn client_latency(
 
 /// Returns whether a member is running, not paused, and connected to the leader in both directions.
 fn is_connected_to_leader(world: &World, id: NodeId, leader: NodeId) -> bool {
-    world.member(id).is_some_and(is_active)
+    world.member(id).is_some_and(is_running_unpaused)
         && (id == leader || world.connected(id, leader) && world.connected(leader, id))
 }
 
@@ -183,7 +183,7 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
 
 /// Returns the actions that write a key from a client in `row.region`. A client is placed in a region by setting its
 /// link delay, so the actions start with a `SetDelay` unless an idle client already has the right delay.
-pub fn write_actions(session: &Session, row: &RegionLatency) -> Vec<Action> {
+pub fn write_from_region_actions(session: &Session, row: &RegionLatency) -> Vec<Action> {
     let world = session.world();
     let member = Address::Member(row.through);
     let delays = world.links().filter_map(|((from, to), link)| match from {

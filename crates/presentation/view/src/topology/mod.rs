@@ -14,7 +14,7 @@ mod tests;
 pub use failure_domain::{FailureDomain, failure_domains};
 pub use latency::{
     LatencyRange, LatencyTable, RegionLatency, WritePhase, estimate_latencies,
-    last_write_latency_us, write_actions,
+    last_write_latency_us, write_from_region_actions,
 };
 pub use placement::{
     Arrangement, Placement, PlacementChange, PlacementError, RegionPair, advised_timers,
@@ -110,5 +110,5 @@ quorum_base::deprecated_aliases! {
     "member_locations" => pub fn members(world: &quorum_cluster::World) -> Vec<(quorum_raft::NodeId, crate::topology::Location)> { member_locations(world) }
     "restore_delay_actions" => pub fn put_back(session: &quorum_timeline::Session) -> Vec<quorum_cluster::Action> { restore_delay_actions(session) }
     "timer_advice" => pub fn advice(options: &quorum_cluster::WorldOptions, distances: &crate::settings::Latencies) -> Option<String> { timer_advice(options, distances) }
-    "write_actions" => pub fn write_from(session: &quorum_timeline::Session, cost: &crate::topology::RegionLatency) -> Vec<quorum_cluster::Action> { write_actions(session, cost) }
+    "write_from_region_actions" => pub fn write_from(session: &quorum_timeline::Session, cost: &crate::topology::RegionLatency) -> Vec<quorum_cluster::Action> { write_from_region_actions(session, cost) }
 }

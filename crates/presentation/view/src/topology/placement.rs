@@ -106,7 +106,7 @@ impl Placement {
     }
 
     /// Returns the preset that the member locations match, if any.
-    pub fn arrangement(&self) -> Option<Arrangement> {
+    pub fn matching_arrangement(&self) -> Option<Arrangement> {
         let mut all = Arrangement::ALL.into_iter();
         let size = self.members.len();
         all.find(|preset| Placement::from_arrangement(*preset, size).members == self.members)
@@ -123,7 +123,7 @@ impl Placement {
         };
         let delays: Vec<Action> = initial_delay_actions(session).collect();
         for pair in plan.region_pairs() {
-            let (from, to) = plan.sample_link(pair)?;
+            let (from, to) = plan.representative_link(pair)?;
             let between = delays.iter().find_map(|action| match action {
                 Action::SetDelay {
                     links: Links::List(links),
@@ -143,7 +143,7 @@ impl Placement {
     /// Changes the number of members. If the locations match a preset [`Arrangement`], applies that preset to the new
     /// size. Otherwise, new members cycle through the existing locations.
     pub fn resize(&mut self, members: usize) {
-        let arrangement = self.arrangement();
+        let arrangement = self.matching_arrangement();
         let before = std::mem::take(&mut self.members);
         self.members = match arrangement {
             Some(arrangement) => Placement::from_arrangement(arrangement, members).members,
@@ -209,7 +209,7 @@ impl Placement {
     ///
     /// # Errors
     /// Fails if a typed round-trip time is invalid.
-    pub fn distances(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
+    pub fn member_latencies(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
         let mut delays = Vec::new();
         for pair in self.region_pairs() {
             delays.push((pair, self.checked_one_way_us(pair)?));
@@ -245,7 +245,7 @@ impl Placement {
     ///
     /// # Errors
     /// Fails if a typed round-trip time is invalid, or if an action is rejected because the session is not new.
-    pub fn set_up(&self, session: &mut Session) -> Result<(), PlacementError> {
+    pub fn apply_to_session(&self, session: &mut Session) -> Result<(), PlacementError> {
         for action in self.setup_actions(session.options())? {
             session.act(action)?;
         }
@@ -293,7 +293,7 @@ impl Placement {
         Ok(actions.into_iter().chain(crashes).chain(launches).collect())
     }
 
-    fn sample_link(&self, pair: RegionPair) -> Option<(Address, Address)> {
+    fn representative_link(&self, pair: RegionPair) -> Option<(Address, Address)> {
         let first = |region| {
             let index = self.members.iter().position(|at| at.region == region)?;
             Some(Address::Member(NodeId(index as u64 + 1)))

@@ -40,7 +40,7 @@ const INTER_REGION_RTT_MS: [&[u64]; Region::ALL.len()] = [
 
 impl Region {
     /// Returns the message catalogue key of the region's display name.
-    pub const fn name(self) -> Key {
+    pub const fn name_key(self) -> Key {
         self.names().0
     }
 

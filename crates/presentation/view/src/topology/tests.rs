@@ -21,7 +21,7 @@ fn advised_options(plan: &Placement) -> WorldOptions {
         request_timeout_us: 40 * SECOND_US,
         ..WorldOptions::with_members(plan.members.len())
     };
-    let (heartbeat, timeout) = advised_timers(&plan.distances(&options).unwrap());
+    let (heartbeat, timeout) = advised_timers(&plan.member_latencies(&options).unwrap());
     let raft = &mut options.raft;
     raft.heartbeat_interval = heartbeat.max(raft.heartbeat_interval);
     raft.election_timeout = timeout.max(raft.election_timeout);
@@ -31,7 +31,7 @@ fn advised_options(plan: &Placement) -> WorldOptions {
 
 fn new_session(plan: &Placement) -> Session {
     let mut session = Session::new(advised_options(plan), 7).unwrap();
-    plan.set_up(&mut session).unwrap();
+    plan.apply_to_session(&mut session).unwrap();
     session
 }
 
@@ -71,7 +71,7 @@ fn measured_latencies_match_estimates() {
             let costs = estimate_latencies(session.world()).unwrap();
             assert_eq!(costs.rows.len(), Region::ALL.len());
             for cost in &costs.rows {
-                let actions = write_actions(&session, cost);
+                let actions = write_from_region_actions(&session, cost);
                 let Some(Action::Request { client, member, .. }) = actions.last().cloned() else {
                     panic!("the last action is not a request");
                 };
@@ -136,7 +136,7 @@ fn write_latency_sums_its_phases_and_client_is_reused() {
     let [client, forwarded, commit] = sydney.legs.map(|(_, latency)| latency);
     assert_eq!(client + forwarded + commit, sydney.write);
     assert_eq!(sydney.through, NodeId(3), "Tokyo is the nearest");
-    let first = write_actions(&session, sydney);
+    let first = write_from_region_actions(&session, sydney);
     assert_eq!(first.len(), 2, "a link delay, then the write");
     for action in first {
         session.act(action).unwrap();
@@ -144,7 +144,7 @@ fn write_latency_sums_its_phases_and_client_is_reused() {
     assert_eq!(last_write_latency_us(&session, sydney), None, "pending");
     let took = last_request_latency_us(&mut session);
     assert_eq!(last_write_latency_us(&session, sydney), Some(took));
-    assert_eq!(write_actions(&session, sydney).len(), 1);
+    assert_eq!(write_from_region_actions(&session, sydney).len(), 1);
 }
 
 #[test]
@@ -290,7 +290,7 @@ fn warns_when_timers_are_too_short_for_rtt() {
         let mut options = advised_options(plan);
         options.raft.heartbeat_interval = 100;
         options.raft.election_timeout = 1_000;
-        timer_advice(&options, &plan.distances(&options).unwrap())
+        timer_advice(&options, &plan.member_latencies(&options).unwrap())
     };
     let warning = etcd(&world).unwrap();
     assert!(
@@ -300,7 +300,7 @@ fn warns_when_timers_are_too_short_for_rtt() {
     let continent = Placement::from_arrangement(Arrangement::Continent, 3);
     assert_eq!(etcd(&continent), None);
     let advised = advised_options(&world);
-    let distances = world.distances(&advised).unwrap();
+    let distances = world.member_latencies(&advised).unwrap();
     assert_eq!(timer_advice(&advised, &distances), None);
 }
 
@@ -311,7 +311,8 @@ fn invalid_rtt_is_rejected_with_a_message() {
         let mut plan = three_continents(3);
         plan.change(PlacementChange::RoundTrip(pair, text.to_owned()));
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-        let Err(PlacementError::RoundTrip(invalid, message)) = plan.set_up(&mut session) else {
+        let Err(PlacementError::RoundTrip(invalid, message)) = plan.apply_to_session(&mut session)
+        else {
             panic!("{text} should be rejected");
         };
         assert!(invalid == pair && !message.is_empty());
@@ -342,6 +343,6 @@ fn resize_reuses_existing_locations() {
     plan.members[0].region = Region::Tokyo;
     plan.resize(6);
     assert_eq!(plan.members[5].region, Region::Tokyo, "locations cycle");
-    assert_eq!(plan.arrangement(), None);
+    assert_eq!(plan.matching_arrangement(), None);
     assert_eq!(plan.region_pairs(), [(Region::Frankfurt, Region::Tokyo)]);
 }

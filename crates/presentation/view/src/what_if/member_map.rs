@@ -55,7 +55,7 @@ impl MemberMap {
     }
 
     /// Rewrites an action of the original run to target the corresponding members of the what-if run.
-    pub fn translate(&mut self, action: &Action, world: &World) -> Action {
+    pub fn remap_action(&mut self, action: &Action, world: &World) -> Action {
         let mut action = action.clone();
         let is_lasting = has_lasting_effect(&action);
         for_each_member(&mut action, &mut |member| {

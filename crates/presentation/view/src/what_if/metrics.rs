@@ -2,7 +2,7 @@
 
 use crate::enum_table::enum_table;
 use crate::inspector::checks::{ViolatedProperty, violated_properties};
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, Outcome, Property};
 use quorum_sim::SimTime;
@@ -61,7 +61,7 @@ impl Metric {
             | Metric::Median
             | Metric::Most
             | Metric::Slowest
-            | Metric::Founding => duration(value),
+            | Metric::Founding => format_duration(value),
             _ => value.to_string(),
         }
     }
@@ -117,7 +117,7 @@ impl RunMetrics {
         });
         RunMetrics {
             values,
-            executed: requests.unknown_but_executed,
+            executed: requests.unknown_writes_committed,
             broken: violations.collect(),
         }
     }
@@ -143,7 +143,7 @@ impl RunMetrics {
 struct RequestStats {
     failed: u64,
     unknown_writes: u64,
-    unknown_but_executed: u64,
+    unknown_writes_committed: u64,
     /// The request latencies in ascending order, each including its retries.
     latencies_us: Vec<u64>,
 }
@@ -163,13 +163,13 @@ impl RequestStats {
                 RequestEnd::Waiting | RequestEnd::Unknown if request.kind == RequestKind::Write => {
                     stats.unknown_writes += 1;
                     let outcome = summary.write_outcome(operation.id, session.end());
-                    stats.unknown_but_executed +=
+                    stats.unknown_writes_committed +=
                         u64::from(matches!(outcome, Some(EntryOutcome::Certain(_))));
                 }
                 _ => {}
             }
             // Count requests without a response too, or a cluster that never responds would look fast.
-            if !was_refused(operation) {
+            if !is_definite_failure(operation) {
                 let ended = request.returned.unwrap_or(now);
                 let earlier = |attempt: &&Request| summary.request(attempt.previous_attempt()?);
                 let first = std::iter::successors(Some(request), earlier).last();
@@ -194,6 +194,6 @@ fn is_overdue(request: &Request, session: &Session) -> bool {
 }
 
 /// Returns whether an operation was rejected with an error that guarantees it had no effect.
-fn was_refused(operation: &Operation) -> bool {
+fn is_definite_failure(operation: &Operation) -> bool {
     matches!(&operation.returned, Some((_, Outcome::Failed(error))) if error.is_definite_failure())
 }

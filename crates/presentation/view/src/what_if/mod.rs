@@ -42,7 +42,7 @@ pub struct WhatIf {
     /// variant. The outer `Option` around the metrics is `None` until the baseline has finished.
     current_replay: Option<(Option<Option<RunMetrics>>, ScheduleReplay)>,
     /// The variant run with the first seed, once it has finished.
-    first_variant: Option<FinishedReplay>,
+    first_seed_variant_run: Option<FinishedReplay>,
 }
 
 /// The results of a what-if comparison so far, as display text.
@@ -96,7 +96,7 @@ pub struct ViolationLink {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolationMoment {
     /// The side of the comparison: 0 for the baseline, 1 for the variant.
-    run_index: usize,
+    comparison_side: usize,
     /// The run's seed, as an offset from the first seed.
     seed_offset: u64,
     violation: ViolatedProperty,
@@ -122,7 +122,7 @@ impl ViolationMoment {
     /// Returns the violation's position on `session`'s timeline. Returns `None` if the violation comes from a run with
     /// other settings or another seed, or if `session` no longer has it.
     pub fn position_in(self, session: &Session) -> Option<Position> {
-        let is_original = (self.run_index, self.seed_offset) == (0, 0);
+        let is_original = (self.comparison_side, self.seed_offset) == (0, 0);
         let is_there =
             is_original && checks::violated_properties(session).contains(&self.violation);
         is_there.then_some(self.violation.at)
@@ -142,7 +142,7 @@ impl WhatIf {
         others.members = chosen.members;
         others.raft.rules = chosen.raft.rules;
         for field in Field::ALL {
-            field.copy(chosen, &mut others);
+            field.copy_value(chosen, &mut others);
         }
         if (&options, base_seed) == (&others, seed) {
             return Err(tr!("what-if.same").to_owned());
@@ -162,7 +162,7 @@ impl WhatIf {
             metrics_by_seed: BTreeMap::new(),
             seed_count: 1,
             current_replay: None,
-            first_variant: None,
+            first_seed_variant_run: None,
         })
     }
 
@@ -201,14 +201,14 @@ impl WhatIf {
     ///
     /// # Errors
     /// Returns a message if the run is too long for a link.
-    pub fn link(&self) -> Result<String, String> {
+    pub fn share_link(&self) -> Result<String, String> {
         let run = Saved::from(self.recording.clone()).to_link();
         let run = run.map_err(|error| error.wording())?;
         Ok(format!("?workbench&compare={}{run}", self.encode()))
     }
 
     /// Returns whether there are seeds left to try.
-    pub fn has_more(&self) -> bool {
+    pub fn has_remaining_seeds(&self) -> bool {
         self.metrics_by_seed.len() < self.seed_count
     }
 
@@ -245,7 +245,7 @@ impl WhatIf {
         self.metrics_by_seed
             .insert(seed, zip_metrics([baseline, replay.metrics()]));
         if seed == 0 {
-            self.first_variant = Some(replay.finish());
+            self.first_seed_variant_run = Some(replay.finish());
         }
     }
 
@@ -258,7 +258,7 @@ impl WhatIf {
 
     /// Returns whether both runs have finished for the first seed. Web Workers can then take over the remaining seeds.
     pub fn is_first_seed_done(&self) -> bool {
-        self.first_variant.is_some()
+        self.first_seed_variant_run.is_some()
     }
 
     /// Divides the remaining seeds among `threads` workers. Returns one JSON task per worker, for [`WhatIf::run_task`].
@@ -300,7 +300,7 @@ impl WhatIf {
     /// Returns a copy of the first seed's variant run, once finished, with its playhead at the same time as
     /// `session`'s.
     pub fn variant_session(&self, session: &Session) -> Option<Session> {
-        let mut other = (*self.first_variant.as_ref()?.session).clone();
+        let mut other = (*self.first_seed_variant_run.as_ref()?.session).clone();
         other.seek(session.now());
         Some(other)
     }
@@ -310,10 +310,13 @@ impl WhatIf {
         let all = Metric::ALL.map(|metric| comparison_row(metric, &compared));
         let rows = all.into_iter().filter(|_| !compared.is_empty());
         let rows: Vec<ComparisonRow> = rows.flatten().collect();
-        let broken = self.violated_properties();
+        let broken = self.violation_reports();
         let done = self.metrics_by_seed.len();
         let left_out = done - compared.len();
-        let late_us = self.first_variant.as_ref().map_or(0, |run| run.delay_us);
+        let late_us = self
+            .first_seed_variant_run
+            .as_ref()
+            .map_or(0, |run| run.leader_wait_us);
         ComparisonReport {
             changes: describe_changed_settings(&self.settings),
             sentence: if compared.is_empty() {
@@ -328,7 +331,7 @@ impl WhatIf {
                 .then(|| tr!("what-if.left-out", n = left_out, all = done)),
             rows,
             delayed: (late_us > 0).then(|| match done {
-                0 | 1 => tr!("what-if.delayed", time = names::duration(late_us)),
+                0 | 1 => tr!("what-if.delayed", time = names::format_duration(late_us)),
                 _ => tr!("what-if.waited").to_owned(),
             }),
         }
@@ -353,7 +356,7 @@ impl WhatIf {
     }
 
     /// Returns the safety properties violated on either side, earliest first.
-    fn violated_properties(&self) -> Vec<ViolationReport> {
+    fn violation_reports(&self) -> Vec<ViolationReport> {
         let compared = self.metrics_by_seed.iter();
         let compared = compared.filter_map(|(seed, both)| Some((*seed, both.as_ref()?)));
         let runs = compared.clone().count();
@@ -362,7 +365,7 @@ impl WhatIf {
                 let mut violations = both[side].violations();
                 let violation = violations.find(|found| found.property == property)?;
                 Some(ViolationMoment {
-                    run_index: side,
+                    comparison_side: side,
                     seed_offset,
                     violation,
                 })
@@ -370,7 +373,7 @@ impl WhatIf {
             let moment = moments.clone().next()?;
             let (name, text) = if runs == 1 {
                 let name = [tr!("what-if.in-here"), tr!("what-if.in-there")][side];
-                (name, names::seconds(moment.violation.at.time))
+                (name, names::format_seconds(moment.violation.at.time))
             } else {
                 let name = [tr!("what-if.with-these"), tr!("what-if.with-others")][side];
                 let text = tr!("what-if.broken-runs", n = moments.count(), all = runs);
@@ -397,8 +400,8 @@ impl WhatIf {
     /// Returns the run in which a violation occurred, with the playhead at the violation. Only the first seed's variant
     /// run is cached; any other run is simulated again.
     pub fn session_at(&self, moment: ViolationMoment) -> Option<Session> {
-        let (side, seed_offset) = (moment.run_index, moment.seed_offset);
-        let mut session = match &self.first_variant {
+        let (side, seed_offset) = (moment.comparison_side, moment.seed_offset);
+        let mut session = match &self.first_seed_variant_run {
             Some(first) if (side, seed_offset) == (1, 0) => first.session.clone(),
             _ => {
                 let mut replay = self.start_replay(seed_offset, side)?;
@@ -413,7 +416,7 @@ impl WhatIf {
     /// Returns a message about the replayed actions that were invalid under the changed settings, or `None` if all were
     /// valid. Only the run with the first seed is considered.
     fn describe_rejected_actions(&self) -> Option<String> {
-        let rejected = &self.first_variant.as_ref()?.rejected_actions;
+        let rejected = &self.first_seed_variant_run.as_ref()?.rejected_actions;
         let action = Names::default().action_text(rejected.first()?);
         let (n, all) = (rejected.len(), self.schedule.len());
         Some(tr!("what-if.refused", action = action, n = n, all = all))

@@ -55,15 +55,15 @@ pub struct ScheduleReplay {
     session: Session,
     /// Whether the options and seed are those of the recorded run. If so, each action is applied at its recorded
     /// simulation step, rather than just at its recorded time.
-    is_original: bool,
+    has_original_settings: bool,
     member_map: MemberMap,
     /// The index of the next action to apply.
     next_action: usize,
     /// The replayed actions that the simulation rejected, with the member IDs that they had in the recorded run.
     rejected_actions: Vec<Action>,
     /// The delay of the actions relative to the original run, caused by waiting for the first leader.
-    delay_us: u64,
-    counter: MessageCounter,
+    leader_wait_us: u64,
+    message_counter: MessageCounter,
     /// The number of trace events already counted in `counter`.
     counted_events: usize,
 }
@@ -73,7 +73,7 @@ pub struct ScheduleReplay {
 pub struct FinishedReplay {
     pub session: Box<Session>,
     pub rejected_actions: Vec<Action>,
-    pub delay_us: u64,
+    pub leader_wait_us: u64,
 }
 
 impl ScheduleReplay {
@@ -82,12 +82,12 @@ impl ScheduleReplay {
     pub fn new(options: WorldOptions, seed: u64, is_original: bool) -> Option<ScheduleReplay> {
         Some(ScheduleReplay {
             session: Session::new(options, seed).ok()?,
-            is_original,
+            has_original_settings: is_original,
             member_map: MemberMap::default(),
             next_action: 0,
             rejected_actions: Vec::new(),
-            delay_us: 0,
-            counter: MessageCounter::default(),
+            leader_wait_us: 0,
+            message_counter: MessageCounter::default(),
             counted_events: 0,
         })
     }
@@ -98,7 +98,7 @@ impl ScheduleReplay {
         let trace = self.session.trace();
         let between_members = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Sent { packet, .. } if matches!(**packet, Packet::Raft(_)));
         for event in trace.iter_from(self.counted_events) {
-            self.counter.messages += u64::from(between_members(&event.fact));
+            self.message_counter.messages += u64::from(between_members(&event.fact));
         }
         self.counted_events = trace.len();
         is_over
@@ -108,10 +108,10 @@ impl ScheduleReplay {
     fn step(&mut self, schedule: &ActionSchedule) -> bool {
         let next = schedule.actions.get(self.next_action);
         let until = next.map_or(schedule.end, |(next, _)| next.time);
-        let until = until.after(self.delay_us);
+        let until = until.after(self.leader_wait_us);
         let event = self.session.world().next_time();
         let event_first = match next {
-            Some((next, _)) if self.is_original => self.session.steps() + 1 < next.step,
+            Some((next, _)) if self.has_original_settings => self.session.steps() + 1 < next.step,
             _ => event.is_some_and(|time| time <= until),
         };
         let had_leader = next.is_some_and(|(_, leader)| leader.is_some());
@@ -119,7 +119,7 @@ impl ScheduleReplay {
         if (event_first || waits) && event.is_some() {
             self.session.step();
             if waits {
-                self.delay_us += self.session.now().since(until);
+                self.leader_wait_us += self.session.now().since(until);
             }
             return true;
         }
@@ -136,22 +136,22 @@ impl ScheduleReplay {
     fn waits_for_leader(&self) -> bool {
         let timeout_us = 1_000 * self.session.options().raft.election_timeout_max;
         let markers = || self.session.summary().markers().iter();
-        !self.is_original
-            && self.delay_us < MAX_LEADER_WAIT_TIMEOUTS * timeout_us
+        !self.has_original_settings
+            && self.leader_wait_us < MAX_LEADER_WAIT_TIMEOUTS * timeout_us
             && !markers().any(|marker| matches!(marker.what, MarkerKind::Elected(..)))
     }
 
     fn apply_action(&mut self, action: &Action, leader: Option<NodeId>) {
         let world = self.session.world();
-        let mut translated = if self.is_original {
+        let mut translated = if self.has_original_settings {
             action.clone()
         } else {
             self.member_map.align_leaders(leader, world);
-            self.member_map.translate(action, world)
+            self.member_map.remap_action(action, world)
         };
         // A scheduled action's target time is delayed by the same amount.
         if let Action::At { time, .. } = &mut translated {
-            *time = time.after(self.delay_us);
+            *time = time.after(self.leader_wait_us);
         }
         if let Err(error) = self.session.act(translated)
             && !is_no_op_error(&error)
@@ -164,14 +164,14 @@ impl ScheduleReplay {
     /// Returns the run's metrics, or `None` if an action was rejected, which makes the run incomparable.
     pub fn metrics(&self) -> Option<RunMetrics> {
         let is_comparable = self.rejected_actions.is_empty();
-        is_comparable.then(|| RunMetrics::measure(&self.session, &self.counter))
+        is_comparable.then(|| RunMetrics::measure(&self.session, &self.message_counter))
     }
 
     pub fn finish(self) -> FinishedReplay {
         FinishedReplay {
             session: Box::new(self.session),
             rejected_actions: self.rejected_actions,
-            delay_us: self.delay_us,
+            leader_wait_us: self.leader_wait_us,
         }
     }
 }
@@ -217,6 +217,9 @@ mod tests {
         while !replay.advance(&schedule, 100) {}
         assert_eq!(replay.session.trace_hash(), session.trace_hash());
         let finished = replay.finish();
-        assert_eq!((finished.rejected_actions.len(), finished.delay_us), (0, 0));
+        assert_eq!(
+            (finished.rejected_actions.len(), finished.leader_wait_us),
+            (0, 0)
+        );
     }
 }

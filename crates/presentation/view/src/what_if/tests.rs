@@ -28,7 +28,7 @@ fn compare_with(session: &Session, change: impl FnOnce(&mut WorldOptions), seeds
     change(&mut options);
     let mut what_if = WhatIf::new(session, &options, session.seed()).unwrap();
     what_if.set_seed_count(seeds);
-    while what_if.has_more() {
+    while what_if.has_remaining_seeds() {
         what_if.advance(1_000);
     }
     what_if
@@ -237,7 +237,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
         assert_eq!(link.name, "in the other run:");
         assert_eq!(link.moment.position_in(&session), None);
         let variant = what_if.session_at(link.moment).unwrap();
-        assert_eq!(link.text, names::seconds(variant.now()));
+        assert_eq!(link.text, names::format_seconds(variant.now()));
         let checker = variant.checker();
         assert!(checker.count(link.moment.violation.property).violated > 0);
         // One step earlier, the property still held.
@@ -268,7 +268,7 @@ fn violation_only_in_baseline_is_reported() {
         };
         assert_eq!(link.name, "in this run:");
         let at = link.moment.position_in(&session).unwrap();
-        assert_eq!(link.text, names::seconds(at.time));
+        assert_eq!(link.text, names::format_seconds(at.time));
     }
     // After the user edits the run, the moment still refers to the run as it was.
     let moment = report.broken[0].places[0].moment;
@@ -361,7 +361,7 @@ fn workers_and_main_thread_measure_the_same() {
     for task in shared.worker_tasks(3) {
         WhatIf::run_task(&task, &mut |json| shared.add_result(&json)).unwrap();
     }
-    assert!(!shared.has_more());
+    assert!(!shared.has_remaining_seeds());
     assert_eq!(serial.metrics_by_seed, shared.metrics_by_seed);
 }
 
@@ -398,7 +398,7 @@ fn unanswered_requests_count_towards_latency() {
 fn member_count_is_fixed_after_launch_with_flags() {
     let mut session = Session::new(WorldOptions::with_members(5), 7).unwrap();
     let plan = Placement::from_arrangement(Arrangement::World, 5);
-    plan.set_up(&mut session).unwrap();
+    plan.apply_to_session(&mut session).unwrap();
     session.advance(9_000_000);
     let mut others = session.options().clone();
     others.members = 3;

@@ -146,7 +146,7 @@ fn describe_message(message: &Message, names: &Names) -> String {
     let answer = |granted: Key, refused: Key, verdict: &VoteVerdict| match verdict {
         VoteVerdict::Granted => tr_owned(granted),
         VoteVerdict::Refused(refusal) => {
-            tr_with(refused, &[("reason", &names.refusal_words(refusal))])
+            tr_with(refused, &[("reason", &names.vote_refusal_text(refusal))])
         }
     };
     match message {
@@ -210,7 +210,7 @@ fn describe_message(message: &Message, names: &Names) -> String {
 
 impl Names {
     /// Returns the reason for a refused vote as a clause, such as "the voter is already in term 3".
-    pub fn refusal_words(&self, refusal: &VoteRefusal) -> String {
+    pub fn vote_refusal_text(&self, refusal: &VoteRefusal) -> String {
         match refusal {
             VoteRefusal::StaleTerm { current } => tr!("refusal.stale-term", term = current),
             VoteRefusal::AlreadyVoted { vote } => tr!("refusal.voted", member = self.member(*vote)),
@@ -284,13 +284,13 @@ pub fn client_letter(id: ClientId) -> String {
 /// Formats a client call as an etcdctl command.
 pub fn format_call(call: &Call) -> String {
     match call {
-        Call::Store(request) => command_line(request),
+        Call::Store(request) => format_etcdctl_command(request),
         call => call.name().to_owned(),
     }
 }
 
 /// Formats a key-value request as an etcdctl command, such as `put name joe`.
-pub fn command_line(request: &Request) -> String {
+pub fn format_etcdctl_command(request: &Request) -> String {
     match request {
         Request::Put(put) => {
             let value = shell_quote(preview_value(&put.value).as_bytes());
@@ -424,7 +424,9 @@ mod tests {
 
     #[test]
     fn command_arguments_are_shell_quoted() {
-        let put = |key: &'static str, value: &'static str| command_line(&Request::put(key, value));
+        let put = |key: &'static str, value: &'static str| {
+            format_etcdctl_command(&Request::put(key, value))
+        };
         assert_eq!(put("name", "joe"), "put name joe");
         assert_eq!(put("a b", ""), "put 'a b' ''");
         assert_eq!(put("it's", "x"), r"put 'it'\''s' x");

@@ -37,7 +37,7 @@ fn substitute_member_names(phrase: &mut Phrase, names: &Names) {
             Value::Word(word) => {
                 let ids: Option<Vec<NodeId>> = word.split(", ").map(number).collect();
                 if let Some(ids) = ids {
-                    *word = names.members(&ids);
+                    *word = names.comma_separated(&ids);
                 }
             }
         }

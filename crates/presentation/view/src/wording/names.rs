@@ -52,7 +52,7 @@ pub fn default_member_name(id: NodeId) -> String {
 }
 
 /// Returns a localized description of a role and term, such as `leader of term 3`.
-pub fn role(role: RoleView, term: Term) -> String {
+pub fn role_and_term_text(role: RoleView, term: Term) -> String {
     let key = match role {
         RoleView::Follower => key!("role.follower-in"),
         RoleView::PreCandidate => key!("role.pre-candidate-in"),
@@ -74,7 +74,7 @@ pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
 }
 
 /// Formats a follower's match index and next index, such as `7 · 8`.
-pub fn format_progress(progress: (Index, Index)) -> String {
+pub fn format_match_and_next(progress: (Index, Index)) -> String {
     format!("{} · {}", progress.0, progress.1)
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn format_decimal(number: u64, unit: u64) -> String {
 }
 
 /// Formats a duration, rounded to milliseconds (`45 ms`) or, from one second, to tenths of a second (`4.1 s`).
-pub fn duration(us: u64) -> String {
+pub fn format_duration(us: u64) -> String {
     match us {
         ..999_500 => format!("{} ms", (us + 500) / 1_000),
         _ => {
@@ -106,16 +106,19 @@ pub fn duration(us: u64) -> String {
 }
 
 /// Formats a time in seconds with three decimals and no unit, such as `12.346`.
-pub fn seconds(time: SimTime) -> String {
+pub fn format_seconds(time: SimTime) -> String {
     format!("{}.{:03}", time.0 / 1_000_000, time.0 / 1_000 % 1_000)
 }
 
 quorum_base::deprecated_aliases! {
     "default_member_name" => pub fn simulated(id: quorum_raft::NodeId) -> String { default_member_name(id) }
-    "format_progress" => pub fn progress(progress: (quorum_raft::Index, quorum_raft::Index)) -> String { format_progress(progress) }
+    "format_duration" => pub fn duration(us: u64) -> String { format_duration(us) }
+    "format_match_and_next" => pub fn progress(progress: (quorum_raft::Index, quorum_raft::Index)) -> String { format_match_and_next(progress) }
+    "format_seconds" => pub fn seconds(time: quorum_sim::SimTime) -> String { format_seconds(time) }
     "monogram" => pub fn sign(name: &str) -> String { monogram(name) }
     "monograms" => pub fn signs(names: &[&str]) -> Vec<String> { monograms(names) }
     "outcome_class" => pub fn outcome(outcome: &crate::frame::OutcomeView) -> &'static str { outcome_class(outcome) }
+    "role_and_term_text" => pub fn role(role: crate::RoleView, term: quorum_raft::Term) -> String { role_and_term_text(role, term) }
 }
 
 #[cfg(test)]
@@ -124,7 +127,7 @@ mod tests {
 
     #[test]
     fn durations_are_rounded() {
-        let written = [400, 44_500, 999_499, 999_500, 1_049_999, 4_991_000].map(duration);
+        let written = [400, 44_500, 999_499, 999_500, 1_049_999, 4_991_000].map(format_duration);
         let expected = ["0 ms", "45 ms", "999 ms", "1.0 s", "1.0 s", "5.0 s"];
         assert_eq!(written, expected);
     }

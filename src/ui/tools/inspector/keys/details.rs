@@ -4,11 +4,11 @@ use super::Message;
 use super::labels::{describe_key_state, describe_lag, lag_symbol, value_format_label};
 use crate::ui::components::{name_value_row, on_click};
 use crate::view::Names;
-use crate::view::inspector::keys::{FormattedValue, KeyPage, KeyState, Lag};
+use crate::view::inspector::keys::{DifferenceKind, FormattedValue, KeyDetails, KeyState};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn view_details(page: &KeyPage, names: &Names) -> Html {
+pub fn view_details(page: &KeyDetails, names: &Names) -> Html {
     html! {
         <div class="sect key-page" data-testid="key-page">
             <div class="row between">
@@ -64,21 +64,21 @@ fn view_value(value: &FormattedValue) -> Html {
 }
 
 /// Lists the members on which the key differs from the selected member's copy.
-fn view_other_members(page: &KeyPage, names: &Names) -> Html {
+fn view_other_members(page: &KeyDetails, names: &Names) -> Html {
     if page.row.elsewhere.is_empty() {
         return html! { <p class="faint">{tr!("keys.as-here")}</p> };
     }
     let others = page.row.elsewhere.iter().map(|other| {
         let class = match other.lag {
-            Lag::Conflict => "error",
-            Lag::Behind | Lag::Ahead => "warn",
+            DifferenceKind::Conflict => "error",
+            DifferenceKind::Behind | DifferenceKind::Ahead => "warn",
         };
         html! { <li {class}>{format!("{} {}", lag_symbol(other.lag), describe_lag(other, names))}</li> }
     });
     html! { <ul class="key-members">{for others}</ul> }
 }
 
-fn view_history(page: &KeyPage) -> Html {
+fn view_history(page: &KeyDetails) -> Html {
     let rows = page.history.iter().map(|revision| {
         let (version, value) = match revision.version {
             0 => (String::new(), tr!("keys.history-deleted").to_owned()),

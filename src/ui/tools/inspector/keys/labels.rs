@@ -1,15 +1,15 @@
 //! Labels and symbols for the state of a key on a member.
 
 use crate::view::Names;
-use crate::view::inspector::keys::{DifferingReplica, KeyState, Lag, ValueFormat};
+use crate::view::inspector::keys::{DifferenceKind, DifferingReplica, KeyState, ValueFormat};
 use crate::words::{key, tr, tr_with};
 
 /// Returns the symbol for a replica that is behind, ahead of, or in conflict with the selected member.
-pub fn lag_symbol(lag: Lag) -> &'static str {
+pub fn lag_symbol(lag: DifferenceKind) -> &'static str {
     match lag {
-        Lag::Behind => "↓",
-        Lag::Ahead => "↑",
-        Lag::Conflict => "✕",
+        DifferenceKind::Behind => "↓",
+        DifferenceKind::Ahead => "↑",
+        DifferenceKind::Conflict => "✕",
     }
 }
 
@@ -27,9 +27,9 @@ pub fn describe_key_state(state: &KeyState) -> String {
 /// Describes how another member's copy of a key differs from the selected member's.
 pub fn describe_lag(other: &DifferingReplica, names: &Names) -> String {
     let key = match other.lag {
-        Lag::Behind => key!("keys.lag.behind"),
-        Lag::Ahead => key!("keys.lag.ahead"),
-        Lag::Conflict => key!("keys.lag.conflict"),
+        DifferenceKind::Behind => key!("keys.lag.behind"),
+        DifferenceKind::Ahead => key!("keys.lag.ahead"),
+        DifferenceKind::Conflict => key!("keys.lag.conflict"),
     };
     let (member, state) = (names.member(other.member), describe_key_state(&other.there));
     tr_with(key, &[("member", &member), ("there", &state)])

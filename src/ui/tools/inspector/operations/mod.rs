@@ -13,7 +13,8 @@ use crate::ui::components::chart::{ChartViewport, Gesture, GestureResult, HIT_RA
 use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
 use crate::view::inspector::operations::{
-    MIN_SPAN_US, OperationChartOptions, OperationPage, active_range, draw_chart, operation_page,
+    MIN_SPAN_US, OperationChartOptions, OperationDetails, active_range, draw_chart,
+    operation_details,
 };
 use crate::view::sequence::{Diagram, Selectable, TimeWindow};
 use crate::view::stage::geometry::Point;
@@ -45,7 +46,7 @@ pub struct State {
     /// Whether the chart has zoomed to fit since it became visible or the prefix changed.
     has_fitted: bool,
     selected: Option<OperationId>,
-    details: Option<OperationPage>,
+    details: Option<OperationDetails>,
     /// The chart's geometry, or `None` while the operations tab is hidden.
     pub(super) diagram: Option<Shared<Diagram>>,
     /// The branch, playhead, end of the branch and chart options that `diagram` was computed for.
@@ -147,7 +148,7 @@ impl State {
 
     fn select(&mut self, id: OperationId, player: &Player) {
         self.selected = Some(id);
-        self.details = operation_page(&player.session, id);
+        self.details = operation_details(&player.session, id);
     }
 
     /// Selects an operation and seeks to its response, or to its invocation if it is still pending.
@@ -214,7 +215,7 @@ impl State {
         self.drawn_at = session.now();
         self.diagram = Some(Shared::new(draw_chart(session, &options)));
         if let Some(id) = self.selected {
-            self.details = operation_page(session, id);
+            self.details = operation_details(session, id);
         }
     }
 
@@ -234,7 +235,7 @@ impl State {
         self.has_fitted = span.is_some();
         self.pane.follows_playhead = !self.has_fitted;
         self.pane.window = if self.has_fitted {
-            TimeWindow::around(from, to, MIN_SPAN_US)
+            TimeWindow::covering(from, to, MIN_SPAN_US)
         } else {
             INITIAL_VIEW
         };

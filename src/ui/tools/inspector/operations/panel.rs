@@ -5,7 +5,7 @@ use crate::sim::SimTime;
 use crate::ui::components::chart::{Chart, ChartConfig, ChartProps};
 use crate::ui::components::{button, name_value_row, on_click, on_input};
 use crate::ui::player::{Navigation, ViewId, dispatcher};
-use crate::view::inspector::operations::OperationPage;
+use crate::view::inspector::operations::OperationDetails;
 use crate::view::inspector::why::Topic;
 use crate::view::names;
 use crate::view::sequence::{Diagram, Selectable, ShapeStyle};
@@ -90,9 +90,9 @@ fn view_legend(diagram: Option<&Diagram>) -> Html {
     html! { <ul class="clients-legend" aria-label={tr!("clients.legend")}>{for samples}</ul> }
 }
 
-fn view_details(page: &OperationPage) -> Html {
+fn view_details(page: &OperationDetails) -> Html {
     let time_row = |name: &'static str, time: SimTime| {
-        let link = button("moment", names::seconds(time), Message::Seek(time));
+        let link = button("moment", names::format_seconds(time), Message::Seek(time));
         name_value_row(name, link)
     };
     let response = if page.unknown {

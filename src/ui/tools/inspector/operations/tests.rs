@@ -30,7 +30,7 @@ fn operation_point(state: &State, id: u64) -> Point {
 
 /// Returns whether an operation lies entirely within the chart's time window.
 fn is_visible(state: &State, player: &Player, id: u64) -> bool {
-    let page = operation_page(&player.session, OperationId(id)).unwrap();
+    let page = operation_details(&player.session, OperationId(id)).unwrap();
     let view = state.pane.window;
     view.start() <= page.called && page.returned.is_some_and(|at| at <= view.to())
 }

@@ -7,9 +7,9 @@ use crate::sim::SimTime;
 use crate::ui::components::{button, view_spans};
 use crate::ui::player::dispatcher;
 use crate::view::certainty::{
-    Certainty, CertaintyStatus, FailureScenario, LogTimeAxis, SurvivalCount,
+    CertaintyDiagram, CertaintyStatus, FailureScenario, LogScaleTimeAxis, SurvivalCount,
 };
-use crate::view::{Names, names::duration};
+use crate::view::{Names, names::format_duration};
 use crate::words::tr;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -33,7 +33,7 @@ const CHAR_WIDTH: f64 = 6.1;
 
 /// Renders whether a log entry can still be lost, as a sentence and a chart. `question` is a heading to put above them,
 /// or `None` if they are part of a longer *Why?* explanation.
-pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
+pub fn view(certainty: &CertaintyDiagram, question: Option<Html>) -> Html {
     let verdict = match certainty.verdict {
         CertaintyStatus::Certain => "certain",
         CertaintyStatus::Open => "open",
@@ -63,7 +63,7 @@ pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
 }
 
 /// Renders the events in the life of a write, each with a button that seeks to it.
-pub fn view_events(certainty: &Certainty, names: &Names) -> Html {
+pub fn view_events(certainty: &CertaintyDiagram, names: &Names) -> Html {
     let events = certainty.told.iter().map(|event| {
         html! {
             <li>{button("moment", event.ms.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.sentence, names)}</span></li>
@@ -77,11 +77,11 @@ pub fn view_events(certainty: &Certainty, names: &Names) -> Html {
     }
 }
 
-fn x_at(axis: &LogTimeAxis, us: u64) -> f64 {
+fn x_at(axis: &LogScaleTimeAxis, us: u64) -> f64 {
     PLOT_LEFT + axis.fraction_at(us) * (CHART_WIDTH - PLOT_LEFT)
 }
 
-pub fn view_chart(certainty: &Certainty) -> Html {
+pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
     let axis = &certainty.axis;
     let rows = match certainty.futures.len() {
         0 => AREA_HEIGHT,
@@ -113,7 +113,7 @@ pub fn view_chart(certainty: &Certainty) -> Html {
 
 /// Renders a label at each time when the number of failure scenarios that the write survives changes. Labels are placed
 /// from right to left, so that the latest count, which matters most, always fits.
-fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Html> {
+fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Vec<Html> {
     let mut max_x = CHART_WIDTH;
     let mut labels = Vec::new();
     let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH;
@@ -146,7 +146,7 @@ fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Htm
 /// A click on the row simulates a power failure at the clicked time. Keyboard activation uses `default_time`.
 fn view_scenario(
     scenario: &FailureScenario,
-    axis: &LogTimeAxis,
+    axis: &LogScaleTimeAxis,
     y: f64,
     certain_x: f64,
     default_time: SimTime,
@@ -197,7 +197,7 @@ fn view_scenario(
 
 /// Returns the simulated time under the pointer, or `None` for a click on a row's label or one without a pointer (from
 /// a screen reader, for example).
-fn time_at_pointer(event: &MouseEvent, axis: &LogTimeAxis) -> Option<SimTime> {
+fn time_at_pointer(event: &MouseEvent, axis: &LogScaleTimeAxis) -> Option<SimTime> {
     if event.detail() == 0 {
         return None;
     }
@@ -208,7 +208,7 @@ fn time_at_pointer(event: &MouseEvent, axis: &LogTimeAxis) -> Option<SimTime> {
 }
 
 /// Returns the SVG path of an area plot of the fraction of failure scenarios that the write survives.
-fn area_path(shares: &[SurvivalCount], axis: &LogTimeAxis, end: f64) -> String {
+fn area_path(shares: &[SurvivalCount], axis: &LogScaleTimeAxis, end: f64) -> String {
     let mut path = format!("M{PLOT_LEFT} {end}");
     for share in shares {
         let y = end - AREA_HEIGHT * share.kept as f64 / share.all.max(1) as f64;
@@ -219,7 +219,7 @@ fn area_path(shares: &[SurvivalCount], axis: &LogTimeAxis, end: f64) -> String {
 
 /// Renders a vertical line for each time marker, labeled below the chart. Overlapping labels are moved apart, and their
 /// lines bend to reach them.
-fn view_markers(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html> {
+fn view_markers(CertaintyDiagram { marks, axis, .. }: &CertaintyDiagram, end: f64) -> Vec<Html> {
     let mut label_xs: Vec<f64> = marks.iter().map(|mark| x_at(axis, mark.at_us)).collect();
     for i in 0..label_xs.len() {
         let min_x = match i {
@@ -243,7 +243,7 @@ fn view_markers(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html
         html! {
             <g {class} text-anchor="middle">
                 <path d={line} />
-                <text class="ms" x={x.clone()} y={y.clone()}>{duration(mark.at_us)}</text>
+                <text class="ms" x={x.clone()} y={y.clone()}>{format_duration(mark.at_us)}</text>
                 <text {x} y={format!("{:.1}", end + 34.0)}>{mark.name.clone()}</text>
             </g>
         }

@@ -3,7 +3,7 @@
 use super::State;
 use crate::ui::components::view_spans;
 use crate::view::Names;
-use crate::view::certainty::{Certainty, CertaintyStatus, EntryEvent};
+use crate::view::certainty::{CertaintyDiagram, CertaintyStatus, EntryEvent};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub fn view_milestones(state: &State, names: &Names) -> Html {
     html! { <div class="milestones">{content}</div> }
 }
 
-fn view_periods(certainty: &Certainty, names: &Names) -> Html {
+fn view_periods(certainty: &CertaintyDiagram, names: &Names) -> Html {
     let certain = certainty.marks.iter().find(|mark| mark.is_certain);
     let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
     let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);

@@ -13,7 +13,9 @@ use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, RequestEnd, Session};
 use crate::ui::player::{Player, ViewId};
-use crate::view::certainty::{Certainty, certainty, latest_write, scenario_actions};
+use crate::view::certainty::{
+    CertaintyDiagram, certainty_diagram, latest_write_entry, scenario_actions,
+};
 use crate::view::inspector::why::{
     Explanation, OutcomeTone, SuggestedQuestion, Topic, explain, suggest_questions,
 };
@@ -37,7 +39,7 @@ pub enum Message {
 /// The cached analysis of which failure scenarios a log entry survives.
 #[derive(Default)]
 struct CachedCertainty {
-    certainty: Option<Certainty>,
+    certainty: Option<CertaintyDiagram>,
     /// The log entry, branch and playhead that `certainty` was computed for.
     cache_key: Option<((Index, Term), BranchId, Position)>,
 }
@@ -52,7 +54,8 @@ impl CachedCertainty {
                 && (then == now || is_over && then < now)
         });
         if !is_fresh {
-            self.certainty = entry.and_then(|(index, term)| certainty(session, index, term));
+            self.certainty =
+                entry.and_then(|(index, term)| certainty_diagram(session, index, term));
             self.cache_key = entry.map(|entry| (entry, branch, now));
         }
     }
@@ -169,7 +172,8 @@ impl State {
     /// Recomputes which failure scenarios the latest write survives.
     pub fn refresh_latest_write(&mut self, player: &Player) {
         let session = &player.session;
-        self.latest_write.refresh(latest_write(session), session);
+        self.latest_write
+            .refresh(latest_write_entry(session), session);
     }
 
     /// Invalidates the cached results, which contain translated text.
@@ -213,7 +217,7 @@ fn play_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
         [] => tr!("certain.watched-all").to_owned(),
         _ => {
             let names = player.scene().names();
-            tr!("certain.watched", members = names.members(without))
+            tr!("certain.watched", members = names.comma_separated(without))
         }
     });
     player.playback.is_playing = true;

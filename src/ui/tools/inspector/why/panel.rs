@@ -6,7 +6,7 @@ use crate::ui::components::{button, on_click, view_spans};
 use crate::ui::player::Navigation;
 use crate::view::certainty::CertaintyStatus;
 use crate::view::inspector::why::{Explanation, OutcomeTone, Reason, RuleView, SuggestedQuestion};
-use crate::view::{Names, names::seconds};
+use crate::view::{Names, names::format_seconds};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -125,7 +125,7 @@ fn view_time_link(at: Position) -> Html {
     html! {
         <button type="button" class="moment" onclick={on_click(Message::SeekPosition(at))}
             aria-label={tr!("why.page.go", time = at.time)}>
-            {seconds(at.time)}
+            {format_seconds(at.time)}
         </button>
     }
 }

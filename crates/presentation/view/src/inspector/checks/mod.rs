@@ -5,7 +5,7 @@
 mod tests;
 
 use super::keys::clipped;
-use super::operations::{conflict_and_order, observed_at, share_keys};
+use super::operations::{conflicting_and_linearized_ops, evidence_position, have_common_key};
 use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::member_names::Names;
@@ -23,7 +23,7 @@ use quorum_words::tr;
 /// The maximum number of violations listed per property. The rest are only counted.
 const MAX_VIOLATIONS_SHOWN: usize = 3;
 /// The maximum number of client operations listed as evidence for one violation.
-const MAX_OPERATIONS: usize = 6;
+const MAX_EVIDENCE_OPERATIONS: usize = 6;
 
 /// The results of checking all safety properties.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -123,7 +123,7 @@ pub fn violated_properties(session: &Session) -> Vec<ViolatedProperty> {
     for violation in session.branch_violations() {
         let property = violation.property;
         if violated.iter().all(|known| known.property != property) {
-            let at = observed_at(&violation.later);
+            let at = evidence_position(&violation.later);
             violated.push(ViolatedProperty { property, at });
         }
     }
@@ -131,7 +131,7 @@ pub fn violated_properties(session: &Session) -> Vec<ViolatedProperty> {
 }
 
 /// Returns the results of all safety checks up to the playhead.
-pub fn checks(session: &Session) -> ChecksView {
+pub fn checks_view(session: &Session) -> ChecksView {
     let checker = session.checker();
     let undecided = checker.undecided_count();
     let mut view = ChecksView {
@@ -152,7 +152,9 @@ pub fn checks(session: &Session) -> ChecksView {
         };
         let all = session.branch_violations().iter();
         let mut found = all.filter(|v| v.property == property).peekable();
-        let first = found.peek().map(|violation| observed_at(&violation.later));
+        let first = found
+            .peek()
+            .map(|violation| evidence_position(&violation.later));
         view.checked += count.checked;
         view.violated += usize::from(count.violated > 0);
         view.rows.push(CheckRow {
@@ -173,7 +175,7 @@ pub fn checks(session: &Session) -> ChecksView {
     view.rules = off
         .map(|rule| DisabledRule {
             sentence: rules::description(rule),
-            section: rules::rule_source(rule),
+            section: rules::rule_citation(rule),
             property: rules::protected_property(rule).to_owned(),
             without: rules::consequence_if_off(rule),
         })
@@ -190,7 +192,7 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
     let from_operation = |operation: &&Operation| EvidenceView {
         claim: format_operation(operation),
         at: if Some(operation.id) == last {
-            observed_at(&violation.later)
+            evidence_position(&violation.later)
         } else {
             response_position(session, operation)
         },
@@ -198,7 +200,7 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
     };
     let from_claim = |evidence: &Evidence| EvidenceView {
         claim: names.localize(&evidence.claim),
-        at: observed_at(evidence),
+        at: evidence_position(evidence),
         operation: None,
     };
     if ops.is_empty() {
@@ -226,7 +228,7 @@ pub(crate) fn describe_violation(
 
 /// Returns the client operations whose responses contradict each other. Empty if fewer than two are found.
 fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation> {
-    let (conflicting, ordered) = conflict_and_order(violation);
+    let (conflicting, ordered) = conflicting_and_linearized_ops(violation);
     let mut before = ordered.first().copied();
     if violation.property == Property::Linearizability {
         // A lone response contradicts writes that completed before its request. The latest one shows that best.
@@ -235,7 +237,10 @@ fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Ve
             _ => None,
         };
     }
-    let ids = before.iter().chain(conflicting).take(MAX_OPERATIONS);
+    let ids = before
+        .iter()
+        .chain(conflicting)
+        .take(MAX_EVIDENCE_OPERATIONS);
     let ops: Vec<&Operation> = ids
         .filter_map(|id| find_operation(session.branch_operations(), *id))
         .collect();
@@ -250,7 +255,7 @@ pub fn last_write_before(session: &Session, id: OperationId) -> Option<Operation
         find_operation(session.branch_operations(), *id).is_some_and(|other| {
             let answered =
                 matches!(&other.returned, Some((at, Outcome::Answered(_))) if *at <= target.called);
-            answered && other.call.is_write() && share_keys(&other.call, &target.call)
+            answered && other.call.is_write() && have_common_key(&other.call, &target.call)
         })
     })
 }
@@ -284,5 +289,6 @@ quorum_base::deprecated_aliases! {
     "CheckStatus" => pub use self::CheckStatus as Verdict;
     "DisabledRule" => pub type RuleOff = DisabledRule;
     "ViolatedProperty" => pub type Broken = ViolatedProperty;
+    "checks_view" => pub fn checks(session: &quorum_timeline::Session) -> crate::inspector::checks::ChecksView { checks_view(session) }
     "violated_properties" => pub fn broken(session: &quorum_timeline::Session) -> Vec<crate::inspector::checks::ViolatedProperty> { violated_properties(session) }
 }

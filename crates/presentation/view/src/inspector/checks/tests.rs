@@ -14,12 +14,12 @@ fn find_row(view: &ChecksView, property: Property) -> &CheckRow {
 fn lists_every_property_with_its_check_count() {
     let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
     let verdict = |view: &ChecksView| find_row(view, Property::Linearizability).verdict;
-    assert_eq!(verdict(&checks(&session)), CheckStatus::NotYet);
+    assert_eq!(verdict(&checks_view(&session)), CheckStatus::NotYet);
     session.advance(1_000_000);
     let leader = session.world().leader().unwrap().id();
     send(&mut session, 0, leader, Request::put("a", "1"));
     session.advance(200_000);
-    let view = checks(&session);
+    let view = checks_view(&session);
     let listed: Vec<Property> = view.rows.iter().map(|row| row.property).collect();
     assert_eq!(listed, Property::ALL);
     assert_eq!((view.violated, view.rules.len()), (0, 0));
@@ -29,13 +29,13 @@ fn lists_every_property_with_its_check_count() {
     assert!(find_row(&view, Property::LogMatching).checked > 0);
     // Seeking backward lowers the check count.
     session.seek_step(10);
-    assert!(checks(&session).checked < view.checked);
+    assert!(checks_view(&session).checked < view.checked);
 }
 
 #[test]
 fn violation_lists_conflicting_operations_with_positions() {
     let session = stale_read_session();
-    let view = checks(&session);
+    let view = checks_view(&session);
     assert!(view.violated >= 1);
     let row = find_row(&view, Property::Linearizability);
     assert_eq!((row.verdict, row.later), (CheckStatus::Violated, None));
@@ -63,11 +63,11 @@ fn violation_after_playhead_is_listed_but_not_counted() {
     let mut session = stale_read_session();
     let found = session.branch_violations()[0].clone();
     session.seek_step(found.later.step - 1);
-    let view = checks(&session);
+    let view = checks_view(&session);
     let row = find_row(&view, found.property);
     assert_eq!((row.verdict, row.violated), (CheckStatus::Holds, 0));
     assert_eq!(row.later.map(|at| at.step), Some(found.later.step));
     assert_eq!(row.violations.len(), 1);
     session.seek_step(found.later.step);
-    assert!(checks(&session).violated > 0);
+    assert!(checks_view(&session).violated > 0);
 }

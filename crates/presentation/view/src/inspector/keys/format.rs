@@ -4,9 +4,9 @@ use super::json;
 use std::fmt::Write;
 
 /// The maximum number of bytes of an etcd value to display. For pretty-printed JSON, the limit is twice this.
-pub const MAX_VALUE_BYTES: usize = 16_384;
+pub const MAX_VALUE_BYTES_SHOWN: usize = 16_384;
 /// The number of bytes per line of a hex dump.
-const BYTES_PER_LINE: usize = 8;
+const HEX_BYTES_PER_LINE: usize = 8;
 
 /// The detected format of an etcd value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -65,14 +65,14 @@ fn push_hex_escapes(text: &mut String, bytes: &[u8]) {
 pub fn format_value(value: &[u8]) -> FormattedValue {
     let utf8 = std::str::from_utf8(value).ok().filter(|text| is_text(text));
     if let Some(text) = utf8.and_then(json::pretty_print) {
-        let end = text.floor_char_boundary(2 * MAX_VALUE_BYTES);
+        let end = text.floor_char_boundary(2 * MAX_VALUE_BYTES_SHOWN);
         return FormattedValue {
             kind: ValueFormat::Json,
             text: text[..end].to_owned(),
             left_out: text.len() - end,
         };
     }
-    let shown = &value[..value.len().min(MAX_VALUE_BYTES)];
+    let shown = &value[..value.len().min(MAX_VALUE_BYTES_SHOWN)];
     let (kind, text) = match utf8 {
         Some(text) => {
             let kind = if is_yaml(text) {
@@ -120,9 +120,9 @@ fn is_yaml(text: &str) -> bool {
 /// Formats bytes as a hex dump with offset, hexadecimal and ASCII columns.
 fn hex_dump(bytes: &[u8]) -> String {
     let mut text = String::new();
-    for (row, line) in bytes.chunks(BYTES_PER_LINE).enumerate() {
-        let _ = write!(text, "{:04x} ", row * BYTES_PER_LINE);
-        for at in 0..BYTES_PER_LINE {
+    for (row, line) in bytes.chunks(HEX_BYTES_PER_LINE).enumerate() {
+        let _ = write!(text, "{:04x} ", row * HEX_BYTES_PER_LINE);
+        for at in 0..HEX_BYTES_PER_LINE {
             let _ = match line.get(at) {
                 Some(byte) => write!(text, " {byte:02x}"),
                 None => write!(text, "   "),
@@ -200,8 +200,8 @@ mod tests {
 
     #[test]
     fn long_values_are_truncated_with_omitted_byte_count() {
-        let long = format_value(&vec![b'x'; MAX_VALUE_BYTES + 5]);
-        assert_eq!((long.text.len(), long.left_out), (MAX_VALUE_BYTES, 5));
+        let long = format_value(&vec![b'x'; MAX_VALUE_BYTES_SHOWN + 5]);
+        assert_eq!((long.text.len(), long.left_out), (MAX_VALUE_BYTES_SHOWN, 5));
         assert_eq!(clipped("äöü", 2), "äö…");
         assert_eq!(clipped("äö", 2), "äö");
     }

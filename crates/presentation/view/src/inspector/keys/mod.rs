@@ -64,7 +64,7 @@ pub struct KeysView {
     /// The visible rows.
     pub rows: Vec<KeyRow>,
     /// The details of the selected key, if any.
-    pub open: Option<KeyPage>,
+    pub open: Option<KeyDetails>,
     /// The store's leases, ordered by ID and limited to the first `MAX_LEASES`.
     pub leases: Vec<LeaseView>,
     /// The number of leases omitted from `leases`.
@@ -121,7 +121,7 @@ pub enum KeyState {
 
 /// The reason why another member's version of a key differs from the inspected member's.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Lag {
+pub enum DifferenceKind {
     /// The other member has not applied the change yet.
     Behind,
     /// The other member has applied a change that the inspected member has not.
@@ -136,14 +136,14 @@ pub struct DifferingReplica {
     pub member: NodeId,
     /// The member's Raft term. The UI colours members by term.
     pub term: Term,
-    pub lag: Lag,
+    pub lag: DifferenceKind,
     #[doc(alias = "state")]
     pub there: KeyState,
 }
 
 /// The details of the key that is selected in the key browser.
 #[derive(Clone, PartialEq, Debug)]
-pub struct KeyPage {
+pub struct KeyDetails {
     /// The key's row, even if the current filter excludes the key from the list.
     pub row: KeyRow,
     /// The key's index in the key list, or `None` if it is not listed.
@@ -272,7 +272,7 @@ pub fn keys_view(
         }),
         open: local
             .zip(open)
-            .map(|(local, key)| key_page(world, local, key, listed)),
+            .map(|(local, key)| key_details(world, local, key, listed)),
         leases,
         more_leases,
     }
@@ -286,7 +286,7 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
         (!same_version(ours, theirs)).then(|| DifferingReplica {
             member,
             term: term_of(world, member),
-            lag: classify_lag((local, ours), (store, theirs)),
+            lag: classify_difference((local, ours), (store, theirs)),
             there: key_state(theirs),
         })
     });
@@ -299,22 +299,25 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
 }
 
 /// Determines why a key differs between two stores. Each argument is a store and its latest version of the key.
-fn classify_lag(local: (&Store, Option<&KeyValue>), remote: (&Store, Option<&KeyValue>)) -> Lag {
+fn classify_difference(
+    local: (&Store, Option<&KeyValue>),
+    remote: (&Store, Option<&KeyValue>),
+) -> DifferenceKind {
     let changed = |kv: Option<&KeyValue>| kv.map_or(0, |kv| kv.mod_revision.0);
     let (mine, theirs) = (changed(local.1), changed(remote.1));
     if mine > theirs && remote.0.revision().0 < mine {
-        Lag::Behind
+        DifferenceKind::Behind
     } else if theirs > mine && local.0.revision().0 < theirs {
-        Lag::Ahead
+        DifferenceKind::Ahead
     } else if mine == theirs || local.0.revision() == remote.0.revision() {
-        Lag::Conflict
+        DifferenceKind::Conflict
     } else if theirs == 0 && remote.0.compact_revision() >= mine as i64 {
         // The remote store has deleted the key and compacted the tombstone.
-        Lag::Ahead
+        DifferenceKind::Ahead
     } else if mine == 0 && local.0.compact_revision() >= theirs as i64 {
-        Lag::Behind
+        DifferenceKind::Behind
     } else {
-        Lag::Conflict
+        DifferenceKind::Conflict
     }
 }
 
@@ -338,13 +341,13 @@ fn value_preview(value: &[u8]) -> String {
     clipped(&escape_bytes(start), PREVIEW_CHARS)
 }
 
-fn key_page(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> KeyPage {
+fn key_details(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> KeyDetails {
     let retained = local.history(key).count();
     let oldest = local.history(key).next();
     let latest = local.history(key).rev().take(MAX_REVISIONS);
     let mut row = key_row(world, local, key);
     row.name = escape_bytes(key);
-    KeyPage {
+    KeyDetails {
         row,
         place: listed.binary_search(key).ok(),
         value: local.get(key).map(|kv| format_value(&kv.value)),
@@ -389,8 +392,10 @@ fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
 }
 
 quorum_base::deprecated_aliases! {
+    "DifferenceKind" => pub use self::DifferenceKind as Lag;
     "DifferingReplica" => pub type Elsewhere = DifferingReplica;
     "FormattedValue" => pub type Formatted = FormattedValue;
+    "KeyDetails" => pub type KeyPage = KeyDetails;
     "KeyQuery" => pub type Wanted = KeyQuery;
     "KeyState" => pub use self::KeyState as Standing;
     "ValueFormat" => pub use self::ValueFormat as Kind;

@@ -94,7 +94,7 @@ fn lagging_member_is_flagged_from_both_sides() {
     let lag = |row: &KeyRow| row.elsewhere.first().map(|other| (other.member, other.lag));
     let rows = on_leader.rows.iter();
     let lags: Vec<_> = rows.map(|row| (&row.name[..], lag(row))).collect();
-    let behind = Some((lagging, Lag::Behind));
+    let behind = Some((lagging, DifferenceKind::Behind));
     assert_eq!(lags, [("a", behind), ("b", None), ("c", behind)]);
     let mut stores = on_leader.stores.iter();
     let store = stores.find(|store| store.member == lagging).unwrap();
@@ -104,7 +104,11 @@ fn lagging_member_is_flagged_from_both_sides() {
     assert_eq!(key_names(&on_lagging), ["a", "b", "c"]);
     assert_eq!(on_lagging.rows[2].here, KeyState::Absent);
     let replicas = &on_lagging.rows[2].elsewhere;
-    assert!(replicas.iter().all(|other| other.lag == Lag::Ahead));
+    assert!(
+        replicas
+            .iter()
+            .all(|other| other.lag == DifferenceKind::Ahead)
+    );
     let different = KeyQuery {
         filter: Filter::Different,
         ..key_query(leader)

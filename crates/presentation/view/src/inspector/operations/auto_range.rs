@@ -5,7 +5,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
 /// The maximum number of recent operations to fit into the range. More would be too dense to tell apart.
-const MAX_OPERATIONS: usize = 60;
+const MAX_OPERATIONS_IN_RANGE: usize = 60;
 /// The shortest time range that the operation chart shows, in microseconds.
 pub const MIN_SPAN_US: u64 = 100_000;
 /// The chart extends to the playhead only if the idle time since the last operation is at most this many times the time
@@ -20,7 +20,7 @@ pub fn active_range(session: &Session, prefix: &str) -> Option<(SimTime, SimTime
     let mut span = None;
     let operations = recent_operations(session, now);
     let matching = operations.filter(|operation| touches_prefix(&operation.call, prefix));
-    for operation in matching.take(MAX_OPERATIONS) {
+    for operation in matching.take(MAX_OPERATIONS_IN_RANGE) {
         let ended = operation.returned.as_ref().map_or(now, |(at, _)| *at);
         let (_, to) = span.unwrap_or((now, SimTime::ZERO));
         span = Some((operation.called, to.max(ended.min(now))));

@@ -2,7 +2,8 @@
 
 use super::lanes::{Lane, OperationBar, is_indeterminate};
 use super::{
-    BAR_HEIGHT, OperationChartOptions, ROW_HEIGHT, add_hit_target, conflict_and_order, observed_at,
+    BAR_HEIGHT, OperationChartOptions, ROW_HEIGHT, add_hit_target, conflicting_and_linearized_ops,
+    evidence_position,
 };
 use crate::client::operation_view;
 use crate::frame::OutcomeView;
@@ -22,7 +23,7 @@ use std::collections::BTreeMap;
 /// The approximate width of a label character, in pixels.
 const CHAR_WIDTH_PX: f64 = 6.1;
 /// The longest expected delay between a write's invocation and its apply, in microseconds. Limits trace searches.
-const APPLY_WINDOW_US: u64 = 2_000_000;
+const MAX_APPLY_DELAY_US: u64 = 2_000_000;
 
 /// Draws client operations as bars in the operation chart.
 pub(super) struct BarPainter<'a> {
@@ -34,7 +35,7 @@ pub(super) struct BarPainter<'a> {
     /// The operations that contradict each other in a safety violation.
     conflicting: Vec<OperationId>,
     /// For a safety violation, the longest sequence of operations that the checker could still linearize.
-    linearized: Vec<OperationId>,
+    linearized_operations: Vec<OperationId>,
 }
 
 /// Maps each client operation applied between `from` and `to` to the earliest time at which a member applied it.
@@ -58,13 +59,13 @@ impl<'a> BarPainter<'a> {
     pub fn new(session: &'a Session, options: &'a OperationChartOptions, plot: &'a Plot) -> Self {
         let (mut conflicting, mut linearized) = (Vec::new(), Vec::new());
         for violation in session.branch_violations() {
-            let (operations, order) = conflict_and_order(violation);
+            let (operations, order) = conflicting_and_linearized_ops(violation);
             conflicting.extend_from_slice(operations);
             if linearized.is_empty() {
                 linearized = order.to_vec();
             }
         }
-        let from = SimTime(plot.view.start().0.saturating_sub(APPLY_WINDOW_US));
+        let from = SimTime(plot.view.start().0.saturating_sub(MAX_APPLY_DELAY_US));
         BarPainter {
             options,
             plot,
@@ -72,13 +73,13 @@ impl<'a> BarPainter<'a> {
             names: Names::from_world(session.world()),
             apply_times: first_apply_times(session, from, plot.view.to()),
             conflicting,
-            linearized,
+            linearized_operations: linearized,
         }
     }
 
     pub fn draw(&self, diagram: &mut Diagram, lanes: &[Lane]) {
         for lane in lanes {
-            for bar in &lane.operations {
+            for bar in &lane.bars {
                 let y = lane.y + bar.row as f64 * ROW_HEIGHT + (ROW_HEIGHT - BAR_HEIGHT) / 2.0;
                 self.draw_bar(diagram, bar, y);
             }
@@ -86,10 +87,11 @@ impl<'a> BarPainter<'a> {
     }
 
     /// Returns when a member first applied a write. Returns `None` for a read, for a write not applied by the end of
-    /// the visible time range, and for a write invoked more than `APPLY_WINDOW_US` before that range.
+    /// the visible time range, and for a write invoked more than `MAX_APPLY_DELAY_US` before that range.
     fn applied_at(&self, operation: &Operation) -> Option<SimTime> {
         let at = *self.apply_times.get(&operation.id)?;
-        let known = operation.called.0.saturating_add(APPLY_WINDOW_US) >= self.plot.view.start().0;
+        let known =
+            operation.called.0.saturating_add(MAX_APPLY_DELAY_US) >= self.plot.view.start().0;
         (known && operation.call.is_write()).then_some(at)
     }
 
@@ -97,10 +99,10 @@ impl<'a> BarPainter<'a> {
         let (plot, operation) = (self.plot, &bar.operation);
         let returned = operation.returned.as_ref();
         let ended = returned.map_or(self.now, |(at, _)| *at);
-        let left = plot.x_within(operation.called);
+        let left = plot.clamped_x(operation.called);
         let min_right = left + 3.0;
         let max_right = bar.next_bar_x.max(min_right);
-        let right = plot.x_within(ended).max(min_right).min(max_right);
+        let right = plot.clamped_x(ended).max(min_right).min(max_right);
         let unknown = is_indeterminate(operation);
         let effect = self.applied_at(operation);
         let selected = self.options.chosen == Some(operation.id);
@@ -114,7 +116,7 @@ impl<'a> BarPainter<'a> {
         let geometry = if open {
             // An indeterminate write's bar ends where it was applied or, failing that, at the edge of the plot.
             let tail = match effect {
-                Some(at) if unknown => plot.x_within(at.max(ended)),
+                Some(at) if unknown => plot.clamped_x(at.max(ended)),
                 _ if unknown => plot.width,
                 _ => right,
             };
@@ -130,7 +132,11 @@ impl<'a> BarPainter<'a> {
             diagram.add_shape(style, Geometry::Path(format!("M{x} {top}V{bottom}")), None);
         }
         if let Some(at) = effect.filter(|at| (plot.view.start()..=plot.view.to()).contains(at)) {
-            diagram.add_shape(ShapeStyle::Effect, apply_marker(plot.x(at), y), None);
+            diagram.add_shape(
+                ShapeStyle::Effect,
+                applied_marker_shape(plot.x(at), y),
+                None,
+            );
         }
         let conflicts = self.conflicting.contains(&operation.id);
         if conflicts {
@@ -138,7 +144,10 @@ impl<'a> BarPainter<'a> {
             let outline = Geometry::Rect(corner, right - left + 3.0, BAR_HEIGHT + 3.0);
             diagram.add_shape(ShapeStyle::Contradiction, outline, None);
         }
-        let order = self.linearized.iter().position(|id| *id == operation.id);
+        let order = self
+            .linearized_operations
+            .iter()
+            .position(|id| *id == operation.id);
         let label = bar_label(operation, conflicts, order);
         if let Some((x, text)) = fit_label(&label, left, right, bar.next_bar_x.min(plot.width)) {
             let text = Geometry::Text(Point::new(x, y + BAR_HEIGHT - 3.5), text);
@@ -201,7 +210,7 @@ fn open_bar_path(left: f64, right: f64, y: f64) -> String {
 }
 
 /// Returns the diamond that marks the time at which a write was applied.
-fn apply_marker(x: f64, y: f64) -> Geometry {
+fn applied_marker_shape(x: f64, y: f64) -> Geometry {
     let (x, top) = (format_coord(x), format_coord(y + BAR_HEIGHT / 2.0 - 4.0));
     Geometry::Path(format!("M{x} {top}l3.5 4l-3.5 4l-3.5 -4z"))
 }
@@ -276,7 +285,7 @@ fn response_text(operation: &Operation) -> String {
 
 /// The details of a client operation, as the inspector shows them.
 #[derive(Clone, PartialEq, Debug)]
-pub struct OperationPage {
+pub struct OperationDetails {
     pub id: OperationId,
     pub client: String,
     /// The operation as a command line.
@@ -298,14 +307,15 @@ pub struct OperationPage {
     pub against: Option<Position>,
 }
 
-pub fn operation_page(session: &Session, id: OperationId) -> Option<OperationPage> {
+pub fn operation_details(session: &Session, id: OperationId) -> Option<OperationDetails> {
     let operation = find_operation(session.branch_operations(), id)?;
-    let to = SimTime(operation.called.0.saturating_add(APPLY_WINDOW_US));
+    let to = SimTime(operation.called.0.saturating_add(MAX_APPLY_DELAY_US));
     let applied = first_apply_times(session, operation.called, to);
     let effect = applied.get(&id).filter(|_| operation.call.is_write());
     let mut violations = session.branch_violations().iter();
-    let conflict = violations.find(|violation| conflict_and_order(violation).0.contains(&id));
-    Some(OperationPage {
+    let conflict =
+        violations.find(|violation| conflicting_and_linearized_ops(violation).0.contains(&id));
+    Some(OperationDetails {
         id,
         client: client_name(operation.client),
         command: format_call(&operation.call),
@@ -315,6 +325,6 @@ pub fn operation_page(session: &Session, id: OperationId) -> Option<OperationPag
         answer: response_text(operation),
         unknown: is_indeterminate(operation),
         effect: effect.copied(),
-        against: conflict.map(|violation| observed_at(&violation.later)),
+        against: conflict.map(|violation| evidence_position(&violation.later)),
     })
 }

@@ -32,7 +32,7 @@ pub(super) enum LaneKey {
 /// A horizontal band of the operation chart, with the operations on one key or key range.
 pub(super) struct Lane {
     pub key: LaneKey,
-    pub operations: Vec<OperationBar>,
+    pub bars: Vec<OperationBar>,
     /// The y coordinate of the top edge, in pixels.
     pub y: f64,
 }
@@ -75,7 +75,7 @@ pub(super) fn lane_keys(call: &Call) -> Vec<LaneKey> {
 }
 
 /// Returns whether two calls name the same key or the same key range.
-pub fn share_keys(a: &Call, b: &Call) -> bool {
+pub fn have_common_key(a: &Call, b: &Call) -> bool {
     let keys = lane_keys(a);
     lane_keys(b).iter().any(|key| keys.contains(key))
 }
@@ -131,7 +131,7 @@ pub(super) fn build_lanes(
     }
     let lane = |(key, latest_first): (LaneKey, Vec<OperationBar>)| Lane {
         key,
-        operations: latest_first.into_iter().rev().collect(),
+        bars: latest_first.into_iter().rev().collect(),
         y: 0.0,
     };
     lanes.into_iter().map(lane).collect()
@@ -177,23 +177,23 @@ impl Lane {
     /// with an unknown outcome reserves space only until it failed, so the next bar may cut its bar short.
     pub fn assign_rows(&mut self, plot: &Plot) -> usize {
         let mut ends: Vec<(f64, usize)> = Vec::new();
-        for index in 0..self.operations.len() {
-            let operation = &self.operations[index].operation;
-            let left = plot.x_within(operation.called);
+        for index in 0..self.bars.len() {
+            let operation = &self.bars[index].operation;
+            let left = plot.clamped_x(operation.called);
             let right = match &operation.returned {
-                Some((at, _)) => plot.x_within(*at).max(left + 3.0),
+                Some((at, _)) => plot.clamped_x(*at).max(left + 3.0),
                 None => plot.width,
             };
             let is_free = |(end, _): &(f64, usize)| end + MIN_BAR_GAP_PX <= left;
             let free = ends.iter().position(is_free);
             let row = free.unwrap_or(ends.len().min(MAX_ROWS - 1));
             if let Some((end, before)) = ends.get_mut(row) {
-                self.operations[*before].next_bar_x = left - MIN_BAR_GAP_PX;
+                self.bars[*before].next_bar_x = left - MIN_BAR_GAP_PX;
                 (*end, *before) = (right, index);
             } else {
                 ends.push((right, index));
             }
-            self.operations[index].row = row;
+            self.bars[index].row = row;
         }
         ends.len()
     }

@@ -14,14 +14,14 @@ mod slowest;
 mod tests;
 
 pub use auto_range::{MIN_SPAN_US, active_range};
-pub use bars::{OperationPage, operation_page};
+pub use bars::{OperationDetails, operation_details};
 #[expect(deprecated, reason = "re-exports for backward compatibility")]
 pub use slowest::{Cause, Slow, slowest};
 
 use super::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
 use crate::members::term_of;
-use crate::packets::position_of;
+use crate::packets::event_timeline_position;
 use crate::sequence::lanes::{TICK_LABEL_HALF_WIDTH, draw_background, draw_markers};
 use crate::sequence::{
     Diagram, Geometry, HitTarget, LaneView, Plot, Selectable, ShapeStyle, TimeWindow,
@@ -29,7 +29,7 @@ use crate::sequence::{
 use crate::stage::geometry::Point;
 use bars::BarPainter;
 #[doc(hidden)]
-pub use lanes::share_keys;
+pub use lanes::have_common_key;
 use lanes::{LaneKey, build_lanes};
 use quorum_cluster::{
     Action, Address, Evidence, Observation, OperationId, TraceEventKind, Violation,
@@ -47,7 +47,7 @@ const LANE_GAP: f64 = 9.0;
 /// In clusters larger than this, the chart omits members that are followers throughout the visible time range.
 const MAX_MEMBER_ROWS: usize = 7;
 /// The maximum number of characters in a lane's label.
-const KEY_CHARS: usize = 40;
+const MAX_LANE_LABEL_CHARS: usize = 40;
 
 /// Options for drawing the chart of client operations.
 #[derive(Clone, PartialEq, Debug)]
@@ -116,13 +116,17 @@ fn lane_label(key: &LaneKey) -> String {
     };
     let text = |bytes: &[u8], max_chars| clipped(&escape_bytes(bytes), max_chars);
     if end.is_empty() {
-        text(key, KEY_CHARS)
+        text(key, MAX_LANE_LABEL_CHARS)
     } else if *end == quorum_kv::prefix_end(key) && !key.is_empty() {
-        format!("{}*", text(key, KEY_CHARS))
+        format!("{}*", text(key, MAX_LANE_LABEL_CHARS))
     } else if end[..] == [0] {
-        format!("≥ {}", text(key, KEY_CHARS))
+        format!("≥ {}", text(key, MAX_LANE_LABEL_CHARS))
     } else {
-        format!("{}…{}", text(key, KEY_CHARS / 2), text(end, KEY_CHARS / 2))
+        format!(
+            "{}…{}",
+            text(key, MAX_LANE_LABEL_CHARS / 2),
+            text(end, MAX_LANE_LABEL_CHARS / 2)
+        )
     }
 }
 
@@ -162,7 +166,7 @@ fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f
         let marker = Geometry::Text(point.moved(0.0, 4.0), "▾".to_owned());
         chart.add_shape(ShapeStyle::Mark, marker, None);
         let target = HitTarget {
-            thing: Selectable::Deed(position_of(event)),
+            thing: Selectable::Deed(event_timeline_position(event)),
             from: point,
             to: point,
             description: names.event_text(event).unwrap_or_default(),
@@ -179,7 +183,7 @@ fn add_hit_target(chart: &mut Diagram, target: HitTarget) {
 }
 
 /// Returns the timeline position at which a piece of evidence for a safety violation was observed.
-pub(crate) fn observed_at(evidence: &Evidence) -> Position {
+pub(crate) fn evidence_position(evidence: &Evidence) -> Position {
     Position {
         step: evidence.step,
         time: evidence.time,
@@ -188,7 +192,7 @@ pub(crate) fn observed_at(evidence: &Evidence) -> Position {
 
 /// Returns two lists of client operations for a safety violation. The first holds the operations whose responses are
 /// inconsistent. The second holds earlier operations that were still consistent, in linearization order.
-pub fn conflict_and_order(violation: &Violation) -> (&[OperationId], &[OperationId]) {
+pub fn conflicting_and_linearized_ops(violation: &Violation) -> (&[OperationId], &[OperationId]) {
     fn operation_ids(claim: &Observation) -> &[OperationId] {
         match claim {
             Observation::Contradict { operations } | Observation::Ordered { operations } => {
@@ -206,7 +210,9 @@ pub fn conflict_and_order(violation: &Violation) -> (&[OperationId], &[Operation
 quorum_base::deprecated_aliases! {
     "MIN_SPAN_US" => pub const LEAST_US: u64 = MIN_SPAN_US;
     "OperationChartOptions" => pub type Wanted = OperationChartOptions;
+    "OperationDetails" => pub type OperationPage = OperationDetails;
     "active_range" => pub fn span(session: &quorum_timeline::Session, prefix: &str) -> Option<(quorum_sim::SimTime, quorum_sim::SimTime)> { active_range(session, prefix) }
-    "conflict_and_order" => pub fn contradiction(violation: &quorum_cluster::Violation) -> (&[quorum_cluster::OperationId], &[quorum_cluster::OperationId]) { conflict_and_order(violation) }
+    "conflicting_and_linearized_ops" => pub fn contradiction(violation: &quorum_cluster::Violation) -> (&[quorum_cluster::OperationId], &[quorum_cluster::OperationId]) { conflicting_and_linearized_ops(violation) }
     "draw_chart" => pub fn clients(session: &quorum_timeline::Session, options: &crate::inspector::operations::OperationChartOptions) -> crate::sequence::Diagram { draw_chart(session, options) }
+    "operation_details" => pub fn operation_page(session: &quorum_timeline::Session, id: quorum_cluster::OperationId) -> Option<crate::inspector::operations::OperationDetails> { operation_details(session, id) }
 }

@@ -133,7 +133,7 @@ fn pending_and_indeterminate_writes_have_open_ended_bars() {
     options.view.from = 11_000_000;
     options.view.span_us = 1_000_000;
     assert!(draw_chart(&session, &options).count(ShapeStyle::Open) > 0);
-    let page = operation_page(&session, OperationId(1)).unwrap();
+    let page = operation_details(&session, OperationId(1)).unwrap();
     assert!(page.unknown && page.effect.is_none() && page.returned.is_some());
 }
 
@@ -167,7 +167,7 @@ fn conflicting_operations_are_highlighted() {
     let chart = draw_chart(&session, &options);
     assert!(chart.count(ShapeStyle::Contradiction) >= 1);
     assert_has_label(&chart, |label| label.starts_with("! "));
-    let page = operation_page(&session, OperationId(3)).unwrap();
+    let page = operation_details(&session, OperationId(3)).unwrap();
     assert!(page.against.is_some());
     options.prefix = "b".to_owned();
     assert!(lane_names(&draw_chart(&session, &options)).is_empty());
@@ -218,7 +218,7 @@ fn active_range_covers_operations_up_to_playhead() {
     assert_eq!(active_range(&session, ""), Some((start, session.now())));
     assert_eq!(active_range(&session, "b"), Some((second, session.now())));
     assert_eq!(active_range(&session, "c"), None);
-    let view = TimeWindow::around(start, session.now(), MIN_SPAN_US);
+    let view = TimeWindow::covering(start, session.now(), MIN_SPAN_US);
     assert!(view.start() < start && session.now() < view.to());
     session.seek(SimTime(second.0 - 1));
     let (_, end) = active_range(&session, "").unwrap();

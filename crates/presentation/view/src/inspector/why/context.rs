@@ -5,7 +5,7 @@ use super::{Explanation, Reason, RuleView, Topic};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
 use crate::members::term_of;
-use crate::packets::{endpoints_of, position_of};
+use crate::packets::{endpoints_of, event_timeline_position};
 use crate::rules;
 use crate::wording::spans::tr_spans;
 use quorum_cluster::{
@@ -20,7 +20,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The maximum number of trace events that [`Context::recent_event`] scans. Covers over a second of a busy cluster.
+/// The maximum number of trace events that [`Context::find_recent_event`] scans. Covers over a second of a busy cluster.
 pub(super) const MAX_SCAN_EVENTS: usize = 50_000;
 
 /// The maximum number of network partitions examined when looking for the cause of a cut link.
@@ -52,7 +52,7 @@ impl<'a> Context<'a> {
 
     /// Returns a context whose trace searches start at `at` and go back at most `LOOKBACK_US`. This avoids a slow scan
     /// of the whole trace when the time of an event is already known.
-    pub fn ending_at(&self, at: Position) -> Context<'a> {
+    pub fn with_scan_end(&self, at: Position) -> Context<'a> {
         Context {
             scan_end: Some(at.time),
             names: self.names.clone(),
@@ -62,7 +62,7 @@ impl<'a> Context<'a> {
 
     /// Returns a context whose backward trace searches start at the time of the response to `request`. The start is
     /// unchanged unless the request succeeded and took less than `LOOKBACK_US`.
-    pub fn for_request(&self, request: Option<&Operation>) -> Context<'a> {
+    pub fn until_response_to(&self, request: Option<&Operation>) -> Context<'a> {
         let answered = request.and_then(|request| match request.returned.as_ref()? {
             (at, Outcome::Answered(_)) if at.since(request.called) < LOOKBACK_US => Some(*at),
             _ => None,
@@ -75,7 +75,7 @@ impl<'a> Context<'a> {
     }
 
     /// Finds the latest timeline marker (election, crash, etc.) that matches `pred`, at or before the playhead.
-    pub fn last_marker_at(&self, pred: &dyn Fn(&MarkerKind) -> bool) -> Option<Position> {
+    pub fn last_marker_position(&self, pred: &dyn Fn(&MarkerKind) -> bool) -> Option<Position> {
         let (markers, now) = (self.session.summary().markers(), self.world.steps());
         let mut past = markers.iter().rev().filter(|marker| marker.at.step <= now);
         Some(past.find(|marker| pred(&marker.what))?.at)
@@ -105,7 +105,9 @@ impl<'a> Context<'a> {
         past.find_map(|cut| {
             let end = SimTime(cut.time.0 + 1);
             let mut events = self.session.trace().between(cut.time, end).rev();
-            events.find(|event| is_cut(&event.fact)).map(position_of)
+            events
+                .find(|event| is_cut(&event.fact))
+                .map(event_timeline_position)
         })
     }
 
@@ -157,14 +159,17 @@ impl<'a> Context<'a> {
 
     /// Returns the latest trace event that matches `pred` among the last `MAX_SCAN_EVENTS`. The limit avoids scanning
     /// the whole trace for an event that may never have happened.
-    pub fn recent_event(&self, pred: &dyn Fn(&TraceEventKind) -> bool) -> Option<&'a TraceEvent> {
+    pub fn find_recent_event(
+        &self,
+        pred: &dyn Fn(&TraceEventKind) -> bool,
+    ) -> Option<&'a TraceEvent> {
         let mut recent = self.events_rev().take(MAX_SCAN_EVENTS);
         recent.find(|event| pred(&event.fact))
     }
 
     /// Finds the latest trace event that matches `start`. Returns that event, followed by the later events that match
     /// `pred`, oldest first.
-    pub fn events_since(
+    pub fn events_since_last_match(
         &self,
         start: &dyn Fn(&TraceEventKind) -> bool,
         pred: &dyn Fn(&TraceEventKind) -> bool,
@@ -205,7 +210,7 @@ impl<'a> Context<'a> {
         pred: &dyn Fn(&Envelope) -> bool,
     ) -> Option<&'a TraceEvent> {
         let ends = (Address::Member(from), Address::Member(to));
-        self.recent_event(&|kind| match kind {
+        self.find_recent_event(&|kind| match kind {
             TraceEventKind::Lost { packet, .. } => {
                 endpoints_of(kind) == Some(ends) && raft_envelope(packet).is_some_and(pred)
             }
@@ -235,7 +240,7 @@ impl Context<'_> {
         let described = self.names.describe_in_session(self.session, event)?;
         Some(Reason {
             sentence: described.sentence,
-            at: Some(position_of(event)),
+            at: Some(event_timeline_position(event)),
             topic: None,
         })
     }
@@ -251,7 +256,7 @@ impl Context<'_> {
         Some(RuleView {
             sentence: rules::description(rule),
             property: rules::protected_property(rule),
-            section: rules::rule_source(rule),
+            section: rules::rule_citation(rule),
             off: off.then(|| rules::consequence_if_off(rule)),
         })
     }
@@ -314,8 +319,8 @@ impl Context<'_> {
             )?;
             return Some(self.event_reason(ended)?.with_topic(Topic::Start(id)));
         }
-        let at = self.last_marker_at(&|kind| *kind == MarkerKind::Crashed(id))?;
-        let ctx = self.ending_at(at);
+        let at = self.last_marker_position(&|kind| *kind == MarkerKind::Crashed(id))?;
+        let ctx = self.with_scan_end(at);
         self.event_reason(ctx.last_event(
             &|kind| matches!(kind, TraceEventKind::Crashed { member, .. } if *member == id),
         )?)
@@ -356,10 +361,14 @@ impl Context<'_> {
         if !self.world.member(id)?.server()?.node().awaits_disk() {
             return None;
         }
-        let write = self.recent_event(
+        let write = self.find_recent_event(
             &|kind| matches!(kind, TraceEventKind::Wrote { member, .. } if *member == id),
         );
-        Some(self.member_reason(id, write.map(position_of), key!("why.awaits-disk")))
+        Some(self.member_reason(
+            id,
+            write.map(event_timeline_position),
+            key!("why.awaits-disk"),
+        ))
     }
 
     /// Returns a reason saying that the member's disk is stalled, or `None` if it isn't.
@@ -367,10 +376,10 @@ impl Context<'_> {
         if !self.world.member(id)?.settings().stalled {
             return None;
         }
-        let stall = self.recent_event(
+        let stall = self.find_recent_event(
             &|kind| matches!(as_action(kind), Some(Action::StallDisk { member }) if *member == id),
         );
-        Some(self.member_reason(id, stall.map(position_of), key!("why.stalled")))
+        Some(self.member_reason(id, stall.map(event_timeline_position), key!("why.stalled")))
     }
 }
 

@@ -33,14 +33,14 @@ impl Explanation {
         if let Some((at, cut_off)) = ctx.find_partition(leader, &lacked, proposed..=until) {
             let args = [
                 ("leader", ctx.name_span(leader)),
-                ("members", text_span(ctx.names.members(&cut_off))),
+                ("members", text_span(ctx.names.comma_separated(&cut_off))),
             ];
             self.add_text(Some(at), key!("why.entry.partitioned"), &args);
         }
         let args = [
             ("copies", text_span(had.len())),
             ("voters", text_span(voters.len())),
-            ("members", text_span(ctx.names.members(&had))),
+            ("members", text_span(ctx.names.comma_separated(&had))),
             ("needed", text_span(needed)),
         ];
         self.add_text(None, key!("why.entry.had-too-few"), &args);

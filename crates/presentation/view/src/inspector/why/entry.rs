@@ -7,7 +7,7 @@ use super::history::{
 use super::{Explanation, OutcomeTone, Reason, Topic, leader};
 use crate::frame::TextSpan;
 use crate::members::{self, log_entry};
-use crate::packets::{packet_of, position_of};
+use crate::packets::{event_timeline_position, packet_of};
 use crate::wording::describe::format_us;
 use crate::wording::spans::text_span;
 use quorum_base::SharedSort;
@@ -19,7 +19,7 @@ use quorum_timeline::{EntryOutcome, MarkerKind};
 use quorum_words::key;
 
 /// Creates an explanation that has only its question so far: why the entry is committed, uncommitted or discarded.
-pub(super) fn question(ctx: &Context, index: Index, term: Term) -> Explanation {
+pub(super) fn question_only_explanation(ctx: &Context, index: Index, term: Term) -> Explanation {
     let args = [("index", text_span(index))];
     if is_committed(ctx, index, term) {
         Explanation::new(OutcomeTone::Good, key!("why.entry.committed?"), &args)
@@ -32,7 +32,7 @@ pub(super) fn question(ctx: &Context, index: Index, term: Term) -> Explanation {
 
 pub(super) fn explain(ctx: &Context, index: Index, term: Term) -> Explanation {
     let history = build_history(ctx, index, term);
-    let mut why = question(ctx, index, term);
+    let mut why = question_only_explanation(ctx, index, term);
     why.explain_proposal(ctx, &history);
     match why.tone {
         OutcomeTone::Good => why.explain_committed(ctx, &history),
@@ -135,14 +135,14 @@ impl Explanation {
         let members = ctx.world.members();
         let entries = members.filter_map(|member| log_entry(member, history.index));
         let other = entries.map(|entry| entry.term).max();
-        let elected = ctx.last_marker_at(
+        let elected = ctx.last_marker_position(
             &|kind| matches!(kind, MarkerKind::Elected(_, term) if Some(*term) == other),
         );
         if let Some(at) = elected {
             let is_election = |kind: &TraceEventKind| {
                 leader::as_role_change(kind).is_some_and(|(_, role, _)| role == Role::Leader)
             };
-            self.add_event(ctx, ctx.ending_at(at).last_event(&is_election));
+            self.add_event(ctx, ctx.with_scan_end(at).last_event(&is_election));
         }
         self.explain_final_outcome(ctx, history);
     }
@@ -153,7 +153,7 @@ impl Explanation {
         // A truncation or crash before the proposal affected a different entry.
         let is_later =
             |event: &&TraceEvent| history.proposed.is_none_or(|(_, at)| at.step < event.step);
-        let dropped = ctx.recent_event(&|kind| {
+        let dropped = ctx.find_recent_event(&|kind| {
             matches!(kind, TraceEventKind::Learned { event: Event::Truncated { from, to }, .. }
                 if (*from..=*to).contains(&history.index))
         });
@@ -161,7 +161,7 @@ impl Explanation {
         self.add_event(ctx, dropped);
         if dropped.is_none() {
             let lost = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Crashed { lost_writes, .. } if *lost_writes > 0);
-            self.add_event(ctx, ctx.recent_event(&lost).filter(is_later));
+            self.add_event(ctx, ctx.find_recent_event(&lost).filter(is_later));
         }
         // After a safety violation (a rule is off, or a disk was replaced), the entry may have been committed.
         if !ctx.session.checker().is_violated() {
@@ -184,7 +184,7 @@ impl Explanation {
             self.chain.extend(leader::explain(ctx).chain);
             return;
         };
-        let leader_copy = history.copy(node.id());
+        let leader_copy = history.copy_on_member(node.id());
         if !leader_copy.is_some_and(|copy| copy.state.is_present()) {
             return self.explain_leader_lacks_entry(ctx, history, node);
         }
@@ -203,7 +203,7 @@ impl Explanation {
         self.add_text(None, key!("why.entry.too-few"), &args);
         for id in voters(node) {
             if !acked.contains(id)
-                && let Some(copy) = history.copy(*id)
+                && let Some(copy) = history.copy_on_member(*id)
             {
                 self.add(missing_ack_reason(ctx, node, copy, history.index));
             }
@@ -225,7 +225,7 @@ impl Explanation {
             ("old", text_span(history.term)),
             ("term", text_span(leader.term())),
         ];
-        let elected = election_event(ctx, leader).map(position_of);
+        let elected = election_event(ctx, leader).map(event_timeline_position);
         self.add_text(elected, key!("why.entry.older-term"), &terms);
         let mut entries = leader.entries(history.index..);
         let Some(current) = entries.find(|entry| entry.term == leader.term()) else {
@@ -237,7 +237,7 @@ impl Explanation {
         self.add(Some(next.with_topic(Topic::Entry(index, term))));
         for id in voters(leader) {
             if !has_acked(leader, *id, index) {
-                let copy = build_history(ctx, index, term).copy(*id).cloned();
+                let copy = build_history(ctx, index, term).copy_on_member(*id).cloned();
                 self.add(copy.and_then(|copy| missing_ack_reason(ctx, leader, &copy, index)));
             }
         }
@@ -251,7 +251,7 @@ impl Explanation {
             ("term", text_span(leader.term())),
             ("index", text_span(history.index)),
         ];
-        let elected = election_event(ctx, leader).map(position_of);
+        let elected = election_event(ctx, leader).map(event_timeline_position);
         self.add_text(elected, key!("why.entry.leader-lacks"), &args);
         for copy in history.copies.iter().filter(|copy| copy.state.is_present()) {
             self.chain
@@ -349,7 +349,7 @@ fn missing_ack_reason(
         } else {
             key!("why.entry.copy-lost")
         };
-        let mut reason = new_reason(Some(position_of(lost)), key, &[member]);
+        let mut reason = new_reason(Some(event_timeline_position(lost)), key, &[member]);
         reason.topic = packet_of(&lost.fact).map(|(id, _)| Topic::Message(id));
         return Some(reason);
     }

@@ -2,9 +2,9 @@
 
 use super::context::Context;
 use crate::members::{last_index, log_entry, persisted_index, term_of};
-use crate::packets::position_of;
+use crate::packets::event_timeline_position;
 use crate::retries::find_operation;
-use crate::wording::labels::{command_line, format_call};
+use crate::wording::labels::{format_call, format_etcdctl_command};
 use quorum_cluster::{self as cluster, Member, Operation, OperationId, TraceEventKind};
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};
 use quorum_timeline::{EntryOutcome, Position, Session};
@@ -88,7 +88,11 @@ pub(crate) fn entry_history_until_response(
     (index, term): (Index, Term),
     request: Option<&Operation>,
 ) -> EntryHistory {
-    build_history(&Context::new(session).for_request(request), index, term)
+    build_history(
+        &Context::new(session).until_response_to(request),
+        index,
+        term,
+    )
 }
 
 pub(super) fn build_history(ctx: &Context, index: Index, term: Term) -> EntryHistory {
@@ -158,7 +162,7 @@ impl EntryHistory {
             && let Some(command) = cluster::Command::decode(data)
         {
             if let Some(request) = command.request() {
-                self.command = command_line(request);
+                self.command = format_etcdctl_command(request);
             }
             // The cluster's internal commands have operation ID 0.
             self.operation = Some(command.operation).filter(|id| id.0 > 0);
@@ -175,7 +179,7 @@ impl EntryHistory {
         }
     }
 
-    pub fn copy(&self, member: NodeId) -> Option<&EntryCopy> {
+    pub fn copy_on_member(&self, member: NodeId) -> Option<&EntryCopy> {
         self.copies.iter().find(|copy| copy.member == member)
     }
 }
@@ -207,7 +211,7 @@ impl<'a> TraceScanner<'a> {
 
     fn scan(&mut self, ctx: &Context) {
         for event in ctx.events_rev() {
-            let at = position_of(event);
+            let at = event_timeline_position(event);
             if let TraceEventKind::Learned { member, event } = &event.fact
                 && self.handle_raft_event(*member, event, at)
             {
@@ -218,7 +222,7 @@ impl<'a> TraceScanner<'a> {
                     member,
                     entries: Some((first, last)),
                 } if (*first..=*last).contains(&self.history.index) => {
-                    self.update_if_held(*member, |copy| copy.stored = Some(at));
+                    self.update_copy_if_present(*member, |copy| copy.stored = Some(at));
                 }
                 TraceEventKind::Applied {
                     member,
@@ -274,10 +278,10 @@ impl<'a> TraceScanner<'a> {
                 return true;
             }
             Event::Accepted { last, .. } if *last >= index => {
-                self.update_if_held(member, |copy| copy.received = Some(at));
+                self.update_copy_if_present(member, |copy| copy.received = Some(at));
             }
             Event::SnapshotRestored { index: last, .. } if *last >= index => {
-                self.update_if_held(member, |copy| {
+                self.update_copy_if_present(member, |copy| {
                     copy.received = Some(at);
                     copy.stored = copy.stored.or(Some(at));
                 });
@@ -287,7 +291,7 @@ impl<'a> TraceScanner<'a> {
                 self.other_entry_members.push(member);
             }
             Event::Matched { node, match_index } if *match_index >= index => {
-                self.update_if_held(*node, |copy| copy.acked = Some(at));
+                self.update_copy_if_present(*node, |copy| copy.acked = Some(at));
             }
             Event::Committed { index: commit } if *commit >= index && self.history.is_committed => {
                 self.update_copy(member, |copy| copy.committed = Some(at));
@@ -307,7 +311,7 @@ impl<'a> TraceScanner<'a> {
     }
 
     /// Updates a member's copy of the entry, unless the member held a different entry at this point in the trace.
-    fn update_if_held(&mut self, member: NodeId, update: impl FnOnce(&mut EntryCopy)) {
+    fn update_copy_if_present(&mut self, member: NodeId, update: impl FnOnce(&mut EntryCopy)) {
         if !self.other_entry_members.contains(&member) {
             self.update_copy(member, update);
         }

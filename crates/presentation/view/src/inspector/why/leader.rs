@@ -4,9 +4,9 @@ use super::context::{Context, MAX_SCAN_EVENTS, new_reason};
 use super::{Explanation, OutcomeTone, Reason, Topic};
 use crate::fault_tolerance::best_connected_voters;
 use crate::members::{
-    latest_candidate, leader_node, next_election_timeout, unsynced_write, voters,
+    highest_term_candidate, leader_node, next_election_timeout, unsynced_write_event, voters,
 };
-use crate::packets::position_of;
+use crate::packets::event_timeline_position;
 use crate::wording::spans::text_span;
 use quorum_cluster::{TICK_US, TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
@@ -23,7 +23,7 @@ pub(super) fn explain(ctx: &Context) -> Explanation {
 }
 
 /// Creates an explanation that has only its question so far: why this member is the leader, or why there is no leader.
-pub(super) fn question(ctx: &Context) -> Explanation {
+pub(super) fn question_only_explanation(ctx: &Context) -> Explanation {
     match leader_node(ctx.world) {
         Some(leader) => {
             let name = [("member", ctx.name_span(leader.id()))];
@@ -36,10 +36,10 @@ pub(super) fn question(ctx: &Context) -> Explanation {
 /// Explains how the leader was elected.
 fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     let (id, term) = (leader.id(), leader.term());
-    let mut why = question(ctx);
+    let mut why = question_only_explanation(ctx);
     // The election may have been long ago, so the search starts at its marker.
-    let elected = ctx.last_marker_at(&|kind| *kind == MarkerKind::Elected(id, term));
-    let ctx = &ctx.ending_at(elected.unwrap_or(ctx.session.position()));
+    let elected = ctx.last_marker_position(&|kind| *kind == MarkerKind::Elected(id, term));
+    let ctx = &ctx.with_scan_end(elected.unwrap_or(ctx.session.position()));
     let campaign =
         |kind: &TraceEventKind| as_role_change(kind) == Some((id, Role::Candidate, term));
     let votes = |kind: &TraceEventKind| match kind {
@@ -50,7 +50,7 @@ fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
         },
         _ => false,
     };
-    let election = ctx.events_since(&campaign, &votes);
+    let election = ctx.events_since_last_match(&campaign, &votes);
     let first = election.first();
     why.add(first.and_then(|first| old_leader_disk_reason(ctx, first)));
     let start = first.filter(|first| campaign(&first.fact));
@@ -62,7 +62,11 @@ fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
                 ("member", ctx.name_span(id)),
                 ("needed", text_span(majority(voters(ctx.world).len()))),
             ];
-            why.add_text(Some(position_of(event)), key!("why.leader.own-vote"), &args);
+            why.add_text(
+                Some(event_timeline_position(event)),
+                key!("why.leader.own-vote"),
+                &args,
+            );
         }
     }
     why.rule = ctx.rule_view(Rule::MajorityQuorum);
@@ -87,7 +91,7 @@ fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Opt
         ("from", text_span(raft.election_timeout)),
         ("to", text_span(raft.election_timeout_max)),
     ];
-    let at = Some(position_of(timeout));
+    let at = Some(event_timeline_position(timeout));
     Some(new_reason(at, key!("why.leader.first-timer"), &args))
 }
 
@@ -104,7 +108,7 @@ fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason
     };
     let roles = before().filter_map(|event| as_role_change(&event.fact));
     let (leader, ..) = { roles }.find(|(_, role, _)| *role == Role::Leader)?;
-    let start = unsynced_write(before(), leader).map(position_of);
+    let start = unsynced_write_event(before(), leader).map(event_timeline_position);
     let heartbeat_us = raft.heartbeat_interval * TICK_US;
     let is_long = |start: &Position| campaign.time.since(start.time) >= heartbeat_us;
     let start = start.filter(is_long)?;
@@ -123,12 +127,12 @@ pub(super) fn as_role_change(kind: &TraceEventKind) -> Option<(NodeId, Role, Ter
 }
 
 fn explain_no_leader(ctx: &Context) -> Explanation {
-    let mut why = question(ctx);
+    let mut why = question_only_explanation(ctx);
     why.explain_last_leader(ctx);
     if why.explain_if_no_quorum(ctx) {
         return why;
     }
-    match latest_candidate(ctx.world) {
+    match highest_term_candidate(ctx.world) {
         Some(candidate) => why.explain_campaign(ctx, candidate),
         None => why.explain_election_timers(ctx),
     }
@@ -139,20 +143,20 @@ impl Explanation {
     /// Explains how the previous leader was elected and what ended its leadership.
     fn explain_last_leader(&mut self, ctx: &Context) {
         let is_election = |kind: &MarkerKind| matches!(kind, MarkerKind::Elected(..));
-        let Some(at) = ctx.last_marker_at(&is_election) else {
+        let Some(at) = ctx.last_marker_position(&is_election) else {
             self.add_text(None, key!("why.leader.never"), &[]);
             return;
         };
         let as_election = |kind: &TraceEventKind| {
             as_role_change(kind).filter(|(_, role, _)| *role == Role::Leader)
         };
-        let election_ctx = ctx.ending_at(at);
+        let election_ctx = ctx.with_scan_end(at);
         let elected = election_ctx.last_event(&|kind| as_election(kind).is_some());
         let leader = elected.and_then(|event| as_election(&event.fact));
         self.add_event(ctx, elected);
         if let (Some((leader, ..)), Some(at)) = (leader, ctx.leaderless_since()) {
             let is_end = |kind: &TraceEventKind| ends_leadership(kind, leader);
-            let ended = ctx.ending_at(at).last_event(&is_end);
+            let ended = ctx.with_scan_end(at).last_event(&is_end);
             self.add_event(ctx, ended);
         }
     }
@@ -212,7 +216,7 @@ impl Explanation {
         } else {
             (key!("why.leader.campaign"), Rule::MajorityQuorum, term)
         };
-        self.add_text(start.map(position_of), key, &args);
+        self.add_text(start.map(event_timeline_position), key, &args);
         self.rule = ctx.rule_view(rule);
         for (voter, ballot) in ballots {
             if voter == id || ballot == Some(Ballot::Granted) {
@@ -292,6 +296,6 @@ pub(super) fn find_vote_refusal<'a>(
         }
         _ => None,
     };
-    let event = ctx.recent_event(&|kind| as_refusal(kind).is_some())?;
+    let event = ctx.find_recent_event(&|kind| as_refusal(kind).is_some())?;
     Some((event, as_refusal(&event.fact)?))
 }

@@ -6,7 +6,7 @@
 use super::Reason;
 use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envelope};
 use super::leader::as_role_change;
-use crate::packets::position_of;
+use crate::packets::event_timeline_position;
 use crate::wording::spans::text_span;
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Operation, TICK_US, TraceEvent, TraceEventKind};
@@ -66,7 +66,7 @@ pub(super) fn explain(ctx: &Context, read: &Operation, called: u64) -> Option<Le
         return None;
     }
     let args = [("leader", ctx.name_span(leader)), ("time", text_span(ends))];
-    let at = Some(position_of(event));
+    let at = Some(event_timeline_position(event));
     let mut during_read = vec![new_reason(at, key!("why.lease.relied"), &args)];
     during_read.extend(fast_clock_reasons(ctx, leader, event.time));
     let mut lease_rules = LEASE_RULES.into_iter();
@@ -96,7 +96,7 @@ fn last_election_before(ctx: &Context, step: u64) -> Option<(NodeId, Option<Reas
         _ => None,
     })?;
     let is_election = |kind: &TraceEventKind| as_role_change(kind) == Some(elected);
-    let event = ctx.ending_at(at).last_event(&is_election);
+    let event = ctx.with_scan_end(at).last_event(&is_election);
     Some((elected.0, event.and_then(|event| ctx.event_reason(event))))
 }
 
@@ -160,18 +160,23 @@ fn fast_clock_reasons(ctx: &Context, leader: NodeId, now: SimTime) -> Vec<Reason
 /// Returns the speed of a member's clock at `now`, in millionths of the true speed.
 fn clock_speed_ppm(ctx: &Context, member: NodeId, now: SimTime) -> u64 {
     let mut past = ctx.session.past_actions();
-    let rate = past.find_map(|done| rate_set_by(&done.action, member, done.time, now));
+    let rate = past.find_map(|done| clock_rate_from_action(&done.action, member, done.time, now));
     u64::from(PPM.saturating_add_signed(rate.map_or(0, |rate| rate.0)))
 }
 
 /// Returns the clock rate that `action` sets for member `id`, or `None` if it sets none or isn't in effect at `now`.
 /// `since` is the time at which the action was taken.
-fn rate_set_by(action: &Action, id: NodeId, since: SimTime, now: SimTime) -> Option<ClockRate> {
+fn clock_rate_from_action(
+    action: &Action,
+    id: NodeId,
+    since: SimTime,
+    now: SimTime,
+) -> Option<ClockRate> {
     match action {
         Action::SetClockRate { member, rate } => (*member == id && since <= now).then_some(*rate),
-        Action::At { action, time } => rate_set_by(action, id, *time, now),
+        Action::At { action, time } => clock_rate_from_action(action, id, *time, now),
         Action::During { action, for_us } => {
-            rate_set_by(action, id, since, now).filter(|_| now < since.after(*for_us))
+            clock_rate_from_action(action, id, since, now).filter(|_| now < since.after(*for_us))
         }
         _ => None,
     }

@@ -4,7 +4,7 @@ use super::context::{Context, raft_envelope};
 use super::vote::MessageFate;
 use super::{Explanation, OutcomeTone, Topic};
 use crate::frame::TextSpan;
-use crate::packets::{classify_vote_message, endpoints_of, packet_of, position_of};
+use crate::packets::{classify_vote_message, endpoints_of, event_timeline_position, packet_of};
 use crate::wording::spans::text_span;
 use quorum_cluster::{Address, LossReason, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::Message;
@@ -17,8 +17,8 @@ const MAX_EFFECTS_SHOWN: usize = 6;
 
 pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
     let is_sending = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Sent { flight: id, .. } | TraceEventKind::Duplicated { flight: id, .. } if *id == flight);
-    let fate = MessageFate::from_send(ctx, ctx.recent_event(&is_sending));
-    let sent = fate.sent.map(|sent| &sent.fact);
+    let fate = MessageFate::from_send(ctx, ctx.find_recent_event(&is_sending));
+    let sent = fate.send_event.map(|sent| &sent.fact);
     let message = sent.and_then(|sent| Some((endpoints_of(sent)?, packet_of(sent)?)));
     let Some(((from, to), (_, packet))) = message else {
         return Explanation::new(OutcomeTone::Open, key!("why.message.none"), &[]);
@@ -30,7 +30,7 @@ pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
         ("to", address_span(ctx, to)),
     ];
     let mut why = Explanation::new(OutcomeTone::Open, key!("why.message?"), &args);
-    why.add_event(ctx, fate.sent);
+    why.add_event(ctx, fate.send_event);
     why.add_message_fate(ctx, fate);
     why.chain.iter_mut().for_each(|reason| reason.topic = None);
     if let Some(sent) = why.chain.first_mut() {
@@ -104,7 +104,11 @@ impl Explanation {
         }
         let arrived = packet_of(&arrival.fact).and_then(|(_, packet)| raft_envelope(packet));
         if learned.is_empty() && arrived.is_some() {
-            self.add_text(Some(position_of(arrival)), key!("why.message.nothing"), &[]);
+            self.add_text(
+                Some(event_timeline_position(arrival)),
+                key!("why.message.nothing"),
+                &[],
+            );
         }
     }
 }

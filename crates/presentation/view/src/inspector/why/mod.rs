@@ -140,7 +140,7 @@ impl RuleView {
         Some(RuleView {
             sentence: rules::property_description(property),
             property: rules::translate_property_name(property.name()),
-            section: rules::property_source(property),
+            section: rules::property_citation(property),
             off: None,
         })
     }

@@ -6,10 +6,10 @@ use super::vote::MessageFate;
 use super::{Explanation, OutcomeTone, Reason, Topic, leader, leader_lease};
 use crate::frame::TextSpan;
 use crate::members::leader_node;
-use crate::packets::{carries_operation, packet_of, position_of};
+use crate::packets::{carries_operation, event_timeline_position, packet_of};
 use crate::retries::{find_operation, is_retried};
 use crate::wording::labels::format_call;
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{
@@ -28,7 +28,7 @@ const MAX_SCAN_OPERATIONS: usize = 200;
 
 /// Starts the *Why?* explanation of a client operation: sets the question according to its outcome, but adds no
 /// reasons. `is_stale` is whether the operation is a read that missed an earlier write.
-fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explanation {
+fn question_for_outcome(ctx: &Context, operation: &Operation, is_stale: bool) -> Explanation {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let command = [("command", TextSpan::Code(format_call(&operation.call)))];
     let (key, tone) = match outcome {
@@ -48,9 +48,9 @@ fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explana
 
 /// Returns the *Why?* explanation of a client operation with its question, but no reasons. To avoid searching the
 /// trace, a read counts as stale only if a client had already seen a newer revision.
-pub(super) fn question(ctx: &Context, id: OperationId) -> Explanation {
+pub(super) fn question_only_explanation(ctx: &Context, id: OperationId) -> Explanation {
     match find_operation(ctx.session.operations(), id) {
-        Some(operation) => question_for(ctx, operation, is_known_stale(ctx, operation)),
+        Some(operation) => question_for_outcome(ctx, operation, is_known_stale(ctx, operation)),
         None => Explanation::new(OutcomeTone::Open, key!("why.operation.none"), &[]),
     }
 }
@@ -74,14 +74,14 @@ fn is_known_stale(ctx: &Context, operation: &Operation) -> bool {
 
 pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     let Some(operation) = find_operation(ctx.session.operations(), id) else {
-        return question(ctx, id);
+        return question_only_explanation(ctx, id);
     };
-    let ctx = &ctx.for_request(Some(operation));
+    let ctx = &ctx.until_response_to(Some(operation));
     let events = operation_events(ctx, id);
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
-    let history = write_entry_history(ctx, id);
+    let history = entry_history_for_write(ctx, id);
     let stale = explain_stale_read(ctx, operation, &events);
-    let mut why = question_for(ctx, operation, stale.is_some());
+    let mut why = question_for_outcome(ctx, operation, stale.is_some());
     if let Some(stale) = &stale {
         why.chain.extend(stale.before_read.iter().cloned());
     }
@@ -136,7 +136,7 @@ fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEven
         TraceEventKind::Applied { operation, .. } => *operation == Some(id),
         kind => packet_of(kind).is_some_and(|(_, packet)| carries_operation(packet, id)),
     };
-    ctx.events_since(&called, &about)
+    ctx.events_since_last_match(&called, &about)
 }
 
 /// Finds the last message in `events` whose packet matches `pred`, and returns its delivery status.
@@ -205,7 +205,7 @@ impl Explanation {
             let last = stored_until(committed).max_by_key(|copy| copy.stored);
             self.explain_slow_disk(ctx, history, last);
             self.add_text(committed, key!("why.operation.committed"), &args);
-            let local = history.copy(operation.member);
+            let local = history.copy_on_member(operation.member);
             // A member applies an entry only after it has persisted the entry itself.
             self.explain_slow_disk(ctx, history, local.filter(|copy| copy.stored > committed));
             let applied = local.and_then(|copy| copy.applied);
@@ -223,7 +223,7 @@ impl Explanation {
             return;
         }
         self.add_message_fate(ctx, proposed);
-        let dropped = ctx.recent_event(&|kind| {
+        let dropped = ctx.find_recent_event(&|kind| {
             matches!(kind, TraceEventKind::Learned { event, .. } if matches!(event, Event::Dropped { .. }))
         });
         let since = events.first().map_or(0, |called| called.step);
@@ -254,7 +254,7 @@ impl Explanation {
         if 2 * took > stored.time.since(proposed.time) && took >= SLOW_DISK_US {
             let args = [
                 ("member", ctx.name_span(member)),
-                ("time", text_span(duration(took))),
+                ("time", text_span(format_duration(took))),
             ];
             self.add_text(Some(stored), key!("why.operation.disk"), &args);
         }
@@ -262,9 +262,9 @@ impl Explanation {
 
     /// Adds that the client's endpoint forwarded the write to the leader, if it did.
     fn explain_forwarding(&mut self, ctx: &Context, proposed: MessageFate) {
-        let found = proposed.sent.and_then(|sent| {
+        let found = proposed.send_event.and_then(|sent| {
             let (_, packet) = packet_of(&sent.fact)?;
-            Some((position_of(sent), raft_envelope(packet)?))
+            Some((event_timeline_position(sent), raft_envelope(packet)?))
         });
         if let Some((at, envelope)) = found {
             let args = [
@@ -327,7 +327,7 @@ impl Explanation {
                 if id == member && index >= history.index)
         };
         let recent = ctx.events_rev().take(MAX_SCAN_EVENTS);
-        let committed = recent.filter(commits).last().map(position_of);
+        let committed = recent.filter(commits).last().map(event_timeline_position);
         let args = [
             ("member", ctx.name_span(member)),
             ("index", text_span(history.index)),
@@ -357,7 +357,7 @@ impl Explanation {
         let called = events.find(
             |event| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last.id),
         );
-        let retry = ctx.member_reason(last.member, called.map(position_of), key);
+        let retry = ctx.member_reason(last.member, called.map(event_timeline_position), key);
         self.add(Some(retry.with_topic(Topic::Operation(last.id))));
     }
 
@@ -421,7 +421,7 @@ fn overwriting_member(ctx: &Context, write: &Operation, history: &EntryHistory) 
 
 /// Returns the history of a write's log entry, even if the entry was later discarded. Returns `None` if, at the
 /// playhead, no leader has appended the entry yet.
-fn write_entry_history(ctx: &Context, write: OperationId) -> Option<EntryHistory> {
+fn entry_history_for_write(ctx: &Context, write: OperationId) -> Option<EntryHistory> {
     let (index, term) = ctx.session.summary().entry_for_write(write)?;
     // The run summary also covers writes that are proposed after the playhead.
     let history = build_history(ctx, index, term);
@@ -461,7 +461,7 @@ fn explain_stale_read(
     let newer = args_for(member, revision);
     let newer = new_reason(Some(newer_at), key!("why.operation.newer"), &newer);
     let mut before = vec![newer];
-    let cut = ctx.recent_event(&|kind| {
+    let cut = ctx.find_recent_event(&|kind| {
         matches!(
             as_action(kind),
             Some(Action::Partition { .. } | Action::CutLinks { .. } | Action::Pause { .. })
@@ -474,8 +474,8 @@ fn explain_stale_read(
         matches!(&event.fact, TraceEventKind::Sent { packet, .. }
             if matches!(**packet, Packet::Response { .. }))
     });
-    let answered = answered.map(|event| position_of(event));
-    let scoped = answered.map(|at| ctx.ending_at(at));
+    let answered = answered.map(|event| event_timeline_position(event));
+    let scoped = answered.map(|at| ctx.with_scan_end(at));
     let lease = scoped.and_then(|scoped| leader_lease::explain(&scoped, operation, called));
     if let Some(lease) = &lease {
         before.extend(lease.before_read.iter().cloned());
@@ -514,7 +514,7 @@ fn find_newer_revision(
     before.find_map(|event| match event.fact {
         TraceEventKind::Applied {
             member, revision, ..
-        } if revision > than => Some((position_of(event), member, revision)),
+        } if revision > than => Some((event_timeline_position(event), member, revision)),
         _ => None,
     })
 }

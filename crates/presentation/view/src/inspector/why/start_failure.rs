@@ -8,7 +8,7 @@ use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_words::key;
 
-pub(super) fn question(ctx: &Context, member: NodeId) -> Explanation {
+pub(super) fn question_only_explanation(ctx: &Context, member: NodeId) -> Explanation {
     let args = [("member", ctx.name_span(member))];
     Explanation::new(OutcomeTone::Bad, key!("why.start?"), &args)
 }
@@ -16,8 +16,8 @@ pub(super) fn question(ctx: &Context, member: NodeId) -> Explanation {
 pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
     let args = [("member", ctx.name_span(member))];
     let node = ctx.world.member(member);
-    let mut why = question(ctx, member);
-    let damaged = ctx.recent_event(&|kind| match as_action(kind) {
+    let mut why = question_only_explanation(ctx, member);
+    let damaged = ctx.find_recent_event(&|kind| match as_action(kind) {
         Some(
             Action::DamageDisk { member: id, .. }
             | Action::TearWrite { member: id }
@@ -42,7 +42,7 @@ pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
     };
     why.add_text(None, key, &args);
     let is_failure = |kind: &TraceEventKind| matches!(kind, TraceEventKind::FailedToStart { member: id, .. } if *id == member);
-    if ctx.recent_event(&is_failure).is_none() {
+    if ctx.find_recent_event(&is_failure).is_none() {
         why.tone = OutcomeTone::Good;
     }
     why.rule = ctx.rule_view(Rule::DurableVote);

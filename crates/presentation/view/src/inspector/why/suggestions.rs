@@ -17,7 +17,7 @@ pub struct SuggestedQuestion {
 }
 
 /// The number of most recent client operations that are considered for a suggested question.
-const MAX_OPERATIONS: usize = 4;
+const MAX_OPERATIONS_SCANNED: usize = 4;
 
 /// Returns the *Why?* questions that are relevant at the playhead, most important first.
 pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
@@ -40,18 +40,18 @@ pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
 /// Returns the text of a topic's *Why?* question. The costly answer isn't built until the user selects the question.
 fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
     let why = match topic {
-        Topic::Entry(index, term) => entry::question(ctx, index, term),
+        Topic::Entry(index, term) => entry::question_only_explanation(ctx, index, term),
         Topic::Message(flight) => message::explain(ctx, flight),
         Topic::Vote {
             candidate,
             voter,
             term,
             pre,
-        } => vote::question(ctx, (candidate, voter), term, pre),
-        Topic::Leader => leader::question(ctx),
-        Topic::Operation(id) => operation::question(ctx, id),
-        Topic::Start(member) => start_failure::question(ctx, member),
-        Topic::Violation(step) => violation::question(ctx, step),
+        } => vote::question_only_explanation(ctx, (candidate, voter), term, pre),
+        Topic::Leader => leader::question_only_explanation(ctx),
+        Topic::Operation(id) => operation::question_only_explanation(ctx, id),
+        Topic::Start(member) => start_failure::question_only_explanation(ctx, member),
+        Topic::Violation(step) => violation::question_only_explanation(ctx, step),
     };
     why.question
 }
@@ -67,7 +67,7 @@ pub fn default_topic(session: &Session) -> Topic {
     let committed = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Learned { event, .. } if matches!(event, Event::Committed { .. }));
     let since = session.now().0.saturating_sub(HEADLINE_VISIBLE_US);
     let is_recent = |event: &TraceEvent| event.time.0 >= since;
-    let writes = uncommitted || ctx.recent_event(&committed).is_some_and(is_recent);
+    let writes = uncommitted || ctx.find_recent_event(&committed).is_some_and(is_recent);
     failure
         .or_else(|| entry_topic(&ctx).filter(|_| leader.is_some() && writes))
         .unwrap_or(Topic::Leader)
@@ -78,7 +78,7 @@ fn violation_topic(ctx: &Context) -> Option<Topic> {
     if !ctx.session.checker().is_violated() {
         return None;
     }
-    let found = ctx.last_marker_at(&|kind| *kind == MarkerKind::Violated)?;
+    let found = ctx.last_marker_position(&|kind| *kind == MarkerKind::Violated)?;
     Some(Topic::Violation(found.step))
 }
 
@@ -119,7 +119,11 @@ fn entry_topic(ctx: &Context) -> Option<Topic> {
 
 /// Returns topics for the latest operations that are pending, failed, or reads (which may be stale).
 fn operation_topics(session: &Session) -> Vec<Topic> {
-    let latest = session.operations().iter().rev().take(MAX_OPERATIONS);
+    let latest = session
+        .operations()
+        .iter()
+        .rev()
+        .take(MAX_OPERATIONS_SCANNED);
     latest
         .filter(|operation| {
             !matches!(operation.returned, Some((_, Outcome::Answered(_))))

@@ -4,7 +4,7 @@ use super::context::{Context, as_action, new_reason};
 use super::leader_lease::{self, LeaseReadReasons};
 use super::{Explanation, OutcomeTone, Reason, RuleView};
 use crate::inspector::checks::{EvidenceView, evidence_views};
-use crate::inspector::operations::observed_at;
+use crate::inspector::operations::evidence_position;
 use crate::retries::find_operation;
 use crate::rules;
 use crate::wording::spans::text_span;
@@ -16,7 +16,7 @@ use quorum_words::key;
 fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
     let of_step = |marker: &&Marker| marker.at.step == step && marker.what == MarkerKind::Violated;
     let marker = ctx.session.summary().markers().iter().find(of_step)?;
-    let events = ctx.ending_at(marker.at).events_in_step(step);
+    let events = ctx.with_scan_end(marker.at).events_in_step(step);
     let violations = events.filter_map(|event| match &event.fact {
         TraceEventKind::Violated(violation) => Some((**violation).clone()),
         _ => None,
@@ -32,7 +32,7 @@ fn explain_lease_read(ctx: &Context, evidence: &[EvidenceView]) -> Option<LeaseR
     leader_lease::explain(ctx, read, ctx.last_event(&is_call)?.step)
 }
 
-pub(super) fn question(ctx: &Context, step: u64) -> Explanation {
+pub(super) fn question_only_explanation(ctx: &Context, step: u64) -> Explanation {
     match violation_at_step(ctx, step) {
         None => Explanation::new(OutcomeTone::Good, key!("why.violation.none"), &[]),
         Some(violation) => {
@@ -44,12 +44,15 @@ pub(super) fn question(ctx: &Context, step: u64) -> Explanation {
 }
 
 pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
-    let mut why = question(ctx, step);
+    let mut why = question_only_explanation(ctx, step);
     let Some(violation) = violation_at_step(ctx, step) else {
         return why;
     };
     let evidence = evidence_views(ctx.session, &violation);
-    let lease = explain_lease_read(&ctx.ending_at(observed_at(&violation.later)), &evidence);
+    let lease = explain_lease_read(
+        &ctx.with_scan_end(evidence_position(&violation.later)),
+        &evidence,
+    );
     let (before, relied) = lease
         .map(|lease| (lease.before_read, lease.during_read))
         .unwrap_or_default();
@@ -68,12 +71,13 @@ pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
         ];
         why.add_text(None, key!("why.violation.rule-off"), &args);
     }
-    let wiped = ctx.recent_event(&|kind| matches!(as_action(kind), Some(Action::WipeDisk { .. })));
+    let wiped =
+        ctx.find_recent_event(&|kind| matches!(as_action(kind), Some(Action::WipeDisk { .. })));
     why.add_event(ctx, wiped);
     if wiped.is_some() {
         why.add_text(None, key!("why.violation.wiped"), &[]);
     }
-    let replaced = ctx.recent_event(&|kind| match as_action(kind) {
+    let replaced = ctx.find_recent_event(&|kind| match as_action(kind) {
         Some(Action::Data { .. }) => true,
         Some(Action::Launch { launch, .. }) => launch.force_new_cluster,
         _ => false,

@@ -4,7 +4,7 @@ use super::context::{Context, new_reason, raft_envelope};
 use super::leader::find_vote_refusal;
 use super::{Explanation, OutcomeTone, Topic};
 use crate::frame::TextSpan;
-use crate::packets::{CastVote, classify_vote_message, packet_of, position_of};
+use crate::packets::{CastVote, classify_vote_message, event_timeline_position, packet_of};
 use crate::wording::describe::format_us;
 use crate::wording::spans::text_span;
 use quorum_cluster::{Member, Packet, TraceEvent, TraceEventKind};
@@ -14,7 +14,7 @@ use quorum_words::key;
 
 /// Returns the *Why?* explanation of a rejected or missing vote in an ongoing election, with its question but no
 /// reasons.
-pub(super) fn question(
+pub(super) fn question_only_explanation(
     ctx: &Context,
     (candidate, voter): (NodeId, NodeId),
     term: Term,
@@ -29,11 +29,11 @@ pub(super) fn question(
         (Some(Ballot::Refused), true) => key!("why.vote.pre-refused?"),
         _ => key!("why.vote.missing?"),
     };
-    let args = vote_args(ctx, (candidate, voter), term);
+    let args = vote_placeholder_args(ctx, (candidate, voter), term);
     Explanation::new(OutcomeTone::Open, key, &args)
 }
 
-fn vote_args(
+fn vote_placeholder_args(
     ctx: &Context,
     (candidate, voter): (NodeId, NodeId),
     term: Term,
@@ -51,9 +51,9 @@ pub(super) fn explain(
     term: Term,
     pre: bool,
 ) -> Explanation {
-    let args = vote_args(ctx, (candidate, voter), term);
+    let args = vote_placeholder_args(ctx, (candidate, voter), term);
     let refused = find_vote_refusal(ctx, (candidate, voter), term, pre);
-    let granted = ctx.recent_event(&|kind| {
+    let granted = ctx.find_recent_event(&|kind| {
         matches!(kind, TraceEventKind::Learned {
             member,
             event: Event::VoteGranted { candidate: to, term: for_term, pre: only_pre },
@@ -68,7 +68,7 @@ pub(super) fn explain(
     };
     let mut why = Explanation::new(OutcomeTone::Open, key, &args);
     let request = vote_message_fate(ctx, candidate, voter, term, (true, pre));
-    why.add_event(ctx, request.sent);
+    why.add_event(ctx, request.send_event);
     why.explain_candidate_log(ctx, request);
     if let Some((event, reason)) = refused {
         why.tone = OutcomeTone::Bad;
@@ -85,7 +85,7 @@ pub(super) fn explain(
     why.rule = rule(Rule::UpToDateLog);
     let response = vote_message_fate(ctx, voter, candidate, term, (false, pre));
     why.add_message_fate(ctx, response);
-    if response.sent.is_none() && !pre {
+    if response.send_event.is_none() && !pre {
         // A voter responds only after its vote is durable.
         why.rule = ctx.rule_view(Rule::DurableVote);
         let storing = new_reason(None, key!("why.vote.not-durable"), &args);
@@ -97,7 +97,7 @@ pub(super) fn explain(
 /// The delivery status of a network message, given by two trace events: its sending, and what last happened to it.
 #[derive(Clone, Copy)]
 pub(super) struct MessageFate<'a> {
-    pub sent: Option<&'a TraceEvent>,
+    pub send_event: Option<&'a TraceEvent>,
     /// The trace event in which the message was delivered, lost or last held up. `None` while it is in flight.
     pub last_event: Option<&'a TraceEvent>,
 }
@@ -114,7 +114,7 @@ impl<'a> MessageFate<'a> {
             )
         };
         MessageFate {
-            sent,
+            send_event: sent,
             last_event: end.filter(is_end),
         }
     }
@@ -136,15 +136,16 @@ fn vote_message_fate<'a>(
                 && classify_vote_message(&e.message) == Some(vote)
         })
     };
-    let sent = ctx
-        .recent_event(&|kind| matches!(kind, TraceEventKind::Sent { packet, .. } if about(packet)));
+    let sent = ctx.find_recent_event(
+        &|kind| matches!(kind, TraceEventKind::Sent { packet, .. } if about(packet)),
+    );
     MessageFate::from_send(ctx, sent)
 }
 
 impl Explanation {
     /// Adds the last index and term of the candidate's log, as given in its vote request.
     fn explain_candidate_log(&mut self, ctx: &Context, fate: MessageFate) {
-        let request = fate.sent.and_then(|sent| packet_of(&sent.fact));
+        let request = fate.send_event.and_then(|sent| packet_of(&sent.fact));
         let Some(request) = request.and_then(|(_, packet)| raft_envelope(packet)) else {
             return;
         };
@@ -192,7 +193,11 @@ impl Explanation {
                     &|event| matches!(event, Event::RoleChanged { term, .. } if *term == current),
                 );
                 let args = [member(voter), ("term", text_span(current))];
-                self.add_text(event.map(position_of), key!("why.vote.newer-term"), &args);
+                self.add_text(
+                    event.map(event_timeline_position),
+                    key!("why.vote.newer-term"),
+                    &args,
+                );
                 Rule::StepDown
             }
             VoteRefusal::AlreadyVoted { vote } => {
@@ -204,7 +209,11 @@ impl Explanation {
                             ("member", ctx.name_span(voter)),
                             ("term", text_span(cast.term)),
                         ];
-                        self.add_text(event.map(position_of), key!("said.votes-itself"), &args)
+                        self.add_text(
+                            event.map(event_timeline_position),
+                            key!("said.votes-itself"),
+                            &args,
+                        )
                     }
                     _ => self.add_event(ctx, event),
                 };
@@ -233,7 +242,11 @@ impl Explanation {
                     ("index", text_span(last_index)),
                     ("term", text_span(last_term)),
                 ];
-                self.add_text(event.map(position_of), key!("why.vote.longer-log"), &args);
+                self.add_text(
+                    event.map(event_timeline_position),
+                    key!("why.vote.longer-log"),
+                    &args,
+                );
                 Rule::UpToDateLog
             }
             VoteRefusal::LeaderIsAlive { leader } => {
@@ -244,7 +257,11 @@ impl Explanation {
                     _ => false,
                 });
                 let args = [member(voter), ("leader", ctx.name_span(leader))];
-                self.add_text(event.map(position_of), key!("why.vote.hears-leader"), &args);
+                self.add_text(
+                    event.map(event_timeline_position),
+                    key!("why.vote.hears-leader"),
+                    &args,
+                );
                 self.add(ctx.unreachable_reason(leader, candidate));
                 Rule::LeaderStickiness
             }
@@ -267,14 +284,14 @@ impl Explanation {
         term: Term,
         request: MessageFate,
     ) -> Explanation {
-        if request.sent.is_none() {
-            let args = vote_args(ctx, (candidate, voter), term);
+        if request.send_event.is_none() {
+            let args = vote_placeholder_args(ctx, (candidate, voter), term);
             self.add_text(None, key!("why.vote.not-asked"), &args);
         }
         self.add_message_fate(ctx, request);
         let is_arrival = |end: &&TraceEvent| matches!(end.fact, TraceEventKind::Delivered { .. });
         if let Some(arrival) = request.last_event.filter(is_arrival) {
-            let ignored = ctx.recent_event(&|kind| {
+            let ignored = ctx.find_recent_event(&|kind| {
                 matches!(kind, TraceEventKind::Learned { member, event: Event::StaleMessage { from, term: old } }
                     if (*member, *from, *old) == (voter, candidate, term))
             });
@@ -290,7 +307,7 @@ impl Explanation {
 
     /// Adds a message's delivery status: delivered, lost, waiting or still in flight.
     pub(super) fn add_message_fate(&mut self, ctx: &Context, fate: MessageFate) {
-        let Some(sent) = fate.sent else {
+        let Some(sent) = fate.send_event else {
             return;
         };
         if let Some(end) = fate.last_event {

@@ -6,12 +6,12 @@ mod scenarios;
 use super::*;
 use crate::auto_speed::{SpeedLevel, SpeedState};
 use crate::member_names::Names;
-use crate::replication::Replication;
+use crate::replication::ReplicationView;
 use quorum_cluster::ClientId;
 use quorum_raft::NodeId;
 
-const A: ClientId = CLIENTS[0];
-const B: ClientId = CLIENTS[1];
+const A: ClientId = CLIENT_IDS[0];
+const B: ClientId = CLIENT_IDS[1];
 
 /// A headless playground: a simulation run with its two clients.
 struct Fixture {
@@ -39,8 +39,8 @@ impl Fixture {
         writes.find(|write| write.value == value).unwrap()
     }
 
-    fn replication(&self) -> Replication {
-        Replication::new(&self.session, KEY, &mut Default::default())
+    fn replication(&self) -> ReplicationView {
+        ReplicationView::new(&self.session, KEY, &mut Default::default())
     }
 
     fn status(&mut self) -> PlaygroundStatus {

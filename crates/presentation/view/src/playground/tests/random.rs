@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::members::{last_index, log_entry, running_nodes};
-use crate::replication::{Meter, MeterState, MeterSubject};
+use crate::replication::{MeterState, MeterSubject, QuorumMeter};
 use quorum_cluster::{Member, OperationId};
 use quorum_raft::{Index, Node, Role};
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,12 +64,17 @@ impl Oracle {
         let world = fixture.session.world();
         let total = world.members().count();
 
-        let shows_commit = |meter: &Meter| meter.state == MeterState::Committed;
-        assert!(!has_committed || replication.meters.iter().any(shows_commit));
-        for meter in &replication.meters {
+        let shows_commit = |meter: &QuorumMeter| meter.state == MeterState::Committed;
+        assert!(!has_committed || replication.quorum_meters.iter().any(shows_commit));
+        for meter in &replication.quorum_meters {
             self.seen_states.insert(format!("meter {:?}", meter.state));
-            let node = world.member(meter.member).unwrap().server().unwrap().node();
-            let counted = &meter.tallies[0].counted;
+            let node = world
+                .member(meter.leader_or_candidate)
+                .unwrap()
+                .server()
+                .unwrap()
+                .node();
+            let counted = &meter.tallies[0].counted_voters;
             let has_quorum = 2 * counted.len() > total;
             match meter.subject {
                 MeterSubject::Write {
@@ -94,7 +99,7 @@ impl Oracle {
             }
         }
 
-        for side in &replication.sides {
+        for side in &replication.partition_sides {
             for from in &side.members {
                 let running = running_nodes(world).map(Node::id);
                 let reached = running.filter(|to| to == from || world.connected(*from, *to));
@@ -154,12 +159,12 @@ impl Oracle {
 
 fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     let member = NodeId(1 + random.below(size));
-    let client = CLIENTS[random.below(2) as usize];
+    let client = CLIENT_IDS[random.below(2) as usize];
     let world = fixture.session.world();
     let action = match random.below(14) {
         0..=5 => return drop(fixture.write(client)),
         6 => {
-            fixture.clients.connect(client, member);
+            fixture.clients.set_endpoint(client, member);
             return fixture.clients.fail_over(world);
         }
         7 | 8 => match crash_button(&fixture.session) {
@@ -212,7 +217,7 @@ fn run_seed(seed: u64) -> BTreeSet<String> {
         fixture.restart(member.0);
         oracle.check(&mut fixture);
     }
-    while is_busy(fixture.session.world()) {
+    while is_unsettled_or_pending(fixture.session.world()) {
         oracle.advance(&mut fixture, 200_000);
     }
     oracle.advance(&mut fixture, 300_000);

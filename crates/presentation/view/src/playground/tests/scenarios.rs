@@ -1,7 +1,7 @@
 //! Playground scenario tests: writes, crashes, partitions, playback speed and the rewind track.
 
 use super::*;
-use crate::auto_speed::next_change_time;
+use crate::auto_speed::next_speed_change_time;
 use crate::replication::{self, MeterState, MeterSubject};
 use quorum_cluster::{Links, Workload};
 use quorum_raft::Index;
@@ -13,7 +13,7 @@ fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
         let replication = fixture.replication();
         let values = replication.values.iter().map(|it| it.applied.as_deref());
         assert_eq!(values.collect::<Vec<_>>(), vec![Some("joe"); size]);
-        assert_eq!(replication.meters, []);
+        assert_eq!(replication.quorum_meters, []);
         assert_eq!(speed(&fixture), SpeedLevel::Idle);
         let button = crash_button(&fixture.session);
         assert!(matches!(button, CrashButton::Crash(_)));
@@ -34,12 +34,13 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
     let (mut captions, mut order, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     for _ in 0..60 {
         fixture.session.step();
-        if let [meter] = &fixture.replication().meters[..] {
-            assert!(meter.tallies[0].counted.starts_with(&order));
-            order = meter.tallies[0].counted.clone();
+        if let [meter] = &fixture.replication().quorum_meters[..] {
+            assert!(meter.tallies[0].counted_voters.starts_with(&order));
+            order = meter.tallies[0].counted_voters.clone();
             captions.push(meter.caption(true));
         }
-        let frame = replication::MessageLabels::new(KEY, false).frame(&fixture.session);
+        let frame =
+            replication::ValueLabeller::new(KEY, false).build_labelled_frame(&fixture.session);
         for label in frame.flights.into_iter().map(|flight| flight.label) {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
@@ -54,7 +55,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
     assert!(!order[1..].is_sorted(), "arrival differs from id order");
     assert_eq!(labels, ["ann", "✓", "OK"]);
     fixture.session.advance(200_000);
-    assert_eq!(fixture.replication().meters, []);
+    assert_eq!(fixture.replication().quorum_meters, []);
 }
 
 #[test]
@@ -103,11 +104,14 @@ fn invalid_write_returns_an_error_and_sends_nothing() {
     fixture.partition();
     let via = fixture.clients.endpoint(A);
     let side = fixture.replication().side_index(via).unwrap();
-    for member in fixture.replication().sides[side].members.clone() {
+    for member in fixture.replication().partition_sides[side].members.clone() {
         fixture.crash(member.0);
     }
     assert!(fixture.write(A).unwrap_err().contains("on client A's side"));
-    for member in fixture.replication().sides[1 - side].members.clone() {
+    for member in fixture.replication().partition_sides[1 - side]
+        .members
+        .clone()
+    {
         fixture.crash(member.0);
     }
     assert!(fixture.write(B).unwrap_err().contains("Restart a member"));
@@ -142,18 +146,25 @@ fn partition_button_isolates_any_leader_with_one_client_on_each_side() {
                     fixture.session.advance(200_000);
                 }
                 if together {
-                    fixture.clients.connect(A, fixture.clients.endpoint(B));
+                    fixture.clients.set_endpoint(A, fixture.clients.endpoint(B));
                 }
                 let leader = fixture.session.world().leader().map(|it| it.id());
                 fixture.partition();
                 let replication = fixture.replication();
                 let side = |member| replication.side_index(member).unwrap();
-                let [a, b] = CLIENTS.map(|client| side(fixture.clients.endpoint(client)));
+                let [a, b] = CLIENT_IDS.map(|client| side(fixture.clients.endpoint(client)));
                 assert_ne!(a, b);
                 if let Some(leader) = leader {
-                    assert_eq!(replication.sides[side(leader)].members.len(), size / 2);
+                    assert_eq!(
+                        replication.partition_sides[side(leader)].members.len(),
+                        size / 2
+                    );
                 }
-                let with_quorum = replication.sides.iter().filter(|it| it.has_quorum).count();
+                let with_quorum = replication
+                    .partition_sides
+                    .iter()
+                    .filter(|it| it.has_quorum)
+                    .count();
                 assert_eq!(with_quorum, size % 2);
             }
         }
@@ -165,7 +176,7 @@ fn partition_button_isolates_any_leader_with_one_client_on_each_side() {
 #[test]
 fn sides_are_labelled_by_their_running_members() {
     let titles = |fixture: &Fixture| -> Vec<String> {
-        let sides = fixture.replication().sides.into_iter();
+        let sides = fixture.replication().partition_sides.into_iter();
         sides
             .map(|side| format!("{}, {}", side.title(), side.can_commit_text()))
             .collect()
@@ -196,11 +207,17 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     fixture.partition();
     fixture.write(A).unwrap();
     fixture.write(B).unwrap();
-    fixture.step_until_state("ann", WriteState::Lost(LossCause::OldLeader(NodeId(3))));
+    fixture.step_until_state(
+        "ann",
+        WriteState::Lost(LossCause::PartitionedLeader(NodeId(3))),
+    );
     fixture.assert_status_starts_with("infra5 forwarded ann to the old leader");
-    fixture.step_until(|it| it.find_write("bob").replicas == 2);
+    fixture.step_until(|it| it.find_write("bob").replica_count == 2);
     assert_eq!(fixture.find_write("bob").state_text(), "No majority");
-    assert_eq!(fixture.replication().meters[0].state, MeterState::NoQuorum);
+    assert_eq!(
+        fixture.replication().quorum_meters[0].state,
+        MeterState::NoQuorum
+    );
 
     fixture.step_until(|it| it.session.world().is_write_available());
     assert_eq!(fixture.status().retry_client, Some(A));
@@ -222,11 +239,19 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     fixture.act(Action::Heal);
     fixture.step_until_state("bob", WriteState::Discarded);
     let overwritten = fixture.replication().overwritten;
-    let member = fixture.replication().value(overwritten[0].member).cloned();
+    let member = fixture
+        .replication()
+        .member_value(overwritten[0].member)
+        .cloned();
     assert!(member.unwrap().unapplied.unwrap().is_discarded);
     assert_eq!(overwritten[0].index, Index(3));
     assert_eq!(overwritten[0].value.as_deref(), Some("bob"));
-    let rows = replication::value_rows(&fixture.session, KEY, (Index(1), Index(3)), &overwritten);
+    let rows = replication::log_rows_with_values(
+        &fixture.session,
+        KEY,
+        (Index(1), Index(3)),
+        &overwritten,
+    );
     let labels = |member: NodeId| -> Vec<&str> {
         let cells = rows[member.0 as usize - 1].cells.iter();
         cells.map(|cell| &cell.label[..]).collect()
@@ -247,8 +272,11 @@ fn replaced_leader_is_stale_and_each_side_has_a_meter() {
     fixture.act(Action::TimeOutNow { member: NodeId(5) });
     fixture.step_until(|it| it.session.world().is_write_available());
     let replication = fixture.replication();
-    assert!(replication.value(NodeId(3)).unwrap().is_stale_leader);
-    let captions = replication.meters.iter().map(|meter| meter.caption(true));
+    assert!(replication.member_value(NodeId(3)).unwrap().is_stale_leader);
+    let captions = replication
+        .quorum_meters
+        .iter()
+        .map(|meter| meter.caption(true));
     assert_eq!(
         captions.collect::<Vec<_>>(),
         ["3 of 5 · Elected", "2 of 5 · needs 3"]
@@ -283,7 +311,7 @@ fn election_counts_pre_votes_and_then_votes() {
     let mut subjects = Vec::new();
     while !fixture.session.world().is_write_available() {
         fixture.session.step();
-        let meters = fixture.replication().meters;
+        let meters = fixture.replication().quorum_meters;
         subjects.extend(meters.into_iter().map(|meter| meter.subject));
     }
     subjects.dedup();
@@ -300,7 +328,7 @@ fn playback_is_slow_for_messages_and_real_time_for_timeouts() {
         let state = SpeedState::from_session(&fixture.session);
         let now = fixture.session.now();
         assert_eq!(state.speed(), SpeedLevel::SlowMotion);
-        let predicted = next_change_time(&fixture.session, 100_000).unwrap();
+        let predicted = next_speed_change_time(&fixture.session, 100_000).unwrap();
         fixture.session.step();
         if state.has_election_or_commit(fixture.session.world()) {
             holds += 1;
@@ -351,5 +379,7 @@ fn rewind_track_shows_terms_and_the_outage_between_them() {
     let bands = RewindTrack::new(&fixture.session).segments;
     let terms = bands.iter().map(|band| band.term.map(|term| term.0));
     assert_eq!(terms.collect::<Vec<_>>(), [Some(1), Some(2), None]);
-    assert!((bands[2].start + bands[2].length - bands[1].start).abs() < 1e-9);
+    assert!(
+        (bands[2].start_percent + bands[2].length_percent - bands[1].start_percent).abs() < 1e-9
+    );
 }

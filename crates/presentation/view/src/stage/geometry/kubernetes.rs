@@ -6,14 +6,14 @@ use super::{Point, Rect};
 /// The width and height of a Pod's symbol before scaling, in pixels.
 pub const POD_SIZE: (f64, f64) = (68.0, 62.0);
 /// The width and height of the controls in each upper corner of the stage (cluster diagram), in pixels.
-const CONTROLS_SIZE: (f64, f64) = (230.0, 40.0);
+const CORNER_CONTROLS_SIZE: (f64, f64) = (230.0, 40.0);
 /// The `(min, max)` width per worker node, in pixels. If less than `min` is available between the controls in the
 /// diagram's upper corners, the worker nodes move below those controls.
-const WORKER_PITCH: (f64, f64) = (200.0, 300.0);
+const WORKER_WIDTH_RANGE: (f64, f64) = (200.0, 300.0);
 /// The number of Pods that fit on a worker node without shrinking.
-const FULL_SIZE_PODS: f64 = 3.0;
+const MAX_FULL_SIZE_PODS: f64 = 3.0;
 /// The distance between the left edges of adjacent Pods, as a multiple of a Pod's width.
-const POD_PITCH: f64 = 1.12;
+const POD_SPACING_FACTOR: f64 = 1.12;
 
 /// The pixel layout of the Kubernetes demo: its worker nodes, API server, kubectl and controllers.
 #[derive(Clone, PartialEq, Debug)]
@@ -40,16 +40,16 @@ impl KubernetesLayout {
     /// avoid the controls in the stage's upper corners.
     pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> KubernetesLayout {
         let [full, between] =
-            [width, width - 2.0 * CONTROLS_SIZE.0].map(|w| w / workers.max(1) as f64);
+            [width, width - 2.0 * CORNER_CONTROLS_SIZE.0].map(|w| w / workers.max(1) as f64);
         let (controls, pitch) = match in_lesson {
             true => (0.0, full),
-            false if between >= WORKER_PITCH.0 => (0.0, between),
-            false => (CONTROLS_SIZE.1, full),
+            false if between >= WORKER_WIDTH_RANGE.0 => (0.0, between),
+            false => (CORNER_CONTROLS_SIZE.1, full),
         };
-        let (space, pitch) = (height - controls, pitch.min(WORKER_PITCH.1));
+        let (space, pitch) = (height - controls, pitch.min(WORKER_WIDTH_RANGE.1));
         let slab = pitch * 0.92;
         let pod = { space * 0.21 - 26.0 }.clamp(24.0, 74.0);
-        let pod = pod.min(slab / (FULL_SIZE_PODS * POD_PITCH));
+        let pod = pod.min(slab / (MAX_FULL_SIZE_PODS * POD_SPACING_FACTOR));
         let font = { 10.5 + pod / 16.0 }.clamp(12.0, 15.0);
         let (border, thickness) = (font * 2.0 - 2.0, (pod / 9.0).max(4.0));
         let ground = -border - font * 1.6 - pod * 0.16 - thickness;
@@ -81,12 +81,14 @@ impl KubernetesLayout {
     }
 
     /// Returns the bottom left corners of `count` Pods on a worker node's platform, and the width of each Pod.
-    pub fn pods(&self, slab: &Rect, count: usize) -> (Vec<Point>, f64) {
+    pub fn pod_positions(&self, slab: &Rect, count: usize) -> (Vec<Point>, f64) {
         let (space, count) = (slab.right - slab.left, count as u32);
-        let width = self.pod_width.min(space / (f64::from(count) * POD_PITCH));
-        let total = width * (f64::from(count) * POD_PITCH - (POD_PITCH - 1.0));
+        let width = self
+            .pod_width
+            .min(space / (f64::from(count) * POD_SPACING_FACTOR));
+        let total = width * (f64::from(count) * POD_SPACING_FACTOR - (POD_SPACING_FACTOR - 1.0));
         let left = slab.left + (space - total) / 2.0;
-        let at = |i: u32| Point::new(left + width * POD_PITCH * f64::from(i), slab.top);
+        let at = |i: u32| Point::new(left + width * POD_SPACING_FACTOR * f64::from(i), slab.top);
         ((0..count).map(at).collect(), width)
     }
 
@@ -128,7 +130,7 @@ mod tests {
                 assert!(layout.worker_area(slab).top >= -layout.height);
                 right = slab.right;
                 for count in 1..=12 {
-                    let (pods, width) = layout.pods(slab, count);
+                    let (pods, width) = layout.pod_positions(slab, count);
                     assert!(pods[0].x >= slab.left && pods[count - 1].x + width <= slab.right);
                     assert!(pods.windows(2).all(|pair| pair[0].x + width < pair[1].x));
                 }

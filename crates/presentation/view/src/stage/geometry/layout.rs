@@ -37,17 +37,17 @@ const LABEL_HEIGHT: f64 = 32.0;
 /// The height of a member's label in a lesson, which uses a larger font and outlines the names.
 const LESSON_LABEL_HEIGHT: f64 = 42.0;
 /// The space reserved around a member for the outline that highlights it when a lesson's text mentions it.
-const OUTLINE_PX: f64 = 10.0;
+const HIGHLIGHT_MARGIN_PX: f64 = 10.0;
 /// The width of a member's name including its highlight outline, in pixels.
 const NAME_WIDTH: f64 = 66.0;
 /// The width and height of a label that has only the member's name, in pixels.
-const NAME_SIZE: (f64, f64) = (46.0, 17.0);
+const NAME_ONLY_LABEL_SIZE: (f64, f64) = (46.0, 17.0);
 /// The width of a label to the left or right of a member, in pixels.
 const SIDE_LABEL_WIDTH: f64 = 96.0;
 /// The radius of a member's circle when no larger one fits, in pixels.
-const MIN_RADIUS: f64 = 8.0;
+const MIN_MEMBER_RADIUS: f64 = 8.0;
 /// The size of the controls in each upper corner of the stage. Members and client cards avoid them.
-const CONTROLS_SIZE: (f64, f64) = (240.0, 50.0);
+const CORNER_CONTROLS_SIZE: (f64, f64) = (240.0, 50.0);
 
 /// The positions of all members on a stage (cluster diagram) of a given size, in CSS pixels.
 #[derive(Clone, PartialEq, Debug)]
@@ -71,7 +71,7 @@ impl StageLayout {
     /// Places `ids` clockwise on the largest ring that fits, starting at the top (or at the left for two members). To
     /// avoid overlaps, labels move aside, circles shrink, and finally labels are hidden.
     pub fn new(ids: &[NodeId], width: f64, height: f64) -> StageLayout {
-        StageLayout::best_fit((CONTROLS_SIZE.0, 0.0), ids, (width, height))
+        StageLayout::best_fit((CORNER_CONTROLS_SIZE.0, 0.0), ids, (width, height))
     }
 
     /// Like [`StageLayout::new`], but for a lesson, which has no controls in the corners of the stage.
@@ -107,7 +107,13 @@ impl StageLayout {
     ) -> StageLayout {
         let arrange = |(radius, labels): (f64, LabelMode)| {
             let arranged = |below| {
-                StageLayout::arrange((controls, min_margin, below), ids, size, radius, labels)
+                StageLayout::with_member_radius(
+                    (controls, min_margin, below),
+                    ids,
+                    size,
+                    radius,
+                    labels,
+                )
             };
             let layout = arranged(false);
             if layout.overlaps_controls() {
@@ -122,7 +128,7 @@ impl StageLayout {
         let bare = [18.0, 16.0, 14.0, 12.0, 10.0].map(|radius| (radius, LabelMode::None));
         let mut all = named.chain(bare).map(arrange);
         let legible = all.find(StageLayout::fits_cleanly);
-        legible.unwrap_or_else(|| arrange((MIN_RADIUS, LabelMode::None)))
+        legible.unwrap_or_else(|| arrange((MIN_MEMBER_RADIUS, LabelMode::None)))
     }
 
     pub fn member(&self, id: NodeId) -> Option<&MemberPlace> {
@@ -149,11 +155,11 @@ impl StageLayout {
 
     /// Returns the radius of a member including its election timer. Messages start and end at this distance.
     pub fn outer_radius(&self) -> f64 {
-        self.timer_radius() + self.scale() * 4.0
+        self.timer_radius() + self.decoration_scale() * 4.0
     }
 
     /// Returns the scale factor for a member's decorations, from 0.4 for small members to 1.
-    pub fn scale(&self) -> f64 {
+    pub fn decoration_scale(&self) -> f64 {
         (self.radius / 24.0).clamp(0.4, 1.0)
     }
 
@@ -162,13 +168,13 @@ impl StageLayout {
         let (reach, middle) = (self.timer_radius(), self.width / 2.0);
         self.members.iter().any(|member| {
             let aside = (member.at.x - middle).abs() + reach;
-            aside > middle - self.controls && member.at.y - reach < CONTROLS_SIZE.1
+            aside > middle - self.controls && member.at.y - reach < CORNER_CONTROLS_SIZE.1
         })
     }
 
     /// Lays out the members with a fixed radius and label mode. If `below_controls` is set, all members are placed
     /// lower than the controls in the diagram's upper corners.
-    fn arrange(
+    fn with_member_radius(
         (controls, min_margin, below_controls): (f64, f64, bool),
         ids: &[NodeId],
         (width, height): (f64, f64),
@@ -181,10 +187,10 @@ impl StageLayout {
         let beside = places.contains(&LabelPlace::Right);
         let below = places.contains(&LabelPlace::Below);
         let named = places.contains(&LabelPlace::Name);
-        let (label_height, outline) = match controls < CONTROLS_SIZE.0 {
+        let (label_height, outline) = match controls < CORNER_CONTROLS_SIZE.0 {
             // On a low stage, such as next to a table on a phone, member size matters more than the outline.
             true if height < 240.0 => (LESSON_LABEL_HEIGHT, 0.0),
-            true => (LESSON_LABEL_HEIGHT, OUTLINE_PX),
+            true => (LESSON_LABEL_HEIGHT, HIGHLIGHT_MARGIN_PX),
             false => (LABEL_HEIGHT, 0.0),
         };
         let side = match (beside, below) {
@@ -193,19 +199,18 @@ impl StageLayout {
             (false, false) => radius + 12.0 + outline,
         } + 4.0
             + (width * 0.16 - 60.0).clamp(0.0, 110.0);
-        let lowest_is_below = angles
-            .iter()
-            .zip(&places)
-            .any(|(angle, place)| *place == LabelPlace::Below && Point::at_angle(*angle).y > 0.2);
+        let lowest_is_below = angles.iter().zip(&places).any(|(angle, place)| {
+            *place == LabelPlace::Below && Point::on_unit_circle(*angle).y > 0.2
+        });
         let free = if below_controls {
-            CONTROLS_SIZE.1 + 14.0
+            CORNER_CONTROLS_SIZE.1 + 14.0
         } else {
             20.0
         };
         let above = radius + outline + free;
         let under = match (lowest_is_below, named) {
             (true, _) => radius + 16.0 + label_height,
-            (false, true) => radius + 16.0 + NAME_SIZE.1,
+            (false, true) => radius + 16.0 + NAME_ONLY_LABEL_SIZE.1,
             (false, false) => radius + 18.0,
         };
         let mut layout = StageLayout {
@@ -237,7 +242,7 @@ impl StageLayout {
     fn fit_to_margins(&mut self, angles: &[f64], side: f64, above: f64, under: f64) {
         let (mut top, mut bottom, mut extent) = (0.0f64, 0.0f64, 0.0f64);
         for angle in angles {
-            let at = Point::at_angle(*angle);
+            let at = Point::on_unit_circle(*angle);
             top = top.min(at.y);
             bottom = bottom.max(at.y);
             extent = extent.max(at.x.abs());
@@ -286,7 +291,7 @@ impl StageLayout {
 
     /// Returns the angle halfway between member `index` and the previous one. An `index` past the last member wraps
     /// around and adds a full turn.
-    pub fn angle_before(&self, index: usize) -> f64 {
+    pub fn gap_angle_before_member(&self, index: usize) -> f64 {
         let count = self.members.len();
         let angle = |i: usize| self.members[i % count].angle + TAU * (i / count) as f64;
         (angle(index + count - 1) + angle(index + count)) / 2.0 - TAU
@@ -294,14 +299,18 @@ impl StageLayout {
 
     /// Returns the point at `angle` on the ring, with its distance from the centre multiplied by `scale`.
     pub fn on_ring(&self, angle: f64, scale: f64) -> Point {
-        let at = Point::at_angle(angle);
+        let at = Point::on_unit_circle(angle);
         let (x, y) = self.axes;
         self.centre.moved(x * scale * at.x, y * scale * at.y)
     }
 
     /// Returns whether all members and their labels lie within the stage without overlapping each other.
     pub(super) fn fits_cleanly(&self) -> bool {
-        let areas: Vec<Vec<Rect>> = self.members.iter().map(|m| self.covered_areas(m)).collect();
+        let areas: Vec<Vec<Rect>> = self
+            .members
+            .iter()
+            .map(|m| self.member_and_label_rects(m))
+            .collect();
         let stage = self.bounds();
         let inside = areas.iter().flatten().all(|area| stage.contains(area));
         let apart = areas.iter().enumerate().all(|(i, own)| {
@@ -323,14 +332,14 @@ impl StageLayout {
     /// Returns the areas of the controls in the two upper corners of the stage.
     pub(super) fn control_areas(&self) -> [Rect; 2] {
         let stage = self.bounds();
-        let bottom = CONTROLS_SIZE.1;
+        let bottom = CORNER_CONTROLS_SIZE.1;
         let (left, right) = (self.width - self.controls, self.controls);
         let [start, end] = [Rect { right, ..stage }, Rect { left, ..stage }];
         [Rect { bottom, ..start }, Rect { bottom, ..end }]
     }
 
     fn label_height(&self) -> f64 {
-        if self.controls < CONTROLS_SIZE.0 {
+        if self.controls < CORNER_CONTROLS_SIZE.0 {
             LESSON_LABEL_HEIGHT
         } else {
             LABEL_HEIGHT
@@ -353,7 +362,7 @@ impl StageLayout {
         let length = from.distance(to).max(1.0);
         let mut distance = 0.0;
         while distance < length / 3.0 {
-            let at = from.towards(to, distance / length);
+            let at = from.lerp(to, distance / length);
             if !names.iter().any(|name| name.has_point(at)) {
                 return at;
             }
@@ -363,8 +372,8 @@ impl StageLayout {
     }
 
     /// Returns the areas that a member covers: its circle with election timer and crown, and its label.
-    pub(super) fn covered_areas(&self, member: &MemberPlace) -> Vec<Rect> {
-        let (at, radius, scale) = (member.at, self.radius, self.scale());
+    pub(super) fn member_and_label_rects(&self, member: &MemberPlace) -> Vec<Rect> {
+        let (at, radius, scale) = (member.at, self.radius, self.decoration_scale());
         let size = 2.0 * (self.timer_radius() + 3.0 * scale);
         let circle = Rect::around(at.moved(0.0, -4.0 * scale), size, size + 8.0 * scale);
         let beside = radius + 14.0 + SIDE_LABEL_WIDTH / 2.0;
@@ -373,7 +382,7 @@ impl StageLayout {
         let high = self.label_height();
         let (x, y, (width, height)) = match member.label {
             LabelPlace::Below => (0.0, below(high), (LABEL_WIDTH * 0.8, high)),
-            LabelPlace::Name => (0.0, below(NAME_SIZE.1), NAME_SIZE),
+            LabelPlace::Name => (0.0, below(NAME_ONLY_LABEL_SIZE.1), NAME_ONLY_LABEL_SIZE),
             LabelPlace::Left => (-beside, 0.0, side),
             LabelPlace::Right => (beside, 0.0, side),
             LabelPlace::Hidden => return vec![circle],
@@ -397,7 +406,7 @@ impl LabelMode {
             LabelMode::Below => LabelPlace::Below,
             LabelMode::NameOnly => LabelPlace::Name,
             LabelMode::None => LabelPlace::Hidden,
-            LabelMode::Beside => match Point::at_angle(angle).x {
+            LabelMode::Beside => match Point::on_unit_circle(angle).x {
                 x if x.abs() < 0.2 => LabelPlace::Below,
                 x if x < 0.0 => LabelPlace::Left,
                 _ => LabelPlace::Right,

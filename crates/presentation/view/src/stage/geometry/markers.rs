@@ -6,7 +6,7 @@ use quorum_base::SharedSort;
 /// The width and height of a marker, and the height of its label, in pixels.
 const MARKER_SIZE: f64 = 13.0;
 /// The horizontal distance from a marker's centre to the near edge of its label, in pixels.
-pub const NAME_OFFSET: f64 = 11.0;
+pub const LABEL_OFFSET_PX: f64 = 11.0;
 
 /// The side of a marker on which its label is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,8 +29,8 @@ pub struct StageMarker {
 }
 
 impl StageMarker {
-    fn name_area(&self, side: LabelSide) -> Rect {
-        let offset = NAME_OFFSET + self.name / 2.0;
+    fn label_rect(&self, side: LabelSide) -> Rect {
+        let offset = LABEL_OFFSET_PX + self.name / 2.0;
         let middle = match side {
             LabelSide::Left => self.at.moved(-offset, 0.0),
             LabelSide::Right => self.at.moved(offset, 0.0),
@@ -58,11 +58,11 @@ impl StageLayout {
             let mut sides = [LabelSide::Left, LabelSide::Right];
             sides.shared_sort_by_key(|side| *side != mark.side);
             let side = sides.into_iter().find(|side| {
-                let name = mark.name_area(*side);
+                let name = mark.label_rect(*side);
                 let is_free = taken.iter().all(|area| area.overlap(&name) == 0.0);
                 is_free && self.bounds().contains(&name)
             })?;
-            taken.push(mark.name_area(side));
+            taken.push(mark.label_rect(side));
             Some(side)
         };
         marks.iter().map(side).collect()

@@ -5,18 +5,18 @@
 //! [`crate::stage::cut`].
 
 mod kubernetes;
-mod labels;
-mod large;
+mod large_members;
 mod layout;
 mod markers;
+mod message_labels;
 mod placement;
 
 pub use kubernetes::{KubernetesLayout, POD_SIZE};
-pub use labels::{LabelInterval, Trajectory};
-pub use large::{MemberMetrics, MeterSize, fits_full_cards};
+pub use large_members::{MemberMetrics, QuorumMeterSize, fits_full_client_cards};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
-pub use markers::{LabelSide, NAME_OFFSET, StageMarker};
-pub use placement::CLIENT_CARD;
+pub use markers::{LABEL_OFFSET_PX, LabelSide, StageMarker};
+pub use message_labels::{LabelInterval, Trajectory};
+pub use placement::CLIENT_CARD_SIZE;
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
@@ -33,7 +33,7 @@ impl Point {
     }
 
     /// Interpolates linearly between `self` (at `fraction` 0) and `other` (at 1).
-    pub fn towards(self, other: Point, fraction: f64) -> Point {
+    pub fn lerp(self, other: Point, fraction: f64) -> Point {
         Point::new(
             self.x + (other.x - self.x) * fraction,
             self.y + (other.y - self.y) * fraction,
@@ -45,7 +45,7 @@ impl Point {
     }
 
     /// Returns the point on the unit circle at `angle`, in radians clockwise from three o'clock.
-    pub fn at_angle(angle: f64) -> Point {
+    pub fn on_unit_circle(angle: f64) -> Point {
         let (y, x) = angle.sin_cos();
         Point { x, y }
     }
@@ -146,11 +146,11 @@ pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     }
     let along = (point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y);
     let fraction = (along / (length * length)).clamp(0.0, 1.0);
-    point.distance(from.towards(to, fraction))
+    point.distance(from.lerp(to, fraction))
 }
 
 /// Returns SVG path data for a wavy line, which represents a slow link.
-pub fn wave(from: Point, to: Point) -> String {
+pub fn wavy_line_path(from: Point, to: Point) -> String {
     const STEP: f64 = 6.0;
     let length = from.distance(to);
     let steps = (length / STEP) as usize;
@@ -181,7 +181,7 @@ pub fn arc(radius: f64, fraction: f64) -> String {
     let fraction = fraction.min(0.9999);
     let angle = TAU * fraction - FRAC_PI_2;
     let r = format_coord(radius);
-    let end = Point::at_angle(angle);
+    let end = Point::on_unit_circle(angle);
     let (x, y) = (format_coord(radius * end.x), format_coord(radius * end.y));
     let large = u8::from(fraction > 0.5);
     format!("M0 -{r}A{r} {r} 0 {large} 1 {x} {y}")
@@ -202,10 +202,11 @@ pub fn format_coord(value: f64) -> String {
 mod tests;
 
 quorum_base::deprecated_aliases! {
+    "CLIENT_CARD_SIZE" => pub const CLIENT_CARD: (f64, f64) = CLIENT_CARD_SIZE;
     "KubernetesLayout" => pub type ShopLayout = KubernetesLayout;
+    "LABEL_OFFSET_PX" => pub const NAME_OFF: f64 = LABEL_OFFSET_PX;
     "LabelInterval" => pub type Shown = LabelInterval;
     "LabelSide" => pub use self::LabelSide as Side;
-    "NAME_OFFSET" => pub const NAME_OFF: f64 = NAME_OFFSET;
     "POD_SIZE" => pub const POD: (f64, f64) = POD_SIZE;
     "Rect" => pub type Area = Rect;
     "StageMarker" => pub type Mark = StageMarker;
@@ -213,4 +214,5 @@ quorum_base::deprecated_aliases! {
     "distance_to_segment" => pub fn off_the_way(point: crate::stage::geometry::Point, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> f64 { distance_to_segment(point, from, to) }
     "format_coord" => pub fn tenths(value: f64) -> String { format_coord(value) }
     "message_path" => pub fn lane(arg0: (crate::stage::geometry::Point, f64), arg1: (crate::stage::geometry::Point, f64), card: (f64, f64)) -> (crate::stage::geometry::Point, crate::stage::geometry::Point) { message_path(arg0, arg1, card) }
+    "wavy_line_path" => pub fn wave(from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> String { wavy_line_path(from, to) }
 }

@@ -6,7 +6,7 @@ use quorum_raft::NodeId;
 use std::f64::consts::PI;
 
 /// The width and height of a client's card, in pixels.
-pub const CLIENT_CARD: (f64, f64) = (112.0, 46.0);
+pub const CLIENT_CARD_SIZE: (f64, f64) = (112.0, 46.0);
 /// The largest overlap at which a position for a label or card still counts as free, in square pixels.
 const MAX_OVERLAP: f64 = 40.0;
 
@@ -15,14 +15,18 @@ impl StageLayout {
     /// card lies near its member, outside the ring of members if there is space, and always within the diagram.
     pub fn place_clients(&self, endpoints: &[NodeId]) -> Vec<Point> {
         let mut taken = self.obstacles(&[]);
-        taken.extend(self.link_areas());
+        taken.extend(self.link_obstacle_rects());
         let mut cards = Vec::new();
         for id in endpoints {
             let beside = |member: &MemberPlace| {
-                self.place_box_avoiding((member.at, self.outer_radius()), CLIENT_CARD, &taken)
+                self.place_box_avoiding((member.at, self.outer_radius()), CLIENT_CARD_SIZE, &taken)
             };
             let card = self.member(*id).map_or(self.centre, beside);
-            taken.push(Rect::around(card, CLIENT_CARD.0 + 6.0, CLIENT_CARD.1 + 6.0));
+            taken.push(Rect::around(
+                card,
+                CLIENT_CARD_SIZE.0 + 6.0,
+                CLIENT_CARD_SIZE.1 + 6.0,
+            ));
             cards.push(card);
         }
         cards
@@ -34,9 +38,10 @@ impl StageLayout {
         member: &MemberPlace,
         others: &[Point],
     ) -> Vec<Point> {
-        let taken = [self.obstacles(others), self.link_areas()].concat();
-        let is_free = |(_, at): &(f64, Point)| overlap_area(*at, CLIENT_CARD, &taken) < MAX_OVERLAP;
-        let spots = self.candidate_positions((member.at, self.outer_radius()), CLIENT_CARD);
+        let taken = [self.obstacles(others), self.link_obstacle_rects()].concat();
+        let is_free =
+            |(_, at): &(f64, Point)| overlap_area(*at, CLIENT_CARD_SIZE, &taken) < MAX_OVERLAP;
+        let spots = self.candidate_positions((member.at, self.outer_radius()), CLIENT_CARD_SIZE);
         let mut free: Vec<(f64, Point)> = spots.filter(is_free).collect();
         free.shared_sort_by(|a, b| a.0.total_cmp(&b.0));
         free.into_iter().map(|(_, at)| at).collect()
@@ -102,7 +107,7 @@ impl StageLayout {
 
     /// Returns small squares that cover the links between members, so that clients aren't drawn on a link. Returns none
     /// for more than three members, because there is then space for clients outside the ring of members.
-    fn link_areas(&self) -> Vec<Rect> {
+    fn link_obstacle_rects(&self) -> Vec<Rect> {
         if self.members.len() > 3 {
             return Vec::new();
         }
@@ -112,7 +117,7 @@ impl StageLayout {
         let pieces = pairs.flat_map(|(from, to)| {
             let count = (from.distance(to) / 16.0) as usize;
             (1..count).map(move |piece| {
-                let at = from.towards(to, piece as f64 / count as f64);
+                let at = from.lerp(to, piece as f64 / count as f64);
                 Rect::around(at, 16.0, 16.0)
             })
         });
@@ -121,7 +126,7 @@ impl StageLayout {
 
     /// Returns the areas covered by all members and their labels.
     pub(in crate::stage) fn all_member_areas(&self) -> Vec<Rect> {
-        let areas = |member| self.covered_areas(member);
+        let areas = |member| self.member_and_label_rects(member);
         self.members.iter().flat_map(areas).collect()
     }
 
@@ -130,7 +135,7 @@ impl StageLayout {
         let mut taken = self.all_member_areas();
         taken.extend(self.control_areas());
         let cards = cards.iter();
-        taken.extend(cards.map(|card| Rect::around(*card, CLIENT_CARD.0, CLIENT_CARD.1)));
+        taken.extend(cards.map(|card| Rect::around(*card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1)));
         taken
     }
 
@@ -168,7 +173,7 @@ impl StageLayout {
         let offsets = DISTANCES.into_iter();
         let offsets = offsets.flat_map(|distance| ANGLES.map(|turn| (distance, turn)));
         offsets.map(move |(distance, turn)| {
-            let turned = Point::at_angle(turn);
+            let turned = Point::on_unit_circle(turn);
             let x = outwards.x * turned.x - outwards.y * turned.y;
             let y = outwards.y * turned.x + outwards.x * turned.y;
             let reach_x = rim + 12.0 + half.0 + distance;

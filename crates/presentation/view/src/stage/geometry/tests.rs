@@ -105,7 +105,7 @@ fn the_label_of_a_line_lies_beside_it() {
                 [(width / 3.0, 40.0), (width, height - 20.0)],
             ] {
                 let [from, to] = ends.map(|(x, y)| Point::new(x, y));
-                let sample = |i| from.towards(to, f64::from(i) / 100.0);
+                let sample = |i| from.lerp(to, f64::from(i) / 100.0);
                 let line: Vec<Point> = (0..=100u32).map(sample).collect();
                 let at = layout.label_beside(&line, (170.0, 18.0), &[]);
                 let area = Rect::around(at, 170.0, 18.0);
@@ -127,7 +127,7 @@ fn marker_labels_cover_neither_members_nor_each_other() {
             let first = layout.members[0].at;
             let others = layout.members[1..].iter();
             let mark = |member: &MemberPlace| StageMarker {
-                at: first.towards(member.at, 0.5),
+                at: first.lerp(member.at, 0.5),
                 name: 60.0,
                 side: LabelSide::Left,
             };
@@ -135,8 +135,8 @@ fn marker_labels_cover_neither_members_nor_each_other() {
             let sides = layout.label_sides(&marks, &[]);
             let names = marks.iter().zip(&sides).filter_map(|(mark, side)| {
                 let off = match (*side)? {
-                    LabelSide::Left => -NAME_OFFSET - 30.0,
-                    LabelSide::Right => NAME_OFFSET + 30.0,
+                    LabelSide::Left => -LABEL_OFFSET_PX - 30.0,
+                    LabelSide::Right => LABEL_OFFSET_PX + 30.0,
                 };
                 Some(Rect::around(mark.at.moved(off, 0.0), 60.0, 11.0))
             });
@@ -212,7 +212,7 @@ fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
             let layout = StageLayout::new(&ids(count), width, height);
             let case = format!("{count} on {width}×{height}");
             for card in layout.place_clients(&[NodeId(1), NodeId(count as u64)]) {
-                let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
+                let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
                 assert!(layout.bounds().contains(&area), "{case}");
                 for member in &layout.members {
                     let circle = Rect::around(member.at, 20.0, 20.0);
@@ -230,9 +230,9 @@ fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
 fn client_cards_avoid_the_link_between_two_members() {
     for (width, height) in [(390.0, 288.0), (918.0, 461.0)] {
         let layout = StageLayout::of_lesson(&ids(2), width, height);
-        let middle = layout.members[0].at.towards(layout.members[1].at, 0.5);
+        let middle = layout.members[0].at.lerp(layout.members[1].at, 0.5);
         for card in layout.place_clients(&[NodeId(1); 3]) {
-            let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
+            let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
             assert!(!area.has_point(middle), "{width}×{height}: {area:?}");
         }
     }
@@ -306,7 +306,10 @@ fn distance_to_segment_uses_its_nearest_point() {
 
 #[test]
 fn a_wave_goes_from_one_end_to_the_other() {
-    let path = wave(Point::new(0.0, 0.0), Point::new(12.0, 0.0));
+    let path = wavy_line_path(Point::new(0.0, 0.0), Point::new(12.0, 0.0));
     assert_eq!(path, "M0 0Q3 -4 6 0Q9 4 12 0");
-    assert_eq!(wave(Point::new(0.0, 0.0), Point::new(1.0, 0.0)), "M0 0");
+    assert_eq!(
+        wavy_line_path(Point::new(0.0, 0.0), Point::new(1.0, 0.0)),
+        "M0 0"
+    );
 }

@@ -1,9 +1,9 @@
 //! Localized descriptions of user actions and injected faults.
 
-use super::super::labels::command_line;
+use super::super::labels::format_etcdctl_command;
 use super::super::names::format_decimal;
 use super::{Arg, SpanBuilder};
-use Arg::{Actor, Code, Member, Text};
+use Arg::{Code, Member, MemberOrClient, Text};
 use quorum_cluster::{
     Action, Address, ClientId, DataChange, Fault, LinkFault, Links, MemberFault, MessageFault,
     Signal, TraceEventKind, WaitReason,
@@ -38,7 +38,7 @@ impl SpanBuilder<'_> {
     pub(crate) fn push_fault_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
         match kind {
             TraceEventKind::Duplicated { .. } => {
-                self.push_for_message(key!("said.doubled"), kind);
+                self.push_tr_with_packet(key!("said.doubled"), kind);
                 return Some(false);
             }
             TraceEventKind::Waiting { reason, .. } => {
@@ -48,12 +48,12 @@ impl SpanBuilder<'_> {
                     WaitReason::Paused => key!("said.waits-paused"),
                     WaitReason::Busy => key!("said.waits-busy"),
                 };
-                self.push_for_message(key, kind);
+                self.push_tr_with_packet(key, kind);
                 return Some(*reason == WaitReason::Hand);
             }
-            TraceEventKind::Torn { member } => self.push_for_member(key!("said.torn"), *member),
+            TraceEventKind::Torn { member } => self.push_tr_with_member(key!("said.torn"), *member),
             TraceEventKind::Repaired { member } => {
-                self.push_for_member(key!("said.repaired"), *member)
+                self.push_tr_with_member(key!("said.repaired"), *member)
             }
             TraceEventKind::FailedToStart { member, error } => {
                 let args = [("member", Member(*member)), ("error", Code(error))];
@@ -92,15 +92,15 @@ impl SpanBuilder<'_> {
                 request,
             } => {
                 let args = [
-                    ("client", Actor(Address::Client(*client))),
-                    ("call", Code(&command_line(request))),
+                    ("client", MemberOrClient(Address::Client(*client))),
+                    ("call", Code(&format_etcdctl_command(request))),
                     ("member", Member(*member)),
                 ];
                 self.push_tr(key!("said.called"), &args);
             }
             Action::Run { client, typed, .. } => {
                 let args = [
-                    ("client", Actor(Address::Client(*client))),
+                    ("client", MemberOrClient(Address::Client(*client))),
                     ("line", Code(typed.lines().next().unwrap_or_default())),
                 ];
                 match *client {
@@ -115,7 +115,7 @@ impl SpanBuilder<'_> {
                     Some(load) => (key!("said.load"), load.per_second),
                     None => (key!("said.no-load"), 0),
                 };
-                let client = Actor(Address::Client(*client));
+                let client = MemberOrClient(Address::Client(*client));
                 self.push_tr(key, &[("client", client), ("rate", Text(&rate))]);
             }
             Action::Launch { machine, launch } => {
@@ -124,9 +124,9 @@ impl SpanBuilder<'_> {
                     (false, true) => key!("said.is-launched-existing"),
                     (false, false) => key!("said.is-launched"),
                 };
-                self.push_for_member(key, *machine);
+                self.push_tr_with_member(key, *machine);
             }
-            Action::Data { change } => self.push_data_change(change),
+            Action::Data { change } => self.push_data_dir_change(change),
             Action::Signal { client, signal } => {
                 let key = match signal {
                     Signal::Stop => key!("said.client-paused"),
@@ -134,11 +134,11 @@ impl SpanBuilder<'_> {
                     Signal::Kill if action.target_worker().is_some() => key!("said.worker-crashed"),
                     Signal::Kill => key!("said.client-killed"),
                 };
-                self.push_tr(key, &[("client", Actor(Address::Client(*client)))]);
+                self.push_tr(key, &[("client", MemberOrClient(Address::Client(*client)))]);
             }
             Action::OpenShop { .. } => self.push_tr(key!("said.shop-opened"), &[]),
             Action::RestartWorker { client } => {
-                let client = Actor(Address::Client(*client));
+                let client = MemberOrClient(Address::Client(*client));
                 self.push_tr(key!("said.worker-restarted"), &[("client", client)]);
             }
             Action::Partition { groups } => self.push_partition(groups),
@@ -216,7 +216,7 @@ impl SpanBuilder<'_> {
         self.push_tr(key, &[("links", Arg::Links(links)), time, share]);
     }
 
-    fn push_data_change(&mut self, change: &DataChange) {
+    fn push_data_dir_change(&mut self, change: &DataChange) {
         let (key, name, other) = match change {
             DataChange::Copy(copy) => (key!("said.data-copied"), &copy.from, &copy.to),
             DataChange::Remove(name) => (key!("said.data-removed"), name, name),
@@ -231,7 +231,7 @@ impl SpanBuilder<'_> {
                 } else {
                     key!("said.renewed")
                 };
-                return self.push_for_member(key, NodeId(certificates.machine));
+                return self.push_tr_with_member(key, NodeId(certificates.machine));
             }
         };
         self.push_tr(key, &[("name", Text(name)), ("copy", Text(other))]);
@@ -263,15 +263,15 @@ impl SpanBuilder<'_> {
     pub(crate) fn push_links(&mut self, links: &Links) {
         match links {
             Links::BetweenMembers => self.push_tr(key!("said.between-members"), &[]),
-            Links::Of(id) => self.push_for_member(key!("said.to-or-from"), *id),
-            Links::From(id) => self.push_for_member(key!("said.from"), *id),
-            Links::To(id) => self.push_for_member(key!("said.to"), *id),
+            Links::Of(id) => self.push_tr_with_member(key!("said.to-or-from"), *id),
+            Links::From(id) => self.push_tr_with_member(key!("said.from"), *id),
+            Links::To(id) => self.push_tr_with_member(key!("said.to"), *id),
             Links::List(list) => self.push_link_list(list),
         }
     }
 
     fn push_link_list(&mut self, list: &[(Address, Address)]) {
-        let args = |from, to| [("from", Actor(from)), ("to", Actor(to))];
+        let args = |from, to| [("from", MemberOrClient(from)), ("to", MemberOrClient(to))];
         if let [(from, to), back] = list
             && *back == (*to, *from)
         {

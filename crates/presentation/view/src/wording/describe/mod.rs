@@ -63,7 +63,7 @@ impl Names {
         {
             let mut out = SpanBuilder::new(self, &term_of);
             let args = [
-                ("client", Actor(Address::Client(attempt.client))),
+                ("client", MemberOrClient(Address::Client(attempt.client))),
                 ("answer", Code(&error.to_string())),
             ];
             out.push_tr(key!("said.will-retry"), &args);
@@ -97,7 +97,7 @@ pub(crate) enum Arg<'a> {
     /// A comma-separated list of member names, such as `infra1, infra2`.
     Members(&'a [NodeId]),
     /// The name of a member or a client.
-    Actor(Address),
+    MemberOrClient(Address),
     /// Plain text or a number.
     Text(&'a dyn Display),
     /// Monospaced text, such as a command or a message label.
@@ -108,7 +108,7 @@ pub(crate) enum Arg<'a> {
     Links(&'a Links),
 }
 
-use Arg::{Actor, Code, Member, Members, Text};
+use Arg::{Code, Member, MemberOrClient, Members, Text};
 
 /// A builder for localized rich text, as a list of [`TextSpan`]s.
 pub(crate) struct SpanBuilder<'a> {
@@ -142,9 +142,9 @@ impl<'a> SpanBuilder<'a> {
 
     fn push_arg(&mut self, arg: &Arg) {
         match arg {
-            Member(id) | Actor(Address::Member(id)) => self.push_member(*id),
+            Member(id) | MemberOrClient(Address::Member(id)) => self.push_member(*id),
             Members(ids) => self.push_members(ids),
-            Actor(Address::Client(id)) => self.push_text(&client_name(*id)),
+            MemberOrClient(Address::Client(id)) => self.push_text(&client_name(*id)),
             Text(word) => self.push_text(&word.to_string()),
             Code(code) => self.spans.push(TextSpan::Code((*code).to_owned())),
             Arg::Action(action) => self.push_action(action),
@@ -175,19 +175,19 @@ impl<'a> SpanBuilder<'a> {
     }
 
     /// Appends the localized message `key`, filling in its `{member}` placeholder.
-    pub(crate) fn push_for_member(&mut self, key: Key, member: NodeId) {
+    pub(crate) fn push_tr_with_member(&mut self, key: Key, member: NodeId) {
         self.push_tr(key, &[("member", Member(member))]);
     }
 
     /// Appends the localized text `key`, filled in with the sender, receiver and label of the packet in `kind`.
-    pub(crate) fn push_for_message(&mut self, key: Key, kind: &TraceEventKind) {
+    pub(crate) fn push_tr_with_packet(&mut self, key: Key, kind: &TraceEventKind) {
         let (Some((from, to)), Some((_, packet))) = (endpoints_of(kind), packet_of(kind)) else {
             return;
         };
         let label = self.names.packet_label(packet);
         let args = [
-            ("from", Actor(from)),
-            ("to", Actor(to)),
+            ("from", MemberOrClient(from)),
+            ("to", MemberOrClient(to)),
             ("card", Code(&label.label)),
             ("what", Text(&label.description)),
         ];
@@ -200,7 +200,7 @@ impl<'a> SpanBuilder<'a> {
         match kind {
             TraceEventKind::Acted(action) => return self.push_action_event(action),
             TraceEventKind::Started { member } => {
-                self.push_for_member(key!("said.started"), *member)
+                self.push_tr_with_member(key!("said.started"), *member)
             }
             TraceEventKind::Crashed {
                 member,
@@ -211,17 +211,17 @@ impl<'a> SpanBuilder<'a> {
                     1 => key!("said.crashed-lost-one"),
                     _ => key!("said.crashed-lost"),
                 };
-                self.push_with_value(key, *member, *member, lost_writes);
+                self.push_tr_with_value(key, *member, *member, lost_writes);
                 return Some(true);
             }
-            TraceEventKind::Sent { .. } => self.push_for_message(key!("said.sent"), kind),
+            TraceEventKind::Sent { .. } => self.push_tr_with_packet(key!("said.sent"), kind),
             TraceEventKind::Delivered { packet, .. } => {
-                self.push_for_message(key!("said.delivered"), kind);
+                self.push_tr_with_packet(key!("said.delivered"), kind);
                 return Some(matches!(&**packet, Packet::Raft(e) if is_major_message(&e.message)));
             }
             TraceEventKind::Lost { reason, .. } => {
                 let (_, key) = loss_reason_keys(*reason);
-                self.push_for_message(key, kind);
+                self.push_tr_with_packet(key, kind);
             }
             TraceEventKind::Learned { member, event } => {
                 return self.push_raft_event(*member, event);
@@ -229,15 +229,15 @@ impl<'a> SpanBuilder<'a> {
             TraceEventKind::Wrote {
                 member, entries, ..
             } => {
-                let range = entries_text(*entries);
-                self.push_with_value(key!("said.wrote"), *member, *member, &range);
+                let range = entry_range_text(*entries);
+                self.push_tr_with_value(key!("said.wrote"), *member, *member, &range);
             }
             TraceEventKind::Synced { member, entries } => {
                 let key = match entries {
                     Some(_) => key!("said.stored"),
                     None => key!("said.synced"),
                 };
-                self.push_with_value(key, *member, *member, &entries_text(*entries));
+                self.push_tr_with_value(key, *member, *member, &entry_range_text(*entries));
             }
             TraceEventKind::Applied {
                 member,
@@ -263,7 +263,7 @@ impl<'a> SpanBuilder<'a> {
                 ..
             } => {
                 let args = [
-                    ("client", Actor(Address::Client(*client))),
+                    ("client", MemberOrClient(Address::Client(*client))),
                     ("call", Code(&format_call(call))),
                     ("member", Member(*member)),
                 ];
@@ -271,7 +271,7 @@ impl<'a> SpanBuilder<'a> {
                 return Some(true);
             }
             TraceEventKind::Held { member, .. } => {
-                self.push_for_member(key!("said.keeps-request"), *member);
+                self.push_tr_with_member(key!("said.keeps-request"), *member);
                 return Some(true);
             }
             TraceEventKind::Returned {
@@ -285,7 +285,7 @@ impl<'a> SpanBuilder<'a> {
                     Outcome::Failed(error) => (key!("said.gave-up"), error.to_string()),
                 };
                 let args = [
-                    ("client", Actor(Address::Client(*client))),
+                    ("client", MemberOrClient(Address::Client(*client))),
                     ("answer", Code(&reply)),
                 ];
                 self.push_tr(key, &args);
@@ -316,7 +316,7 @@ pub(crate) const fn loss_reason_keys(reason: LossReason) -> (Key, Key) {
 
 /// Formats an inclusive index range as `entry 8` or `entries 8–11`. For `None`, returns the text for Raft's hard state:
 /// "term, vote and commit index".
-fn entries_text(entries: Option<(Index, Index)>) -> String {
+fn entry_range_text(entries: Option<(Index, Index)>) -> String {
     match entries {
         None => tr!("said.hard-state").to_owned(),
         Some((first, last)) if first == last => tr!("said.entry", index = first),

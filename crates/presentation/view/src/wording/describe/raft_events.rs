@@ -1,6 +1,6 @@
 //! Localized descriptions of the events that Raft nodes report.
 
-use super::{Arg, SpanBuilder, entries_text};
+use super::{Arg, SpanBuilder, entry_range_text};
 use Arg::{Member, Members, Text};
 use quorum_raft::{
     CampaignRefusal, Event, InvalidMessage, NodeId, Role, RoleReason, Term, VoteVerdict,
@@ -48,7 +48,7 @@ impl SpanBuilder<'_> {
                     ("member", Member(member)),
                     ("other", Member(*candidate)),
                     ("term", Text(term)),
-                    ("reason", Text(&self.names.refusal_words(reason))),
+                    ("reason", Text(&self.names.vote_refusal_text(reason))),
                 ];
                 self.push_tr(key, &args);
                 return Some(true);
@@ -69,11 +69,16 @@ impl SpanBuilder<'_> {
             }
             Event::Appended { first, last } => {
                 let range = Some((*first, *last));
-                (true, key!("said.appends"), member, &entries_text(range))
+                (true, key!("said.appends"), member, &entry_range_text(range))
             }
             Event::Truncated { from, to } => {
                 let range = Some((*from, *to));
-                (true, key!("said.truncates"), member, &entries_text(range))
+                (
+                    true,
+                    key!("said.truncates"),
+                    member,
+                    &entry_range_text(range),
+                )
             }
             Event::Accepted { leader, last } => (false, key!("said.takes-over"), *leader, last),
             Event::AppendRefused { leader, prev_index } => {
@@ -123,13 +128,13 @@ impl SpanBuilder<'_> {
                 (true, key!("said.transfer-aborted"), *target, &"")
             }
         };
-        self.push_with_value(key, member, other, value);
+        self.push_tr_with_value(key, member, other, value);
         Some(is_major)
     }
 
     /// Appends the localized message `key`. `member` and `other` fill the placeholders `{member}` and `{other}`.
     /// `value` fills whichever of `{index}`, `{term}`, `{reason}`, `{what}` and `{n}` the message has.
-    pub(super) fn push_with_value(
+    pub(super) fn push_tr_with_value(
         &mut self,
         key: Key,
         member: NodeId,
@@ -173,7 +178,7 @@ impl SpanBuilder<'_> {
             Role::PreCandidate => term.next(),
             _ => term,
         };
-        self.push_with_value(key, member, other, &term);
+        self.push_tr_with_value(key, member, other, &term);
         Some(key != key!("said.higher-term"))
     }
 }

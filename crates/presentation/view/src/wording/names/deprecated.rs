@@ -49,5 +49,5 @@ named! {
 /// Now [`Names::members`].
 #[deprecated(note = "now `view::Names::members`")]
 pub fn names(ids: &[NodeId]) -> String {
-    known().members(ids)
+    known().comma_separated(ids)
 }

@@ -7,14 +7,14 @@ use quorum_sim::SimTime;
 #[derive(Debug)]
 pub(super) struct LatencyBreakdown {
     /// The time ranges that no cause has claimed yet, in chronological order.
-    unattributed: Vec<(SimTime, SimTime)>,
+    unattributed_ranges: Vec<(SimTime, SimTime)>,
     us_by_cause: Vec<(Cause, u64)>,
 }
 
 impl LatencyBreakdown {
     pub fn new(from: SimTime, to: SimTime) -> LatencyBreakdown {
         LatencyBreakdown {
-            unattributed: vec![(from, to)],
+            unattributed_ranges: vec![(from, to)],
             us_by_cause: Vec::new(),
         }
     }
@@ -23,7 +23,7 @@ impl LatencyBreakdown {
     pub fn attribute(&mut self, from: SimTime, to: SimTime, cause: Cause) {
         let mut us = 0;
         let mut remaining = Vec::new();
-        for (start, end) in self.unattributed.drain(..) {
+        for (start, end) in self.unattributed_ranges.drain(..) {
             let (first, last) = (start.max(from).min(end), end.min(to).max(start));
             us += last.since(first);
             let rests = if first < last {
@@ -33,7 +33,7 @@ impl LatencyBreakdown {
             };
             remaining.extend(rests.into_iter().filter(|(start, end)| start < end));
         }
-        self.unattributed = remaining;
+        self.unattributed_ranges = remaining;
         let mut totals = self.us_by_cause.iter_mut();
         match totals.find(|(other, _)| *other == cause) {
             _ if us == 0 => {}

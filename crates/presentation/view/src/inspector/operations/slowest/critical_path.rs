@@ -6,7 +6,7 @@
 
 use super::Cause;
 use super::breakdown::LatencyBreakdown;
-use crate::members::unsynced_write;
+use crate::members::unsynced_write_event;
 use crate::packets::carries_operation;
 use quorum_cluster::{Address, Operation, Packet, TraceEvent, TraceEventKind, WaitReason};
 use quorum_raft::{Event, NodeId};
@@ -30,7 +30,7 @@ pub(super) fn latency_by_cause(
     };
     let arrived = path.attribute_attempts();
     for (index, event) in events.iter().enumerate() {
-        if path.is_response_sent(&event.fact) {
+        if path.is_response_send_event(&event.fact) {
             path.attribute_response(index);
         }
     }
@@ -100,7 +100,7 @@ impl CriticalPath<'_> {
     }
 
     /// Returns whether the trace event is the sending of this operation's response.
-    fn is_response_sent(&self, kind: &TraceEventKind) -> bool {
+    fn is_response_send_event(&self, kind: &TraceEventKind) -> bool {
         let TraceEventKind::Sent { packet, .. } = kind else {
             return false;
         };
@@ -130,10 +130,10 @@ impl CriticalPath<'_> {
                         return;
                     };
                     member = *sender;
-                    self.rposition(first, |kind| is_send_of(kind, *flight))
+                    self.last_event_index_before(first, |kind| is_send_of(kind, *flight))
                 }
                 Some(TraceEventKind::Synced { entries, .. }) => {
-                    let start = self.rposition(first, |kind| {
+                    let start = self.last_event_index_before(first, |kind| {
                         matches!(kind, TraceEventKind::Wrote { member: id, entries: written, .. }
                             if *id == member && written == entries)
                     });
@@ -146,7 +146,7 @@ impl CriticalPath<'_> {
                     let until = until.min(now);
                     self.breakdown
                         .attribute(since, until, Cause::Process(member));
-                    self.rposition(
+                    self.last_event_index_before(
                         first,
                         |kind| matches!(kind, TraceEventKind::Synced { member: id, .. } if *id == member),
                     )
@@ -161,14 +161,18 @@ impl CriticalPath<'_> {
     }
 
     /// Returns the index of the last trace event before index `before` that matches `pred`.
-    fn rposition(&self, before: usize, pred: impl Fn(&TraceEventKind) -> bool) -> Option<usize> {
+    fn last_event_index_before(
+        &self,
+        before: usize,
+        pred: impl Fn(&TraceEventKind) -> bool,
+    ) -> Option<usize> {
         let events = &self.events[..before];
         events.iter().rposition(|event| pred(&event.fact))
     }
 
     /// Returns when message `id` was queued at a paused or busy process, if it was.
     fn queued_at(&self, before: usize, id: FlightId) -> Option<SimTime> {
-        let at = self.rposition(before, |kind| {
+        let at = self.last_event_index_before(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { flight, reason: WaitReason::Paused | WaitReason::Busy, .. }
                 if *flight == id)
         });
@@ -178,7 +182,7 @@ impl CriticalPath<'_> {
     /// Finds the last message before `events[before]` that had to wait because `member` was paused or busy. Returns the
     /// start and end of that wait.
     fn last_busy_interval(&self, before: usize, member: NodeId) -> Option<(SimTime, SimTime)> {
-        let at = self.rposition(before, |kind| {
+        let at = self.last_event_index_before(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { to, reason: WaitReason::Paused | WaitReason::Busy, .. }
                 if *to == Address::Member(member))
         })?;
@@ -204,7 +208,7 @@ impl CriticalPath<'_> {
         let mut writes = Vec::new();
         let before = session.branch_trace();
         let before = before.between(SimTime::ZERO, self.operation.called);
-        let mut start = unsynced_write(before.rev(), member).map(|event| event.time);
+        let mut start = unsynced_write_event(before.rev(), member).map(|event| event.time);
         for event in self.events {
             match event.fact {
                 TraceEventKind::Wrote { member: id, .. } if id == member => {

@@ -8,7 +8,7 @@ use super::lanes::{recent_operations, touches_prefix};
 use crate::member_names::Names;
 use crate::sequence::TimeWindow;
 use crate::wording::labels::{client_name, format_call};
-use crate::wording::names::duration;
+use crate::wording::names::format_duration;
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::NodeId;
@@ -17,7 +17,7 @@ use quorum_words::tr;
 
 const MAX_LISTED: usize = 8;
 /// A cause is omitted if it accounts for less than `1 / MIN_SHARE_DIVISOR` of a request's latency.
-const MIN_SHARE_DIVISOR: u64 = 40;
+const NEGLIGIBLE_LATENCY_DIVISOR: u64 = 40;
 
 /// What a request waited for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -109,10 +109,10 @@ pub fn slowest(session: &Session, view: TimeWindow, prefix: &str, explained: boo
         } else {
             Vec::new()
         };
-        parts.retain(|(_, us)| us * MIN_SHARE_DIVISOR >= latency);
+        parts.retain(|(_, us)| us * NEGLIGIBLE_LATENCY_DIVISOR >= latency);
         parts.shared_sort_by_key(|(_, us)| std::cmp::Reverse(*us));
         let with_label = |(cause, us): (Cause, u64)| {
-            let label = format!("{} {}", cause.label(&names), duration(us));
+            let label = format!("{} {}", cause.label(&names), format_duration(us));
             (cause, us, label)
         };
         Slow {
@@ -122,7 +122,7 @@ pub fn slowest(session: &Session, view: TimeWindow, prefix: &str, explained: boo
                 client_name(operation.client),
                 format_call(&operation.call)
             ),
-            took: duration(latency),
+            took: format_duration(latency),
             answered: operation
                 .returned
                 .as_ref()

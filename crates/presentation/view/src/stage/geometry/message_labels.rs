@@ -3,11 +3,11 @@
 use super::{MemberPlace, Point, Rect, StageLayout};
 
 /// The number of time steps at which a message's flight is sampled for label collisions.
-const TIME_SAMPLES: u64 = 24;
+const COLLISION_SAMPLE_COUNT: u64 = 24;
 /// The minimum number of consecutive collision-free samples for a label to be shown. Fewer would flicker.
 const MIN_VISIBLE_SAMPLES: u64 = 4;
 /// The width and height of an unlabelled message, in pixels.
-const UNLABELLED_SIZE: (f64, f64) = (15.0, 12.0);
+const UNLABELLED_MESSAGE_SIZE: (f64, f64) = (15.0, 12.0);
 
 /// The path and timing of a message's flight across the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -26,7 +26,7 @@ impl Trajectory {
         let ((start, sent), (end, arrives)) = (self.from, self.to);
         let in_flight = (sent..=arrives).contains(&time);
         let (elapsed, duration) = (time.saturating_sub(sent), arrives.saturating_sub(sent));
-        in_flight.then(|| start.towards(end, elapsed as f64 / duration.max(1) as f64))
+        in_flight.then(|| start.lerp(end, elapsed as f64 / duration.max(1) as f64))
     }
 }
 
@@ -37,20 +37,20 @@ impl StageLayout {
     /// Returns the longest interval in which a message's label covers no member, client or other message. Returns
     /// `None` if that interval is too short for reading the label. `others` lists the earlier messages and the
     /// intervals in which their labels are shown; those labels take priority.
-    pub fn label_times(
+    pub fn label_visible_interval(
         &self,
         path: &Trajectory,
         others: &[(Trajectory, Option<LabelInterval>)],
         cards: &[Point],
     ) -> Option<LabelInterval> {
         let mut taken = self.obstacles(cards);
-        let reach = 2.0 * (self.timer_radius() + 12.0 * self.scale());
+        let reach = 2.0 * (self.timer_radius() + 12.0 * self.decoration_scale());
         let outline = |member: &MemberPlace| Rect::around(member.at, reach, reach);
         taken.extend(self.members.iter().map(outline));
         self.label_times_avoiding(path, others, &taken)
     }
 
-    /// Like [`Self::label_times`], but avoids the `taken` areas instead of the members and client cards.
+    /// Like [`Self::label_visible_interval`], but avoids the `taken` areas instead of the members and client cards.
     pub fn label_times_avoiding(
         &self,
         path: &Trajectory,
@@ -58,7 +58,8 @@ impl StageLayout {
         taken: &[Rect],
     ) -> Option<LabelInterval> {
         let (sent, arrives) = (path.from.1, path.to.1);
-        let time = |sample: u64| sent + arrives.saturating_sub(sent) * sample / TIME_SAMPLES;
+        let time =
+            |sample: u64| sent + arrives.saturating_sub(sent) * sample / COLLISION_SAMPLE_COUNT;
         let is_free = |sample: &u64| {
             let now = time(*sample);
             let Some(at) = path.at(now) else {
@@ -70,7 +71,7 @@ impl StageLayout {
                 let size = if is_shown {
                     other.card
                 } else {
-                    UNLABELLED_SIZE
+                    UNLABELLED_MESSAGE_SIZE
                 };
                 other.at(now).is_some_and(|at| {
                     Rect::around(at, size.0 + 4.0, size.1 + 4.0).overlap(&label) > 0.0
@@ -81,8 +82,8 @@ impl StageLayout {
                 && !others.iter().any(collides)
         };
         let (mut best, mut from) = ((0, 0), None);
-        for sample in 0..=TIME_SAMPLES + 1 {
-            match (from, sample <= TIME_SAMPLES && is_free(&sample)) {
+        for sample in 0..=COLLISION_SAMPLE_COUNT + 1 {
+            match (from, sample <= COLLISION_SAMPLE_COUNT && is_free(&sample)) {
                 (None, true) => from = Some(sample),
                 (Some(first), false) => {
                     if sample - first > best.1 - best.0 {
@@ -122,7 +123,7 @@ mod tests {
     fn label_is_shown_only_between_members() {
         let layout = layout();
         let path = trajectory(&layout, 1, 3, 0);
-        let (from, until) = layout.label_times(&path, &[], &[]).unwrap();
+        let (from, until) = layout.label_visible_interval(&path, &[], &[]).unwrap();
         let is_mid_flight = from > 100 && until < 900 && until - from > 300;
         assert!(is_mid_flight, "{from} {until}");
         for time in from..=until {
@@ -140,7 +141,7 @@ mod tests {
         let mut flights: Vec<(Trajectory, Option<LabelInterval>)> = Vec::new();
         for to in [2, 3, 4, 5] {
             let path = trajectory(&layout, 1, to, 0);
-            let shown = layout.label_times(&path, &flights, &[]);
+            let shown = layout.label_visible_interval(&path, &flights, &[]);
             flights.push((path, shown));
         }
         let shown = |now: u64| {
@@ -171,6 +172,6 @@ mod tests {
             to: (layout.member(NodeId(1)).unwrap().at.moved(30.0, 0.0), 1_000),
             ..trajectory(&layout, 1, 3, 0)
         };
-        assert_eq!(layout.label_times(&near, &[], &[]), None);
+        assert_eq!(layout.label_visible_interval(&near, &[], &[]), None);
     }
 }

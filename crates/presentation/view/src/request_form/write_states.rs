@@ -42,7 +42,7 @@ impl WriteStates {
         // A write is also in no log while its member or the leader is paused. Don't report that as "no leader".
         writes.retain(|write| {
             write.state != WriteState::NoLeader
-                || write.replicas > 0
+                || write.replica_count > 0
                 || has_no_leader(world, write.via)
         });
         let latest = writes.last();

@@ -1,6 +1,6 @@
 //! Builds the view models of injected faults: machine faults, link faults, and faults that are temporary or scheduled.
 
-use crate::frame::{FaultView, LinkView, MachineView};
+use crate::frame::{LinkView, MachineView, TimedFaultView};
 use crate::member_names::Names;
 use crate::members::term_of;
 use crate::wording::describe::SpanBuilder;
@@ -9,7 +9,7 @@ use quorum_cluster::{Action, Address, Member, World};
 use quorum_sim::{DiskOptions, SimTime};
 use quorum_words::{key, tr, tr_with};
 
-pub(crate) fn machine_view(world: &World, member: &Member) -> MachineView {
+pub(crate) fn machine_fault_view(world: &World, member: &Member) -> MachineView {
     let settings = member.settings();
     let (disk, default) = (settings.disk, world.options().disk);
     let min_us = |disk: DiskOptions| disk.write_us.saturating_add(disk.sync_us);
@@ -58,7 +58,7 @@ pub(crate) fn machine_view(world: &World, member: &Member) -> MachineView {
         clock_offset_us: member.clock().offset(world.now()),
         disk_stalled: settings.stalled,
         disk_slow: max_us(disk) > max_us(default),
-        unsynced: unsynced_entries(member),
+        unsynced: unsynced_entry_count(member),
         expired,
         failure: member.failure().map(str::to_owned),
     }
@@ -66,7 +66,7 @@ pub(crate) fn machine_view(world: &World, member: &Member) -> MachineView {
 
 /// Returns the number of log entries that are not yet durable, whether they are being written or queued behind another
 /// disk write. A disk write without entries counts as one.
-fn unsynced_entries(member: &Member) -> usize {
+fn unsynced_entry_count(member: &Member) -> usize {
     let entries = member.server().map_or(0, |server| {
         let node = server.node();
         let durable = node.persisted_index().max(node.snapshot_index());
@@ -122,12 +122,12 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
 }
 
 /// Returns the active faults that have an end time, followed by the scheduled actions.
-pub(crate) fn fault_views(world: &World, names: &Names) -> Vec<FaultView> {
+pub(crate) fn fault_views(world: &World, names: &Names) -> Vec<TimedFaultView> {
     let view = |action: &Action, at: SimTime, planned: bool| {
         let term_of = |id| term_of(world, id);
         let mut text = SpanBuilder::new(names, &term_of);
         text.push_action(action);
-        FaultView {
+        TimedFaultView {
             sentence: text.spans,
             at,
             planned,

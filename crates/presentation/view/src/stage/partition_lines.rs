@@ -1,7 +1,7 @@
 //! The geometry of network partitions: the lines ("cuts") drawn between their sides, and the pointer strokes with which
 //! the user draws or moves those lines.
 
-use super::geometry::{CLIENT_CARD, MemberPlace, Point, Rect, StageLayout, format_coord};
+use super::geometry::{CLIENT_CARD_SIZE, MemberPlace, Point, Rect, StageLayout, format_coord};
 use crate::frame::LinkView;
 use quorum_base::SharedSort;
 use quorum_cluster::Address;
@@ -65,7 +65,7 @@ pub fn isolated_groups(groups: &[Vec<NodeId>], links: &[LinkView]) -> Vec<Vec<No
 }
 
 /// Returns whether one of the `isolated` groups contains exactly one of the members `a` and `b`.
-pub fn separates(isolated: &[Vec<NodeId>], a: NodeId, b: NodeId) -> bool {
+pub fn is_pair_separated(isolated: &[Vec<NodeId>], a: NodeId, b: NodeId) -> bool {
     let mut groups = isolated.iter();
     groups.any(|group| group.contains(&a) != group.contains(&b))
 }
@@ -74,7 +74,7 @@ pub fn separates(isolated: &[Vec<NodeId>], a: NodeId, b: NodeId) -> bool {
 pub fn has_partial_cuts(groups: &[Vec<NodeId>], links: &[LinkView]) -> bool {
     let isolated = isolated_groups(groups, links);
     links.iter().any(|link| match (link.from, link.to) {
-        (Address::Member(a), Address::Member(b)) => link.cut && !separates(&isolated, a, b),
+        (Address::Member(a), Address::Member(b)) => link.cut && !is_pair_separated(&isolated, a, b),
         _ => false,
     })
 }
@@ -100,7 +100,11 @@ pub fn split_groups(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> 
 
 /// Returns the partition's new groups after the user has dragged a partition line. The line enclosed the members in
 /// `run` before the drag, and now encloses those in `behind`. Members no longer enclosed join the largest other group.
-pub fn regrouped(groups: &[Vec<NodeId>], run: &[NodeId], behind: &[NodeId]) -> Vec<Vec<NodeId>> {
+pub fn groups_after_drag(
+    groups: &[Vec<NodeId>],
+    run: &[NodeId],
+    behind: &[NodeId],
+) -> Vec<Vec<NodeId>> {
     let is_source = |group: &Vec<NodeId>| run.first().is_some_and(|first| group.contains(first));
     let source = groups.iter().position(is_source);
     let others = (0..groups.len()).filter(|index| Some(*index) != source);
@@ -131,7 +135,7 @@ pub fn cuts(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
 /// Like [`cuts`], but also avoids the clients' boxes, centred at `cards`. Avoiding members and names takes priority.
 pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Point]) -> Vec<Cut> {
     let members = layout.all_member_areas();
-    let (width, height) = CLIENT_CARD;
+    let (width, height) = CLIENT_CARD_SIZE;
     let cards = cards.iter();
     let cards: Vec<Rect> = cards.map(|at| Rect::around(*at, width, height)).collect();
     let cost = |point: &Point| {
@@ -147,13 +151,13 @@ pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Poin
     };
     let cost = |cut: &Cut| cut.points.iter().map(cost).sum::<usize>();
     let clearest = |run: Vec<usize>| {
-        let mut best = cut_around(layout, &run, NO_DETOUR);
+        let mut best = cut_around_members(layout, &run, DEFAULT_CUT_SHAPE);
         let mut least = cost(&best);
-        for detour in detours() {
+        for detour in cut_shape_candidates() {
             if least == 0 {
                 break;
             }
-            let cut = cut_around(layout, &run, detour);
+            let cut = cut_around_members(layout, &run, detour);
             let cut_cost = cost(&cut);
             if cut_cost < least {
                 (best, least) = (cut, cut_cost);
@@ -161,13 +165,15 @@ pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Poin
         }
         best
     };
-    enclosed_runs(layout, groups).map(clearest).collect()
+    member_blocks_to_enclose(layout, groups)
+        .map(clearest)
+        .collect()
 }
 
 /// Returns the partition lines and the centre of each client's card (box). `endpoints` lists the member that each
 /// client is connected to. If a line separates a card from its member, the card is moved where space allows, so that
 /// the client doesn't look cut off.
-pub fn cuts_and_cards(
+pub fn place_cuts_and_clients(
     layout: &StageLayout,
     groups: &[Vec<NodeId>],
     endpoints: &[NodeId],
@@ -178,7 +184,8 @@ pub fn cuts_and_cards(
     let mut cuts = cuts_avoiding(layout, groups, &cards);
     for (index, id) in endpoints.iter().enumerate() {
         let member = layout.member(*id);
-        let Some(member) = member.filter(|member| !is_same_side(member, cards[index], &cuts))
+        let Some(member) =
+            member.filter(|member| !is_card_on_member_side(member, cards[index], &cuts))
         else {
             continue;
         };
@@ -187,9 +194,12 @@ pub fn cuts_and_cards(
         free.retain(|at| first_crossing(&cuts, member.at, *at).is_none());
         let with_detour = |at: &Point| {
             let around = cuts_avoiding(layout, groups, &[&others[..], &[*at]].concat());
-            is_same_side(member, *at, &around).then_some((around, *at))
+            is_card_on_member_side(member, *at, &around).then_some((around, *at))
         };
-        if let Some(at) = free.iter().find(|at| is_same_side(member, **at, &cuts)) {
+        if let Some(at) = free
+            .iter()
+            .find(|at| is_card_on_member_side(member, **at, &cuts))
+        {
             cards[index] = *at;
         } else if cuts.len() == 1
             && let Some(found) = free.iter().take(MAX_TRIES).find_map(with_detour)
@@ -201,15 +211,15 @@ pub fn cuts_and_cards(
 }
 
 /// Returns whether the client's box centred at `card` lies entirely on `member`'s side of every partition line.
-fn is_same_side(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
-    let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
+fn is_card_on_member_side(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
+    let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
     let mut points = cuts.iter().flat_map(|cut| &cut.points);
     !points.any(|point| area.has_point(*point)) && first_crossing(cuts, member.at, card).is_none()
 }
 
 /// An adjustment to a partition line's default shape, used to route it around obstacles.
 #[derive(Clone, Copy)]
-struct Detour {
+struct CutShapeAdjustment {
     /// The factor applied to the distance between the line's midpoint and the centre of the ring of members.
     depth_scale: f64,
     /// The factor applied to the length by which the line's ends stick out of the ring of members.
@@ -218,19 +228,19 @@ struct Detour {
     end_offsets_y: [f64; 2],
 }
 
-const NO_DETOUR: Detour = Detour {
+const DEFAULT_CUT_SHAPE: CutShapeAdjustment = CutShapeAdjustment {
     depth_scale: 1.0,
     overhang_scale: 1.0,
     end_offsets_y: [0.0; 2],
 };
 
-fn detours() -> impl Iterator<Item = Detour> {
+fn cut_shape_candidates() -> impl Iterator<Item = CutShapeAdjustment> {
     const OFFSETS_Y: [f64; 7] = [0.0, -14.0, 14.0, -28.0, 28.0, -42.0, 42.0];
     let ends = OFFSETS_Y.map(|first| OFFSETS_Y.map(|last| [first, last]));
     let scales = [1.0, 0.4].map(|overhang| [1.0, 0.75, 0.5].map(|depth| (depth, overhang)));
     ends.into_iter().flatten().flat_map(move |end_offsets_y| {
         let scales = scales.into_iter().flatten();
-        scales.map(move |(depth_scale, overhang_scale)| Detour {
+        scales.map(move |(depth_scale, overhang_scale)| CutShapeAdjustment {
             depth_scale,
             overhang_scale,
             end_offsets_y,
@@ -239,20 +249,23 @@ fn detours() -> impl Iterator<Item = Detour> {
 }
 
 /// Like [`cuts`], but without routing the lines around obstacles. The deprecated `walls` function needs this behaviour.
-pub(crate) fn cuts_without_detours(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
-    let cut = |run: Vec<usize>| cut_around(layout, &run, NO_DETOUR);
-    enclosed_runs(layout, groups).map(cut).collect()
+pub(crate) fn cuts_ignoring_obstacles(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
+    let cut = |run: Vec<usize>| cut_around_members(layout, &run, DEFAULT_CUT_SHAPE);
+    member_blocks_to_enclose(layout, groups).map(cut).collect()
 }
 
 /// Returns the blocks of adjacent members to enclose with a partition line, as indexes into `layout.members`. The first
 /// group is not enclosed.
-fn enclosed_runs(layout: &StageLayout, groups: &[Vec<NodeId>]) -> impl Iterator<Item = Vec<usize>> {
+fn member_blocks_to_enclose(
+    layout: &StageLayout,
+    groups: &[Vec<NodeId>],
+) -> impl Iterator<Item = Vec<usize>> {
     let enclosed = groups.iter().skip(1);
-    enclosed.flat_map(|group| adjacent_runs(layout, group))
+    enclosed.flat_map(|group| adjacent_member_blocks(layout, group))
 }
 
 /// Splits `group` into maximal runs of members that are adjacent on the ring, as indexes into `layout.members`.
-pub(super) fn adjacent_runs(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
+pub(super) fn adjacent_member_blocks(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
     let count = layout.members.len();
     let inside = |i: usize| group.contains(&layout.members[i % count].id);
     let starts = (0..count).filter(|i| inside(*i) && !inside(i + count - 1));
@@ -263,13 +276,13 @@ pub(super) fn adjacent_runs(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<u
     starts.map(run_from).collect()
 }
 
-fn cut_around(layout: &StageLayout, run: &[usize], detour: Detour) -> Cut {
-    let first = layout.angle_before(run[0]);
-    let last = layout.angle_before(run[0] + run.len());
+fn cut_around_members(layout: &StageLayout, run: &[usize], detour: CutShapeAdjustment) -> Cut {
+    let first = layout.gap_angle_before_member(run[0]);
+    let last = layout.gap_angle_before_member(run[0] + run.len());
     let middle = (first + last) / 2.0;
     let ring = layout.axes.0.min(layout.axes.1).max(1.0);
     let max_depth = 1.0 - (layout.radius + 46.0) / ring;
-    let chord_depth = Point::at_angle((last - first) / 2.0).x;
+    let chord_depth = Point::on_unit_circle((last - first) / 2.0).x;
     let depth = detour.depth_scale * chord_depth.min(max_depth.max(0.0));
     let outside = 1.0 + detour.overhang_scale * (layout.radius + 24.0) / ring;
     let inside = (1.0 + depth.max(0.0)) / 2.0;
@@ -340,11 +353,11 @@ pub(super) fn intersect(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
 }
 
 /// The minimum length of a pointer stroke that partitions the network. Anything shorter is a click.
-const MIN_STROKE_PX: f64 = 40.0;
+const MIN_DRAG_LENGTH_PX: f64 = 40.0;
 
 /// Returns a partition line's points after dragging it from `grabbed` to `to`. Grabbing the middle moves the whole
 /// line; the closer to one end it is grabbed, the less the other end moves.
-pub fn drag_line(points: &[Point], grabbed: Point, to: Point) -> Vec<Point> {
+pub fn points_after_drag(points: &[Point], grabbed: Point, to: Point) -> Vec<Point> {
     let (x, y) = (to.x - grabbed.x, to.y - grabbed.y);
     let last = points.len().saturating_sub(1).max(1) as f64;
     let nearest = (0..points.len()).min_by(|a, b| {
@@ -371,7 +384,7 @@ pub fn split_by_stroke(
 ) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
     let length: f64 = stroke.windows(2).map(|p| p[0].distance(p[1])).sum();
     let (first, last) = (*stroke.first()?, *stroke.last()?);
-    if length < MIN_STROKE_PX {
+    if length < MIN_DRAG_LENGTH_PX {
         return None;
     }
     let chord = first.distance(last);
@@ -381,8 +394,8 @@ pub fn split_by_stroke(
         Point::new(-1e4, -1.1e4)
     } else {
         let far = 4.0 * (layout.width + layout.height) / chord;
-        line.insert(0, last.towards(first, 1.0 + far));
-        line.push(first.towards(last, 1.0 + far));
+        line.insert(0, last.lerp(first, 1.0 + far));
+        line.push(first.lerp(last, 1.0 + far));
         layout.members.first()?.at
     };
     let beyond = |at: Point| {
@@ -401,11 +414,14 @@ pub fn split_by_stroke(
 mod tests;
 
 quorum_base::deprecated_aliases! {
-    "cuts_avoiding" => pub fn cuts_beside(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], cards: &[crate::stage::geometry::Point]) -> Vec<crate::stage::cut::Cut> { cuts_avoiding(layout, groups, cards) }
-    "drag_line" => pub fn dragged(points: &[crate::stage::geometry::Point], grabbed: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Vec<crate::stage::geometry::Point> { drag_line(points, grabbed, to) }
-    "first_crossing" => pub fn meets_cut(cuts: &[crate::stage::cut::Cut], from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Option<f64> { first_crossing(cuts, from, to) }
+    "cuts_avoiding" => pub fn cuts_beside(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], cards: &[crate::stage::geometry::Point]) -> Vec<crate::stage::partition_lines::Cut> { cuts_avoiding(layout, groups, cards) }
+    "first_crossing" => pub fn meets_cut(cuts: &[crate::stage::partition_lines::Cut], from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Option<f64> { first_crossing(cuts, from, to) }
+    "groups_after_drag" => pub fn regrouped(groups: &[Vec<quorum_raft::NodeId>], run: &[quorum_raft::NodeId], behind: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { groups_after_drag(groups, run, behind) }
     "has_partial_cuts" => pub fn has_single_links(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> bool { has_partial_cuts(groups, links) }
+    "is_pair_separated" => pub fn separates(isolated: &[Vec<quorum_raft::NodeId>], a: quorum_raft::NodeId, b: quorum_raft::NodeId) -> bool { is_pair_separated(isolated, a, b) }
     "isolated_groups" => pub fn cut_off(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> Vec<Vec<quorum_raft::NodeId>> { isolated_groups(groups, links) }
+    "place_cuts_and_clients" => pub fn cuts_and_cards(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], endpoints: &[quorum_raft::NodeId]) -> (Vec<crate::stage::partition_lines::Cut>, Vec<crate::stage::geometry::Point>) { place_cuts_and_clients(layout, groups, endpoints) }
+    "points_after_drag" => pub fn dragged(points: &[crate::stage::geometry::Point], grabbed: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Vec<crate::stage::geometry::Point> { points_after_drag(points, grabbed, to) }
     "split_by_stroke" => pub fn sides(layout: &crate::stage::geometry::StageLayout, stroke: &[crate::stage::geometry::Point]) -> Option<(Vec<quorum_raft::NodeId>, Vec<quorum_raft::NodeId>)> { split_by_stroke(layout, stroke) }
     "split_groups" => pub fn refined(groups: &[Vec<quorum_raft::NodeId>], far: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { split_groups(groups, far) }
 }

@@ -5,8 +5,8 @@
 //! pie. The borders lead from a common hub, through the gaps between members, to the edge of the stage. Two sides are
 //! thus divided by one line, which is straight unless obstructed.
 
-use super::cut::{Cut, adjacent_runs, intersect};
 use super::geometry::{Point, Rect, StageLayout};
+use super::partition_lines::{Cut, adjacent_member_blocks, intersect};
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
@@ -25,30 +25,30 @@ pub struct PartitionLayout {
     /// The lines between the sides.
     pub cuts: Vec<Cut>,
     /// One region for each side, or a single region for the whole stage if there is no partition.
-    pub regions: Vec<Region>,
+    pub side_areas: Vec<PartitionArea>,
     /// The areas already covered by members, client cards, controls, quorum meters and labels.
-    occupied: Vec<Rect>,
+    occupied_rects: Vec<Rect>,
 }
 
 /// The part of the stage (cluster diagram) that belongs to one side of a network partition.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
-pub struct Region {
+pub struct PartitionArea {
     /// The region's outline: one polygon for each run of adjacent members. Empty if there is no partition.
     pub polygons: Vec<Vec<Point>>,
     pub members: Vec<NodeId>,
     /// The centre of the side's label, and whether the label is large enough to say if the side can commit writes.
     /// `None` if no label fits.
-    pub label: Option<(Point, bool)>,
+    pub label_placement: Option<(Point, bool)>,
     /// The centre of the side's quorum meter (vote counter). `None` for sides after the first `MAX_LABELLED_SIDES`.
-    pub meter_centre: Option<Point>,
+    pub quorum_meter_centre: Option<Point>,
 }
 
 /// The area of a client's card, and the member that the client is connected to.
-pub type ConnectedCard = (Rect, NodeId);
+pub type ClientRectAndEndpoint = (Rect, NodeId);
 
 /// Returns the start point of the line that connects a client's `card` (box) to a member.
-pub fn wire_start(card: &Rect) -> Point {
+pub fn client_link_start(card: &Rect) -> Point {
     Point::new((card.left + card.right) / 2.0, card.bottom)
 }
 
@@ -57,11 +57,11 @@ pub fn wire_start(card: &Rect) -> Point {
 pub fn layout_partition(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
-    cards: &[ConnectedCard],
+    cards: &[ClientRectAndEndpoint],
     reserved: &[Rect],
 ) -> PartitionLayout {
     let mut taken = [&occupied_areas(layout, cards), reserved].concat();
-    let meter = meter_outer_size(layout);
+    let meter = quorum_meter_outer_size(layout);
     if sides.len() < 2 {
         // With two members, their link runs through the centre, so the quorum meter goes below it.
         let below = if layout.members.len() == 2 {
@@ -72,23 +72,23 @@ pub fn layout_partition(
         let wanted = layout.centre.moved(0.0, below);
         let at = best_position(layout, meter, wanted, &[], &taken, &[]);
         taken.push(Rect::around(at, meter.0, meter.1));
-        let region = Region {
+        let region = PartitionArea {
             polygons: Vec::new(),
             members: layout.members.iter().map(|member| member.id).collect(),
-            label: None,
-            meter_centre: Some(at),
+            label_placement: None,
+            quorum_meter_centre: Some(at),
         };
         return PartitionLayout {
             cuts: Vec::new(),
-            regions: vec![region],
-            occupied: taken,
+            side_areas: vec![region],
+            occupied_rects: taken,
         };
     }
 
     let (cuts, polygons) = side_outlines(layout, sides, &taken, cards);
 
     // Place quorum meters before labels, starting with the smallest side, which has the least space.
-    let mut regions: Vec<Region> = Vec::new();
+    let mut regions: Vec<PartitionArea> = Vec::new();
     for (side, (members, polygons)) in sides.iter().zip(polygons).enumerate().rev() {
         let at = (side < MAX_LABELLED_SIDES).then(|| {
             let middle = centroid(layout, members);
@@ -96,15 +96,15 @@ pub fn layout_partition(
             best_position(layout, meter, middle, &polygons, &taken, &links)
         });
         taken.extend(at.map(|at| Rect::around(at, meter.0, meter.1)));
-        regions.push(Region {
+        regions.push(PartitionArea {
             polygons,
             members: members.clone(),
-            label: None,
-            meter_centre: at,
+            label_placement: None,
+            quorum_meter_centre: at,
         });
     }
     regions.reverse();
-    let is_roomy = layout.meter_size(1).has_heading;
+    let is_roomy = layout.quorum_meter_size(1).has_heading;
     let sizes = &[FULL_LABEL_SIZE, SHORT_LABEL_SIZE][usize::from(!is_roomy)..];
     for (members, region) in sides.iter().zip(&mut regions).take(MAX_LABELLED_SIDES) {
         let is_left = centroid(layout, members).x < layout.centre.x;
@@ -119,20 +119,20 @@ pub fn layout_partition(
         });
         if let Some((at, area, size)) = found {
             taken.push(area);
-            region.label = Some((at, size == FULL_LABEL_SIZE));
+            region.label_placement = Some((at, size == FULL_LABEL_SIZE));
         }
     }
     PartitionLayout {
         cuts,
-        regions,
-        occupied: taken,
+        side_areas: regions,
+        occupied_rects: taken,
     }
 }
 
 impl PartitionLayout {
-    /// Returns the index of a member's region in [`PartitionLayout::regions`].
-    pub fn region_index(&self, member: NodeId) -> Option<usize> {
-        let mut regions = self.regions.iter();
+    /// Returns the index of a member's region in [`PartitionLayout::side_areas`].
+    pub fn side_index(&self, member: NodeId) -> Option<usize> {
+        let mut regions = self.side_areas.iter();
         regions.position(|region| region.members.contains(&member))
     }
 
@@ -141,7 +141,7 @@ impl PartitionLayout {
     ///
     /// `counting` lists the members that currently show a quorum meter (vote or acknowledgement counter). On a cramped
     /// side with no such member, a card may use the space reserved for the meter.
-    pub fn place_cards(
+    pub fn place_client_cards(
         &self,
         layout: &StageLayout,
         endpoints: &[NodeId],
@@ -150,14 +150,14 @@ impl PartitionLayout {
     ) -> Vec<Point> {
         /// The length of a client's connection line that leaves space for a request's label, in pixels.
         const WIRE_PX: f64 = 64.0;
-        let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.occupied.clone());
+        let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.occupied_rects.clone());
         let place = |id: &NodeId| {
-            let (Some(member), Some(region)) = (layout.member(*id), self.region_index(*id)) else {
+            let (Some(member), Some(region)) = (layout.member(*id), self.side_index(*id)) else {
                 return layout.centre;
             };
-            let region = &self.regions[region];
+            let region = &self.side_areas[region];
             // There is usually more space beside the ring than above or below it.
-            let outwards = Point::at_angle(member.angle);
+            let outwards = Point::on_unit_circle(member.angle);
             let aside = if outwards.x > 0.01 { 1.0 } else { -1.0 };
             let reach = layout.outer_radius() + WIRE_PX + size.0 / 2.0;
             let down = outwards.y * layout.radius / 2.0;
@@ -165,11 +165,11 @@ impl PartitionLayout {
             let links = link_segments(layout, &region.members, &[]);
             let mut at = best_position(layout, size, wanted, &region.polygons, &taken, &links);
             let is_counting = region.members.iter().any(|id| counting.contains(id));
-            if let Some(meter) = region.meter_centre.filter(|_| !is_counting)
+            if let Some(meter) = region.quorum_meter_centre.filter(|_| !is_counting)
                 && !self.cuts.is_empty()
                 && !contains_box(&region.polygons, at, size)
             {
-                let ((width, height), mut rest) = (meter_outer_size(layout), taken.clone());
+                let ((width, height), mut rest) = (quorum_meter_outer_size(layout), taken.clone());
                 rest.retain(|area| *area != Rect::around(meter, width, height));
                 at = best_position(layout, size, wanted, &region.polygons, &rest, &links);
             }
@@ -191,20 +191,20 @@ impl PartitionLayout {
         let corners = box_corners(middle, (layout.width - size.0, layout.height - size.1));
         corners.into_iter().rev().find(|at| {
             let area = Rect::around(*at, size.0, size.1);
-            overlap_area(&area, &self.occupied) + overlap_area(&area, cards) == 0.0
+            overlap_area(&area, &self.occupied_rects) + overlap_area(&area, cards) == 0.0
         })
     }
 }
 
 /// Returns the size of a quorum meter (vote or acknowledgement counter), including its margin.
-fn meter_outer_size(layout: &StageLayout) -> (f64, f64) {
-    let meter = layout.meter_size(1);
+fn quorum_meter_outer_size(layout: &StageLayout) -> (f64, f64) {
+    let meter = layout.quorum_meter_size(1);
     let margin = if meter.has_heading { 12.0 } else { 2.0 };
     (meter.width + margin, meter.height + margin)
 }
 
 /// Returns the areas covered by the members and the client cards.
-fn occupied_areas(layout: &StageLayout, cards: &[ConnectedCard]) -> Vec<Rect> {
+fn occupied_areas(layout: &StageLayout, cards: &[ClientRectAndEndpoint]) -> Vec<Rect> {
     let areas = |member| layout.member_part_areas(member);
     let members = layout.members.iter().flat_map(areas);
     members.chain(cards.iter().map(|(card, _)| *card)).collect()
@@ -218,22 +218,28 @@ fn side_outlines(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
     taken: &[Rect],
-    cards: &[ConnectedCard],
+    cards: &[ClientRectAndEndpoint],
 ) -> (Vec<Cut>, Vec<Polygons>) {
     let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
     for (side, members) in sides.iter().enumerate() {
-        let runs = adjacent_runs(layout, members);
+        let runs = adjacent_member_blocks(layout, members);
         wedges.extend(runs.into_iter().map(|run| (side, run)));
     }
     wedges.shared_sort_by_key(|(_, run)| run[0]);
     let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
-    let borders = BorderRouter::new(layout, taken, cards).route(&starts);
+    let borders = PartitionLineRouter::new(layout, taken, cards).route(&starts);
     let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
     for (i, (side, run)) in wedges.iter().enumerate() {
         let ([hub, gap, exit], [_, next_gap, next_exit]) =
             (borders[i], borders[(i + 1) % borders.len()]);
         let points = vec![next_exit, next_gap, hub, gap, exit];
-        polygons[*side].push([points.clone(), stage_corners(layout, exit, next_exit)].concat());
+        polygons[*side].push(
+            [
+                points.clone(),
+                stage_corners_between(layout, exit, next_exit),
+            ]
+            .concat(),
+        );
         if *side > 0 {
             let behind = run.iter().map(|i| layout.members[*i].id).collect();
             cuts.push(Cut { points, behind });
@@ -269,19 +275,23 @@ fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
 fn link_segments(
     layout: &StageLayout,
     members: &[NodeId],
-    cards: &[ConnectedCard],
+    cards: &[ClientRectAndEndpoint],
 ) -> Vec<(Point, Point)> {
     let position = |id: &NodeId| Some(layout.member(*id)?.at);
     let points: Vec<Point> = members.iter().filter_map(position).collect();
     // Ignore the links of a large side, since they would cover its whole region.
     let pairs = points.iter().enumerate().filter(|_| members.len() <= 9);
     let pairs = pairs.flat_map(|(i, a)| points[..i].iter().map(move |b| (*a, *b)));
-    pairs.chain(wire_segments(layout, cards)).collect()
+    pairs.chain(client_link_segments(layout, cards)).collect()
 }
 
-fn wire_segments(layout: &StageLayout, cards: &[ConnectedCard]) -> Vec<(Point, Point)> {
-    let wire =
-        |(card, member): &ConnectedCard| Some((wire_start(card), layout.member(*member)?.at));
+fn client_link_segments(
+    layout: &StageLayout,
+    cards: &[ClientRectAndEndpoint],
+) -> Vec<(Point, Point)> {
+    let wire = |(card, member): &ClientRectAndEndpoint| {
+        Some((client_link_start(card), layout.member(*member)?.at))
+    };
     cards.iter().filter_map(wire).collect()
 }
 
@@ -349,7 +359,7 @@ fn best_position(
 }
 
 /// Returns the corners of the stage between two points on its edge, clockwise.
-fn stage_corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
+fn stage_corners_between(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
     let (width, height) = (layout.width, layout.height);
     let angle = |at: Point| (at.y - height / 2.0).atan2(at.x - width / 2.0);
     let turn = |at: Point| (angle(at) - angle(from)).rem_euclid(TAU);
@@ -361,35 +371,39 @@ fn stage_corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
 }
 
 /// Routes the borders between a partition's regions around members, client cards and the clients' connection lines.
-struct BorderRouter<'a> {
+struct PartitionLineRouter<'a> {
     layout: &'a StageLayout,
     obstacles: &'a [Rect],
     /// The lines that a border should not cross: the clients' connection lines and the borders routed so far.
-    lines: Vec<(Point, Point)>,
+    lines_to_avoid: Vec<(Point, Point)>,
 }
 
-impl<'a> BorderRouter<'a> {
-    fn new(layout: &'a StageLayout, obstacles: &'a [Rect], cards: &[ConnectedCard]) -> Self {
-        BorderRouter {
+impl<'a> PartitionLineRouter<'a> {
+    fn new(
+        layout: &'a StageLayout,
+        obstacles: &'a [Rect],
+        cards: &[ClientRectAndEndpoint],
+    ) -> Self {
+        PartitionLineRouter {
             layout,
             obstacles,
-            lines: wire_segments(layout, cards),
+            lines_to_avoid: client_link_segments(layout, cards),
         }
     }
 
     /// Routes a border between each member index in `starts` and the previous member on the ring. Returns three points
     /// per border: the hub where all borders meet, a point between the two members, and the end on the diagram's edge.
     fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
-        let (hub, gaps) = self.hub_and_gaps(starts);
+        let (hub, gaps) = self.junction_and_gap_points(starts);
         let border = |gap: Point| {
-            let exit = self.exit_point(hub, gap);
-            self.lines.push((gap, exit));
+            let exit = self.endpoint_on_stage_edge(hub, gap);
+            self.lines_to_avoid.push((gap, exit));
             [hub, gap, exit]
         };
         gaps.into_iter().map(border).collect()
     }
 
-    fn hub_and_gaps(&self, starts: &[usize]) -> (Point, Vec<Point>) {
+    fn junction_and_gap_points(&self, starts: &[usize]) -> (Point, Vec<Point>) {
         const SHIFTS: [f64; 7] = [0.0, -0.06, 0.06, -0.12, 0.12, -0.2, 0.2];
         let layout = self.layout;
         let spacing = TAU / layout.members.len() as f64;
@@ -397,22 +411,32 @@ impl<'a> BorderRouter<'a> {
         let depth = (spacing / 2.0).cos().max(0.5);
         let gaps = |start: usize| {
             let gap = move |shift: f64| {
-                let at = layout.on_ring(layout.angle_before(start) + shift * spacing, depth);
+                let at = layout.on_ring(
+                    layout.gap_angle_before_member(start) + shift * spacing,
+                    depth,
+                );
                 (shift.abs() * 20.0, at)
             };
             SHIFTS.into_iter().map(gap)
         };
         let &[first, second] = starts else {
             let gap = |start: &usize| {
-                cheapest(gaps(*start).map(|(cost, at)| (cost + self.cost(layout.centre, at), at)))
+                cheapest(
+                    gaps(*start)
+                        .map(|(cost, at)| (cost + self.segment_cost(layout.centre, at), at)),
+                )
             };
             return (layout.centre, starts.iter().map(gap).collect());
         };
         let pairs = gaps(first).flat_map(|a| gaps(second).map(move |b| (a, b)));
         let lines = pairs.flat_map(|((cost_a, a), (cost_b, b))| {
             [0.0, 0.35, 0.7, 1.0].map(|bend| {
-                let hub = a.towards(b, 0.5).towards(layout.centre, bend);
-                let cost = cost_a + cost_b + bend * 12.0 + self.cost(hub, a) + self.cost(hub, b);
+                let hub = a.lerp(b, 0.5).lerp(layout.centre, bend);
+                let cost = cost_a
+                    + cost_b
+                    + bend * 12.0
+                    + self.segment_cost(hub, a)
+                    + self.segment_cost(hub, b);
                 (cost, [hub, a, b])
             })
         });
@@ -422,11 +446,11 @@ impl<'a> BorderRouter<'a> {
 
     /// Returns the point at which a border reaches the diagram's edge. The border runs from `hub` to `gap`, a point
     /// between two members, and may bend there to avoid obstacles.
-    fn exit_point(&self, hub: Point, gap: Point) -> Point {
+    fn endpoint_on_stage_edge(&self, hub: Point, gap: Point) -> Point {
         let layout = self.layout;
         let straight = (gap.y - hub.y).atan2(gap.x - hub.x);
         cheapest((-10..=10).map(|tenth: i32| {
-            let direction = Point::at_angle(straight + f64::from(tenth) * 0.16);
+            let direction = Point::on_unit_circle(straight + f64::from(tenth) * 0.16);
             let until = |at: f64, step: f64, end: f64| {
                 (if step > 0.0 { end - at } else { at }) / step.abs().max(1e-9)
             };
@@ -435,24 +459,24 @@ impl<'a> BorderRouter<'a> {
             let exit = gap.moved(direction.x * length, direction.y * length);
             // A border that crosses the ray from the centre through a member would put that member on the wrong side.
             let members = layout.members.iter();
-            let mut rays = members.map(|member| layout.centre.towards(member.at, 50.0));
+            let mut rays = members.map(|member| layout.centre.lerp(member.at, 50.0));
             let cost = if rays.any(|far| intersect(gap, exit, layout.centre, far).is_some()) {
                 f64::INFINITY
             } else {
-                f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit)
+                f64::from(tenth.abs()) * 2.0 + self.segment_cost(gap, exit)
             };
             (cost, exit)
         }))
     }
 
     /// Returns the cost of a border segment: roughly the length covered by obstacles, plus a penalty per line crossed.
-    fn cost(&self, from: Point, to: Point) -> f64 {
+    fn segment_cost(&self, from: Point, to: Point) -> f64 {
         const STEP: f64 = 8.0;
         const COST_OF_CROSSING: f64 = 150.0;
         let steps = (from.distance(to) / STEP).ceil().max(1.0);
-        let points = (0..=steps as u32).map(|step| from.towards(to, f64::from(step) / steps));
+        let points = (0..=steps as u32).map(|step| from.lerp(to, f64::from(step) / steps));
         let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has_point(*at)));
-        let lines = self.lines.iter();
+        let lines = self.lines_to_avoid.iter();
         let crossed = lines.filter(|(a, b)| intersect(from, to, *a, *b).is_some());
         covered.count() as f64 * STEP + crossed.count() as f64 * COST_OF_CROSSING
     }
@@ -478,7 +502,7 @@ mod tests {
     ];
 
     /// Calls `check` with the layout and client cards for every combination of cluster size and stage size.
-    fn for_each_layout(check: impl Fn(&StageLayout, &[ConnectedCard])) {
+    fn for_each_layout(check: impl Fn(&StageLayout, &[ClientRectAndEndpoint])) {
         for (size, (width, bottom)) in STAGE_SIZES {
             for count in 1..=9 {
                 let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
@@ -495,8 +519,8 @@ mod tests {
         }
     }
 
-    fn meter_overlap(layout: &StageLayout, cards: &[ConnectedCard], meter: Point) -> f64 {
-        let size = layout.meter_size(1);
+    fn meter_overlap(layout: &StageLayout, cards: &[ClientRectAndEndpoint], meter: Point) -> f64 {
+        let size = layout.quorum_meter_size(1);
         let taken = occupied_areas(layout, cards);
         overlap_area(&Rect::around(meter, size.width, size.height), &taken)
     }
@@ -505,8 +529,12 @@ mod tests {
     fn members_are_readable_and_the_meter_covers_none_of_them() {
         for_each_layout(|layout, cards| {
             assert!(layout.radius >= 16.0, "{layout:?}");
-            let PartitionLayout { cuts, regions, .. } = layout_partition(layout, &[], cards, &[]);
-            let overlap = meter_overlap(layout, cards, regions[0].meter_centre.unwrap());
+            let PartitionLayout {
+                cuts,
+                side_areas: regions,
+                ..
+            } = layout_partition(layout, &[], cards, &[]);
+            let overlap = meter_overlap(layout, cards, regions[0].quorum_meter_centre.unwrap());
             assert_eq!((cuts.len(), overlap), (0, 0.0), "{layout:?}");
         });
     }
@@ -515,7 +543,7 @@ mod tests {
     fn a_single_member_has_room_for_a_pod_phase() {
         for size in [(390.0, 148.0), (250.0, 530.0)] {
             let layout = StageLayout::with_large_members(&[NodeId(1)], size, &[]);
-            let columns = layout.metrics().value_columns();
+            let columns = layout.member_metrics().max_value_columns();
             assert!(columns >= "Running".len(), "{layout:?}");
         }
     }
@@ -529,9 +557,10 @@ mod tests {
             for minority in [[2, 3], [4, 5]] {
                 let (minority, majority) =
                     (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
-                for region in layout_partition(layout, &[majority, minority], cards, &[]).regions {
-                    let meter = region.meter_centre.unwrap();
-                    assert!(region.label.is_some(), "{layout:?}");
+                for region in layout_partition(layout, &[majority, minority], cards, &[]).side_areas
+                {
+                    let meter = region.quorum_meter_centre.unwrap();
+                    assert!(region.label_placement.is_some(), "{layout:?}");
                     assert!(contains_point(&region.polygons, meter), "{layout:?}");
                     assert!(meter_overlap(layout, cards, meter) < 100.0, "{layout:?}");
                 }
@@ -548,14 +577,19 @@ mod tests {
             for isolated in &ids {
                 let (minority, majority) = ids.iter().partition(|id| *id == isolated);
                 let division = layout_partition(&layout, &[majority, minority], &[], &[]);
-                let region = &division.regions[1];
-                let card =
-                    |counting| division.place_cards(&layout, &[*isolated], counting, CARD_SIZE)[0];
+                let region = &division.side_areas[1];
+                let card = |counting| {
+                    division.place_client_cards(&layout, &[*isolated], counting, CARD_SIZE)[0]
+                };
                 let is_inside = contains_box(&region.polygons, card(&[]), CARD_SIZE);
                 assert!(is_inside, "{size:?} {isolated}");
 
-                let (at, meter) = (card(&ids), layout.meter_size(1));
-                let meter = Rect::around(region.meter_centre.unwrap(), meter.width, meter.height);
+                let (at, meter) = (card(&ids), layout.quorum_meter_size(1));
+                let meter = Rect::around(
+                    region.quorum_meter_centre.unwrap(),
+                    meter.width,
+                    meter.height,
+                );
                 let overlap = Rect::around(at, CARD_SIZE.0, CARD_SIZE.1).overlap(&meter);
                 assert_eq!(overlap, 0.0, "{size:?} {isolated}");
             }

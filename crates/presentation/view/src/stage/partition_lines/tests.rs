@@ -83,8 +83,8 @@ fn group_is_isolated_only_if_cut_in_both_directions() {
     links.extend(cut_links(&[1, 2, 3], &[4, 5]));
     let both = isolated_groups(&groups, &links);
     assert_eq!(both, [group(&[]), group(&[4, 5])]);
-    assert!(separates(&both, NodeId(1), NodeId(4)));
-    assert!(!separates(&both, NodeId(4), NodeId(5)));
+    assert!(is_pair_separated(&both, NodeId(1), NodeId(4)));
+    assert!(!is_pair_separated(&both, NodeId(4), NodeId(5)));
     links.pop();
     assert_eq!(isolated_groups(&groups, &links)[1], group(&[]));
 }
@@ -102,12 +102,12 @@ fn second_stroke_splits_existing_groups() {
 fn moving_a_cut_regroups_members() {
     let groups = [group(&[3, 4, 5]), group(&[1, 2])];
     let run = group(&[1, 2]);
-    let moved = regrouped(&groups, &run, &group(&[2, 3]));
+    let moved = groups_after_drag(&groups, &run, &group(&[2, 3]));
     assert_eq!(moved, [group(&[1, 4, 5]), group(&[2, 3])]);
-    let healed = regrouped(&groups, &run, &[]);
+    let healed = groups_after_drag(&groups, &run, &[]);
     assert_eq!(healed, [group(&[1, 2, 3, 4, 5])]);
     let three = [group(&[4, 5]), group(&[1, 3]), group(&[2])];
-    let partly_healed = regrouped(&three, &group(&[3]), &[]);
+    let partly_healed = groups_after_drag(&three, &group(&[3]), &[]);
     assert_eq!(partly_healed, [group(&[3, 4, 5]), group(&[1]), group(&[2])]);
 }
 
@@ -117,7 +117,7 @@ fn dragging_a_cut_past_a_member_changes_its_side() {
     let groups = [group(&[1, 2, 3]), group(&[4, 5])];
     let cut = cuts(&layout, &groups).remove(0);
     let middle = cut.points[cut.points.len() / 2];
-    let still = drag_line(&cut.points, middle, middle);
+    let still = points_after_drag(&cut.points, middle, middle);
     assert_eq!(split_by_stroke(&layout, &still).unwrap().1, group(&[4, 5]));
     let first = layout.member(NodeId(1)).unwrap().at;
     let end = cut.points[cut.points.len() - 1];
@@ -126,7 +126,7 @@ fn dragging_a_cut_past_a_member_changes_its_side() {
     } else {
         cut.points[0]
     };
-    let over = drag_line(&cut.points, end, first.moved(90.0, -60.0));
+    let over = points_after_drag(&cut.points, end, first.moved(90.0, -60.0));
     let (near, far) = split_by_stroke(&layout, &over).unwrap();
     let expected = group(&[1, 4, 5]);
     assert!(near == expected || far == expected, "{near:?} {far:?}");
@@ -238,7 +238,7 @@ fn lines_run_through_no_member_and_no_name() {
                     let groups = [group(&rest), group(&few)];
                     let clear = !cuts(&layout, &groups).iter().any(runs_through);
                     assert!(clear, "{width}x{height} {groups:?}");
-                    let plain = cuts_without_detours(&layout, &groups);
+                    let plain = cuts_ignoring_obstacles(&layout, &groups);
                     detoured += plain.into_iter().filter(runs_through).count();
                 }
             }
@@ -257,7 +257,7 @@ fn count_card_overlaps_and_labels(count: u64, (width, height): (f64, f64)) -> ([
         let rest = ids.iter().copied().filter(|other| other != id).collect();
         let groups = [rest, vec![*id]];
         let cards = layout.place_clients(&[*id]);
-        let card = Rect::around(cards[0], CLIENT_CARD.0, CLIENT_CARD.1);
+        let card = Rect::around(cards[0], CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
         let both = [&[][..], &cards].map(|cards| cuts_avoiding(&layout, &groups, cards).remove(0));
         for (hidden, cut) in hidden.iter_mut().zip(&both) {
             let overlapping = cut.points.iter().filter(|point| card.has_point(**point));
@@ -329,9 +329,9 @@ fn client_card_stays_on_the_side_of_its_isolated_member() {
             let layout = StageLayout::of_lesson(&ids, f64::from(width), f64::from(height));
             let initial = layout.place_clients(&endpoints);
             let (cuts, cards) =
-                cuts_and_cards(&layout, &[rest.clone(), vec![isolated]], &endpoints);
+                place_cuts_and_clients(&layout, &[rest.clone(), vec![isolated]], &endpoints);
             assert_eq!(cards[0], initial[0], "the other card must not move");
-            let card = Rect::around(cards[1], CLIENT_CARD.0, CLIENT_CARD.1);
+            let card = Rect::around(cards[1], CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
             let member = layout.member(isolated).unwrap().at;
             let is_parted = first_crossing(&cuts, member, cards[1]).is_some();
             let is_crossed = cuts[0].points.iter().any(|point| card.has_point(*point));

@@ -6,30 +6,30 @@ use super::{Point, Rect, ring_angle};
 use quorum_raft::NodeId;
 
 /// The largest radius of a member's circle, in pixels.
-const MAX_RADIUS: f64 = 50.0;
-const MIN_RADIUS: f64 = 12.0;
+const MAX_MEMBER_RADIUS: f64 = 50.0;
+const MIN_MEMBER_RADIUS: f64 = 12.0;
 /// The radii to try, in pixels, when members are too small for names and show only their numbers.
-const NAMELESS_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
+const UNLABELLED_MEMBER_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
 /// The largest cluster size at which members are placed at equal angles on the ring, and the quorum meter (vote and
 /// acknowledgement counter) shows member numbers.
 const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member's role is shown below its name, in pixels.
-const MIN_ROLE_RADIUS: f64 = 30.0;
+const MIN_RADIUS_FOR_ROLE_LABEL: f64 = 30.0;
 /// The height of the stage (cluster diagram) below which the quorum meter (vote counter) shrinks, as on a phone.
-const LOW_STAGE_PX: f64 = 200.0;
+const COMPACT_HEIGHT_THRESHOLD_PX: f64 = 200.0;
 /// The largest width-to-height ratio of the ring of members.
 const MAX_ASPECT: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.6;
 
 /// Returns whether a stage (cluster diagram) is large enough to draw the playground page's clients at full size.
-pub fn fits_full_cards((width, height): (f64, f64)) -> bool {
+pub fn fits_full_client_cards((width, height): (f64, f64)) -> bool {
     width >= 640.0 && height >= 400.0
 }
 
 /// Returns whether a stage (cluster diagram) is large enough for secondary text, such as the members' roles.
-fn fits_second_lines(size: (f64, f64)) -> bool {
-    fits_full_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
+fn fits_secondary_text(size: (f64, f64)) -> bool {
+    fits_full_client_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
 
 /// The dimensions of a member drawn as a large circle with a value, in pixels. Positions are relative to its centre.
@@ -39,53 +39,55 @@ pub struct MemberMetrics {
     radius: f64,
     /// The scale factor for the leader's crown and the election timer.
     pub decoration_scale: f64,
-    pub name_font: f64,
+    pub name_font_size: f64,
     pub name_baseline: f64,
     pub role_baseline: f64,
     /// The font size of message labels, and of the chip (badge) that shows a write that a member hasn't applied yet.
-    pub chip_font: f64,
+    pub badge_font_size: f64,
 }
 
 impl MemberMetrics {
     pub fn new(radius: f64) -> MemberMetrics {
-        let zoom = radius / MAX_RADIUS;
+        let zoom = radius / MAX_MEMBER_RADIUS;
         let name_font = (16.0 * zoom).max(if radius < 22.0 { 11.0 } else { 13.0 });
         let name_baseline = radius + (radius * 0.3).min(7.0) + 3.0 + name_font;
         MemberMetrics {
             radius,
             decoration_scale: (1.4 * zoom).max((radius / 28.0).min(1.0)),
-            name_font,
+            name_font_size: name_font,
             name_baseline,
             role_baseline: name_baseline + 16.0,
-            chip_font: (15.0 * zoom).max(11.0),
+            badge_font_size: (15.0 * zoom).max(11.0),
         }
     }
 
     /// Returns the number of monospace columns that fit into the member's circle at the smallest font size.
-    pub fn value_columns(&self) -> usize {
-        ((self.radius * 1.7 / (self.min_value_font() * CHAR_WIDTH_EM)) as usize).max(3)
+    pub fn max_value_columns(&self) -> usize {
+        ((self.radius * 1.7 / (self.min_value_font_size() * CHAR_WIDTH_EM)) as usize).max(3)
     }
 
     /// Returns the font size at which a value that is `columns` wide fits into the member's circle.
-    pub fn value_font(&self, columns: usize) -> f64 {
+    pub fn value_font_size(&self, columns: usize) -> f64 {
         let fitting = self.radius * 1.7 / (columns.max(1) as f64 * CHAR_WIDTH_EM);
-        fitting.min(self.radius * 0.56).max(self.min_value_font())
+        fitting
+            .min(self.radius * 0.56)
+            .max(self.min_value_font_size())
     }
 
-    fn min_value_font(&self) -> f64 {
+    fn min_value_font_size(&self) -> f64 {
         (self.radius * 0.28).max(11.0)
     }
 
     /// Returns the width and height of a badge with `columns` characters, such as the label of a message.
-    pub fn card_size(&self, columns: usize) -> (f64, f64) {
-        let height = self.chip_font * 1.7;
-        let width = (columns as f64 * CHAR_WIDTH_EM + 1.0) * self.chip_font;
+    pub fn badge_size(&self, columns: usize) -> (f64, f64) {
+        let height = self.badge_font_size * 1.7;
+        let width = (columns as f64 * CHAR_WIDTH_EM + 1.0) * self.badge_font_size;
         (width.max(height), height)
     }
 
     /// Returns the centre of the chip (badge) that shows a write that the member hasn't applied yet. `width` is the
     /// chip's width, and `space` is the member's distance from the diagram's right edge.
-    pub fn chip_centre(&self, width: f64, space: f64) -> Point {
+    pub fn unapplied_badge_centre(&self, width: f64, space: f64) -> Point {
         let x = self.radius * 0.55 + width / 2.0;
         Point::new(x.min(space - width / 2.0 - 2.0), -self.radius * 0.8)
     }
@@ -107,7 +109,7 @@ impl MemberMetrics {
 /// The pixel dimensions of a quorum meter, a box that counts votes or acknowledgements with one slot per voter.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
-pub struct MeterSize {
+pub struct QuorumMeterSize {
     pub width: f64,
     pub height: f64,
     /// The diameter of a slot, the circle that stands for one voter.
@@ -128,23 +130,23 @@ impl StageLayout {
             _ => (12.6, 12.6),
         };
         let largest = (size.0 / across).min(size.1 / down);
-        let largest = largest.clamp(22.0, MAX_RADIUS).floor();
+        let largest = largest.clamp(22.0, MAX_MEMBER_RADIUS).floor();
         // On a small stage, prefer a wide ring, since a partition's quorum meters need the full width.
-        let aspects = if fits_full_cards(size) && ids.len() <= SMALL_CLUSTER_MAX {
+        let aspects = if fits_full_client_cards(size) && ids.len() <= SMALL_CLUSTER_MAX {
             [1.25, 1.1, 1.5, 0.95, 1.9]
         } else {
             [1.6, 1.9, 1.25, 1.1, 0.95]
         };
         let named = (0..).map(|step| largest - 2.0 * f64::from(step));
-        let named = named.take_while(|radius| *radius > MIN_RADIUS);
+        let named = named.take_while(|radius| *radius > MIN_MEMBER_RADIUS);
         let named = named.map(|radius| {
-            if radius >= MIN_ROLE_RADIUS && fits_second_lines(size) {
+            if radius >= MIN_RADIUS_FOR_ROLE_LABEL && fits_secondary_text(size) {
                 (radius, LabelPlace::Below)
             } else {
                 (radius, LabelPlace::Name)
             }
         });
-        let unnamed = NAMELESS_RADII.map(|radius| (radius, LabelPlace::Hidden));
+        let unnamed = UNLABELLED_MEMBER_RADII.map(|radius| (radius, LabelPlace::Hidden));
         // To clear the reserved corners, try other aspect ratios first, and then move the ring down.
         let margins = &[0.0, 15.0, 30.0, 50.0, 75.0][..if reserved.is_empty() { 1 } else { 5 }];
         for member in named.chain(unnamed) {
@@ -161,14 +163,14 @@ impl StageLayout {
         fit_ring(ids, size, smallest, 0.0, MAX_ASPECT)
     }
 
-    pub fn metrics(&self) -> MemberMetrics {
+    pub fn member_metrics(&self) -> MemberMetrics {
         MemberMetrics::new(self.radius)
     }
 
     /// Returns the size of a quorum meter (vote or acknowledgement counter) with `rows` rows of one slot per voter.
-    pub fn meter_size(&self, rows: usize) -> MeterSize {
-        let has_heading = fits_second_lines((self.width, self.height));
-        let is_low = self.height < LOW_STAGE_PX;
+    pub fn quorum_meter_size(&self, rows: usize) -> QuorumMeterSize {
+        let has_heading = fits_secondary_text((self.width, self.height));
+        let is_low = self.height < COMPACT_HEIGHT_THRESHOLD_PX;
         let (slot, gap) = match (has_heading, self.members.len()) {
             (true, count) if count > SMALL_CLUSTER_MAX => (8.0, 2.0),
             (false, count) if count > SMALL_CLUSTER_MAX => (5.0, 1.0),
@@ -186,7 +188,7 @@ impl StageLayout {
         } else {
             (10.0, 120.0, 26.0)
         };
-        MeterSize {
+        QuorumMeterSize {
             width: (row + padding).max(min_width),
             height: rows as f64 * (slot + 6.0) + text,
             slot_diameter: slot,
@@ -197,7 +199,7 @@ impl StageLayout {
 
     /// Returns whether the members' circles have space for the name of an etcd key above its value. If not, they show
     /// the Raft term there.
-    pub fn fits_key_line(&self) -> bool {
+    pub fn fits_key_name(&self) -> bool {
         self.members.iter().all(|it| it.label == LabelPlace::Below)
     }
 
@@ -208,7 +210,7 @@ impl StageLayout {
     }
 
     /// Returns whether there is space for the chips (badges) that show unapplied writes next to the members.
-    pub fn fits_chips(&self) -> bool {
+    pub fn fits_unapplied_badges(&self) -> bool {
         self.members.len() <= SMALL_CLUSTER_MAX && self.fits_values()
     }
 
@@ -223,21 +225,21 @@ impl StageLayout {
 
     /// Returns the areas of a member's circle, label, leader crown and badge for an unapplied write, in that order.
     pub(crate) fn member_part_areas(&self, member: &MemberPlace) -> [Rect; 4] {
-        let (sizes, at, reach) = (self.metrics(), member.at, self.timer_radius() + 2.0);
+        let (sizes, at, reach) = (self.member_metrics(), member.at, self.timer_radius() + 2.0);
         let strip = |width: f64, top: f64, bottom: f64| {
             Rect::around(at.moved(0.0, (top + bottom) / 2.0), width, bottom - top)
         };
         let label_width = match member.label {
             LabelPlace::Below => 124.0,
             LabelPlace::Hidden => 0.0,
-            _ => sizes.name_font * 3.4,
+            _ => sizes.name_font_size * 3.4,
         };
-        let (width, height) = if self.fits_chips() {
-            sizes.card_size(4)
+        let (width, height) = if self.fits_unapplied_badges() {
+            sizes.badge_size(4)
         } else {
             (0.0, 0.0)
         };
-        let chip = sizes.chip_centre(width, self.width - at.x);
+        let chip = sizes.unapplied_badge_centre(width, self.width - at.x);
         let crown_width = 24.0 * sizes.decoration_scale;
         [
             Rect::around(at, 2.0 * reach, 2.0 * reach),
@@ -262,7 +264,7 @@ impl StageLayout {
             labels.iter().all(|label| label.overlap(&area) == 0.0)
         };
         let mut points =
-            (0..=STEPS).map(|step| from.towards(to, f64::from(step) / f64::from(3 * STEPS)));
+            (0..=STEPS).map(|step| from.lerp(to, f64::from(step) / f64::from(3 * STEPS)));
         points.find(is_free).unwrap_or(from)
     }
 
@@ -292,8 +294,12 @@ fn fit_ring(
         _ => radius + 14.0,
     };
     let angles = || (0..ids.len()).map(|index| ring_angle(index, ids.len()));
-    let extent =
-        |coord: fn(Point) -> f64| angles().map(Point::at_angle).map(coord).fold(0.0, f64::max);
+    let extent = |coord: fn(Point) -> f64| {
+        angles()
+            .map(Point::on_unit_circle)
+            .map(coord)
+            .fold(0.0, f64::max)
+    };
     let top = sizes.top_extent() + 8.0 + margin;
     let bottom = sizes.bottom_extent(label) + 4.0;
     let (free_x, free_y) = (width / 2.0 - side, (height - top - bottom).max(0.0));

@@ -2,7 +2,7 @@
 //!
 //! The counts and the result come from the counting member's own state. The trace only supplies the arrival order.
 
-use super::entries::{PutEntry, committed_index, find_commit, past_markers};
+use super::entries::{PutEntry, committed_index, find_commit, past_timeline_markers};
 use crate::frame::{BallotView, MemberView, TextSpan};
 use crate::members::running_nodes;
 use crate::reachability::{is_quorum, reachable_members, reaches_quorum, voter_sets};
@@ -27,9 +27,9 @@ const MAX_SCAN_ENTRIES: u64 = 100;
 /// A quorum meter: a leader's count of acknowledgements for a log entry, or a candidate's count of votes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Meter {
+pub struct QuorumMeter {
     /// The leader or candidate that is counting. `term` is its current term.
-    pub member: NodeId,
+    pub leader_or_candidate: NodeId,
     pub term: Term,
     pub subject: MeterSubject,
     /// One tally, or two in a joint configuration.
@@ -48,7 +48,7 @@ pub enum MeterSubject {
         value: String,
     },
     /// Acknowledgements of any other log entry, such as a delete, a transaction or a membership change.
-    Entry(Index),
+    OtherEntry(Index),
     Votes,
     PreVotes,
 }
@@ -58,8 +58,8 @@ pub enum MeterSubject {
 #[non_exhaustive]
 pub struct Tally {
     /// The voters that were counted, in order of arrival.
-    pub counted: Vec<NodeId>,
-    pub voters: usize,
+    pub counted_voters: Vec<NodeId>,
+    pub voter_count: usize,
     pub quorum: usize,
 }
 
@@ -75,16 +75,21 @@ pub enum MeterState {
     Elected,
 }
 
-impl Meter {
+impl QuorumMeter {
     /// Returns the meter's heading, such as `ann: acknowledged by`. `shorten` truncates the value to fit.
     pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<TextSpan> {
-        let member = [("member", TextSpan::Member(self.member, self.term))];
+        let member = [(
+            "member",
+            TextSpan::Member(self.leader_or_candidate, self.term),
+        )];
         match &self.subject {
             MeterSubject::Write { value, .. } => {
                 let args = [("value", TextSpan::Code(shorten(value)))];
                 tr_spans(key!("meter.write"), &args)
             }
-            MeterSubject::Entry(index) => vec![TextSpan::Text(tr!("meter.entry", index = index))],
+            MeterSubject::OtherEntry(index) => {
+                vec![TextSpan::Text(tr!("meter.entry", index = index))]
+            }
             MeterSubject::Votes => tr_spans(key!("meter.votes"), &member),
             MeterSubject::PreVotes => tr_spans(key!("meter.pre-votes"), &member),
         }
@@ -93,7 +98,13 @@ impl Meter {
     /// Returns the quorum meter's caption, such as `2 of 5 · needs 3`. If the meter is drawn without a heading, the
     /// caption of an ongoing election ends in `votes` or `pre-votes` instead, to say what is being counted.
     pub fn caption(&self, has_heading: bool) -> String {
-        let count = |it: &Tally| tr!("meter.count", n = it.counted.len(), total = it.voters);
+        let count = |it: &Tally| {
+            tr!(
+                "meter.count",
+                n = it.counted_voters.len(),
+                total = it.voter_count
+            )
+        };
         let counts: Vec<String> = self.tallies.iter().map(count).collect();
         let quorum = |tally: &Tally| tally.quorum.to_string();
         let quorums: Vec<String> = self.tallies.iter().map(quorum).collect();
@@ -111,7 +122,11 @@ impl Meter {
 
 /// Returns the quorum meter for a group of connected members: a candidate's votes, or a leader's acknowledgements.
 /// Returns `None` if no election or write is in progress or has just finished.
-pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Meter> {
+pub(super) fn meter_for_connected_group(
+    session: &Session,
+    key: &str,
+    group: &[NodeId],
+) -> Option<QuorumMeter> {
     let world = session.world();
     let in_group = || running_nodes(world).filter(|node| group.contains(&node.id()));
     let leaders = in_group().filter(|node| node.role() == Role::Leader);
@@ -136,7 +151,7 @@ pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Opt
 }
 
 /// Returns a leader's quorum meter: for a commit or election that just finished, or else for the oldest pending write.
-fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
+fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMeter> {
     // A new leader may not know yet that its predecessor has committed an entry.
     let (commit, committed) = (leader.commit_index(), committed_index(session));
     let is_requested = |entry: &&Entry| is_user_entry(session, entry);
@@ -156,13 +171,13 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
             is_recent(at) && leader.term_at(reached) == Some(leader.term())
         })
     });
-    let just_elected = past_markers(session)
+    let just_elected = past_timeline_markers(session)
         .take_while(|mark| is_recent(mark.at.time))
         .any(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
     match (just_committed, pending) {
-        (Some(entry), _) => Some(write_meter(session, leader, entry, key)),
+        (Some(entry), _) => Some(meter_for_write(session, leader, entry, key)),
         _ if just_elected => Some(campaign_meter(session, leader)),
-        (None, pending) => Some(write_meter(session, leader, pending?, key)),
+        (None, pending) => Some(meter_for_write(session, leader, pending?, key)),
     }
 }
 
@@ -189,7 +204,7 @@ pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
     is_quorum(leader.conf(), &possible)
 }
 
-fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Meter {
+fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -> QuorumMeter {
     let mut counted = acked_members(leader, entry.index);
     let since_appended = recent_events(session, leader.id()).take_while(
         |event| !matches!(event, Event::Appended { first, .. } if *first <= entry.index),
@@ -210,8 +225,8 @@ fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Me
     } else {
         MeterState::NoQuorum
     };
-    Meter {
-        member: leader.id(),
+    QuorumMeter {
+        leader_or_candidate: leader.id(),
         term: leader.term(),
         subject: match PutEntry::from_entry(entry, key) {
             Some(put) => MeterSubject::Write {
@@ -219,7 +234,7 @@ fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Me
                 index: put.index,
                 value: put.value,
             },
-            None => MeterSubject::Entry(entry.index),
+            None => MeterSubject::OtherEntry(entry.index),
         },
         tallies: tallies(leader.conf(), &counted),
         state,
@@ -227,7 +242,7 @@ fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Me
 }
 
 /// Returns the quorum meter for a candidate's votes, or for the votes that have just elected a leader.
-fn campaign_meter(session: &Session, node: &Node) -> Meter {
+fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
     let is_pre_vote = node.role() == Role::PreCandidate;
     let is_start =
         |event: &Event| matches!(event, Event::RoleChanged { role, .. } if *role != Role::Leader);
@@ -249,8 +264,8 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
         _ => (granted_voters(node), MeterState::NoQuorum),
     };
     counted.shared_sort_by_key(|id| Reverse(newest_first.iter().position(|other| other == id)));
-    Meter {
-        member: node.id(),
+    QuorumMeter {
+        leader_or_candidate: node.id(),
         term: node.term(),
         subject: if is_pre_vote {
             MeterSubject::PreVotes
@@ -264,16 +279,16 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
 
 /// Builds a quorum meter from the votes listed in a candidate's view model. Used for real etcd logs, which have no
 /// simulation trace to read votes from.
-pub(super) fn from_ballots(candidate: &MemberView) -> Meter {
+pub(super) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
     let ballots = &candidate.ballots;
     let granted = ballots.iter().filter(|it| it.1 == BallotView::Granted);
-    Meter {
-        member: candidate.id,
+    QuorumMeter {
+        leader_or_candidate: candidate.id,
         term: candidate.term,
         subject: MeterSubject::Votes,
         tallies: vec![Tally {
-            counted: granted.map(|(voter, _)| *voter).collect(),
-            voters: ballots.len(),
+            counted_voters: granted.map(|(voter, _)| *voter).collect(),
+            voter_count: ballots.len(),
             quorum: majority(ballots.len()),
         }],
         state: MeterState::Counting,
@@ -297,10 +312,10 @@ fn recent_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> 
 
 pub(super) fn tallies(conf: &ConfState, counted: &[NodeId]) -> Vec<Tally> {
     let tally = |voters: &Vec<NodeId>| Tally {
-        counted: { counted.iter().copied() }
+        counted_voters: { counted.iter().copied() }
             .filter(|id| voters.contains(id))
             .collect(),
-        voters: voters.len(),
+        voter_count: voters.len(),
         quorum: majority(voters.len()),
     };
     voter_sets(conf).map(tally).collect()

@@ -18,7 +18,7 @@ pub struct CutDraft {
 impl CutDraft {
     /// Returns the initial draft: the current `groups` if the network is partitioned, or else a partition that splits
     /// off the largest minority of the voters.
-    pub fn proposed(ids: &[NodeId], learners: &[NodeId], groups: &[Vec<NodeId>]) -> CutDraft {
+    pub fn initial(ids: &[NodeId], learners: &[NodeId], groups: &[Vec<NodeId>]) -> CutDraft {
         let draft = |groups, group_of: &dyn Fn(&NodeId) -> usize| CutDraft {
             groups,
             members: ids.iter().map(|id| (*id, group_of(id))).collect(),
@@ -38,7 +38,7 @@ impl CutDraft {
     }
 
     /// Returns whether the draft has exactly the members `ids`, in the same order.
-    pub fn is_for(&self, ids: &[NodeId]) -> bool {
+    pub fn has_same_members(&self, ids: &[NodeId]) -> bool {
         self.members.iter().map(|(id, _)| id).eq(ids)
     }
 
@@ -57,7 +57,7 @@ impl CutDraft {
 
     /// Returns the links that the partition would cut, as `(sender, receiver)` pairs. `Direction::Both` cuts all links
     /// between groups, `There` only those that leave the first group, and `Back` only those that enter the first group.
-    pub fn links(&self, way: Direction) -> Vec<(Address, Address)> {
+    pub fn links_to_cut(&self, way: Direction) -> Vec<(Address, Address)> {
         let ends = self.members.iter();
         let pairs = ends.flat_map(|from| self.members.iter().map(move |to| (from, to)));
         let is_cut = |((_, from), (_, to)): &(&(_, usize), &(_, usize))| {
@@ -87,7 +87,7 @@ impl CutDraft {
     }
 
     /// Sets the number of groups, clamped to between two and the number of members.
-    pub fn set_groups(&mut self, groups: usize) {
+    pub fn set_group_count(&mut self, groups: usize) {
         self.groups = groups.clamp(2, self.members.len().max(2));
         for (_, group) in &mut self.members {
             *group = (*group).min(self.groups - 1);
@@ -104,7 +104,7 @@ mod tests {
     }
 
     fn proposed(members: u64) -> CutDraft {
-        CutDraft::proposed(&ids(1..=members), &[], &[ids(1..=members)])
+        CutDraft::initial(&ids(1..=members), &[], &[ids(1..=members)])
     }
 
     #[test]
@@ -118,13 +118,13 @@ mod tests {
     #[test]
     fn existing_partition_is_proposed_unchanged() {
         let groups = [ids([1, 5]), ids([2]), ids([3, 4])];
-        let draft = CutDraft::proposed(&ids(1..=5), &[], &groups);
+        let draft = CutDraft::initial(&ids(1..=5), &[], &groups);
         assert_eq!(draft.sides(), groups);
     }
 
     #[test]
     fn learners_do_not_count_towards_group_sizes() {
-        let mut draft = CutDraft::proposed(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
+        let mut draft = CutDraft::initial(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
         assert_eq!(draft.sides(), [ids([1, 4, 5, 6]), ids([2, 3])]);
         assert_eq!(draft.voter_counts(), [3, 2]);
         draft.cycle_group(NodeId(1));
@@ -155,28 +155,28 @@ mod tests {
             numbers.collect::<Vec<_>>()
         };
         assert_eq!(draft.sides(), [ids([2, 3]), ids([1])]);
-        assert_eq!(ends(draft.links(Direction::There)), [(2, 1), (3, 1)]);
-        assert_eq!(ends(draft.links(Direction::Back)), [(1, 2), (1, 3)]);
-        assert_eq!(draft.links(Direction::Both).len(), 4);
+        assert_eq!(ends(draft.links_to_cut(Direction::There)), [(2, 1), (3, 1)]);
+        assert_eq!(ends(draft.links_to_cut(Direction::Back)), [(1, 2), (1, 3)]);
+        assert_eq!(draft.links_to_cut(Direction::Both).len(), 4);
         draft.cycle_group(NodeId(1));
-        assert!(draft.links(Direction::Both).is_empty());
+        assert!(draft.links_to_cut(Direction::Both).is_empty());
     }
 
     #[test]
     fn there_can_be_as_many_groups_as_members() {
         let mut draft = proposed(5);
-        draft.set_groups(99);
+        draft.set_group_count(99);
         assert_eq!(draft.voter_counts(), [3, 2, 0, 0, 0]);
         draft.cycle_group(NodeId(1));
         assert_eq!(draft.sides(), [ids([3, 4, 5]), ids([2]), ids([1])]);
-        draft.set_groups(0);
+        draft.set_group_count(0);
         assert_eq!(draft.voter_counts(), [3, 2]);
     }
 
     #[test]
     fn draft_matches_only_its_original_members() {
         let draft = proposed(3);
-        assert!(draft.is_for(&ids(1..=3)));
-        assert!(!draft.is_for(&ids(1..=4)) && !draft.is_for(&ids([1, 2, 4])));
+        assert!(draft.has_same_members(&ids(1..=3)));
+        assert!(!draft.has_same_members(&ids(1..=4)) && !draft.has_same_members(&ids([1, 2, 4])));
     }
 }

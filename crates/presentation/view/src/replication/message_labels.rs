@@ -7,7 +7,7 @@ use crate::flights::default_label;
 use crate::frame::Frame;
 use crate::frame_builder::build_frame_with_labeller;
 use crate::member_names::Names;
-use crate::packets::is_routine;
+use crate::packets::is_heartbeat_or_redundant;
 use crate::stage::LookAhead;
 use crate::stage::look_ahead::look_ahead_labelled;
 use crate::wording::labels::MessageLabel;
@@ -17,25 +17,28 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 
 /// The maximum width of a value in a message label, in monospace columns.
-const VALUE_COLUMNS: usize = 7;
+const MAX_VALUE_WIDTH: usize = 7;
 
 /// Labels messages in flight with the values that they write to one key, instead of with their Raft message types.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub struct MessageLabels<'a> {
-    key: &'a str,
-    label_routine: bool,
+pub struct ValueLabeller<'a> {
+    etcd_key: &'a str,
+    should_label_heartbeats: bool,
 }
 
-impl<'a> MessageLabels<'a> {
+impl<'a> ValueLabeller<'a> {
     /// Creates a labeller for `key`. If `label_routine` is set, routine messages such as heartbeats keep their labels.
-    pub fn new(key: &'a str, label_routine: bool) -> MessageLabels<'a> {
-        MessageLabels { key, label_routine }
+    pub fn new(key: &'a str, label_routine: bool) -> ValueLabeller<'a> {
+        ValueLabeller {
+            etcd_key: key,
+            should_label_heartbeats: label_routine,
+        }
     }
 
     /// Builds the view model at the playhead like [`crate::frame()`], but labels each message with the value that it
     /// writes. Lost messages that get no label, such as heartbeats, are omitted.
-    pub fn frame(self, session: &Session) -> Frame {
+    pub fn build_labelled_frame(self, session: &Session) -> Frame {
         let mut frame = build_frame_with_labeller(session, &self.labeller());
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
         // A held message always needs a label, because the user must decide what to do with it.
@@ -50,7 +53,7 @@ impl<'a> MessageLabels<'a> {
 
     /// Predicts the events of the next `us` microseconds like [`crate::stage::look_ahead()`], but labels each message
     /// with the value that it writes.
-    pub fn look_ahead(self, session: &Session, us: u64) -> LookAhead {
+    pub fn labelled_look_ahead(self, session: &Session, us: u64) -> LookAhead {
         look_ahead_labelled(session, us, &self.labeller())
     }
 
@@ -60,12 +63,14 @@ impl<'a> MessageLabels<'a> {
             if label.label.is_empty() {
                 return label;
             }
-            let short = if is_routine(world, packet) {
+            let short = if is_heartbeat_or_redundant(world, packet) {
                 Some(String::new())
             } else {
-                short_label(packet, self.key)
+                short_label(packet, self.etcd_key)
             };
-            if let Some(text) = short.filter(|text| !(self.label_routine && text.is_empty())) {
+            if let Some(text) =
+                short.filter(|text| !(self.should_label_heartbeats && text.is_empty()))
+            {
                 label.label = text;
             }
             label
@@ -79,7 +84,7 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         Packet::Raft(envelope) => &envelope.message,
         Packet::Request { call, .. } => {
             let value = written_value(call.request()?, key)?;
-            return Some(truncate(&value, VALUE_COLUMNS));
+            return Some(truncate(&value, MAX_VALUE_WIDTH));
         }
         Packet::Response { result: Ok(_), .. } => return Some(tr!("flight.ok").to_owned()),
         _ => return None,
@@ -113,7 +118,7 @@ fn entries_label(entries: &[Entry], key: &str) -> Option<String> {
         let is_no_op = entries.iter().all(|entry| entry.payload == Payload::Noop);
         return is_no_op.then(|| tr!("value.no-op").to_owned());
     };
-    let value = truncate(&newest.value, VALUE_COLUMNS);
+    let value = truncate(&newest.value, MAX_VALUE_WIDTH);
     Some(match puts.count() {
         0 => value,
         more => format!("{value} +{more}"),

@@ -16,16 +16,16 @@ const CHECKPOINT_AGE_US: u64 = 300_000;
 pub struct MessageHistory {
     pub(super) member: NodeId,
     /// The number of trace events processed so far.
-    events_read: usize,
+    processed_event_count: usize,
     /// A slightly earlier copy of the history, used as the starting point when the playhead moves back.
     checkpoint: Option<Box<MessageHistory>>,
     /// The time at which the member last started or crashed. `None` if the processed trace events include neither.
-    started_at: Option<SimTime>,
+    last_start_or_crash: Option<SimTime>,
     pub(super) contacts: BTreeMap<NodeId, PeerContact>,
     /// The trace event in which the member last received a message.
     pub(super) last_delivery: Option<TraceEvent>,
     /// The member's latest decision (a vote, append, commit and so on) since `last_delivery`.
-    pub(super) last_decision: Option<TraceEvent>,
+    pub(super) last_reaction_event: Option<TraceEvent>,
 }
 
 /// A member's record of one peer: when it last heard from the peer, the peer's term, and whether the peer was leader.
@@ -59,12 +59,12 @@ impl MessageHistory {
     fn empty(member: NodeId, read: usize) -> MessageHistory {
         MessageHistory {
             member,
-            events_read: read,
+            processed_event_count: read,
             checkpoint: None,
-            started_at: None,
+            last_start_or_crash: None,
             contacts: BTreeMap::new(),
             last_delivery: None,
-            last_decision: None,
+            last_reaction_event: None,
         }
     }
 
@@ -72,7 +72,9 @@ impl MessageHistory {
     /// cheap.
     pub fn sync_to_playhead(&mut self, session: &Session) {
         let is_shortly_before = |history: &MessageHistory| {
-            let last = session.trace().get(history.events_read.saturating_sub(1));
+            let last = session
+                .trace()
+                .get(history.processed_event_count.saturating_sub(1));
             last.is_some_and(|last| session.now().since(last.time) <= LOOKBACK_US)
         };
         if is_shortly_before(self) {
@@ -85,14 +87,14 @@ impl MessageHistory {
     }
 
     fn read_new_events(&mut self, session: &Session) {
-        let new = session.trace().iter_from(self.events_read);
+        let new = session.trace().iter_from(self.processed_event_count);
         new.for_each(|event| self.record_event(event));
-        self.events_read = session.trace().len();
+        self.processed_event_count = session.trace().len();
     }
 
     /// Returns whether the history covers every message since the member's process started.
     pub(super) fn is_complete(&self, now: SimTime) -> bool {
-        matches!(self.started_at, Some(at) if now.since(at) <= LOOKBACK_US)
+        matches!(self.last_start_or_crash, Some(at) if now.since(at) <= LOOKBACK_US)
     }
 
     pub(super) fn record_event(&mut self, event: &TraceEvent) {
@@ -101,8 +103,8 @@ impl MessageHistory {
             TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. }
                 if *member == self.member =>
             {
-                *self = MessageHistory::empty(self.member, self.events_read);
-                self.started_at = Some(event.time);
+                *self = MessageHistory::empty(self.member, self.processed_event_count);
+                self.last_start_or_crash = Some(event.time);
             }
             TraceEventKind::Delivered {
                 from, to, packet, ..
@@ -114,13 +116,13 @@ impl MessageHistory {
                         contact.update_from(envelope);
                     }
                 }
-                (self.last_delivery, self.last_decision) = (Some(event.clone()), None);
+                (self.last_delivery, self.last_reaction_event) = (Some(event.clone()), None);
             }
             TraceEventKind::Learned {
                 member,
                 event: learned,
-            } if *member == self.member && is_decision(learned) => {
-                self.last_decision = Some(event.clone());
+            } if *member == self.member && is_member_reaction(learned) => {
+                self.last_reaction_event = Some(event.clone());
             }
             _ => {}
         }
@@ -144,7 +146,7 @@ impl PeerContact {
 }
 
 /// Returns whether a Raft event is a decision by the member (a vote, append, commit…) rather than bookkeeping.
-pub(super) fn is_decision(event: &Event) -> bool {
+pub(super) fn is_member_reaction(event: &Event) -> bool {
     matches!(
         event,
         Event::RoleChanged { .. }
