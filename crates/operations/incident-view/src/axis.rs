@@ -1,6 +1,6 @@
 //! Ticks and labels of an incident's time axis, which shows the time of day in the etcd logs.
 
-use super::DrawnIncident;
+use super::IncidentViewModel;
 use quorum_incident::stamp::{self, Timestamp};
 use quorum_sim::SimTime;
 use quorum_view::timeline::{self, Window, decimal_places};
@@ -35,7 +35,11 @@ pub(super) fn tick_times(
 }
 
 /// Returns the x position, in pixels, and the text of each label below the timeline.
-pub(super) fn tick_labels(drawn: &DrawnIncident, window: Window, width: u32) -> Vec<(u32, String)> {
+pub(super) fn tick_labels(
+    drawn: &IncidentViewModel,
+    window: Window,
+    width: u32,
+) -> Vec<(u32, String)> {
     let (ticks, digits) = tick_times(window.from, window.to(), width.into());
     let label = |time| stamp::format_time(drawn.timestamp(time), digits);
     let labels = ticks.map(|time| (window.x_at(time, width), label(time)));

@@ -2,7 +2,7 @@
 //! etcd logs show, so members have no Raft log and no timers.
 
 use super::sequence::{VOTE_LOOKBACK_US, vote_label, votes_between};
-use super::{DrawnIncident, member_id};
+use super::{IncidentViewModel, member_id};
 use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_incident::stamp::{self, Timestamp};
@@ -20,11 +20,11 @@ use std::collections::BTreeSet;
 /// The longest member name that fits on the stage (cluster diagram).
 const MAX_NAME_CHARS: usize = 16;
 /// The time for which a lost vote message stays visible, in microseconds of log time.
-const LOSS_VISIBLE_US: i64 = 3_000;
+const LOST_MESSAGE_VISIBLE_US: i64 = 3_000;
 /// The maximum age of a vote message that counts as part of the current election.
-const ELECTION_WINDOW_US: i64 = 200_000;
+const MAX_VOTE_AGE_US: i64 = 200_000;
 
-pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
+pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
     let at = drawn.timestamp(now);
     let incident = &drawn.incident;
     let ids: Vec<NodeId> = (0..incident.members.len()).map(member_id).collect();
@@ -71,14 +71,18 @@ pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
     }
 }
 
-fn interval_at(drawn: &DrawnIncident, index: usize, at: Timestamp) -> Option<&StateInterval> {
+fn state_interval_at(
+    drawn: &IncidentViewModel,
+    index: usize,
+    at: Timestamp,
+) -> Option<&StateInterval> {
     let intervals = &drawn.incident.lanes[index];
     let after = intervals.partition_point(|interval| interval.from <= at);
     intervals[..after].last()
 }
 
-fn member_view(drawn: &DrawnIncident, index: usize, name: String, at: Timestamp) -> MemberView {
-    let interval = interval_at(drawn, index, at).copied();
+fn member_view(drawn: &IncidentViewModel, index: usize, name: String, at: Timestamp) -> MemberView {
+    let interval = state_interval_at(drawn, index, at).copied();
     let state = match interval {
         // A log may start in the middle of a term. The member's role is unknown until a line names the term.
         Some(interval) if (interval.standing, interval.term) != (MemberState::Follower, 0) => {
@@ -111,7 +115,7 @@ fn member_view(drawn: &DrawnIncident, index: usize, name: String, at: Timestamp)
         role,
         term: Term(interval.map_or(0, |interval| interval.term)),
         ballots: match role {
-            RoleView::Candidate => ballots(drawn, index, at),
+            RoleView::Candidate => candidate_ballots(drawn, index, at),
             _ => Vec::new(),
         },
         note,
@@ -124,12 +128,16 @@ fn member_view(drawn: &DrawnIncident, index: usize, name: String, at: Timestamp)
 }
 
 /// Returns the state of each member's vote in the latest election that `candidate` started before `at`.
-fn ballots(drawn: &DrawnIncident, candidate: usize, at: Timestamp) -> Vec<(NodeId, BallotView)> {
+fn candidate_ballots(
+    drawn: &IncidentViewModel,
+    candidate: usize,
+    at: Timestamp,
+) -> Vec<(NodeId, BallotView)> {
     let ballot = |voter: usize| {
         if voter == candidate {
             return BallotView::Granted;
         }
-        let between = votes_between(drawn, at - ELECTION_WINDOW_US, at).map(|(_, vote)| vote);
+        let between = votes_between(drawn, at - MAX_VOTE_AGE_US, at).map(|(_, vote)| vote);
         let between = between.filter(|vote| {
             (vote.from, vote.to) == (candidate, voter) || (vote.from, vote.to) == (voter, candidate)
         });
@@ -147,7 +155,7 @@ fn ballots(drawn: &DrawnIncident, candidate: usize, at: Timestamp) -> Vec<(NodeI
 }
 
 /// Returns the network links that are cut at time `at`, each in both directions.
-fn cut_links(drawn: &DrawnIncident, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
+fn cut_links(drawn: &IncidentViewModel, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
     let findings = drawn.incident.findings.iter();
     let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
     let mut links = BTreeSet::new();
@@ -190,10 +198,13 @@ fn link_views(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
 }
 
 /// Returns the vote messages that are in flight at time `at`, and those that were lost just before.
-fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>, Vec<LossView>) {
+fn flights_and_losses(
+    drawn: &IncidentViewModel,
+    at: Timestamp,
+) -> (Vec<FlightView>, Vec<LossView>) {
     let (mut flights, mut losses) = (Vec::new(), Vec::new());
     for (id, vote) in votes_between(drawn, at - VOTE_LOOKBACK_US, at) {
-        let arrives = vote.arrived.unwrap_or(vote.sent + LOSS_VISIBLE_US);
+        let arrives = vote.arrived.unwrap_or(vote.sent + LOST_MESSAGE_VISIBLE_US);
         if arrives < at {
             continue;
         }
@@ -203,7 +214,7 @@ fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>,
         match vote.arrived {
             Some(_) => flights.push(flight),
             None => losses.push(LossView {
-                at: flight.sent.after(LOSS_VISIBLE_US as u64 / 2),
+                at: flight.sent.after(LOST_MESSAGE_VISIBLE_US as u64 / 2),
                 flight,
                 reason: tr!("incident.no-answer").to_owned(),
             }),
@@ -214,7 +225,7 @@ fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>,
 
 /// Returns the status line for time `at`. It describes the most recent event: a member becoming leader or candidate, or
 /// the start of a problem diagnosed from the logs.
-fn status_text(drawn: &DrawnIncident, at: Timestamp) -> String {
+fn status_text(drawn: &IncidentViewModel, at: Timestamp) -> String {
     let incident = &drawn.incident;
     let name = |index: usize| &incident.members[index].name;
     let with_time =
@@ -230,7 +241,7 @@ fn status_text(drawn: &DrawnIncident, at: Timestamp) -> String {
         with_time(tenure.from, text)
     });
     let campaigns = incident.lanes.iter().enumerate().filter_map(|(index, _)| {
-        let interval = interval_at(drawn, index, at)
+        let interval = state_interval_at(drawn, index, at)
             .filter(|interval| interval.standing == MemberState::Candidate)?;
         let text = tr!("incident.campaigns", who = name(index));
         Some(with_time(interval.from, text))

@@ -39,7 +39,7 @@ use quorum_view::timeline::{TimelineView, Window, lay_out, outage_labels};
 
 /// An incident read from etcd logs, together with the summary that the timeline and the sequence diagram draw.
 #[derive(Debug, Default)]
-pub struct DrawnIncident {
+pub struct IncidentViewModel {
     pub incident: Incident,
     /// The incident's member states, markers, partitions and outages, in the format of a simulation run.
     #[doc(alias = "summary")]
@@ -47,24 +47,24 @@ pub struct DrawnIncident {
     midnight: Timestamp,
 }
 
-/// The released name of [`DrawnIncident`].
+/// The released name of [`IncidentViewModel`].
 #[deprecated(note = "now `view::incident::DrawnIncident`")]
-pub type Night = DrawnIncident;
+pub type Night = IncidentViewModel;
 
 /// Returns the `NodeId` that the views use for the member at `index` in [`Incident::members`].
 pub fn member_id(index: usize) -> NodeId {
     NodeId(index as u64 + 1)
 }
 
-impl DrawnIncident {
-    pub fn new(incident: Incident) -> DrawnIncident {
+impl IncidentViewModel {
+    pub fn new(incident: Incident) -> IncidentViewModel {
         const DAY_US: i64 = 86_400 * SECOND;
-        let mut drawn = DrawnIncident {
+        let mut drawn = IncidentViewModel {
             midnight: incident.span.0.div_euclid(DAY_US) * DAY_US,
             incident,
             chronicle: RunSummary::default(),
         };
-        drawn.chronicle = drawn.build_summary();
+        drawn.chronicle = drawn.build_run_summary();
         drawn
     }
 
@@ -105,13 +105,13 @@ impl DrawnIncident {
         let names = |outage: &Outage| outage_labels(outage, self.span().1);
         let mut view = lay_out(&self.chronicle, window, width, self.span().1, &names);
         view.axis = axis::tick_labels(self, window, width);
-        view.concluded = self.inferred_ranges(window, width);
+        view.concluded = self.inferred_pixel_ranges(window, width);
         view
     }
 
     /// Returns the pixel ranges of the timeline in which a member's state is inferred rather than read from its own
     /// log, as `(member, from_x, to_x)`.
-    fn inferred_ranges(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
+    fn inferred_pixel_ranges(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
         let x_at = |at: Timestamp| window.x_at(self.sim_time(at), width);
         let mut inferred = Vec::new();
         for (lane, intervals) in self.incident.lanes.iter().enumerate() {
@@ -128,11 +128,11 @@ impl DrawnIncident {
         inferred
     }
 
-    fn position(&self, at: Timestamp) -> Position {
-        position(self.sim_time(at))
+    fn timeline_position(&self, at: Timestamp) -> Position {
+        timeline_position(self.sim_time(at))
     }
 
-    fn build_summary(&self) -> RunSummary {
+    fn build_run_summary(&self) -> RunSummary {
         let incident = &self.incident;
         let (mut lanes, mut markers, mut absences) = (Vec::new(), Vec::new(), Vec::new());
         for (index, intervals) in incident.lanes.iter().enumerate() {
@@ -140,7 +140,7 @@ impl DrawnIncident {
             let mut lane = Vec::new();
             let mut was_down = false;
             for (i, interval) in intervals.iter().enumerate() {
-                let from = self.position(interval.from);
+                let from = self.timeline_position(interval.from);
                 let is_down = interval.standing == MemberState::Down;
                 let change = match (was_down, is_down) {
                     (false, true) => Some(MarkerKind::Crashed(member)),
@@ -153,7 +153,9 @@ impl DrawnIncident {
                 }));
                 was_down = is_down;
                 if interval.standing == MemberState::Unknown {
-                    let to = intervals.get(i + 1).map(|next| self.position(next.from));
+                    let to = intervals
+                        .get(i + 1)
+                        .map(|next| self.timeline_position(next.from));
                     absences.push(RemovalInterval { member, from, to });
                 }
                 lane.push(StatusInterval {
@@ -169,7 +171,7 @@ impl DrawnIncident {
         }
         let elected = incident.reigns.iter().filter(|tenure| tenure.elected);
         markers.extend(elected.map(|tenure| Marker {
-            at: self.position(tenure.from),
+            at: self.timeline_position(tenure.from),
             what: MarkerKind::Elected(member_id(tenure.leader), Term(tenure.term)),
         }));
         markers.shared_sort_by_key(|marker| marker.at);
@@ -177,8 +179,8 @@ impl DrawnIncident {
         let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
         let mut partitions: Vec<PartitionInterval> = cuts
             .map(|cut| PartitionInterval {
-                from: self.position(cut.from),
-                to: cut.until.map(|until| self.position(until)),
+                from: self.timeline_position(cut.from),
+                to: cut.until.map(|until| self.timeline_position(until)),
             })
             .collect();
         partitions.shared_sort_by_key(|cut| cut.from);
@@ -189,8 +191,8 @@ impl DrawnIncident {
     fn outages(&self) -> Vec<Outage> {
         let outages = self.incident.outages();
         let all = outages.certain.iter().map(|(from, to)| Outage {
-            from: self.position(*from),
-            to: (!outages.lasts || *to < self.incident.span.1).then(|| self.position(*to)),
+            from: self.timeline_position(*from),
+            to: (!outages.lasts || *to < self.incident.span.1).then(|| self.timeline_position(*to)),
         });
         all.collect()
     }
@@ -198,7 +200,7 @@ impl DrawnIncident {
 
 /// Returns the timeline position for `time`. A position needs a simulation step number, which real logs don't have, so
 /// the time in microseconds is used as the step number.
-fn position(time: SimTime) -> Position {
+fn timeline_position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }
 

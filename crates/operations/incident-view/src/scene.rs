@@ -1,6 +1,6 @@
 //! Implements `Scene` for an incident, so that the timeline and the playback controls work on real etcd logs.
 
-use super::{AdaptiveSpeed, DrawnIncident, axis, frame, position, sequence};
+use super::{AdaptiveSpeed, IncidentViewModel, axis, frame, sequence, timeline_position};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
@@ -13,14 +13,14 @@ use std::rc::Rc;
 /// The playback state of an incident read from etcd logs: the incident, the current time and the playback speed.
 #[derive(Clone, Debug, Default)]
 pub struct IncidentScene {
-    pub drawn: Rc<DrawnIncident>,
+    pub drawn: Rc<IncidentViewModel>,
     speed: AdaptiveSpeed,
     now: SimTime,
 }
 
 impl IncidentScene {
     /// Creates a scene with the playhead at the incident's most severe finding.
-    pub fn new(drawn: Rc<DrawnIncident>) -> IncidentScene {
+    pub fn new(drawn: Rc<IncidentViewModel>) -> IncidentScene {
         let worst = drawn.incident.findings.first();
         let from = worst.map_or(drawn.incident.span.0, |worst| worst.from);
         IncidentScene {
@@ -33,10 +33,10 @@ impl IncidentScene {
 
 /// Playback of an incident. The app holds it as a trait object, so that the implementation can be loaded lazily.
 pub trait IncidentPlayback: Scene {
-    fn drawn(&self) -> &Rc<DrawnIncident>;
+    fn drawn(&self) -> &Rc<IncidentViewModel>;
 
     /// Replaces the incident after its members were renamed. `drawn` must be identical to the old one apart from names.
-    fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
+    fn set_drawn(&mut self, drawn: Rc<IncidentViewModel>);
 
     /// Lays out the sequence diagram of the incident's vote messages.
     #[doc(alias = "sequence_diagram")]
@@ -52,11 +52,11 @@ pub trait IncidentPlayback: Scene {
 }
 
 impl IncidentPlayback for IncidentScene {
-    fn drawn(&self) -> &Rc<DrawnIncident> {
+    fn drawn(&self) -> &Rc<IncidentViewModel> {
         &self.drawn
     }
 
-    fn set_drawn(&mut self, drawn: Rc<DrawnIncident>) {
+    fn set_drawn(&mut self, drawn: Rc<IncidentViewModel>) {
         self.drawn = drawn;
     }
 
@@ -77,11 +77,11 @@ impl IncidentPlayback for IncidentScene {
 
 impl Scene for IncidentScene {
     fn position(&self) -> Position {
-        position(self.now)
+        timeline_position(self.now)
     }
 
     fn end(&self) -> Position {
-        position(self.drawn.span().1)
+        timeline_position(self.drawn.span().1)
     }
 
     fn whole(&self) -> Window {

@@ -1,7 +1,7 @@
 //! Turns an incident into a script that injects the same faults, at the same intervals, into a simulated cluster of the
 //! same size. The simulation fills in what the logs don't show, so its members may behave differently.
 
-use super::{DrawnIncident, member_id};
+use super::{IncidentViewModel, member_id};
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Workload};
 use quorum_incident::stamp::{SECOND, Timestamp};
@@ -41,7 +41,7 @@ fn is_deposed_by_higher_term(finding: &Finding) -> bool {
 
 /// Returns a simulation script that reproduces the incident's most severe fault and other faults from around the same
 /// time. Ignores faults that can't be simulated. Returns `None` if no fault remains or the cluster is too large.
-pub fn script(drawn: &DrawnIncident) -> Option<String> {
+pub fn script(drawn: &IncidentViewModel) -> Option<String> {
     let incident = &drawn.incident;
     let findings = reproducible_findings(incident);
     let first = findings.first()?.from;
@@ -63,7 +63,7 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
         "wait until leader within 60s".to_owned(),
     ];
     if let Some(leader) = incident.leader_at(first) {
-        let name = simulated_name(leader);
+        let name = simulated_member_name(leader);
         // The simulation elects a random first leader.
         lines.push(format!("move-leader {name}"));
         lines.push(format!("wait until leader is {name} within 60s"));
@@ -77,7 +77,10 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
         let last = tenures.find(|tenure| tenure.from < finding.from - SECOND);
         if let Some(tenure) = last.filter(|tenure| tenure.from > first && at - now > 1_000) {
             lines.push(format!("wait {}ms", at - now - 500));
-            lines.push(format!("move-leader {}", simulated_name(tenure.leader)));
+            lines.push(format!(
+                "move-leader {}",
+                simulated_member_name(tenure.leader)
+            ));
             lines.push("wait 400ms".to_owned());
             now = at - 100;
         }
@@ -99,14 +102,14 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
 }
 
 /// Returns the name of the simulated member that stands for the incident's member at `index`.
-fn simulated_name(index: usize) -> String {
+fn simulated_member_name(index: usize) -> String {
     names::default_member_name(member_id(index))
 }
 
 /// Returns the script statements that inject the finding's fault, one per line, or `None` if it can't be simulated.
 fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
     let name_list = |indices: &[usize]| -> String {
-        let names: Vec<String> = indices.iter().copied().map(simulated_name).collect();
+        let names: Vec<String> = indices.iter().copied().map(simulated_member_name).collect();
         names.join(" ")
     };
     let targets = name_list(&finding.members);
@@ -137,7 +140,7 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
         FindingKind::Starved { longest } if *longest > 0 => {
             format!("pause {targets} for {}ms", longest / 1_000)
         }
-        FindingKind::Moved { to } => format!("move-leader {}", simulated_name(*to)),
+        FindingKind::Moved { to } => format!("move-leader {}", simulated_member_name(*to)),
         _ => return None,
     })
 }
@@ -152,7 +155,7 @@ pub fn simulate(script: &str) -> Option<Session> {
 /// Replays the incident in a simulated cluster while a client writes `per_second` times a second. Returns the session,
 /// rewound to the incident's start, and a description of how the simulation differs from the real logs. Returns `None`
 /// if the incident can't be simulated.
-pub fn replay(drawn: &DrawnIncident, per_second: u64) -> Option<(Session, String)> {
+pub fn replay(drawn: &IncidentViewModel, per_second: u64) -> Option<(Session, String)> {
     let mut session = run_script(&script(drawn)?, Some(per_second))?;
     let actions = session.recording().actions;
     let mut plans = actions.iter();

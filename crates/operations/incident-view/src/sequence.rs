@@ -1,7 +1,7 @@
 //! The sequence diagram of an incident, which shows the vote requests and responses found in the etcd logs.
 
 use super::axis::tick_times;
-use super::{DrawnIncident, member_id, position};
+use super::{IncidentViewModel, member_id, timeline_position};
 use quorum_cluster::Address;
 use quorum_incident::Vote;
 use quorum_incident::stamp::{self, Timestamp};
@@ -21,7 +21,7 @@ const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
 pub(super) const VOTE_LOOKBACK_US: i64 = 30 * stamp::SECOND;
 
 pub fn sequence(
-    drawn: &DrawnIncident,
+    drawn: &IncidentViewModel,
     view: TimeWindow,
     size: (f64, f64),
     now: SimTime,
@@ -37,12 +37,12 @@ pub fn sequence(
     let summary = &drawn.chronicle;
     draw_background(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
     draw_votes(&mut diagram, drawn, &plot, now);
-    draw_markers(&mut diagram, summary, position(now), &plot, false);
+    draw_markers(&mut diagram, summary, timeline_position(now), &plot, false);
     diagram.sort_by_layer();
     diagram
 }
 
-fn lane_views(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
+fn lane_views(drawn: &IncidentViewModel, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
     let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member_id).collect();
     let names = drawn.names().abbreviated(&all, MAX_LANE_NAME_CHARS);
     let lanes = names.into_iter().enumerate().map(|(index, name)| {
@@ -61,7 +61,7 @@ fn lane_views(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> V
 }
 
 /// Returns the x position and the text of each label on the time axis.
-fn axis_labels(drawn: &DrawnIncident, plot: &Plot) -> Vec<(f64, String)> {
+fn axis_labels(drawn: &IncidentViewModel, plot: &Plot) -> Vec<(f64, String)> {
     let (ticks, digits) = tick_times(plot.view.start(), plot.view.to(), plot.width as u64);
     let label = |time| stamp::format_time(drawn.timestamp(time), digits);
     ticks.map(|time| (plot.x(time), label(time))).collect()
@@ -69,7 +69,7 @@ fn axis_labels(drawn: &DrawnIncident, plot: &Plot) -> Vec<(f64, String)> {
 
 /// Returns the vote messages sent in `from..=to`, each with its index in `Incident::votes`.
 pub(super) fn votes_between(
-    drawn: &DrawnIncident,
+    drawn: &IncidentViewModel,
     from: Timestamp,
     to: Timestamp,
 ) -> impl Iterator<Item = (usize, &Vote)> {
@@ -79,7 +79,7 @@ pub(super) fn votes_between(
     votes.take_while(move |(_, vote)| vote.sent <= to)
 }
 
-fn draw_votes(diagram: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: SimTime) {
+fn draw_votes(diagram: &mut Diagram, drawn: &IncidentViewModel, plot: &Plot, now: SimTime) {
     let start = plot.view.start();
     let last = drawn.timestamp(plot.view.to().min(now));
     let visible = votes_between(drawn, drawn.timestamp(start) - VOTE_LOOKBACK_US, last);

@@ -1,16 +1,16 @@
 //! Adaptive playback speed for incidents. A vote takes less than a millisecond, while hours may pass between events, so
 //! the speed varies to keep each event on screen long enough to see.
 
-use super::DrawnIncident;
+use super::IncidentViewModel;
 use quorum_base::CollectByInsert;
 use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
 /// The reference duration for logarithmic playback. The gap between two logged events plays for
 /// `PLAYBACK_UNIT_MS * log10(1 + gap / BASE_GAP_US)` milliseconds of real time.
-const BASE_GAP_US: f64 = 100.0;
+const LOG_SCALE_BASE_GAP_US: f64 = 100.0;
 /// The scale of logarithmic playback: if a gap between two events is ten times longer, it plays for this much longer.
-const PLAYBACK_UNIT_MS: f64 = 260.0;
+const PLAYBACK_MS_PER_TENFOLD_GAP: f64 = 260.0;
 
 /// A playback speed that depends on the gap between an incident's events: slow during elections, fast when idle.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -19,7 +19,7 @@ pub struct AdaptiveSpeed {
 }
 
 impl AdaptiveSpeed {
-    pub fn new(drawn: &DrawnIncident) -> AdaptiveSpeed {
+    pub fn new(drawn: &IncidentViewModel) -> AdaptiveSpeed {
         let incident = &drawn.incident;
         let mut times = vec![incident.span.0, incident.span.1];
         for vote in &incident.votes {
@@ -46,7 +46,8 @@ impl AdaptiveSpeed {
         };
         let previous = after.checked_sub(1).map(|index| self.event_times[index]);
         let gap = next.since(previous.unwrap_or(SimTime::ZERO)).max(1) as f64;
-        let playback_ms = (PLAYBACK_UNIT_MS * (1.0 + gap / BASE_GAP_US).log10()).max(1.0);
+        let playback_ms =
+            (PLAYBACK_MS_PER_TENFOLD_GAP * (1.0 + gap / LOG_SCALE_BASE_GAP_US).log10()).max(1.0);
         (gap / playback_ms, *next)
     }
 

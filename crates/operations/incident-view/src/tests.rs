@@ -24,7 +24,7 @@ fn log_line(ms: u32, message: &str) -> String {
 }
 
 /// Returns a three-member incident in which the leader X pauses for a while, and Z votes for Y as the new leader.
-fn paused_leader() -> DrawnIncident {
+fn paused_leader() -> IncidentViewModel {
     let x = [
         (
             0,
@@ -64,7 +64,7 @@ fn paused_leader() -> DrawnIncident {
     read_logs(&[("a.log", &x[..]), ("b.log", &y[..]), ("c.log", &z[..])])
 }
 
-fn read_logs(logs: &[(&str, &[(u32, &str)])]) -> DrawnIncident {
+fn read_logs(logs: &[(&str, &[(u32, &str)])]) -> IncidentViewModel {
     let mut reader = Reader::default();
     for (name, lines) in logs {
         reader.begin_file(name).unwrap();
@@ -73,10 +73,10 @@ fn read_logs(logs: &[(&str, &[(u32, &str)])]) -> DrawnIncident {
         reader.feed(text.as_bytes()).unwrap();
         reader.end_file().unwrap();
     }
-    DrawnIncident::new(reader.finish())
+    IncidentViewModel::new(reader.finish())
 }
 
-fn at_ms(drawn: &DrawnIncident, ms: u64) -> SimTime {
+fn at_ms(drawn: &IncidentViewModel, ms: u64) -> SimTime {
     drawn.span().0.after(ms * 1_000)
 }
 
@@ -178,7 +178,7 @@ fn generated_script_reproduces_leader_change() {
 }
 
 /// Loads a recorded incident from the logs of all three members.
-fn load_recorded(name: &str) -> DrawnIncident {
+fn load_recorded(name: &str) -> IncidentViewModel {
     let mut reader = Reader::default();
     for member in 1..=3 {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../incident/tests/incidents");
@@ -187,7 +187,7 @@ fn load_recorded(name: &str) -> DrawnIncident {
         reader.feed(&bytes).unwrap();
         reader.end_file().unwrap();
     }
-    DrawnIncident::new(reader.finish())
+    IncidentViewModel::new(reader.finish())
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn single_cut_link_isolates_no_member() {
 
 #[test]
 fn replay_reproduces_outages_and_reports_differences() {
-    let played = |drawn: &DrawnIncident| {
+    let played = |drawn: &IncidentViewModel| {
         let (session, text) = replay(drawn, 4).unwrap();
         let outages = session.summary().outages().iter();
         let outages = outages.filter(|outage| !outage.is_startup());
@@ -239,7 +239,7 @@ fn replay_reproduces_outages_and_reports_differences() {
     let mut far = load_recorded("leaders-in-turn").incident;
     far.findings[0].until = far.findings[0].until.map(|until| until + 100 * SECOND);
     far.findings[1].from -= 100 * SECOND;
-    let (_, text) = played(&DrawnIncident::new(far));
+    let (_, text) = played(&IncidentViewModel::new(far));
     assert!(
         text.contains("leaves out 1 of the 2 findings") && text.contains("shortened to 1 min"),
         "{text}"
@@ -248,7 +248,7 @@ fn replay_reproduces_outages_and_reports_differences() {
 
 #[test]
 fn empty_incident_has_empty_frame_and_timeline() {
-    let drawn = DrawnIncident::new(Incident::default());
+    let drawn = IncidentViewModel::new(Incident::default());
     assert!(frame(&drawn, SimTime::ZERO).members.is_empty());
     assert!(drawn.timeline(drawn.full_window(), 500).lanes.is_empty());
     assert_eq!(script(&drawn), None);
@@ -272,7 +272,7 @@ fn stopped_member_is_described_as_down_not_crashed() {
         span: (0, 2 * SECOND),
         ..Incident::default()
     };
-    let mut scene = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
+    let mut scene = IncidentScene::new(Rc::new(IncidentViewModel::new(incident)));
     scene.seek(SimTime(2_000_000));
     let text = scene.playhead_words();
     assert!(text.ends_with("went down"), "{text}");
@@ -296,7 +296,7 @@ fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
         lanes: vec![Vec::new()],
         ..Incident::default()
     };
-    let incident = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
+    let incident = IncidentScene::new(Rc::new(IncidentViewModel::new(incident)));
     let ids = [1, 2].map(NodeId);
     let names = |scene: &dyn Scene| scene.frame().names.comma_separated(&ids);
     let scenes: [&dyn Scene; 3] = [&run, &incident, &run];

@@ -19,7 +19,7 @@ use crate::incident::{MAX_FILES, MAX_LINK_CHARS, MAX_TOTAL_BYTES};
 use crate::ui::browser::{AbortHandle, FileEvent, base_url, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::scheduler::Shared;
-use crate::view::incident::{DrawnIncident, IncidentScene, replay};
+use crate::view::incident::{IncidentScene, IncidentViewModel, replay};
 use crate::words::tr;
 use excerpt::LogExcerpt;
 use std::mem;
@@ -67,7 +67,7 @@ pub struct State {
     /// The Markdown report for a ticket, and whether copying it succeeded (`None` before the attempt).
     report: Option<(String, Option<bool>)>,
     /// The incident with the user's member names, prepared for drawing.
-    drawn: Shared<DrawnIncident>,
+    drawn: Shared<IncidentViewModel>,
 }
 
 impl Tool for State {
@@ -330,7 +330,7 @@ impl State {
     /// Rebuilds the incident's display data with the current member names, and discards the outdated share link and
     /// report.
     fn refresh_drawn(&mut self, player: &mut Player) {
-        self.drawn = Shared::new(DrawnIncident::new(self.renamed_incident()));
+        self.drawn = Shared::new(IncidentViewModel::new(self.renamed_incident()));
         (self.link, self.report) = (None, None);
         if let Some(incident) = &mut player.incident {
             incident.set_drawn(self.drawn.to_rc());

@@ -9,7 +9,7 @@ use crate::incident::{LineRef, stamp, summarize_line};
 use crate::ui::components::{CopyField, button, copy_status_text, on_click, on_input};
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Memo, Shared, memo};
-use crate::view::incident::DrawnIncident;
+use crate::view::incident::IncidentViewModel;
 use crate::words::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub fn view(state: &State) -> Html {
 
 #[derive(PartialEq)]
 struct IncidentProps {
-    drawn: Shared<DrawnIncident>,
+    drawn: Shared<IncidentViewModel>,
     /// The bytes read and the total bytes, while more log files are being added.
     read_progress: Option<(u64, u64)>,
     /// Whether the raw logs are loaded, so that more can be added.
