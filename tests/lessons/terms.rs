@@ -3,7 +3,7 @@
 use super::support::files;
 use super::{run_lesson_command, utf8};
 use quorum::lessons::Lesson;
-use quorum::view::lesson::{introductions, key_terms};
+use quorum::view::lesson::{introduced_terms, introductions};
 use quorum::words::{Language, glossary, set_language};
 use std::path::Path;
 
@@ -61,7 +61,10 @@ fn every_lesson_has_the_same_key_terms_in_every_language() {
     let keys = |language| {
         set_language(language);
         let lesson_keys = |(name, source): (String, String)| {
-            let mut keys: Vec<&str> = key_terms(&source).iter().map(|term| term.key).collect();
+            let mut keys: Vec<&str> = introduced_terms(&source)
+                .iter()
+                .map(|term| term.key)
+                .collect();
             assert!(!keys.is_empty(), "{name} has no key terms");
             keys.sort_unstable();
             (name, keys)
@@ -128,7 +131,10 @@ fn syllabus_matches_the_lessons() {
     assert_eq!(rows.len(), course.len());
     for (index, (row, (name, source))) in rows.iter().zip(&course).enumerate() {
         let lesson = Lesson::parse(source).unwrap();
-        let terms: Vec<&str> = key_terms(source).iter().map(|term| term.name).collect();
+        let terms: Vec<&str> = introduced_terms(source)
+            .iter()
+            .map(|term| term.name)
+            .collect();
         let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
         let expected = [
             (index + 1).to_string(),

@@ -7,7 +7,7 @@ use super::text::{view_backticked, view_blocks, view_inline, view_spans};
 use super::urls::{app_url, page_file_name};
 use crate::lessons::{Question, Step, step_epilogues, step_takeaways};
 use crate::ui::tools::lesson::view_key_terms;
-use crate::view::lesson::key_terms;
+use crate::view::lesson::introduced_terms;
 use crate::words::{language, tr};
 use yew::prelude::*;
 
@@ -57,7 +57,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
             </section>
             <article class="all">
                 {for lesson.steps.iter().zip(conclusions).map(|(step, conclusion)| view_step(step, conclusion))}
-                {view_key_terms(&key_terms(source), None)}
+                {view_key_terms(&introduced_terms(source), None)}
                 if let Some(next) = next {
                     <p class="next">
                         {tr!("lesson-page.next")}{" "}

@@ -48,7 +48,7 @@ struct Scene {
     /// The output lines that set the cluster's state at the start of the scene. The first scene lists the complete
     /// state, and later scenes only the changes.
     initial_rows: Vec<String>,
-    changes: Vec<(SimTime, String)>,
+    timed_state_rows: Vec<(SimTime, String)>,
     flights: Vec<FlightView>,
     lost_flights: BTreeSet<FlightId>,
 }
@@ -69,7 +69,7 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
         if is_first {
             scene.initial_rows.retain(|row| !is_client(row));
         }
-        scene.write_rows(&mut rows);
+        scene.append_rows_to(&mut rows);
         // Omit the link if the run is too long to fit in a URL.
         if let Ok(link) = Saved::from(session.recording().truncated_to(span.end)).to_link() {
             rows += &format!("0 link {link}\n");
@@ -91,9 +91,9 @@ fn record_scene(
     while session.steps() < end.step && session.step() {
         let now = session.now();
         let changed = changed_rows(session, last_rows).into_iter();
-        scene.changes.extend(changed.map(|row| (now, row)));
+        scene.timed_state_rows.extend(changed.map(|row| (now, row)));
         for event in session.trace().iter_from(cursor) {
-            scene.record_event(&event.fact, event.time);
+            scene.record_send_or_loss(&event.fact, event.time);
         }
         cursor = session.trace().len();
     }
@@ -120,9 +120,12 @@ fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> 
 fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(String, String)> {
     let mut rows: Vec<(String, String)> = Vec::new();
     for (member, log) in frame.members.iter().zip(&frame.log.rows) {
-        let (role, term) = (role_name(member, frame), member.term);
+        let (role, term) = (role_keyword(member, frame), member.term);
         let (votes, fault) = (votes_suffix(member), fault_suffix(member));
-        let row = format!("{role}{votes}{fault} {term}{}", recent_writes(member, log));
+        let row = format!(
+            "{role}{votes}{fault} {term}{}",
+            recent_writes_suffix(member, log)
+        );
         rows.push((format!("member {} ", member.id), row));
     }
     for (id, _) in &frame.unstarted {
@@ -168,7 +171,7 @@ fn truncate(text: &str) -> &str {
 
 /// Returns the keyword for a member's role in the animation output, such as `follower`. The keyword for a stale leader
 /// is `believes`, and the keyword for a member that failed to start is `refuses`.
-fn role_name(member: &MemberView, frame: &Frame) -> &'static str {
+fn role_keyword(member: &MemberView, frame: &Frame) -> &'static str {
     match member.role {
         RoleView::Crashed if member.machine.failure.is_some() => "refuses",
         RoleView::Crashed => "crashed",
@@ -206,7 +209,7 @@ fn votes_suffix(member: &MemberView) -> String {
 
 /// Formats the latest values written on a member, as in ` =joe -ann` (`=` is committed, `-` only persisted). Reads the
 /// Raft log, or the key-value store if the log has no writes, as after a snapshot restore.
-fn recent_writes(member: &MemberView, log: &LogRow) -> String {
+fn recent_writes_suffix(member: &MemberView, log: &LogRow) -> String {
     let mut written: Vec<(&str, char, &str)> = Vec::new();
     for cell in &log.cells {
         let sign = match cell.state {
@@ -235,7 +238,7 @@ fn recent_writes(member: &MemberView, log: &LogRow) -> String {
 
 impl Scene {
     /// Records a sent message, or the loss of one. Other trace events are ignored.
-    fn record_event(&mut self, event: &TraceEventKind, now: SimTime) {
+    fn record_send_or_loss(&mut self, event: &TraceEventKind, now: SimTime) {
         match event {
             TraceEventKind::Sent {
                 flight,
@@ -262,7 +265,7 @@ impl Scene {
         let later = session.branch_trace().iter_from(cursor);
         for event in later.take_while(|event| Some(event.time) <= latest) {
             if matches!(event.fact, TraceEventKind::Lost { .. }) {
-                self.record_event(&event.fact, event.time);
+                self.record_send_or_loss(&event.fact, event.time);
             }
         }
     }
@@ -292,11 +295,11 @@ impl Scene {
     }
 
     /// Appends the scene's rows to `rows`, sorted by animation time.
-    fn write_rows(self, rows: &mut String) {
+    fn append_rows_to(self, rows: &mut String) {
         let clock = TimeMap::new(&self);
         let mut timed: Vec<(u64, String)> = Vec::new();
         timed.extend(self.initial_rows.iter().map(|row| (0, row.clone())));
-        for (time, row) in &self.changes {
+        for (time, row) in &self.timed_state_rows {
             timed.push((clock.animation_ms(*time), row.clone()));
         }
         for flight in &self.flights {
@@ -336,7 +339,7 @@ struct TimeMap(Vec<(SimTime, u64)>);
 impl TimeMap {
     fn new(scene: &Scene) -> TimeMap {
         let flights = || scene.flights.iter();
-        let changes = scene.changes.iter().map(|(time, _)| *time);
+        let changes = scene.timed_state_rows.iter().map(|(time, _)| *time);
         let ends = flights().flat_map(|flight| [flight.sent, flight.arrives]);
         let times: BTreeSet<SimTime> = changes.chain(ends).collect();
         let times: Vec<SimTime> = times.into_iter().collect();

@@ -2,6 +2,7 @@
 
 quorum_base::deprecated_aliases! {
     "ClientExchange" => pub type Exchange = crate::ClientExchange;
+    "KeyTable" => pub type StoredKeys = crate::KeyTable;
     "LeaderBar" => pub type Bar = crate::LeaderBar;
     "LeaderChange" => pub type Reign = crate::LeaderChange;
     "LessonTimeline" => pub type LessonLine = crate::LessonTimeline;
@@ -12,12 +13,12 @@ quorum_base::deprecated_aliases! {
     "animation_rows" => pub fn story(lesson: &quorum_lessons::Lesson) -> Result<String, quorum_script::Failure> { crate::animation_rows(lesson) }
     "faq_url" => pub fn questions() -> String { crate::faq_url() }
     "leader_changes" => pub fn reigns(session: &quorum_timeline::Session) -> Vec<crate::LeaderChange> { crate::leader_changes(session) }
+    "linked_lesson_name" => pub fn beside(current: &str, other: &str) -> String { crate::linked_lesson_name(current, other) }
     "mentioned_rows" => pub fn spoken(page: &crate::LessonPage, world: &quorum_cluster::World, since: quorum_kv::Revision) -> crate::MentionedRows { crate::mentioned_rows(page, world, since) }
     "page_url" => pub fn page_of(name: &str) -> Option<String> { crate::page_url(name) }
-    "resolve_link" => pub fn beside(current: &str, other: &str) -> String { crate::resolve_link(current, other) }
     "rule_impact" => pub fn harm(guide: &quorum_lessons::Guide, session: &quorum_timeline::Session) -> Option<crate::RuleImpact> { crate::rule_impact(guide, session) }
     "source_urls" => pub fn addresses(name: &str) -> [String; 2] { crate::source_urls(name) }
     "step_script" => pub fn script(text: &str, lesson: &quorum_lessons::Lesson, step: usize) -> String { crate::step_script(text, lesson, step) }
-    "stored_keys" => pub fn stored(world: &quorum_cluster::World) -> crate::StoredKeys { crate::stored_keys(world) }
+    "stored_keys" => pub fn stored(world: &quorum_cluster::World) -> crate::KeyTable { crate::stored_keys(world) }
     "timeline" => pub fn line(played: &quorum_lessons::PlayedLesson, changes: &[crate::LeaderChange], seen: quorum_timeline::Position, arg3: (usize, quorum_timeline::Position)) -> crate::LessonTimeline { crate::timeline(played, changes, seen, arg3) }
 }

@@ -16,7 +16,7 @@ const MAX_CELL_CHARS: usize = 60;
 
 /// The view model of the key table, with a column for each member and a row for each key.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct StoredKeys {
+pub struct KeyTable {
     /// Each member's ID, term and store revision. The revision is `None` if the member is not running.
     pub members: Vec<(NodeId, Term, Option<u64>)>,
     /// Each key with its value on each member, in the order of `members`.
@@ -25,7 +25,7 @@ pub struct StoredKeys {
     pub more: usize,
 }
 
-pub fn stored_keys(world: &World) -> StoredKeys {
+pub fn stored_keys(world: &World) -> KeyTable {
     let members = || world.visible_members();
     let count = members().count();
     let mut keys = BTreeMap::new();
@@ -38,7 +38,7 @@ pub fn stored_keys(world: &World) -> StoredKeys {
     }
     let more = keys.len().saturating_sub(MAX_KEYS);
     let rows = keys.into_iter().take(MAX_KEYS);
-    StoredKeys {
+    KeyTable {
         members: members()
             .map(|member| {
                 let revision = member.server().map(|server| server.store().revision().0);

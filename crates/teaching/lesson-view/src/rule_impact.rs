@@ -13,7 +13,7 @@ use quorum_words::tr;
 /// The time for which the simulation continues after a lesson step ends, to see if pending requests get a response.
 const RESPONSE_TIMEOUT_US: u64 = 10_000_000;
 /// The maximum number of requests in a `RuleImpact`. The most recent ones are kept.
-const MAX_REQUESTS: usize = 4;
+const MAX_REQUESTS_SHOWN: usize = 4;
 
 /// The consequences of breaking a Raft rule in a lesson step, and the client requests that demonstrate them.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -51,7 +51,7 @@ pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
         Some(_) => violating_exchanges(session).unwrap_or_default(),
         None => unanswered_requests(session, guide.played_step().from.time),
     };
-    clients.drain(..clients.len().saturating_sub(MAX_REQUESTS));
+    clients.drain(..clients.len().saturating_sub(MAX_REQUESTS_SHOWN));
     (broken.is_some() || !clients.is_empty()).then_some(RuleImpact { broken, clients })
 }
 
@@ -75,8 +75,9 @@ fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     // Flag the reads that expose the violation. An acknowledged write is flagged only if no read follows it.
     let is_later_read = |other: &Operation| other.id >= id && !other.call.is_write();
     let is_read = related.iter().any(|other| is_later_read(other));
-    let to_exchange =
-        |other: &&Operation| exchange(other, is_later_read(other) || !is_read && other.id == id);
+    let to_exchange = |other: &&Operation| {
+        to_client_exchange(other, is_later_read(other) || !is_read && other.id == id)
+    };
     Some(related.iter().map(to_exchange).collect())
 }
 
@@ -89,14 +90,14 @@ fn unanswered_requests(session: &Session, decided: SimTime) -> Vec<ClientExchang
     };
     let sent = later.operations().iter().take(session.operations().len());
     let unanswered = sent.filter(is_unanswered);
-    unanswered.map(|op| exchange(op, true)).collect()
+    unanswered.map(|op| to_client_exchange(op, true)).collect()
 }
 
 fn has_response(operation: &Operation) -> bool {
     matches!(operation.returned, Some((_, Outcome::Answered(_))))
 }
 
-fn exchange(operation: &Operation, is_bad: bool) -> ClientExchange {
+fn to_client_exchange(operation: &Operation, is_bad: bool) -> ClientExchange {
     let view = operation_view(operation);
     ClientExchange {
         client: client_name(operation.client),

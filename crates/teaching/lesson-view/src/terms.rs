@@ -16,7 +16,7 @@ pub struct TermIntroduction {
 }
 
 /// Returns the glossary terms that a lesson's Markdown source introduces, in order of appearance.
-pub fn key_terms(source: &str) -> Vec<&'static Term> {
+pub fn introduced_terms(source: &str) -> Vec<&'static Term> {
     let introductions = introductions(&[source]).into_iter();
     introductions.map(|intro| intro.term).collect()
 }
@@ -98,7 +98,10 @@ mod tests {
     }
 
     fn term_names(source: &str) -> Vec<&str> {
-        key_terms(source).iter().map(|term| term.name).collect()
+        introduced_terms(source)
+            .iter()
+            .map(|term| term.name)
+            .collect()
     }
 
     fn lint_messages(course: &[(&str, &str)]) -> Vec<(usize, usize, String)> {

@@ -13,7 +13,7 @@ const FAQ_PREFIX: &str = "questions/";
 pub fn source_urls(name: &str) -> [String; 2] {
     let code = language().code();
     let Some((file, extension)) = name.rsplit_once('.') else {
-        let folder = folder(name);
+        let folder = lesson_folder(name);
         return [code, "en"].map(|code| format!("{folder}/{code}.md"));
     };
     let translated = match file.rsplit_once('/') {
@@ -24,7 +24,7 @@ pub fn source_urls(name: &str) -> [String; 2] {
 }
 
 /// Returns the folder of an FAQ entry or a course lesson.
-fn folder(name: &str) -> String {
+fn lesson_folder(name: &str) -> String {
     if name.starts_with(FAQ_PREFIX) {
         name.to_owned()
     } else {
@@ -38,7 +38,7 @@ fn is_language_code(name: &str) -> bool {
 
 /// Resolves a Markdown link `../{other}/en.md` in the lesson named `current`, and returns the linked lesson's name. The
 /// target is an FAQ entry if `current` is one, and a course lesson otherwise.
-pub fn resolve_link(current: &str, other: &str) -> String {
+pub fn linked_lesson_name(current: &str, other: &str) -> String {
     match current.split_once(FAQ_PREFIX) {
         Some(("", _)) => format!("{FAQ_PREFIX}{other}"),
         _ => other.to_owned(),
@@ -49,7 +49,7 @@ pub fn resolve_link(current: &str, other: &str) -> String {
 /// root. Returns `None` for any other lesson.
 pub fn page_url(name: &str) -> Option<String> {
     let has_page = !name.is_empty() && !name.contains(['.', '#']);
-    has_page.then(|| localized_url(&folder(name)))
+    has_page.then(|| localized_url(&lesson_folder(name)))
 }
 
 /// Returns the URL of the FAQ index in the current language, relative to the site's root.
@@ -87,10 +87,10 @@ mod tests {
 
     #[test]
     fn links_resolve_within_faq_or_course() {
-        let from_faq = resolve_link("questions/two-leaders", "other");
+        let from_faq = linked_lesson_name("questions/two-leaders", "other");
         assert_eq!(from_faq, "questions/other");
         for current in ["keys", "", "#l=a.b/c", "../mine/first/en.md", "first.md"] {
-            assert_eq!(resolve_link(current, "other"), "other", "{current}");
+            assert_eq!(linked_lesson_name(current, "other"), "other", "{current}");
         }
     }
 

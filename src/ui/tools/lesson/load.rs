@@ -143,7 +143,7 @@ impl State {
         {
             let restarts = open.guide.load_extras(&text, &mut player.session);
             open.assignment = Assignment::new(lesson, &text);
-            open.key_terms = view::key_terms(&text);
+            open.key_terms = view::introduced_terms(&text);
             (open.epilogues, open.source) = (step_epilogues(&text), text);
             if restarts {
                 self.enter_phase(player)
@@ -181,7 +181,7 @@ impl State {
             name,
             locator,
             epilogues: step_epilogues(&text),
-            key_terms: view::key_terms(&text),
+            key_terms: view::introduced_terms(&text),
             source: text,
             furthest_seen: guide.played_step().from,
             run_generation: guide.session_generation(),

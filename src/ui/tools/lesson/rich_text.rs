@@ -7,7 +7,7 @@ use crate::ui::components::{CopyableCommand, on_click};
 use crate::ui::player::Navigation;
 use crate::view::commands::CommandTarget;
 use crate::view::embed::EmbedContent;
-use crate::view::lesson::{LessonPage, PageText, resolve_link};
+use crate::view::lesson::{LessonPage, PageText, linked_lesson_name};
 use yew::prelude::*;
 
 /// Renders a lesson's paragraphs, lists, tables and code. Links are relative to the lesson whose name or path is
@@ -87,7 +87,7 @@ pub fn view_spans(line: &[StyledSpan], rich: &PageText, from: &str) -> Html {
 fn view_link(text: Html, link: &Link, rich: &PageText, from: &str) -> Html {
     match link {
         Link::Lesson(name) => {
-            let lesson = EmbedContent::Lesson(resolve_link(from, name), 1);
+            let lesson = EmbedContent::Lesson(linked_lesson_name(from, name), 1);
             html! { <a href={lesson.url("", &[])}>{text}</a> }
         }
         Link::Web(url) => html! { <a href={url.clone()} target="_blank" rel="noopener">{text}</a> },
