@@ -65,7 +65,7 @@ impl Assignment {
 
 impl Column {
     /// Returns the explanation prompt as one line of plain text.
-    pub fn question_text(&self) -> String {
+    pub fn explain_prompt_text(&self) -> String {
         let line =
             |spans: &[StyledSpan]| spans.iter().map(|span| &span.text[..]).collect::<String>();
         let blocks = self.question.iter().flat_map(|text| &text.blocks);

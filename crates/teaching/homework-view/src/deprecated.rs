@@ -185,6 +185,7 @@ quorum_base::deprecated_aliases! {
     "Gradebook" => pub type Class = crate::Gradebook;
     "StudentRow" => pub type Row = crate::StudentRow;
     "TaskGrade" => pub use crate::TaskGrade as Verdict;
+    "build_grade_tables" => pub fn tables(book: &crate::Gradebook) -> Vec<crate::GradeTable> { crate::build_grade_tables(book) }
     "completion_text" => pub fn standing(missing: &[String]) -> String { crate::completion_text(missing) }
     "has_submissions" => pub fn has_proofs(text: &str) -> bool { crate::has_submissions(text) }
     "to_tsv" => pub fn sheet(table: &crate::GradeTable) -> String { crate::to_tsv(table) }
@@ -205,14 +206,14 @@ impl crate::Cell {
 
 impl crate::Column {
     quorum_base::deprecated_aliases! {
-        "Column::question_text" => pub fn asks(&self) -> String { self.question_text() }
+        "Column::explain_prompt_text" => pub fn asks(&self) -> String { self.explain_prompt_text() }
     }
 }
 
 impl crate::GradeTable {
     quorum_base::deprecated_aliases! {
-        "GradeTable::done_count" => pub fn done(&self, column: usize) -> usize { self.done_count(column) }
-        "GradeTable::finished_count" => pub fn finished(&self) -> usize { self.finished_count() }
+        "GradeTable::column_completion_count" => pub fn done(&self, column: usize) -> usize { self.column_completion_count(column) }
+        "GradeTable::finished_student_count" => pub fn finished(&self) -> usize { self.finished_student_count() }
     }
 }
 
@@ -221,6 +222,7 @@ impl crate::Gradebook {
         "Gradebook::add_loaded_lesson" => pub fn take(&mut self, name: &str, text: &str) -> bool { self.add_loaded_lesson(name, text) }
         "Gradebook::add_local_lesson" => pub fn open(&mut self, text: &str) -> Result<(), String> { self.add_local_lesson(text) }
         "Gradebook::grade_batch" => pub fn judge(&mut self) { self.grade_batch() }
+        "Gradebook::has_gradable_submissions" => pub fn has_work(&self) -> bool { self.has_gradable_submissions() }
         "Gradebook::mark_lesson_missing" => pub fn miss(&mut self, name: &str) { self.mark_lesson_missing(name) }
         "Gradebook::needs_lesson" => pub fn lacks(&self) -> bool { self.needs_lesson() }
         "Gradebook::pending_lessons" => pub fn coming(&self) -> impl Iterator<Item = &str> { self.pending_lessons() }

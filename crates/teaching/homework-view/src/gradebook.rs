@@ -9,7 +9,7 @@ use quorum_words::language;
 use std::collections::BTreeMap;
 
 /// Playback of a submitted simulation run starts this many microseconds before the student's first action.
-const LEAD_IN_US: u64 = 30_000;
+const PLAYBACK_LEAD_IN_US: u64 = 30_000;
 /// The maximum number of batches that the submissions are graded in. The grade table is re-rendered after each batch,
 /// which takes longer than grading a single submission.
 const MAX_BATCHES: usize = 20;
@@ -19,20 +19,20 @@ const MAX_BATCHES: usize = 20;
 pub struct Gradebook {
     pub(super) responses: Vec<FormResponse>,
     /// The homework in each submitted link, or the error from parsing the link.
-    pub(super) links: BTreeMap<String, Result<GradedHomework, SubmissionError>>,
+    pub(super) homework_by_link: BTreeMap<String, Result<GradedHomework, SubmissionError>>,
     pub(super) assignments: Vec<Assignment>,
     /// The load status of each lesson that a submission refers to.
-    lessons_by_name: BTreeMap<String, LessonStatus>,
+    lesson_statuses: BTreeMap<String, LessonStatus>,
     /// The indices in `assignments` of the lessons that the teacher opened from local files, newest first. These are
     /// tried for any submission whose lesson is not on the server.
-    local_assignments: Vec<usize>,
+    local_assignment_indices: Vec<usize>,
 }
 
 /// One submitted homework and its grading state.
 pub(super) struct GradedHomework {
     pub homework: Homework,
     /// The index into `Gradebook::assignments`, or `None` until the homework is graded.
-    pub assignment: Option<usize>,
+    pub assignment_index: Option<usize>,
     /// The grade of each task, by zero-based lesson step.
     pub grades: BTreeMap<usize, TaskGrade>,
     /// Whether grading must wait for the teacher to open the lesson file, because the server doesn't have it.
@@ -71,7 +71,7 @@ impl TaskGrade {
             let actions = run.branches.iter().flat_map(|branch| &branch.actions);
             let first = actions.rev().take(grade.actions).last();
             let acted = first.map_or(run.playhead.time, |action| action.time);
-            let start = SimTime(acted.0.saturating_sub(LEAD_IN_US));
+            let start = SimTime(acted.0.saturating_sub(PLAYBACK_LEAD_IN_US));
             Ok(TaskGrade::Judged(grade, start))
         });
         grade.unwrap_or_else(TaskGrade::Unclear)
@@ -83,21 +83,21 @@ impl Gradebook {
     /// load and pass to [`Gradebook::add_loaded_lesson`].
     pub fn set_input(&mut self, text: &str) -> Vec<String> {
         self.responses = parse_responses(text);
-        let mut known = std::mem::take(&mut self.links);
+        let mut known = std::mem::take(&mut self.homework_by_link);
         let links = self.responses.iter().flat_map(|row| row.links.clone());
         for link in links.collect::<Vec<_>>() {
-            if self.links.contains_key(&link) {
+            if self.homework_by_link.contains_key(&link) {
                 continue;
             }
             let cached = known.remove(&link);
             let graded = cached.unwrap_or_else(|| self.parse_link(&link));
-            self.links.insert(link, graded);
+            self.homework_by_link.insert(link, graded);
         }
         let mut wanted = Vec::new();
-        for graded in self.links.values().flatten() {
+        for graded in self.homework_by_link.values().flatten() {
             let name = &graded.homework.lesson;
-            if !self.lessons_by_name.contains_key(name) {
-                self.lessons_by_name
+            if !self.lesson_statuses.contains_key(name) {
+                self.lesson_statuses
                     .insert(name.clone(), LessonStatus::Loading);
                 wanted.push(name.clone());
             }
@@ -110,26 +110,26 @@ impl Gradebook {
     fn parse_link(&mut self, link: &str) -> Result<GradedHomework, SubmissionError> {
         let homework = Homework::from_link(link)?;
         let name = &homework.lesson;
-        let status = self.lessons_by_name.get(name);
+        let status = self.lesson_statuses.get(name);
         if !matches!(status, Some(LessonStatus::Loaded(_)))
             && let Some(Ok(handout)) = SharedLesson::from_link(link)
             && handout.name() == *name
             && let Ok(index) = self.add_assignment(handout.source_in_language(language().code()))
         {
             self.assignments[index].lesson.title += &format!(" ({name})");
-            self.set_status(name, LessonStatus::Loaded(index));
+            self.set_lesson_status(name, LessonStatus::Loaded(index));
             self.retry_unmatched();
         }
         Ok(GradedHomework {
             homework,
-            assignment: None,
+            assignment_index: None,
             grades: BTreeMap::new(),
             needs_lesson: false,
         })
     }
 
-    fn set_status(&mut self, lesson: &str, status: LessonStatus) {
-        self.lessons_by_name.insert(lesson.to_owned(), status);
+    fn set_lesson_status(&mut self, lesson: &str, status: LessonStatus) {
+        self.lesson_statuses.insert(lesson.to_owned(), status);
     }
 
     /// Parses a lesson, adds it to the assignments and returns its index.
@@ -142,7 +142,7 @@ impl Gradebook {
 
     /// Returns the names of the lessons that are still loading.
     pub fn pending_lessons(&self) -> impl Iterator<Item = &str> {
-        let lessons = self.lessons_by_name.iter();
+        let lessons = self.lesson_statuses.iter();
         let pending = lessons.filter(|(_, status)| **status == LessonStatus::Loading);
         pending.map(|(name, _)| &name[..])
     }
@@ -152,13 +152,13 @@ impl Gradebook {
         let Ok(index) = self.add_assignment(text) else {
             return false;
         };
-        self.set_status(name, LessonStatus::Loaded(index));
+        self.set_lesson_status(name, LessonStatus::Loaded(index));
         true
     }
 
     /// Stops waiting for a lesson that the server does not have.
     pub fn mark_lesson_missing(&mut self, name: &str) {
-        self.set_status(name, LessonStatus::Missing);
+        self.set_lesson_status(name, LessonStatus::Missing);
     }
 
     /// Adds a lesson from a file that the teacher has opened, for grading submissions whose lesson is not on the
@@ -168,25 +168,25 @@ impl Gradebook {
     /// Returns the formatted parse errors if `text` is not a valid lesson.
     pub fn add_local_lesson(&mut self, text: &str) -> Result<(), String> {
         let index = self.add_assignment(text)?;
-        self.local_assignments.insert(0, index);
+        self.local_assignment_indices.insert(0, index);
         self.retry_unmatched();
         Ok(())
     }
 
     fn retry_unmatched(&mut self) {
-        for graded in self.links.values_mut().flatten() {
+        for graded in self.homework_by_link.values_mut().flatten() {
             graded.needs_lesson = false;
         }
     }
 
     /// Returns whether any submission is waiting for the teacher to open its lesson file.
     pub fn needs_lesson(&self) -> bool {
-        let mut submissions = self.links.values().flatten();
+        let mut submissions = self.homework_by_link.values().flatten();
         submissions.any(|graded| graded.needs_lesson)
     }
 
     /// Returns whether any submission is ready for [`Gradebook::grade_batch`].
-    pub fn has_work(&self) -> bool {
+    pub fn has_gradable_submissions(&self) -> bool {
         self.next_ungraded().is_some()
     }
 
@@ -194,21 +194,23 @@ impl Gradebook {
     fn next_ungraded(&self) -> Option<&String> {
         let is_due = |graded: &GradedHomework| {
             let is_loading =
-                self.lessons_by_name.get(&graded.homework.lesson) == Some(&LessonStatus::Loading);
-            graded.assignment.is_none() && !graded.needs_lesson && !is_loading
+                self.lesson_statuses.get(&graded.homework.lesson) == Some(&LessonStatus::Loading);
+            graded.assignment_index.is_none() && !graded.needs_lesson && !is_loading
         };
         let mut links = self.responses.iter().flat_map(|response| &response.links);
-        links.find(|link| matches!(self.links.get(*link), Some(Ok(graded)) if is_due(graded)))
+        links.find(
+            |link| matches!(self.homework_by_link.get(*link), Some(Ok(graded)) if is_due(graded)),
+        )
     }
 
     /// Grades the next few submissions by replaying their simulation runs.
     pub fn grade_batch(&mut self) {
-        (0..self.links.len().div_ceil(MAX_BATCHES)).for_each(|_| self.grade_next());
+        (0..self.homework_by_link.len().div_ceil(MAX_BATCHES)).for_each(|_| self.grade_next());
     }
 
     fn grade_next(&mut self) {
         let next = self.next_ungraded().cloned();
-        let Some(Ok(graded)) = next.and_then(|link| self.links.get_mut(&link)) else {
+        let Some(Ok(graded)) = next.and_then(|link| self.homework_by_link.get_mut(&link)) else {
             return;
         };
         let homework = &graded.homework;
@@ -220,17 +222,19 @@ impl Gradebook {
             (index, grades.collect_by_insert::<BTreeMap<_, _>>())
         };
         let is_graded = |grade: &TaskGrade| matches!(grade, TaskGrade::Judged(..));
-        let found = match self.lessons_by_name.get(&homework.lesson) {
+        let found = match self.lesson_statuses.get(&homework.lesson) {
             Some(LessonStatus::Loaded(index)) => Some(grade_with(*index)),
             // Use the first local lesson file that one of the submitted runs can be graded against.
             _ => self
-                .local_assignments
+                .local_assignment_indices
                 .iter()
                 .map(|index| grade_with(*index))
                 .find(|(_, grades)| homework.runs.is_empty() || grades.values().any(is_graded)),
         };
         match found {
-            Some((index, grades)) => (graded.assignment, graded.grades) = (Some(index), grades),
+            Some((index, grades)) => {
+                (graded.assignment_index, graded.grades) = (Some(index), grades)
+            }
             None => graded.needs_lesson = true,
         }
     }

@@ -20,5 +20,5 @@ pub use assignment::{Assignment, Column, completion_text};
 pub use deprecated::*;
 pub use gradebook::{Gradebook, TaskGrade};
 pub use links::has_submissions;
-pub use table::{Cell, GradeTable, StudentRow, tables};
+pub use table::{Cell, GradeTable, StudentRow, build_grade_tables};
 pub use tsv::to_tsv;

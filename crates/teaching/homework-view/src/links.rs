@@ -16,7 +16,7 @@ pub(super) fn find_links(text: &str) -> Vec<String> {
     for (index, line) in lines.iter().enumerate() {
         let line = unescape_links(line);
         for rest in line.split('#').skip(1) {
-            let link = format!("#{}", link_prefix(rest));
+            let link = format!("#{}", take_link_chars(rest));
             if is_submission(&link) {
                 links.push(join_wrapped_link(&link, &lines[index + 1..]).unwrap_or(link));
             }
@@ -41,7 +41,7 @@ fn unescape_links(line: &str) -> String {
 }
 
 /// Returns `text` up to the first character that can't occur in a link, without the full stop that may end a sentence.
-fn link_prefix(text: &str) -> &str {
+fn take_link_chars(text: &str) -> &str {
     let is_foreign = |c: char| !c.is_alphanumeric() && !"-_.%&=".contains(c);
     let end = text.find(is_foreign).unwrap_or(text.len());
     text[..end].trim_end_matches('.')
@@ -65,7 +65,7 @@ fn join_wrapped_link(link: &str, lines: &[&str]) -> Option<String> {
         .iter()
         .map(|line| line.trim_start_matches(['>', ' ']).trim());
     while !is_complete(&link) {
-        let more = link_prefix(lines.next()?);
+        let more = take_link_chars(lines.next()?);
         if more.is_empty() || link.len() > 2 * MAX_LINK {
             return None;
         }

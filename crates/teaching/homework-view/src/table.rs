@@ -58,10 +58,10 @@ pub struct Cell {
 }
 
 /// Builds one grade table for each lesson. The table with the most students comes first.
-pub fn tables(book: &Gradebook) -> Vec<GradeTable> {
+pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
     let students = group_by_student(&book.responses);
     let has = |student: &[&FormResponse], index: usize| {
-        student_homework(book, student).any(|work| work.assignment == Some(index))
+        student_homework(book, student).any(|work| work.assignment_index == Some(index))
     };
     let count = |index: usize| students.iter().filter(|rows| has(rows, index)).count();
     let assignments = 0..book.assignments.len();
@@ -123,7 +123,7 @@ fn student_links<'a>(
     student: &'a [&FormResponse],
 ) -> impl Iterator<Item = &'a Result<GradedHomework, SubmissionError>> {
     let links = student.iter().flat_map(|response| &response.links);
-    links.filter_map(|link| book.links.get(link))
+    links.filter_map(|link| book.homework_by_link.get(link))
 }
 
 fn student_homework<'a>(
@@ -137,7 +137,7 @@ fn student_homework<'a>(
 /// latest written explanation and the latest simulation run, preferring runs that meet the goal.
 fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>) -> StudentRow {
     let graded: Vec<&GradedHomework> = student_homework(book, student)
-        .filter(|work| index.is_some() && work.assignment == index)
+        .filter(|work| index.is_some() && work.assignment_index == index)
         .collect();
     let (mut all, mut earlier) = (Homework::default(), Vec::new());
     let mut runs: BTreeMap<usize, (String, TaskGrade)> = BTreeMap::new();
@@ -195,7 +195,7 @@ fn meets_goal(run: Option<&(String, TaskGrade)>) -> bool {
 
 /// Returns the text that explains why a student has no grade in a table.
 fn no_result_reason(book: &Gradebook, student: &[&FormResponse]) -> &'static str {
-    let is_open = |work: &GradedHomework| work.assignment.is_none() && !work.needs_lesson;
+    let is_open = |work: &GradedHomework| work.assignment_index.is_none() && !work.needs_lesson;
     match student_links(book, student).last() {
         _ if student_homework(book, student).any(is_open) => tr!("proofs.plays"),
         None => tr!("proofs.no-proof"),
@@ -279,13 +279,13 @@ fn find_duplicates(
 
 impl GradeTable {
     /// Returns the number of students who have completed the entire assignment.
-    pub fn finished_count(&self) -> usize {
+    pub fn finished_student_count(&self) -> usize {
         self.rows.iter().filter(|row| row.is_finished).count()
     }
 
     /// Returns the number of students who completed the lesson step in `column`. A step with a task is complete if the
     /// task's goal is met; any other step needs a written explanation.
-    pub fn done_count(&self, column: usize) -> usize {
+    pub fn column_completion_count(&self, column: usize) -> usize {
         let is_done = |cell: &&Cell| {
             if self.columns[column].has_task {
                 meets_goal(cell.run.as_ref())

@@ -58,13 +58,13 @@ fn gradebook(text: &str) -> Gradebook {
 }
 
 fn grade_all(book: &mut Gradebook) {
-    while book.has_work() {
+    while book.has_gradable_submissions() {
         book.grade_batch();
     }
 }
 
 fn table(text: &str) -> GradeTable {
-    tables(&gradebook(text)).remove(0)
+    build_grade_tables(&gradebook(text)).remove(0)
 }
 
 fn results(table: &GradeTable) -> Vec<String> {
@@ -95,8 +95,14 @@ fn table_lists_missing_parts_per_student() {
         "Leo: Missing: the task in step 3.",
     ];
     assert_eq!(results(&table), expected);
-    assert_eq!(table.finished_count(), 1);
-    assert_eq!((table.done_count(0), table.done_count(1)), (3, 1));
+    assert_eq!(table.finished_student_count(), 1);
+    assert_eq!(
+        (
+            table.column_completion_count(0),
+            table.column_completion_count(1)
+        ),
+        (3, 1)
+    );
     let rows = table.rows.iter();
     let labels: Vec<&str> = rows.map(|row| row.cells[1].grade_label()).collect();
     assert_eq!(labels, ["goal met", "not done", "goal not met"]);
@@ -158,7 +164,7 @@ fn link_without_lesson_is_graded_once_another_link_supplies_it() {
     let embedded = handout.to_link().replace('#', "&");
     book.set_input(&format!("{ana} {eva}{embedded}"));
     grade_all(&mut book);
-    let table = &tables(&book)[0];
+    let table = &build_grade_tables(&book)[0];
     assert_eq!(results(table), ["Ana: Finished.", "Eva: Finished."]);
 }
 
@@ -220,7 +226,10 @@ fn linkless_first_row_is_not_a_header_and_email_is_not_a_table() {
     ] {
         assert_eq!(results(&table(&message)), ["Ana: Finished."], "{message}");
     }
-    assert_eq!(tables(&gradebook("Hello,\nI was ill. #sorry\n")), []);
+    assert_eq!(
+        build_grade_tables(&gradebook("Hello,\nI was ill. #sorry\n")),
+        []
+    );
 }
 
 #[test]
@@ -302,7 +311,7 @@ fn modified_lesson_cannot_impersonate_the_original() {
     };
     let honest = link(&homework("Ana", 1_000, EXPLANATION));
     let links = [with("Cai", &easier.name()), with("Leo", "crashes"), honest];
-    let tables = tables(&gradebook(&links.join("\n")));
+    let tables = build_grade_tables(&gradebook(&links.join("\n")));
     let expected = [
         "Cai: This submission is for another lesson.",
         "Leo: Missing: the task in step 3.",
@@ -327,7 +336,7 @@ fn unpublished_lesson_is_graded_from_local_file() {
     assert!(book.needs_lesson(), "the file is a different lesson");
     book.add_local_lesson(LESSON).unwrap();
     grade_all(&mut book);
-    assert_eq!(results(&tables(&book)[0]), ["Ana: Finished."]);
+    assert_eq!(results(&build_grade_tables(&book)[0]), ["Ana: Finished."]);
     assert!(!book.needs_lesson());
 }
 

@@ -14,7 +14,7 @@ pub fn to_tsv(table: &GradeTable) -> String {
             headings.extend([column.title.clone(), tr!("proofs.actions").to_owned()]);
         }
         if column.question.is_some() {
-            headings.push(column.question_text());
+            headings.push(column.explain_prompt_text());
         }
     }
     headings.extend([tr!("proofs.remarks"), tr!("proofs.other")].map(str::to_owned));

@@ -11,7 +11,7 @@ use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_file;
 use crate::ui::player::{Effect, Player, Tool, dispatcher};
 use crate::view::lesson::source_urls;
-use crate::view::submissions::{GradeTable, Gradebook, has_submissions, tables};
+use crate::view::submissions::{GradeTable, Gradebook, build_grade_tables, has_submissions};
 use crate::words::tr;
 use web_sys::File;
 
@@ -78,15 +78,15 @@ impl Tool for State {
             }
             Message::PlayRun(cell) => (self.last_played, self.is_playback_open) = (cell, true),
         }
-        self.tables = tables(&self.gradebook);
+        self.tables = build_grade_tables(&self.gradebook);
     }
 
     fn language_changed(&mut self) {
-        self.tables = tables(&self.gradebook);
+        self.tables = build_grade_tables(&self.gradebook);
     }
 
     fn background_work(&self) -> Option<(Message, u32)> {
-        let has_work = self.gradebook.has_work();
+        let has_work = self.gradebook.has_gradable_submissions();
         has_work.then_some((Message::GradeBatch, 0))
     }
 }

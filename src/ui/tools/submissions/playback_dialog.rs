@@ -30,7 +30,7 @@ pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Ht
                     {close_button("close-run", Message::PlayRun(None))}
                 </div>
                 <div class="proof-verdict">{view_grade(cell)}</div>
-                if column.question.is_some() { <small>{column.question_text()}</small> }
+                if column.question.is_some() { <small>{column.explain_prompt_text()}</small> }
                 {view_cell_explanation(column, cell)}
                 {view_remarks(&cell.remarks)}
             </div>

@@ -26,8 +26,8 @@ pub fn view_table(
         html! {
             <th scope="col" data-asks={column.question.is_some().to_string()}>
                 {column.title.clone()}
-                <small>{tr!("proofs.done", n = table.done_count(index), all = total)}</small>
-                if column.question.is_some() { <small>{column.question_text()}</small> }
+                <small>{tr!("proofs.done", n = table.column_completion_count(index), all = total)}</small>
+                if column.question.is_some() { <small>{column.explain_prompt_text()}</small> }
             </th>
         }
     });
@@ -45,7 +45,7 @@ pub fn view_table(
     html! {
         <div class="result">
             <div class="row between">
-                <h2 aria-live="polite">{tr!("proofs.sum", n = table.finished_count(), all = total)}<small>{table.title.clone()}</small></h2>
+                <h2 aria-live="polite">{tr!("proofs.sum", n = table.finished_student_count(), all = total)}<small>{table.title.clone()}</small></h2>
                 <span class="row">
                     <b role="status">{copy_status_text(copied)}</b>
                     <button type="button" class="btn" onclick={on_copy}>{tr!("proofs.copy")}</button>
