@@ -33,7 +33,7 @@ pub(super) struct BenchOptions {
 struct Benchmark {
     name: String,
     /// Runs one iteration and returns the amount of work done.
-    work: Box<dyn FnMut() -> WorkCounts>,
+    run_once: Box<dyn FnMut() -> WorkCounts>,
 }
 
 /// The work done in one iteration, as `(unit, count)` pairs. For example, `("writes/s", 500)` means 500 writes, to be
@@ -43,7 +43,10 @@ type WorkCounts = Vec<(&'static str, u64)>;
 impl Benchmark {
     fn new(name: String, work: impl FnMut() -> WorkCounts + 'static) -> Benchmark {
         let work = Box::new(work);
-        Benchmark { name, work }
+        Benchmark {
+            name,
+            run_once: work,
+        }
     }
 }
 
@@ -165,14 +168,14 @@ impl BenchOptions {
         benchmarks.retain(|bench| bench.name.contains(&self.filter));
         // Warm up.
         for bench in &mut benchmarks {
-            (bench.work)();
+            (bench.run_once)();
         }
         // Rates, keyed by benchmark index and unit.
         let mut results: Vec<((usize, &str), Vec<u64>)> = Vec::new();
         for _ in 0..self.runs.max(1) {
             for (index, bench) in benchmarks.iter_mut().enumerate() {
                 let started = Instant::now();
-                let work = (bench.work)();
+                let work = (bench.run_once)();
                 let seconds = started.elapsed().as_secs_f64().max(1e-9);
                 for (unit, count) in work {
                     let rate = (count as f64 / seconds) as u64;

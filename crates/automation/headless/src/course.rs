@@ -18,7 +18,7 @@ struct LessonGroup {
 ///
 /// # Errors
 /// Returns a message if `course.json` is invalid.
-pub(super) fn check_term_order(folder: &Path) -> Result<Vec<String>, String> {
+pub(super) fn check_glossary_order(folder: &Path) -> Result<Vec<String>, String> {
     let index = folder.join("course.json");
     let Ok(json) = fs::read_to_string(&index) else {
         return Ok(Vec::new());

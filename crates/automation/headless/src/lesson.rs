@@ -1,6 +1,6 @@
 //! `quorum-headless lesson`: lints lesson files by running their steps in the simulator and comparing translations.
 
-use super::{EXIT_UNREADABLE, ExitResult, course, display_name, faq, read_text};
+use super::{EXIT_BAD_INPUT, ExitResult, course, display_name, faq, read_text};
 use quorum_base::pasted;
 use quorum_cluster::EDITION;
 use quorum_lessons::{self as lessons, Lesson, Lint, MAX_LESSON_BYTES};
@@ -57,7 +57,7 @@ pub(super) fn run(
             Ok(folders) => folders,
             Err(message) => {
                 writeln!(err, "{message}")?;
-                worst = EXIT_UNREADABLE;
+                worst = EXIT_BAD_INPUT;
                 continue;
             }
         };
@@ -65,7 +65,7 @@ pub(super) fn run(
             let status = check_translations(&files, options, input, out, err)?;
             worst = worst.max(status);
         }
-        for note in course::check_term_order(path).unwrap_or_else(|note| vec![note]) {
+        for note in course::check_glossary_order(path).unwrap_or_else(|note| vec![note]) {
             writeln!(err, "{note}")?;
         }
     }
@@ -129,7 +129,7 @@ fn check_translations(
             Ok(parsed) => parsed,
             Err(message) => {
                 writeln!(err, "{message}")?;
-                worst = EXIT_UNREADABLE;
+                worst = EXIT_BAD_INPUT;
                 continue;
             }
         };

@@ -111,7 +111,7 @@ Exit status:
 type ExitResult = Result<u8, Box<dyn Error>>;
 
 /// Exit status for input that is unreadable or invalid.
-const EXIT_UNREADABLE: u8 = 2;
+const EXIT_BAD_INPUT: u8 = 2;
 
 /// Exit status for a closed output pipe: 128 + `SIGPIPE`, as a shell would report it.
 const EXIT_BROKEN_PIPE: u8 = 141;
@@ -157,7 +157,7 @@ pub fn execute(
         Ok(error) => Err(*error),
         Err(message) => {
             writeln!(err, "{message}")?;
-            Ok(EXIT_UNREADABLE)
+            Ok(EXIT_BAD_INPUT)
         }
     })
 }

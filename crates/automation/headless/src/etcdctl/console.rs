@@ -2,7 +2,7 @@
 //! Commands can run in the foreground or the background.
 
 use super::normalise::{KnownIds, Normaliser, intern_id};
-use super::recorded::client_endpoint;
+use super::recorded_cluster::client_endpoint;
 use super::running_command::{RunningCommand, record_output};
 use super::session::{CommandRecord, Item, SourceLine, TranscriptItem};
 use quorum_cluster::{
@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 pub(super) struct Console {
     /// The simulated cluster. It is created on first use, and is `None` until then.
     world: Option<World>,
-    pub(super) options: WorldOptions,
+    pub(super) world_options: WorldOptions,
     seed: u64,
     pub(super) shell: Shell,
     normaliser: Normaliser,
@@ -35,7 +35,7 @@ pub(super) struct Console {
     admin_process: Option<(ProcessId, bool)>,
     /// Machines whose etcd process the transcript last reported as running. Only processes started by the `@launch`
     /// directive are tracked.
-    pub(super) reported_running: Vec<NodeId>,
+    pub(super) machines_reported_running: Vec<NodeId>,
     /// Whether `@kubernetes` has set the cluster up as a kubeadm control plane.
     pub(super) is_kubeadm: bool,
 }
@@ -60,7 +60,7 @@ impl Console {
     pub fn new(seed: u64) -> Console {
         Console {
             world: None,
-            options: WorldOptions::etcd(),
+            world_options: WorldOptions::etcd(),
             seed,
             shell: Shell::new(),
             normaliser: Normaliser::new(),
@@ -70,7 +70,7 @@ impl Console {
             next_timeout_s: None,
             max_member_number: 0,
             admin_process: None,
-            reported_running: Vec::new(),
+            machines_reported_running: Vec::new(),
             is_kubeadm: false,
         }
     }
@@ -119,17 +119,17 @@ impl Console {
     }
 
     fn create_cluster(&mut self) {
-        let world = World::new(self.options.clone(), self.seed);
+        let world = World::new(self.world_options.clone(), self.seed);
         self.world = Some(world.expect("the options are valid"));
-        self.max_member_number = self.options.members as u64;
+        self.max_member_number = self.world_options.members as u64;
         self.ids.clusters = vec![CLUSTER_ID];
-        self.ids.members = self.options.member_ids().map(member_id).collect();
+        self.ids.members = self.world_options.member_ids().map(member_id).collect();
     }
 
     /// Creates the cluster with every member down and without a data directory, as if none had ever run.
     pub(super) fn start_without_members(&mut self) -> Result<(), String> {
         self.create_cluster();
-        for member in self.options.member_ids() {
+        for member in self.world_options.member_ids() {
             self.act(Action::Crash { member })?;
             let change = DataChange::Remove(default_data_dir(&default_name(member))).into();
             self.act(Action::Data { change })?;
@@ -220,13 +220,17 @@ impl Console {
             let foreground = self.foreground.iter_mut();
             let background = self.background.iter_mut().map(|(_, running)| running);
             for running in foreground.chain(background) {
-                let Some(index) = running.process_ids.iter().position(|known| *known == pid) else {
+                let Some(index) = running
+                    .client_process_ids
+                    .iter()
+                    .position(|known| *known == pid)
+                else {
                     continue;
                 };
-                running.is_ready |= is_ready_or_ended(&event);
+                running.has_finished_startup |= is_ready_or_ended(&event);
                 let reaction = running.process.handle_event(index, &event);
                 let world = self.world.as_mut().expect("the cluster has started");
-                running.apply_reaction(world, reaction, &mut self.shell);
+                running.apply_effects(world, reaction, &mut self.shell);
                 events.extend(world.take_trace());
                 break;
             }
@@ -344,14 +348,14 @@ impl Console {
             ..RunningCommand::default()
         };
         let world = self.world.as_mut().expect("the cluster has started");
-        running.apply_reaction(world, reaction, &mut self.shell);
+        running.apply_effects(world, reaction, &mut self.shell);
         running
     }
 
     fn interrupt_foreground(&mut self) {
         if let (Some(running), Some(world)) = (&mut self.foreground, &mut self.world) {
             let reaction = running.process.interrupt();
-            running.apply_reaction(world, reaction, &mut self.shell);
+            running.apply_effects(world, reaction, &mut self.shell);
         }
         self.dispatch_events();
     }
@@ -392,7 +396,7 @@ impl Console {
                 let at = self.background.len() - 1;
                 self.wait_until(GRACE_PERIOD_S, |console| {
                     let (_, running) = &console.background[at];
-                    running.is_ready || running.exit_code.is_some()
+                    running.has_finished_startup || running.exit_code.is_some()
                 });
             }
             LineResult::Done(output, code) => {

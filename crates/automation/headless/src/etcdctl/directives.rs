@@ -2,7 +2,7 @@
 
 use super::console::{Console, SECOND_US};
 use super::member_ops::parse_member;
-use super::recorded::client_endpoint;
+use super::recorded_cluster::client_endpoint;
 use super::session::{SourceLine, TranscriptItem};
 use quorum_cluster::{
     Action, ClientSubcommand, Links, MemberInfo, default_name, default_peer_url, member_id,
@@ -32,7 +32,7 @@ impl Console {
             "latency" => self.set_latency(rest)?,
             "stop" => self.stop_member(rest)?,
             "wipe" | "copy-data" | "put-back" | "cut-wal" | "flip-wal" => {
-                self.change_data_dir(name, rest)?
+                self.run_data_dir_directive(name, rest)?
             }
             "sleep" => {
                 let us = parse_seconds_as_us(rest)?;
@@ -75,21 +75,25 @@ impl Console {
             let (name, value) = flag.split_once('=').unwrap_or((flag, ""));
             match name {
                 "--enable-v2" => {}
-                "--quota-backend-bytes" => self.options.quota_bytes = parse(value)?,
-                "--heartbeat-interval" => self.options.raft.heartbeat_interval = parse(value)?,
+                "--quota-backend-bytes" => self.world_options.quota_bytes = parse(value)?,
+                "--heartbeat-interval" => {
+                    self.world_options.raft.heartbeat_interval = parse(value)?
+                }
                 "--election-timeout" => {
                     let ticks = parse(value)?;
-                    self.options.raft.election_timeout = ticks;
-                    self.options.raft.election_timeout_max = ticks.saturating_mul(2);
-                    self.options.request_timeout_us =
+                    self.world_options.raft.election_timeout = ticks;
+                    self.world_options.raft.election_timeout_max = ticks.saturating_mul(2);
+                    self.world_options.request_timeout_us =
                         (5 * SECOND_US).saturating_add(ticks.saturating_mul(2_000));
                 }
-                "--pre-vote" => self.options.raft.pre_vote = value != "false",
-                "--snapshot-count" => self.options.raft.compaction_distance = parse(value)?,
+                "--pre-vote" => self.world_options.raft.pre_vote = value != "false",
+                "--snapshot-count" => self.world_options.raft.compaction_distance = parse(value)?,
                 _ => return Err(format!("unsupported member flag {name}")),
             }
         }
-        self.options.validate().map_err(|error| error.to_string())
+        self.world_options
+            .validate()
+            .map_err(|error| error.to_string())
     }
 
     /// Runs `@endpoint`: sets `ETCDCTL_ENDPOINTS` to the members in `spec`, or unsets it for `default`.

@@ -1,7 +1,7 @@
 //! Session file directives, such as `@launch` and `@wipe`, that start or stop members or change their data directories.
 
 use super::console::{Console, SECOND_US};
-use super::recorded::{RECORDED_TOKEN, swap_cluster_token};
+use super::recorded_cluster::{RECORDED_CLUSTER_TOKEN, swap_cluster_token};
 use super::session::{CommandRecord, TranscriptItem};
 use quorum_cluster::{
     Action, DataChange, DataCopy, Launch, LogCut, default_data_dir, default_name,
@@ -23,12 +23,14 @@ impl Console {
         }
         let not_a_number = |_| format!("{spec} is not a number");
         let number: usize = spec.parse().map_err(not_a_number)?;
-        self.options.members = number.max(1);
+        self.world_options.members = number.max(1);
         if number == 0 {
-            self.options.members = 3;
+            self.world_options.members = 3;
             self.start_without_members()?;
         }
-        self.options.validate().map_err(|error| error.to_string())
+        self.world_options
+            .validate()
+            .map_err(|error| error.to_string())
     }
 
     /// Runs `@kubernetes`: starts a single etcd member with kubeadm's flags.
@@ -36,7 +38,7 @@ impl Console {
         if self.has_started() {
             return Err("@kubernetes must come before the first command".to_owned());
         }
-        self.options.members = 1;
+        self.world_options.members = 1;
         self.is_kubeadm = true;
         self.start_without_members()?;
         let machine = NodeId(1);
@@ -53,8 +55,8 @@ impl Console {
             Launch::kubeadm()
         } else {
             Launch {
-                token: RECORDED_TOKEN.to_owned(),
-                ..Launch::for_machine(machine, &self.options)
+                token: RECORDED_CLUSTER_TOKEN.to_owned(),
+                ..Launch::for_machine(machine, &self.world_options)
             }
         }
     }
@@ -105,13 +107,14 @@ impl Console {
                 Some((_, (code, reason))) => format_exit(machine, *code, reason),
                 None => self.process_status(machine),
             };
-            self.reported_running.retain(|known| *known != machine);
+            self.machines_reported_running
+                .retain(|known| *known != machine);
             if !text.contains(" exited ") {
-                self.reported_running.push(machine);
+                self.machines_reported_running.push(machine);
             }
             lines.push(text);
         }
-        Ok(status_record(format!("@{line}"), lines))
+        Ok(process_status_item(format!("@{line}"), lines))
     }
 
     /// Returns the transcript line that says whether a machine's etcd process is serving clients or has exited.
@@ -132,14 +135,14 @@ impl Console {
     /// Returns a transcript item for each launched process that has exited since it was reported as running.
     pub(super) fn report_exits(&mut self) -> Vec<TranscriptItem> {
         let mut records = Vec::new();
-        for machine in std::mem::take(&mut self.reported_running) {
+        for machine in std::mem::take(&mut self.machines_reported_running) {
             let world = self.world();
             let member = world.member_on_machine(machine);
             if member.and_then(|member| member.exit_code()).is_some() {
                 let status = self.process_status(machine);
-                records.push(status_record(String::new(), vec![status]));
+                records.push(process_status_item(String::new(), vec![status]));
             } else {
-                self.reported_running.push(machine);
+                self.machines_reported_running.push(machine);
             }
         }
         records
@@ -156,12 +159,17 @@ impl Console {
             let member = console.world().member(member);
             member.is_none_or(|member| member.server().is_none())
         });
-        self.reported_running.retain(|known| *known != machine);
+        self.machines_reported_running
+            .retain(|known| *known != machine);
         Ok(())
     }
 
     /// Runs `@wipe`, `@copy-data`, `@put-back`, `@cut-wal` or `@flip-wal` on a member's data directory.
-    pub(super) fn change_data_dir(&mut self, directive: &str, rest: &str) -> Result<(), String> {
+    pub(super) fn run_data_dir_directive(
+        &mut self,
+        directive: &str,
+        rest: &str,
+    ) -> Result<(), String> {
         let (spec, arg) = rest.split_once(' ').unwrap_or((rest, ""));
         let directory = self.data_dir_of(parse_member(spec)?);
         let change = match directive {
@@ -215,7 +223,7 @@ impl Console {
 }
 
 /// Returns a transcript item that lists process statuses under `heading`.
-fn status_record(heading: String, stdout: Vec<String>) -> TranscriptItem {
+fn process_status_item(heading: String, stdout: Vec<String>) -> TranscriptItem {
     TranscriptItem::Command(CommandRecord {
         heading,
         stdout,

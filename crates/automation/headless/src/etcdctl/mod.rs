@@ -4,7 +4,7 @@ mod console;
 mod directives;
 mod member_ops;
 mod normalise;
-mod recorded;
+mod recorded_cluster;
 mod running_command;
 mod session;
 

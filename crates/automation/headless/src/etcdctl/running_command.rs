@@ -1,6 +1,6 @@
 //! State of a running console command: its client processes in the simulation, its output and its exit code.
 
-use super::recorded::swap_cluster_token;
+use super::recorded_cluster::swap_cluster_token;
 use super::session::{CommandRecord, split_lines};
 use quorum_cluster::{Action, ClientId, DataChange, ProcessId, World};
 use quorum_etcdctl::{Output, Process, ProcessEffects, Shell, Stream, was_interrupted};
@@ -14,12 +14,12 @@ const CONSOLE_CLIENT: ClientId = ClientId(0);
 pub(super) struct RunningCommand {
     pub record: CommandRecord,
     pub process: Box<Process>,
-    pub process_ids: Vec<ProcessId>,
+    pub client_process_ids: Vec<ProcessId>,
     pub output: Output,
     /// Virtual time at which the command exits, if it is a `sleep`.
     pub wakes_at: Option<SimTime>,
     pub exit_code: Option<u8>,
-    pub is_ready: bool,
+    pub has_finished_startup: bool,
 }
 
 impl RunningCommand {
@@ -37,7 +37,7 @@ impl RunningCommand {
 
     /// Handles the result of one step of the command: appends the new output, and applies the requested effects, such
     /// as starting client processes, to the simulation.
-    pub fn apply_reaction(
+    pub fn apply_effects(
         &mut self,
         world: &mut World,
         mut reaction: ProcessEffects,
@@ -59,7 +59,7 @@ impl RunningCommand {
         };
         let next = world.next_process_id();
         let act = |action| world.act(action);
-        for error in reaction.apply_to_cluster(&mut self.process_ids, next, start, act) {
+        for error in reaction.apply_to_cluster(&mut self.client_process_ids, next, start, act) {
             self.fail(1, &error.to_string());
         }
         if let Some((machine, launch)) = reaction.launch {

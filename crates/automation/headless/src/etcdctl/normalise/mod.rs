@@ -27,7 +27,7 @@ pub(super) struct Normaliser {
     has_many_endpoints: bool,
     /// The value of `ETCDCTL_API`.
     api_version: String,
-    token_regex: Regex,
+    word_regex: Regex,
     hash_regex: Regex,
     replacements: Vec<(Regex, String)>,
 }
@@ -91,7 +91,7 @@ impl Normaliser {
             hashes: Vec::new(),
             has_many_endpoints: false,
             api_version: "3".to_owned(),
-            token_regex: regex("[0-9A-Za-z]+"),
+            word_regex: regex("[0-9A-Za-z]+"),
             hash_regex: regex(r#"("[Hh]ash"(?::| : ))(\d+)"#),
             replacements: numbers.into_iter().chain(values).collect(),
         }
@@ -199,7 +199,7 @@ impl Normaliser {
     /// Replaces member, cluster and lease IDs, in hexadecimal or decimal, with their placeholders.
     fn replace_ids(&mut self, line: &str, names: &BTreeMap<u64, String>) -> String {
         let leases = &mut self.leases;
-        let replaced = self.token_regex.replace_all(line, |captures: &Captures| {
+        let replaced = self.word_regex.replace_all(line, |captures: &Captures| {
             let token = &captures[0];
             let hexadecimal = u64::from_str_radix(token, 16).ok();
             let decimal = token.parse::<u64>().ok();

@@ -5,7 +5,7 @@ use quorum_raft::NodeId;
 
 /// The `--initial-cluster-token` in the sessions recorded from real etcd. It is replaced with the simulator's
 /// `CLUSTER_TOKEN` when a session is replayed.
-pub(super) const RECORDED_TOKEN: &str = "etcd-cluster-2";
+pub(super) const RECORDED_CLUSTER_TOKEN: &str = "etcd-cluster-2";
 
 /// Returns the default client address of member `number`, as `host:port`.
 pub(super) fn client_endpoint(number: u64) -> String {
@@ -13,11 +13,11 @@ pub(super) fn client_endpoint(number: u64) -> String {
     url.strip_prefix("http://").unwrap_or(&url).to_owned()
 }
 
-/// Replaces `RECORDED_TOKEN` with the simulator's `CLUSTER_TOKEN` and vice versa. Leaves other tokens unchanged.
+/// Replaces `RECORDED_CLUSTER_TOKEN` with the simulator's `CLUSTER_TOKEN` and vice versa. Leaves other tokens unchanged.
 pub(super) fn swap_cluster_token(token: &mut String) {
     match token.as_str() {
-        RECORDED_TOKEN => CLUSTER_TOKEN.clone_into(token),
-        CLUSTER_TOKEN => RECORDED_TOKEN.clone_into(token),
+        RECORDED_CLUSTER_TOKEN => CLUSTER_TOKEN.clone_into(token),
+        CLUSTER_TOKEN => RECORDED_CLUSTER_TOKEN.clone_into(token),
         _ => {}
     }
 }
