@@ -31,7 +31,7 @@ const LESSON_KEYS: StorageKeys = StorageKeys {
     previous_run: "quorum.lesson.before",
 };
 /// The minimum time between two writes of the playhead position.
-const POSITION_INTERVAL_MS: f64 = 500.0;
+const POSITION_SAVE_INTERVAL_MS: f64 = 500.0;
 /// The minimum time between two writes of the encoded run, as a multiple of the last write's duration.
 const WRITE_BACKOFF_FACTOR: f64 = 20.0;
 
@@ -44,9 +44,9 @@ pub struct Autosave {
     saved_version: Option<(u64, u64)>,
     previous_run: Option<Rc<str>>,
     run_checksum: String,
-    position: Option<SavedPosition>,
-    run_due_ms: f64,
-    position_due_ms: f64,
+    last_saved_position: Option<SavedPosition>,
+    next_run_save_ms: f64,
+    next_position_save_ms: f64,
     is_storage_full: bool,
 }
 
@@ -78,7 +78,7 @@ impl Autosave {
 
     /// Returns whether the run was edited or replaced since it was last saved.
     pub fn is_dirty(&self, page: &Page) -> bool {
-        self.saved_version != Some((page.player.generation, page.player.session.edits()))
+        self.saved_version != Some((page.player.run_generation, page.player.session.edits()))
     }
 
     /// Saves the simulation run and the playhead position if they have changed. Writes are throttled unless `force` is
@@ -86,21 +86,21 @@ impl Autosave {
     pub fn save(&mut self, page: &mut Page, force: bool) -> Option<u32> {
         let time = now_ms();
         if self.is_dirty(page) {
-            if time < self.run_due_ms && !force {
-                return Some((self.run_due_ms - time) as u32 + 1);
+            if time < self.next_run_save_ms && !force {
+                return Some((self.next_run_save_ms - time) as u32 + 1);
             }
             self.write_run(page, time);
         }
         let position = SavedPosition::capture(page, &self.run_checksum);
-        if self.position.as_ref() == Some(&position) {
+        if self.last_saved_position.as_ref() == Some(&position) {
             return None;
         }
-        if time < self.position_due_ms && !force {
-            return Some((self.position_due_ms - time) as u32 + 1);
+        if time < self.next_position_save_ms && !force {
+            return Some((self.next_position_save_ms - time) as u32 + 1);
         }
-        self.position_due_ms = time + POSITION_INTERVAL_MS;
+        self.next_position_save_ms = time + POSITION_SAVE_INTERVAL_MS;
         save_session_and_local(self.keys.position, &position.to_text());
-        self.position = Some(position);
+        self.last_saved_position = Some(position);
         None
     }
 
@@ -118,7 +118,7 @@ impl Autosave {
     }
 
     fn write_run(&mut self, page: &mut Page, time: f64) {
-        self.saved_version = Some((page.player.generation, page.player.session.edits()));
+        self.saved_version = Some((page.player.run_generation, page.player.session.edits()));
         let code = page.player.session.save().to_base64url();
         // This overwrites the previous run, so that must be saved under its own key first.
         let fits = self.write_previous(page) && save_session_and_local(self.keys.run, &code);
@@ -128,9 +128,9 @@ impl Autosave {
         self.is_storage_full = !fits;
         self.run_checksum = checksum(&code).to_owned();
         // The position must be written again, with the new run's checksum.
-        self.position = None;
-        self.position_due_ms = 0.0;
+        self.last_saved_position = None;
+        self.next_position_save_ms = 0.0;
         let done = now_ms();
-        self.run_due_ms = done + (done - time) * WRITE_BACKOFF_FACTOR;
+        self.next_run_save_ms = done + (done - time) * WRITE_BACKOFF_FACTOR;
     }
 }

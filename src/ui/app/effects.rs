@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use yew::Context;
 
 /// The minimum time between two height reports to the host page.
-const HEIGHT_THROTTLE_MS: u32 = 300;
+const HEIGHT_REPORT_THROTTLE_MS: u32 = 300;
 
 impl App {
     /// Runs the queued effects that need browser APIs. Effects that need the updated DOM stay queued until `rendered`.
@@ -55,14 +55,14 @@ impl App {
     /// connected or a report is already pending.
     pub(super) fn schedule_height_report(&mut self, ctx: &Context<Self>) {
         if self.host.as_ref().is_some_and(HostPage::is_connected) && self.height_timer.is_none() {
-            let timer = send_after(ctx, HEIGHT_THROTTLE_MS, AppMessage::ReportHeight);
+            let timer = send_after(ctx, HEIGHT_REPORT_THROTTLE_MS, AppMessage::ReportHeight);
             self.height_timer = Some(timer);
         }
     }
 
     /// Schedules the next slice of background work (searches, comparisons, grading). Input is handled between slices.
     pub(super) fn schedule_background(&mut self, ctx: &Context<Self>) {
-        let work = self.page.background_work();
+        let work = self.page.next_background_message();
         if let Some((_, delay_ms)) = work.filter(|_| self.background_timer.is_none()) {
             self.background_timer = Some(send_after(ctx, delay_ms, AppMessage::RunBackgroundWork));
         }

@@ -2,7 +2,7 @@
 //! the live app, handles clicks on static buttons, and removes the home page's HTML when another route opens.
 
 use super::{App, AppMessage, preferences};
-use crate::ui::browser::{self, PlaygroundUrl};
+use crate::ui::browser::{self, PlaygroundUrlKind};
 use crate::ui::layout::Message;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
@@ -12,11 +12,11 @@ use yew::Context;
 /// otherwise the workbench (the full simulator).
 pub(super) fn initial_page() -> Page {
     let create = |url| {
-        let is_standalone = url == PlaygroundUrl::Standalone;
+        let is_standalone = url == PlaygroundUrlKind::Standalone;
         chunks::playground::create(is_standalone, preferences::has_finished_tour())
     };
     // The URL may have changed since the chunks were chosen.
-    let url = browser::playground_url().filter(|_| Chunk::Playground.is_loaded());
+    let url = browser::playground_url_kind().filter(|_| Chunk::Playground.is_loaded());
     url.and_then(create).unwrap_or_else(Page::default_workbench)
 }
 
@@ -46,7 +46,7 @@ impl App {
             && !std::mem::replace(&mut self.has_replaced_preview, true)
         {
             ctx.link().send_message(AppMessage::StaticClick);
-            browser::announce_ready();
+            browser::dispatch_ready_event();
         }
     }
 

@@ -75,7 +75,7 @@ pub struct App {
     has_replaced_preview: bool,
     /// The last value set as `document.title`.
     title: Option<String>,
-    clock: FrameClock,
+    frame_clock: FrameClock,
     is_hidden: bool,
     /// The host page, if the app runs in an iframe.
     host: Option<HostPage>,
@@ -104,7 +104,7 @@ impl Component for App {
         preferences::init_language();
         let mut page = home::initial_page();
         let reduced = browser::media_matches("(prefers-reduced-motion: reduce)");
-        page.schedule = FrameSchedule::interactive(reduced);
+        page.frame_schedule = FrameSchedule::new_throttled(reduced);
         preferences::restore(&mut page);
         let link = browser::linked_run();
         let lesson = browser::linked_lesson().filter(|_| link.is_none());
@@ -125,7 +125,7 @@ impl Component for App {
             has_removed_home: false,
             has_replaced_preview: false,
             title: None,
-            clock: FrameClock::new(ctx.link().callback(AppMessage::Tick), reduced),
+            frame_clock: FrameClock::new(ctx.link().callback(AppMessage::Tick), reduced),
             is_hidden: false,
             host: HostPage::new(browser::query_param("host"), move |call| on_call.emit(call)),
             reported_to_host: HostSnapshot::default(),
@@ -183,12 +183,12 @@ impl Component for App {
         app.clear_stale_link();
         app.remove_static_home();
         app.preferences = preferences::PreferenceStore::new(app.page);
-        app.sync_clock(true);
+        app.sync_frame_clock(true);
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: AppMessage) -> bool {
-        let status = self.page.player.panel_frame.sentence.clone();
+        let status = self.page.player.side_panel_frame.status_line.clone();
         // Catch up first, so that input between two frames applies at the moment that the user sees.
         if matches!(
             msg,
@@ -211,9 +211,9 @@ impl Component for App {
             }
             AppMessage::Tick(Tick::Advance) => self.on_frame_tick(),
             AppMessage::Tick(Tick::Render { changed }) => {
-                let (schedule, rate) = (&self.page.schedule, self.page.player.rate());
-                let busy = schedule.is_busy(rate) && !schedule.is_slow_machine();
-                self.clock.before_render();
+                let (schedule, rate) = (&self.page.frame_schedule, self.page.player.rate());
+                let busy = schedule.is_under_steady_load(rate) && !schedule.is_slow_machine();
+                self.frame_clock.before_render();
                 self.page.render_slots.begin_frame(busy, changed)
             }
             AppMessage::KeyDown(event) => self.on_keydown(&event),
@@ -245,7 +245,7 @@ impl Component for App {
             }
             AppMessage::RunBackgroundWork => {
                 self.background_timer = None;
-                if let Some((next, _)) = self.page.background_work() {
+                if let Some((next, _)) = self.page.next_background_message() {
                     self.page.update(next);
                 }
                 true
@@ -266,7 +266,7 @@ impl Component for App {
         if self.preferences.save_changes(self.page) {
             self.page.announcement = self.page.player.status_line_text().into();
         }
-        if status != self.page.player.panel_frame.sentence {
+        if status != self.page.player.side_panel_frame.status_line {
             self.schedule_announcement(ctx);
         }
         self.clear_stale_link();
@@ -277,16 +277,17 @@ impl Component for App {
         self.schedule_background(ctx);
         self.maybe_autosave(ctx, false);
         if should_render {
-            self.clock.before_render();
+            self.frame_clock.before_render();
         }
-        if !self.clock.is_render_pending() {
-            self.sync_clock(should_render);
+        if !self.frame_clock.is_render_pending() {
+            self.sync_frame_clock(should_render);
         }
         should_render
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
-        self.clock.after_render(&mut self.page.schedule, is_first);
+        self.frame_clock
+            .after_render(&mut self.page.frame_schedule, is_first);
         self.page.render_slots.mark_rendered();
         self.schedule_height_report(ctx);
         self.load_chunks(ctx);
@@ -318,11 +319,13 @@ impl App {
     /// Advances the simulation by the wall-clock time since the last call, but blocks for at most one display frame.
     fn advance_playback(&mut self) {
         const TIME_SLICE_MS: f64 = 16.0;
-        if let Some(us) = self.clock.take_elapsed_us() {
+        if let Some(us) = self.frame_clock.take_elapsed_us() {
             let start_ms = browser::now_ms();
             let should_yield = || browser::now_ms() - start_ms >= TIME_SLICE_MS;
             let left_us = self.page.advance_time_slice(us, &should_yield);
-            let lost_us = self.clock.carry_over(left_us, browser::now_ms() - start_ms);
+            let lost_us = self
+                .frame_clock
+                .carry_over_lag(left_us, browser::now_ms() - start_ms);
             let playback = &mut self.page.player.playback;
             playback.record_speed_sample(us.saturating_sub(left_us), lost_us);
         }
@@ -331,21 +334,21 @@ impl App {
     /// Advances the simulation by one animation frame. Returns whether to re-render immediately. Usually it returns
     /// `false` and schedules the render as a separate [`Tick::Render`].
     fn on_frame_tick(&mut self) -> bool {
-        self.clock.clear_frame_timer();
-        if self.page.tools.share.open_progress().is_some() {
+        self.frame_clock.clear_frame_timer();
+        if self.page.tools.share.replay_progress().is_some() {
             return self.continue_loading_run();
         }
         let rate = self.page.player.rate();
         self.advance_playback();
-        if self.clock.is_catching_up() {
+        if self.frame_clock.is_catching_up() {
             return false;
         }
-        let changed = self.page.refresh_frame();
+        let changed = self.page.refresh_if_due();
         // Render a speed change now, or messages would keep moving at the old speed and then jump back.
         if self.page.player.playback.is_auto_speed() && self.page.player.rate() != rate {
             return true;
         }
-        self.clock.schedule_render(changed);
+        self.frame_clock.schedule_render(changed);
         false
     }
 
@@ -357,7 +360,7 @@ impl App {
         self.page.render_slots.invalidate_all();
         let start_ms = browser::now_ms();
         let page = &mut *self.page;
-        while page.tools.share.open_progress().is_some()
+        while page.tools.share.replay_progress().is_some()
             && browser::now_ms() - start_ms < LOAD_SLICE_MS
         {
             page.update(share::Message::ContinueOpening(BATCH_STEPS).into());
@@ -367,15 +370,15 @@ impl App {
 
     /// Passes the playback state to the frame clock, which schedules the next tick. A hidden app counts as paused.
     /// `rendered` is whether a re-render follows.
-    fn sync_clock(&mut self, rendered: bool) {
-        let (player, schedule) = (&self.page.player, &mut self.page.schedule);
-        let (rate, delay_ms) = match self.page.tools.share.open_progress() {
+    fn sync_frame_clock(&mut self, rendered: bool) {
+        let (player, schedule) = (&self.page.player, &mut self.page.frame_schedule);
+        let (rate, delay_ms) = match self.page.tools.share.replay_progress() {
             _ if self.is_hidden => (0.0, None),
             Some(_) => (0.0, Some(0)),
             None => {
                 let rate = player.rate();
                 let delay_ms = || {
-                    if self.clock.is_catching_up() {
+                    if self.frame_clock.is_catching_up() {
                         return 0;
                     }
                     let change_ms = player.next_speed_change_ms().map(|ms| ms.ceil() as u32);
@@ -387,12 +390,12 @@ impl App {
         };
         let state = PlaybackState {
             now: player.scene().position().time,
-            end: player.scene().end().time,
+            branch_end: player.scene().end().time,
             rate,
-            is_waiting: player.playback.is_waiting(),
-            next_frame_ms: delay_ms,
+            is_time_frozen: player.playback.is_on_hold(),
+            next_frame_delay_ms: delay_ms,
         };
-        self.clock.sync(state, rendered);
+        self.frame_clock.sync_with_playback(state, rendered);
     }
 
     /// Schedules [`AppMessage::Announce`], which makes screen readers read the status line.
@@ -415,7 +418,7 @@ impl App {
         // The initial run must not overwrite the last visit's run while the user can still reopen it.
         if self.page.is_embedded
             || self.page.is_playground()
-            || self.page.tools.share.open_progress().is_some()
+            || self.page.tools.share.replay_progress().is_some()
             || self.page.tools.share.has_last_visit_run()
             || self.page.tools.lesson.is_initial_load()
             || (is_scheduled && !force)
@@ -454,7 +457,9 @@ impl App {
                 return false;
             }
         }
-        if let Some(message) = message.filter(|_| self.page.shows_scene() || key == "Escape") {
+        if let Some(message) =
+            message.filter(|_| self.page.shows_run_or_incident() || key == "Escape")
+        {
             event.prevent_default();
             self.page.update(message);
             return true;
@@ -466,7 +471,11 @@ impl App {
 /// Opens dropped files as homework submissions, etcd logs, a lesson or a saved run, depending on the URL and the file
 /// names.
 fn open_dropped_files(files: Vec<File>) {
-    let has_logs = || files.iter().any(|file| incident::is_log_file(&file.name()));
+    let has_logs = || {
+        files
+            .iter()
+            .any(|file| incident::is_log_or_incident_file(&file.name()))
+    };
     if browser::query_param("proofs").is_some() {
         submissions::read_files(&files);
     } else if has_logs() || browser::query_param("incident").is_some() {

@@ -32,7 +32,7 @@ const TABLET_QUERY: &str = "(min-width: 55em) and (min-height: 38.75em)";
 /// Media query for phones in either orientation, which fit only one panel at a time.
 const PHONE_QUERY: &str = "(width < 37.5em), (height < 30em)";
 /// The selectors and texts of the crash dialog. They are filled in at startup, because a panicked app can't translate.
-const CRASH_TEXTS: [(&str, Key); 5] = [
+const PANIC_DIALOG_TEXTS: [(&str, Key); 5] = [
     ("#broken h2", key!("broken.title")),
     ("#broken p", key!("broken.text")),
     ("#broken-save", key!("broken.save")),
@@ -73,7 +73,8 @@ pub fn restore(page: &mut Page) {
     page.layout.inspector_open = was_open(INSPECTOR_KEY);
     let lesson = &mut page.tools.lesson;
     lesson.progress = CourseProgress::from_text(&load_local(PROGRESS_KEY).unwrap_or_default());
-    lesson.symbols = KnownSymbols::from_text(&load_local(SEEN_SYMBOLS_KEY).unwrap_or_default());
+    lesson.known_symbols =
+        KnownSymbols::from_text(&load_local(SEEN_SYMBOLS_KEY).unwrap_or_default());
     lesson.draft = load_local(CUSTOM_LESSON_KEY).map(Into::into);
 }
 
@@ -107,7 +108,7 @@ pub fn init_language() {
 
 fn set_document_language() {
     set_root_attribute("lang", language().tag());
-    for (selector, text) in CRASH_TEXTS {
+    for (selector, text) in PANIC_DIALOG_TEXTS {
         set_text_content(selector, tr(text));
     }
 }
@@ -118,7 +119,7 @@ type StorageEntries = [(&'static str, Cow<'static, str>); 9];
 fn storage_entries(page: &Page) -> StorageEntries {
     let (layout, lesson) = (&page.layout, &page.tools.lesson);
     let open = |is_open| if is_open { "open" } else { "closed" }.into();
-    let shows_lesson = layout.sidebar == ViewId::Lesson;
+    let shows_lesson = layout.sidebar_tab == ViewId::Lesson;
     let theme = if page.is_dark { "dark" } else { "light" };
     let has_finished_tour = page.tools.playground.has_finished_tour;
     let draft = lesson.draft.as_deref().unwrap_or_default();
@@ -130,7 +131,7 @@ fn storage_entries(page: &Page) -> StorageEntries {
         (INSPECTOR_KEY, open(layout.inspector_open)),
         (PROGRESS_KEY, lesson.progress.to_string().into()),
         (TOUR_KEY, if has_finished_tour { "done" } else { "" }.into()),
-        (SEEN_SYMBOLS_KEY, lesson.symbols.to_text().into()),
+        (SEEN_SYMBOLS_KEY, lesson.known_symbols.to_text().into()),
         (CUSTOM_LESSON_KEY, String::from(draft).into()),
     ]
 }

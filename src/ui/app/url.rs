@@ -34,7 +34,7 @@ impl App {
             self.open_run_link(link);
             return true;
         }
-        let current = self.page.tools.lesson.locator();
+        let current = self.page.tools.lesson.url_id();
         let lesson = browser::linked_lesson().filter(|name| current != Some(name));
         let opens = lesson.is_some();
         if let Some(lesson) = lesson {
@@ -65,7 +65,8 @@ impl App {
     pub(super) fn open_incident(&mut self) {
         self.page.set_route(&IncidentRoute);
         if let Some(code) = linked_incident() {
-            self.page.update(incident::Message::OpenLink(code).into());
+            self.page
+                .update(incident::Message::OpenFromLink(code).into());
         } else if self.page.tools.incident.source_link().is_some() {
             self.page.update(incident::Message::CloseIncident.into());
         }
@@ -73,7 +74,7 @@ impl App {
 
     /// Opens the homework submission that the URL links to. Returns `false` if there is none.
     pub(super) fn open_submission(&mut self) -> bool {
-        let link = browser::linked_submission().map(submissions::Message::Paste);
+        let link = browser::linked_submission().map(submissions::Message::SetInput);
         link.map(|link| self.page.update(link.into())).is_some()
     }
 
@@ -96,7 +97,7 @@ impl App {
         }
         let share = &self.page.tools.share;
         let is_over = share.error().is_some() || !self.page.player.is_untouched();
-        if self.has_run_link && is_over && share.open_progress().is_none() {
+        if self.has_run_link && is_over && share.replay_progress().is_none() {
             self.has_run_link = false;
             browser::clear_linked_run();
         }

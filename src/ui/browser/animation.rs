@@ -15,7 +15,7 @@ pub struct LinearMotion {
     /// The end position, as arguments of the CSS function `translate`.
     pub to: String,
     /// The start and end times of the movement, on the `performance.now()` clock.
-    pub interval_ms: (f64, f64),
+    pub start_and_end_ms: (f64, f64),
     /// The current `performance.now()` time.
     pub now_ms: f64,
     /// Whether the element is invisible before and after the movement.
@@ -25,13 +25,13 @@ pub struct LinearMotion {
 /// The time for which an animation keeps running at its end position. A finishing animation makes the browser repaint
 /// everything, so the finish is put off.
 const END_HOLD_MS: f64 = 3_600_000.0;
-/// The keyframe offset at which the element starts to move. It stops at `END_OFFSET`.
-const START_OFFSET: &str = "0.001";
-const END_OFFSET: &str = "0.999";
+/// The keyframe offset at which the element starts to move. It stops at `END_KEYFRAME_OFFSET`.
+const START_KEYFRAME_OFFSET: &str = "0.001";
+const END_KEYFRAME_OFFSET: &str = "0.999";
 
 /// Starts a Web Animation that moves `element` in a straight line.
 pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
-    let (starts, ends) = movement.interval_ms;
+    let (starts, ends) = movement.start_and_end_ms;
     let begins = starts.min(movement.now_ms);
     // The animation outlasts the movement, because a finishing animation makes the browser notify the app and repaint
     // everything, even if the element is gone. For the same reason it has a start time instead of a delay.
@@ -57,9 +57,11 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     };
     // The easing holds the progress while the element rests, because a constant value costs the browser nothing.
     let easing = format!(
-        "linear(0 0%,0 {leaves}%,{START_OFFSET} {leaves}%,{END_OFFSET} {lands}%,1 {lands}%,1 100%)"
+        "linear(0 0%,0 {leaves}%,{START_KEYFRAME_OFFSET} {leaves}%,{END_KEYFRAME_OFFSET} {lands}%,1 {lands}%,1 100%)"
     );
-    let offsets = format!("0,{START_OFFSET},{START_OFFSET},{END_OFFSET},{END_OFFSET},1");
+    let offsets = format!(
+        "0,{START_KEYFRAME_OFFSET},{START_KEYFRAME_OFFSET},{END_KEYFRAME_OFFSET},{END_KEYFRAME_OFFSET},1"
+    );
     let animation = start(&offsets, &easing).or_else(|_| {
         // A browser without `linear()`: Safari before 17.2, Firefox before 112, Chromium before 113.
         let [leaves, lands] = [starts, ends].map(|at| ((at - begins) / total).clamp(0.0, 1.0));

@@ -15,7 +15,7 @@ pub fn copy_field(selector: &str) -> bool {
 }
 
 /// Selects the text content of an element and copies it. Returns `false` if that fails.
-pub fn copy_text(element: &Element) -> bool {
+pub fn copy_element_text(element: &Element) -> bool {
     let selection = window().get_selection().ok().flatten();
     let selected = selection.is_some_and(|all| all.select_all_children(element).is_ok());
     selected && copy_selected()

@@ -56,7 +56,7 @@ pub fn take_selected_files(event: &Event) -> Vec<File> {
 
 /// Reads a text file and emits its content or an error message. If the file has more than `limit` bytes, the error
 /// message is `too_long`.
-pub fn read_file(
+pub fn read_text_file(
     file: &File,
     limit: usize,
     too_long: &str,

@@ -11,23 +11,24 @@ pub const STATIC_CLICK_EVENT: &str = "quorum-press";
 /// classifies the URL in the same way.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum PlaygroundUrl {
+pub enum PlaygroundUrlKind {
     /// The home page, which shows the interactive cluster with the top bar and the list of lessons.
     Home,
     /// `?playground`, which shows the interactive cluster without the rest of the home page.
     Standalone,
 }
 
-pub fn playground_url() -> Option<PlaygroundUrl> {
+pub fn playground_url_kind() -> Option<PlaygroundUrlKind> {
     let location = window().location();
     let (query, fragment) = (location.search().ok()?, location.hash().ok()?);
     if query.is_empty() && ["", "#course"].contains(&&fragment[..]) && !is_in_iframe() {
-        return Some(PlaygroundUrl::Home);
+        return Some(PlaygroundUrlKind::Home);
     }
     let mut others = ["show", "workbench", "proofs", "incident"].into_iter();
     let asks_for_other =
         linked_lesson().is_some() || others.any(|name| query_param(name).is_some());
-    (query_param("playground").is_some() && !asks_for_other).then_some(PlaygroundUrl::Standalone)
+    (query_param("playground").is_some() && !asks_for_other)
+        .then_some(PlaygroundUrlKind::Standalone)
 }
 
 /// Returns and clears the name of the static `index.html` button that was clicked last.
@@ -52,7 +53,7 @@ pub(crate) fn previewed_step() -> Option<usize> {
 }
 
 /// Notifies `start/start.js` that the app has rendered the route that the URL names.
-pub(crate) fn announce_ready() {
+pub(crate) fn dispatch_ready_event() {
     dispatch_event("quorum-ready");
 }
 
@@ -74,7 +75,7 @@ pub fn remove_static_home() {
     for part in parts.filter_map(query_selector) {
         part.remove();
     }
-    if playground_url() == Some(PlaygroundUrl::Home) {
+    if playground_url_kind() == Some(PlaygroundUrlKind::Home) {
         push_query("?workbench");
     }
 }

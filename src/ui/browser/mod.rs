@@ -19,27 +19,28 @@ mod visibility;
 mod worker_pool;
 
 pub use animation::{LinearMotion, animate, with_view_transition};
-pub use clipboard::{copy_field, copy_text};
+pub use clipboard::{copy_element_text, copy_field};
 pub use course::{ListedLesson, listed_lessons};
 pub use fetch::fetch_text;
 pub use file_stream::{AbortHandle, FileEvent, stream_files};
-pub use files::{DropTarget, download_bytes, download_text, read_file, take_selected_files};
+pub use files::{DropTarget, download_bytes, download_text, read_text_file, take_selected_files};
 pub use focus::{close_menu, focus, has_focused_element, open_dialog};
 pub use home::{
-    PlaygroundUrl, STATIC_CLICK_EVENT, playground_url, remove_static_home, take_static_click,
+    PlaygroundUrlKind, STATIC_CLICK_EVENT, playground_url_kind, remove_static_home,
+    take_static_click,
 };
-pub(crate) use home::{announce_ready, emit_static_click, previewed_step};
+pub(crate) use home::{dispatch_ready_event, emit_static_click, previewed_step};
 pub use host::{HostCall, HostPage};
 pub use listener::Listener;
 pub use scroll::{
-    InViewObserver, scroll_into_view, scroll_range_into_view, scroll_to, scroll_to_end,
+    InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
 };
-pub use size::{SizeObserver, initial_size, window_size};
+pub use size::{SizeObserver, initial_element_size, window_size};
 pub use storage::{load_local, load_session_or_local, save_local, save_session_and_local};
 pub use svg_export::{capture_svgs, download_image, svg_data_url};
 pub(crate) use url::reload;
 pub use url::{
-    base_url, clear_linked_incident, clear_linked_run, has_run_or_lesson, is_local,
+    base_url, clear_linked_incident, clear_linked_run, has_run_or_lesson, is_localhost_or_file,
     linked_incident, linked_lesson, linked_run, linked_submission, open_in_new_tab, push_query,
     query_param, query_params, site_root,
 };

@@ -45,7 +45,7 @@ impl Drop for InViewObserver {
 }
 
 /// Scrolls the container that matches `within` until the element that matches `selector` is visible.
-pub fn scroll_to(selector: &str, within: &str) {
+pub fn reveal_in_container(selector: &str, within: &str) {
     /// The space to leave above and below the element.
     const PADDING_PX: f64 = 40.0;
     if let (Some(element), Some(within)) = (query_selector(selector), query_selector(within)) {

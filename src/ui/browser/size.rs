@@ -51,7 +51,7 @@ impl Drop for SizeObserver {
 
 /// Returns the size to assume for an element before it is mounted: zero in a browser, where a [`SizeObserver`] reports
 /// the real size, and a fixed size in native tests.
-pub fn initial_size() -> (f64, f64) {
+pub fn initial_element_size() -> (f64, f64) {
     if cfg!(target_arch = "wasm32") {
         (0.0, 0.0)
     } else {

@@ -54,7 +54,7 @@ fn capture_svg(root: &Element, exclude: &str) -> Option<SvgFragment> {
     let page = ComputedStyle::new(&document().body()?.into())?;
     let size: (f64, f64) = (root.client_width().into(), root.client_height().into());
     let mut serializer = SvgSerializer {
-        exclude,
+        exclude_selector: exclude,
         origin: (rect.left(), rect.top()),
         scale: rect.width() / size.0.max(1.0),
         bounds: None,
@@ -126,7 +126,7 @@ fn text_markup(text: &Node) -> String {
 }
 
 struct SvgSerializer<'a> {
-    exclude: &'a str,
+    exclude_selector: &'a str,
     /// The viewport position of the exported root element.
     origin: (f64, f64),
     /// The root element's size on screen divided by its layout size.
@@ -153,7 +153,7 @@ impl SvgSerializer<'_> {
         let (style, tag) = (ComputedStyle::new(element)?, element.local_name());
         let is_hidden =
             style.get("opacity") == "0" || style.get("display") == "none" && tag != "defs";
-        if is_hidden || tag == "title" || element.matches(self.exclude).ok()? {
+        if is_hidden || tag == "title" || element.matches(self.exclude_selector).ok()? {
             return None;
         }
         let mut attrs = style.to_attributes(&[("opacity", "1")]);

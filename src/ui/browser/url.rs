@@ -148,7 +148,7 @@ pub fn site_root() -> Option<String> {
 }
 
 /// Returns whether the page URL works only on this computer (`file:` or localhost).
-pub fn is_local() -> bool {
+pub fn is_localhost_or_file() -> bool {
     let home = base_url();
     let starts = ["//127.", "//localhost", "file:"];
     starts.iter().any(|start| home.contains(start))

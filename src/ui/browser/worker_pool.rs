@@ -8,7 +8,7 @@ use web_sys::js_sys::{Array, Reflect, global};
 use web_sys::{DedicatedWorkerGlobalScope, Event, MessageEvent, Worker};
 
 /// The name of the worker's global variable that holds its task. `start/worker.js` sets it.
-const TASK_GLOBAL: &str = "work";
+const TASK_GLOBAL_NAME: &str = "work";
 /// The property of `<link rel=worker>` that holds the compiled Wasm modules. `start/program.js` sets it.
 const MODULES_PROPERTY: &str = "modules";
 
@@ -77,7 +77,7 @@ impl WorkerPool {
         now_ms() - self.started_ms
     }
 
-    pub fn terminate_others(&self, index: usize) {
+    pub fn terminate_all_except(&self, index: usize) {
         let others = self.workers.iter().enumerate();
         let others = others.filter(|(other, _)| *other != index);
         others.for_each(|(_, (worker, _))| worker.terminate());
@@ -95,7 +95,7 @@ impl Drop for WorkerPool {
 /// The entry point inside a Web Worker. Calls `work` with the task and a callback that posts to the main thread.
 pub fn run_worker(work: fn(&str, &mut dyn FnMut(String))) {
     let scope: DedicatedWorkerGlobalScope = global().unchecked_into();
-    let text = Reflect::get(&scope, &TASK_GLOBAL.into()).ok();
+    let text = Reflect::get(&scope, &TASK_GLOBAL_NAME.into()).ok();
     let text = text.and_then(|text| text.as_string()).unwrap_or_default();
     work(&text, &mut |message| {
         // Fails only for values that cannot be cloned, and a string can.

@@ -30,12 +30,12 @@ pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId)
     let key = view.command.undone_command().unwrap_or(view.command) as u64;
     html! {
         <button {key} type="button" class="btn" aria-disabled={view.refused.is_some().to_string()}
-            title={view.refused.clone()} {onclick}>{selection.command_label(view)}</button>
+            title={view.refused.clone()} {onclick}>{selection.command_button_label(view)}</button>
     }
 }
 
 /// Returns whether a command is one of the frequently used ones that the action bar shows.
-pub fn is_in_action_bar(view: &CommandView) -> bool {
+pub fn is_action_bar_command(view: &CommandView) -> bool {
     view.command.section() == Section::Main
 }
 
@@ -44,7 +44,7 @@ pub fn is_in_action_bar(view: &CommandView) -> bool {
 pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> Html {
     let commands = selection.commands.iter();
     let buttons: Html = commands
-        .filter(|view| is_in_action_bar(view))
+        .filter(|view| is_action_bar_command(view))
         .map(|view| command_button(selection, view, origin))
         .collect();
     let name = target_name(selection.target, names);
@@ -57,7 +57,13 @@ pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> 
 }
 
 fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
-    let arrow = |from: Address, to: Address| format!("{} → {}", short_name(from), short_name(to));
+    let arrow = |from: Address, to: Address| {
+        format!(
+            "{} → {}",
+            short_address_label(from),
+            short_address_label(to)
+        )
+    };
     let choices = [
         (Direction::Both, tr!("way.both").to_owned()),
         (Direction::There, arrow(from, to)),
@@ -69,7 +75,7 @@ fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
     html! { <div class="segments" role="group" aria-label={tr!("way.title")}>{for buttons}</div> }
 }
 
-fn short_name(address: Address) -> String {
+fn short_address_label(address: Address) -> String {
     match address {
         Address::Member(id) => id.to_string(),
         Address::Client(id) => char::from(b'A' + id.0).to_string(),

@@ -5,8 +5,8 @@ use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 /// The SVG path of the step-back icon.
-pub const STEP_BACK_ICON: &str = "M12 1 5 7l7 6zM1.6 1H4v12H1.6z";
-pub const STEP_FORWARD_ICON: &str = "M2 1l7 6-7 6zM10 1h2.4v12H10z";
+pub const STEP_BACK_ICON_PATH: &str = "M12 1 5 7l7 6zM1.6 1H4v12H1.6z";
+pub const STEP_FORWARD_ICON_PATH: &str = "M2 1l7 6-7 6zM10 1h2.4v12H10z";
 
 /// Returns a click handler that dispatches `request`.
 pub fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
@@ -36,7 +36,7 @@ pub fn segment_button<R: Dispatch + Clone>(
 pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Html {
     html! {
         <button type="button" id={view.info().tab_id} class="tab" role="tab" aria-selected={is_open.to_string()}
-            onclick={on_click(Navigation::Open(view))}>{name.into()}</button>
+            onclick={on_click(Navigation::OpenView(view))}>{name.into()}</button>
     }
 }
 

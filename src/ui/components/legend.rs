@@ -46,7 +46,7 @@ pub enum LegendSymbol {
 
 impl LegendSymbol {
     /// The symbols that apply to every cluster, in legend order.
-    pub const ALL: [LegendSymbol; 13] = [
+    pub const CLUSTER_SYMBOLS: [LegendSymbol; 13] = [
         LegendSymbol::Leader,
         LegendSymbol::Follower,
         LegendSymbol::Candidate,
@@ -151,7 +151,7 @@ pub fn view_legend(has_kubernetes: bool) -> Html {
                 {view_symbols(&LegendSymbol::KUBERNETES)}
                 <p class="marks-note">{tr!("marks.shop-leaves-out")}</p>
             }
-            {view_symbols(&LegendSymbol::ALL)}
+            {view_symbols(&LegendSymbol::CLUSTER_SYMBOLS)}
         </>
     }
 }

@@ -20,8 +20,8 @@ pub fn cell_text(cell: &LogCell) -> String {
 }
 
 /// Returns the `data-state` attribute of a log cell, for CSS and tests.
-pub fn cell_state_name(state: CellState) -> &'static str {
-    state_name_and_key(state).0
+pub fn cell_state_attribute(state: CellState) -> &'static str {
+    state_attribute_and_label(state).0
 }
 
 /// Shortens a log entry's label to fit a cell. A long `key=value` becomes `value`, so that writes to the same key still
@@ -43,7 +43,7 @@ pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
         NO_OP_LABEL => tr!("value.no-op"),
         label => label,
     };
-    let state = tr(state_name_and_key(cell.state).1);
+    let state = tr(state_attribute_and_label(cell.state).1);
     tr_with(
         key,
         &[
@@ -56,7 +56,7 @@ pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
 }
 
 /// Returns the `data-state` attribute of a log cell and the translation key of the state's displayed name.
-fn state_name_and_key(state: CellState) -> (&'static str, Key) {
+fn state_attribute_and_label(state: CellState) -> (&'static str, Key) {
     match state {
         CellState::Committed => ("committed", key!("log.committed")),
         CellState::Stored => ("stored", key!("log.stored")),

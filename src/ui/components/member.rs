@@ -33,7 +33,7 @@ pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
 }
 
 /// Returns a member's `data-role` attribute, for CSS and tests.
-pub fn role_name(role: RoleView) -> &'static str {
+pub fn role_attribute(role: RoleView) -> &'static str {
     match role {
         RoleView::Follower => "follower",
         RoleView::PreCandidate => "pre-candidate",

@@ -3,17 +3,17 @@
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-struct FragmentProps {
+struct HtmlWrapperProps {
     html: Html,
 }
 
 /// A wrapper component for arbitrary `Html`, because Yew's server renderer accepts only components.
 #[function_component]
-fn Fragment(props: &FragmentProps) -> Html {
+fn HtmlWrapper(props: &HtmlWrapperProps) -> Html {
     props.html.clone()
 }
 
 pub(crate) async fn render_to_string(html: Html) -> String {
-    let renderer = yew::LocalServerRenderer::<Fragment>::with_props(FragmentProps { html });
+    let renderer = yew::LocalServerRenderer::<HtmlWrapper>::with_props(HtmlWrapperProps { html });
     renderer.hydratable(false).render().await
 }

@@ -1,6 +1,6 @@
 //! A shell command with a button that copies it to the clipboard.
 
-use crate::ui::browser::copy_text;
+use crate::ui::browser::copy_element_text;
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ pub fn CopyableCommand(props: &CopyableCommandProps) -> Html {
     let (code, copied) = (use_node_ref(), use_state(|| None));
     let onclick = {
         let (code, copied) = (code.clone(), copied.clone());
-        move |_: MouseEvent| copied.set(code.cast::<Element>().map(|code| copy_text(&code)))
+        move |_: MouseEvent| copied.set(code.cast::<Element>().map(|code| copy_element_text(&code)))
     };
     // A line may break between words, but not at the dashes of an option.
     let words = props.text.split_inclusive([' ', '\t', '\n']).map(|word| {

@@ -5,7 +5,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// Returns the name that the style sheet uses for a write's status colour.
-pub fn tone_name(tone: WriteTone) -> &'static str {
+pub fn status_color_class(tone: WriteTone) -> &'static str {
     match tone {
         WriteTone::Good => "good",
         WriteTone::Warning => "warning",

@@ -9,7 +9,8 @@ mod topbar;
 pub use splitter::{Splitter, restore_pane_sizes, view_splitter};
 pub use state::Layout;
 pub use topbar::{
-    view_brand, view_language_button, view_lesson_switch, view_plain_topbar, view_theme_button,
+    view_brand, view_language_button, view_lesson_workbench_toggle, view_plain_topbar,
+    view_theme_button,
 };
 pub(crate) use topbar::{view_logo, view_theme_icon};
 

@@ -8,16 +8,16 @@ pub struct Layout {
     /// The views that an embedded app shows beside the stage (cluster diagram).
     pub embed_views: Vec<ViewId>,
     /// The view in the central area, such as the cluster diagram or the sequence diagram.
-    pub stage: ViewId,
-    pub dock: ViewId,
+    pub stage_view: ViewId,
+    pub dock_view: ViewId,
     /// Whether the panel with the Raft logs is open.
     pub log_open: bool,
     /// Whether the inspector (the details side panel) is open beside the cluster diagram. Applies only in wide windows.
     pub inspector_open: bool,
     /// The inspector's selected tab.
-    pub inspector: ViewId,
+    pub inspector_tab: ViewId,
     /// The sidebar's selected tab.
-    pub sidebar: ViewId,
+    pub sidebar_tab: ViewId,
     pub sidebar_open: bool,
     /// Whether the window is wide enough to show the sidebar beside the cluster diagram.
     pub sidebar_fits: bool,
@@ -34,12 +34,12 @@ impl Default for Layout {
     fn default() -> Layout {
         Layout {
             embed_views: Vec::new(),
-            stage: ViewId::Stage,
-            dock: ViewId::Write,
+            stage_view: ViewId::Stage,
+            dock_view: ViewId::Write,
             log_open: true,
             inspector_open: false,
-            inspector: ViewId::Selected,
-            sidebar: ViewId::Scenarios,
+            inspector_tab: ViewId::Selected,
+            sidebar_tab: ViewId::Scenarios,
             sidebar_open: false,
             sidebar_fits: false,
             sidebar_ignores_escape: false,
@@ -63,7 +63,7 @@ impl Layout {
         self.close_storyboard_for(view.info().area);
         match view.info().area {
             PageArea::Stage => {
-                self.stage = view;
+                self.stage_view = view;
                 // On a phone, the sidebar would leave no space for two stages.
                 self.sidebar_open &= !(self.is_phone && view == ViewId::SideBySide);
             }
@@ -72,17 +72,17 @@ impl Layout {
                 self.sheet = Some(PageArea::Log);
             }
             PageArea::Dock => {
-                self.dock = view;
+                self.dock_view = view;
                 self.overlay = None;
                 self.sheet = Some(PageArea::Dock);
             }
             PageArea::Inspector => {
-                self.inspector = view;
+                self.inspector_tab = view;
                 self.inspector_open = true;
                 self.sheet = Some(PageArea::Inspector);
             }
             PageArea::Sidebar => {
-                self.sidebar = view;
+                self.sidebar_tab = view;
                 self.sidebar_open = true;
                 self.sheet = None;
             }
@@ -94,11 +94,11 @@ impl Layout {
     /// Returns whether a view would be visible in a large window.
     pub fn is_open(&self, view: ViewId) -> bool {
         match view.info().area {
-            PageArea::Stage => self.stage == view,
+            PageArea::Stage => self.stage_view == view,
             PageArea::Log => self.log_open,
-            PageArea::Dock => self.dock == view,
-            PageArea::Inspector => self.inspector == view && self.inspector_open,
-            PageArea::Sidebar => self.sidebar_open && self.sidebar == view,
+            PageArea::Dock => self.dock_view == view,
+            PageArea::Inspector => self.inspector_tab == view && self.inspector_open,
+            PageArea::Sidebar => self.sidebar_open && self.sidebar_tab == view,
             PageArea::Overlay => self.overlay == Some(view),
         }
     }
@@ -107,7 +107,7 @@ impl Layout {
     /// side panel). That tab is always included, because small windows can show it even if `inspector_open` is false.
     pub fn mounted_views(&self) -> Vec<ViewId> {
         let all = ViewId::ALL.iter().copied();
-        all.filter(|view| self.is_open(*view) || *view == self.inspector)
+        all.filter(|view| self.is_open(*view) || *view == self.inspector_tab)
             .collect()
     }
 
@@ -115,7 +115,7 @@ impl Layout {
     /// focus.
     pub fn close(&mut self, view: ViewId) -> FocusTarget {
         match view.info().area {
-            PageArea::Stage => self.stage = ViewId::Stage,
+            PageArea::Stage => self.stage_view = ViewId::Stage,
             PageArea::Sidebar => self.sidebar_open = false,
             PageArea::Overlay => self.overlay = None,
             area @ (PageArea::Log | PageArea::Dock | PageArea::Inspector) => {
@@ -145,8 +145,8 @@ impl Layout {
     /// Closes the storyboard (still images of the run) if `area` is the log panel or the dock (write form and console).
     /// The storyboard takes up the space of both.
     fn close_storyboard_for(&mut self, area: PageArea) {
-        if self.stage == ViewId::Storyboard && matches!(area, PageArea::Log | PageArea::Dock) {
-            self.stage = ViewId::Stage;
+        if self.stage_view == ViewId::Storyboard && matches!(area, PageArea::Log | PageArea::Dock) {
+            self.stage_view = ViewId::Stage;
         }
     }
 
@@ -167,12 +167,12 @@ mod tests {
         let mut layout = Layout::default();
         layout.open(ViewId::Storyboard);
         layout.open(ViewId::Selected);
-        assert_eq!(layout.stage, ViewId::Storyboard);
+        assert_eq!(layout.stage_view, ViewId::Storyboard);
         layout.open(ViewId::Log);
-        assert_eq!(layout.stage, ViewId::Stage);
+        assert_eq!(layout.stage_view, ViewId::Stage);
         layout.open(ViewId::Storyboard);
         layout.toggle_sheet(PageArea::Dock);
-        assert_eq!(layout.stage, ViewId::Stage);
+        assert_eq!(layout.stage_view, ViewId::Stage);
     }
 
     fn toggle(layout: &mut Layout, view: ViewId) -> FocusTarget {
@@ -192,9 +192,9 @@ mod tests {
         assert_eq!(layout.sheet, Some(PageArea::Inspector));
         assert!(layout.is_open(ViewId::Console), "other areas are unchanged");
         toggle(&mut layout, ViewId::Sequence);
-        assert_eq!(layout.stage, ViewId::Sequence);
+        assert_eq!(layout.stage_view, ViewId::Sequence);
         toggle(&mut layout, ViewId::Sequence);
-        assert_eq!(layout.stage, ViewId::Stage);
+        assert_eq!(layout.stage_view, ViewId::Stage);
     }
 
     #[test]

@@ -27,7 +27,7 @@ pub fn view_brand() -> Html {
 
 /// Renders the switch between showing a lesson on its own and inside the full simulator. `lesson_only` is the current
 /// choice.
-pub fn view_lesson_switch(lesson_only: bool) -> Html {
+pub fn view_lesson_workbench_toggle(lesson_only: bool) -> Html {
     let choice = |value: bool, name: &'static str| {
         let onclick = move |_: MouseEvent| {
             with_view_transition(move || dispatcher().emit(Message::SetLessonOnly(value)))

@@ -29,7 +29,7 @@ pub struct ChunkQueue {
     failed_chunks: Vec<Chunk>,
 }
 
-fn unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
+fn filter_unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
     chunks.iter().copied().filter(|chunk| !chunk.is_loaded())
 }
 
@@ -41,22 +41,24 @@ fn is_navigation(message: &Message) -> bool {
 impl Page {
     /// Returns the Wasm chunks that must be loaded before `message` can be handled.
     fn required_chunks(&self, message: &Message) -> &'static [Chunk] {
-        let for_view = |view: ViewId| match self.route.placement(self, view) {
+        let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
             ViewPlacement::Workbench => Chunk::FOR_WORKBENCH,
             ViewPlacement::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
             _ => &[],
         };
         match message {
-            Message::Navigate(Navigation::Open(view) | Navigation::Toggle(view)) => for_view(*view),
+            Message::Navigate(Navigation::OpenView(view) | Navigation::ToggleView(view)) => {
+                for_view(*view)
+            }
             Message::Navigate(Navigation::Explain(_)) => for_view(ViewId::Why),
             Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
             Message::Navigate(Navigation::ToggleMemberView) if self.can_open_member_view() => {
                 Chunk::FOR_WORKBENCH
             }
-            Message::Layout(layout::Message::ToggleSidebar) => for_view(self.layout.sidebar),
+            Message::Layout(layout::Message::ToggleSidebar) => for_view(self.layout.sidebar_tab),
             Message::Layout(layout::Message::SetLessonOnly(false)) => Chunk::FOR_WORKBENCH,
             Message::Layout(layout::Message::SetLessonOnly(true)) => &[Chunk::Lesson],
-            // `Page::reroute_message` opens a script as a lesson.
+            // `Page::redirect_file_message` opens a script as a lesson.
             Message::Share(share::Message::FileRead(Ok(text))) if is_script(text) => {
                 &[Chunk::Lesson]
             }
@@ -78,7 +80,10 @@ impl Page {
 
     /// Returns the message if its Wasm chunks are loaded. Otherwise queues it and returns `None`.
     pub(super) fn defer_unless_loaded(&mut self, message: Message) -> Option<Message> {
-        if unloaded(self.required_chunks(&message)).next().is_none() {
+        if filter_unloaded(self.required_chunks(&message))
+            .next()
+            .is_none()
+        {
             return Some(message);
         }
         if is_navigation(&message) {
@@ -96,14 +101,14 @@ impl Page {
         let deferred = self.chunk_queue.deferred_messages.iter();
         let per_message = deferred.map(|message| self.required_chunks(message));
         let needed = std::iter::once(self.route.required_chunks()).chain(per_message);
-        needed.flat_map(unloaded).collect()
+        needed.flat_map(filter_unloaded).collect()
     }
 
     /// Returns the Wasm chunks needed by the UI panels that the current lesson step or embedded app shows. For lessons
     /// it omits `Chunk::Workbench`, which they prefetch anyway.
     fn visible_tool_chunks(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.embed_views);
-        let console = lesson.shows_part(UiPart::Console) || shown.contains(&ViewId::Console);
+        let console = lesson.shows_ui_part(UiPart::Console) || shown.contains(&ViewId::Console);
         let workbench = shown.contains(&ViewId::Branches);
         let all = [(console, Chunk::Console), (workbench, Chunk::Workbench)];
         all.into_iter()
@@ -133,7 +138,7 @@ impl Page {
         }
         self.refresh();
         for message in std::mem::take(&mut self.chunk_queue.deferred_messages) {
-            match unloaded(self.required_chunks(&message)).next() {
+            match filter_unloaded(self.required_chunks(&message)).next() {
                 Some(_) => self.chunk_queue.deferred_messages.push(message),
                 None => self.update(message),
             }
@@ -156,7 +161,9 @@ impl Page {
 
     /// Returns whether all Wasm chunks that the current route needs are loaded.
     pub(super) fn is_route_loaded(&self) -> bool {
-        unloaded(self.route.required_chunks()).next().is_none()
+        filter_unloaded(self.route.required_chunks())
+            .next()
+            .is_none()
     }
 
     /// Renders a loading notice, or an error with retry and reload buttons if any of `chunks` failed to load.

@@ -79,18 +79,18 @@ macro_rules! chunk {
 ///
 /// wasm-split writes one file for each set of chunks that share code. A chunk that used only part of the lesson code
 /// would split it into several files, which compress worse. The callers load the whole lesson chunk anyway.
-pub(crate) fn link_lesson_chunk() {
+pub(crate) fn keep_lesson_chunk_unsplit() {
     std::hint::black_box(lesson::CODE);
 }
 
-const CORE_CHUNK: u8 = Chunk::Core as u8;
+const CORE_CHUNK_ID: u8 = Chunk::Core as u8;
 
 chunk! { playground with the tools of Chunk::Playground {
     fn create(standalone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(standalone, has_finished_tour)) }
     fn view(page: &Page) -> Html { PlaygroundRoute::view(page) }
     /// Advances the playground's timers by `wall_us` of real time. Returns whether the status line needs updating.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.advance_timers(wall_us, &mut page.player) }
-    fn continue_recording(page: &mut Page) -> bool { page.tools.playground.resume_recording(&mut page.player) }
+    fn continue_recording(page: &mut Page) -> bool { page.tools.playground.try_adopt_session(&mut page.player) }
     fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.player) }
 }}
 
@@ -102,7 +102,7 @@ chunk! { lesson with the tools of Chunk::Lesson {
     fn check_user_action(page: &mut Page) { page.tools.lesson.hint_if_off_track(&page.player) }
     fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
     fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
-    fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_knowledge(member) }
+    fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
     /// Runs one script statement. Returns the error message if it fails.
     fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
 }}
@@ -111,21 +111,21 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn view(page: &Page) -> Html { WorkbenchRoute::view(page) }
     fn view_member_page(page: &Page) -> Html { MemberRoute::view(page) }
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
-    fn view_open_panel(page: &Page) -> Html { page.view_open_panel() }
+    fn view_open_panel(page: &Page) -> Html { page.view_overlay_panel() }
     fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
     fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
-    fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_scenarios(&page.tools.inspector.why) }
+    fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
     fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame.names) }
-    fn render_printout(page: &Page) -> Option<Html> { page.render_printout() }
+    fn render_printout(page: &Page) -> Option<Html> { page.view_printout() }
 
     fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }
     fn ask_why(page: &mut Page, topic: Option<Topic>) { page.ask_why(topic) }
     fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.select_and_reveal(id, &page.player) }
     fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
-    fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write(&page.player) }
+    fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write_certainty(&page.player) }
     fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
     /// Makes the lesson chunk reachable from this one. It is never called.
-    fn link_lesson() { link_lesson_chunk() }
+    fn link_lesson() { keep_lesson_chunk_unsplit() }
     /// Runs the task encoded in `text` in a Web Worker, passing each reply to `emit`.
     fn run_worker_task(text: &str, emit: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, emit) }
 }}
@@ -140,7 +140,7 @@ chunk! { incident with the tools of Chunk::Incident {
     fn reset(page: &mut Page) { page.tools.incident.clear(&mut page.player) }
     fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::IncidentPlayback>>) { page.show_incident(scene) }
     /// See [`workbench::link_lesson`].
-    fn link_lesson() { link_lesson_chunk() }
+    fn link_lesson() { keep_lesson_chunk_unsplit() }
 }}
 
 chunk! { translations {
@@ -196,7 +196,7 @@ impl Page {
             Chunk::Console => console::update(tools, message, player),
             Chunk::Incident => incident::update(tools, message, player),
             Chunk::Core | Chunk::Translations => {
-                return tools.update::<CORE_CHUNK>(message, player);
+                return tools.update::<CORE_CHUNK_ID>(message, player);
             }
         }
         None
@@ -204,9 +204,9 @@ impl Page {
 
     /// Returns the message that continues a UI panel's background work (such as a search), and the milliseconds to wait
     /// before sending it. Returns `None` if there is no such work.
-    pub fn background_work(&self) -> Option<(Message, u32)> {
+    pub fn next_background_message(&self) -> Option<(Message, u32)> {
         let mut loaded = TOOL_HOOKS.iter().filter(|hooks| hooks.chunk.is_loaded());
-        loaded.find_map(|hooks| (hooks.background_work)(&self.tools))
+        loaded.find_map(|hooks| (hooks.next_background_message)(&self.tools))
     }
 }
 
@@ -214,7 +214,7 @@ impl Page {
 struct ToolHooks {
     chunk: Chunk,
     apply_lifecycle: fn(&mut Tools, Lifecycle),
-    background_work: fn(&Tools) -> Option<(Message, u32)>,
+    next_background_message: fn(&Tools) -> Option<(Message, u32)>,
 }
 
 macro_rules! tool_hooks {
@@ -222,7 +222,7 @@ macro_rules! tool_hooks {
         ToolHooks {
             chunk: $chunk,
             apply_lifecycle: $module::apply_lifecycle,
-            background_work: $module::background_work,
+            next_background_message: $module::background_work,
         }
     };
 }
@@ -232,8 +232,8 @@ macro_rules! tool_hooks {
 const TOOL_HOOKS: [ToolHooks; 6] = [
     ToolHooks {
         chunk: Chunk::Core,
-        apply_lifecycle: Tools::apply_lifecycle::<CORE_CHUNK>,
-        background_work: Tools::background_work::<CORE_CHUNK>,
+        apply_lifecycle: Tools::apply_lifecycle::<CORE_CHUNK_ID>,
+        next_background_message: Tools::background_work::<CORE_CHUNK_ID>,
     },
     tool_hooks!(Chunk::Playground, playground),
     tool_hooks!(Chunk::Lesson, lesson),

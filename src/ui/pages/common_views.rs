@@ -40,13 +40,13 @@ impl Page {
             "bench-grid",
             classes,
             self.layout.is_open(ViewId::Cut).then_some("has-cut"),
-            stage::has_action_bar(state, player).then_some("has-bar"),
+            stage::is_action_bar_visible(state, player).then_some("has-bar"),
         );
         html! {
             <div class="bench">
                 <div {class}>
                     <div class="stagecol">{stage}{status_line::view(player, &self.announcement)}</div>
-                    <div class="desk">{stage::render_partition_panel(state, player)}{panels}</div>
+                    <div class="desk">{stage::view_partition_panel(state, player)}{panels}</div>
                 </div>
             </div>
         }
@@ -60,7 +60,7 @@ impl Page {
         let playback = &self.player.playback;
         // The rate is higher while idle time is skipped, but then there is nothing to read.
         let rate = playback.rate().min(playback.speed.us_per_ms());
-        let is_readable = self.schedule.is_easy_to_follow(rate);
+        let is_readable = self.frame_schedule.can_user_follow_events(rate);
         let form = &self.tools.request_form;
         request_form::view(form, &self.player, is_readable, !self.route.is_lesson())
     }
@@ -72,7 +72,7 @@ impl Page {
         html! {
             <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
                 <h2 class="visually-hidden">{title}</h2>
-                {close_button("lesson-why-close", Navigation::Close(ViewId::Why))}
+                {close_button("lesson-why-close", Navigation::CloseView(ViewId::Why))}
                 {chunks::workbench::view_explanation(self)}
             </section>
         }
@@ -82,8 +82,8 @@ impl Page {
     /// nothing.
     fn exportable_image(&self) -> ImageSource {
         let is_lesson = self.route.is_lesson();
-        let shows_summary = is_lesson && self.tools.lesson.shows_summary();
-        match self.layout.stage {
+        let shows_summary = is_lesson && self.tools.lesson.shows_rule_summary();
+        match self.layout.stage_view {
             _ if shows_summary || self.route.viewed_member(self).is_some() => {
                 ImageSource::Unavailable
             }
@@ -97,7 +97,7 @@ impl Page {
     }
 
     /// Renders the open overlay panel, if any.
-    pub(super) fn view_open_panel(&self) -> Html {
+    pub(super) fn view_overlay_panel(&self) -> Html {
         let (tools, player) = (&self.tools, &self.player);
         match self.layout.overlay {
             Some(ViewId::Branches) => branches::view(&tools.branches, player),
@@ -108,7 +108,7 @@ impl Page {
             Some(ViewId::Embed) => embed::view_dialog(&tools.embed),
             Some(ViewId::Help) => {
                 let can_act = player.incident.is_none();
-                help::render_dialog(&help_entries(can_act), can_act, player.kubernetes.is_some())
+                help::view_dialog(&help_entries(can_act), can_act, player.kubernetes.is_some())
             }
             _ => Html::default(),
         }

@@ -40,20 +40,20 @@ impl Route for EmbedRoute {
             <>
                 <main>
                     <h1 class="visually-hidden">{tr!("top.brand")}</h1>
-                    {page.view_stage_grid(html! { <div class="stagewrap">{stage::render_for_embed(&page.tools.stage, player)}</div> }, classes.collect(), panels)}
+                    {page.view_stage_grid(html! { <div class="stagewrap">{stage::view_for_embed(&page.tools.stage, player)}</div> }, classes.collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }
-                    {timeline::render_lesson_controls(player)}
+                    {timeline::view_lesson_controls(player)}
                     {button("btn ghost", tr!("embed.full"), layout::Message::OpenInNewTab)}
                 </footer>
-                {log::render_tooltip(&page.tools.log)}
+                {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
         }
     }
 
-    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
         let shown = [ViewId::Stage, ViewId::Cut];
         if shown.contains(&view) || page.layout.embed_views.contains(&view) {
             ViewPlacement::ThisRoute

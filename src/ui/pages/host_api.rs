@@ -32,7 +32,7 @@ pub struct HostCallQueue {
     /// The calls not yet started, oldest first.
     pending: VecDeque<HostCall>,
     /// The id of the `load` call in progress, and the function that returns its error.
-    loading: Option<(f64, LoadErrorGetter)>,
+    load_in_progress: Option<(f64, LoadErrorGetter)>,
 }
 
 impl HostCallQueue {
@@ -46,14 +46,14 @@ impl HostCallQueue {
 fn missing_chunk(call: &HostCall) -> Option<Chunk> {
     let needs_lesson = match &call.method[..] {
         "act" => true,
-        "load" => !is_recording(&call.argument),
+        "load" => !is_run_link_or_script(&call.argument),
         _ => false,
     };
     (needs_lesson && !Chunk::Lesson.is_loaded()).then_some(Chunk::Lesson)
 }
 
 /// Returns whether the argument of `load` is a run (a share link or a script) rather than a lesson name.
-fn is_recording(argument: &str) -> bool {
+fn is_run_link_or_script(argument: &str) -> bool {
     argument.contains("r=") || argument.split_whitespace().count() > 1
 }
 
@@ -72,8 +72,8 @@ impl Page {
     /// The queue waits while a lesson or run is loading, so that later calls act on the loaded content. It also waits
     /// while the next call's Wasm chunk loads. If that chunk can't be loaded, the call fails.
     pub fn process_host_calls(&mut self) {
-        while !self.tools.lesson.is_loading() && self.tools.share.open_progress().is_none() {
-            if let Some((id, load_error)) = self.host_calls.loading.take() {
+        while !self.tools.lesson.is_loading() && self.tools.share.replay_progress().is_none() {
+            if let Some((id, load_error)) = self.host_calls.load_in_progress.take() {
                 let error = load_error(self).map(str::to_owned);
                 let result = error.map_or(Ok(Value::Null), Err);
                 self.effects.push(Effect::RespondToHost(id, result));
@@ -120,11 +120,11 @@ impl Page {
     /// Starts loading `source`, which is a lesson name or a simulation run as text. `id` identifies the host page's
     /// request, which is answered when loading ends.
     fn load_lesson_or_run(&mut self, id: f64, source: &str) {
-        if is_recording(source) {
-            self.host_calls.loading = Some((id, |page| page.tools.share.error()));
+        if is_run_link_or_script(source) {
+            self.host_calls.load_in_progress = Some((id, |page| page.tools.share.error()));
             self.update(share::Message::OpenRun(source.to_owned()).into());
         } else {
-            self.host_calls.loading = Some((id, |page| page.tools.lesson.error()));
+            self.host_calls.load_in_progress = Some((id, |page| page.tools.lesson.error()));
             self.update(lesson::Message::SelectLesson(source.to_owned()).into());
         }
     }
@@ -145,7 +145,7 @@ impl Page {
     }
 
     fn go_to_step(&mut self, number: &str) -> Result<Value, String> {
-        let progress = self.tools.lesson.step_position();
+        let progress = self.tools.lesson.name_step_and_count();
         let (_, _, steps) = progress.ok_or("step needs an open lesson")?;
         let step = number.parse().ok();
         let step = step.filter(|step| (1..=steps).contains(step));
@@ -176,7 +176,7 @@ impl HostSnapshot {
         let vitals = &frame.vitals;
         let leader = vitals.leader.map(|id| frame.names.member(id));
         let commits = frame.members.iter().map(|member| member.commit.0);
-        let step = lesson.step_position().zip(lesson.guide());
+        let step = lesson.name_step_and_count().zip(lesson.guide());
         let step = step.map(|((lesson, step, steps), guide)| {
             json!({
                 "lesson": lesson,

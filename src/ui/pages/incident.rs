@@ -19,7 +19,7 @@ impl IncidentRoute {
                 {view_plain_topbar(page.is_dark)}
                 <main class={classes!("incident", empty_class)}>
                     <div class="incident-words">{incident::view(state)}</div>
-                    if page.player.incident.is_some() { {view_scene(page)} }
+                    if page.player.incident.is_some() { {view_incident_replay(page)} }
                 </main>
                 {page.view_overlays()}
             </>
@@ -44,7 +44,7 @@ impl Route for IncidentRoute {
         Chunk::FOR_INCIDENT
     }
 
-    fn placement(&self, _: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, _: &Page, view: ViewId) -> ViewPlacement {
         if view.info().area == PageArea::Stage || view == ViewId::Help {
             ViewPlacement::ThisRoute
         } else {
@@ -61,14 +61,14 @@ impl Route for IncidentRoute {
     }
 }
 
-fn view_scene(page: &Page) -> Html {
+fn view_incident_replay(page: &Page) -> Html {
     let (player, scene) = (&page.player, page.player.scene());
     html! {
         <div class="incident-world">
             {page.view_stage_area()}
             {status_line::view(player, &page.announcement)}
             <footer class="incident-time" aria-label={tr!("play.title")}>
-                {timeline::render_lesson_controls(player)}
+                {timeline::view_lesson_controls(player)}
                 <time class="mono" data-testid="incident-clock">{scene.clock(scene.position().time)}</time>
                 {timeline::view(&page.tools.timeline, player)}
             </footer>

@@ -6,7 +6,9 @@ use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
 use crate::ui::browser::{close_menu, focus, query_selector};
 use crate::ui::components::legend_button;
-use crate::ui::layout::{view_brand, view_language_button, view_lesson_switch, view_theme_button};
+use crate::ui::layout::{
+    view_brand, view_language_button, view_lesson_workbench_toggle, view_theme_button,
+};
 use crate::ui::player::{Chunk, Navigation, Player, ViewId};
 use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line, timeline};
 use crate::words::{key, tr};
@@ -23,7 +25,7 @@ const ALWAYS_AVAILABLE_VIEWS: [ViewId; 6] = [
 ];
 
 /// The CSS selector of the button that opens the top bar's menu on phones.
-const MENU_BUTTON: &str = ".topbar .more";
+const MENU_BUTTON_SELECTOR: &str = ".topbar .more";
 
 pub struct LessonRoute;
 
@@ -41,10 +43,10 @@ impl LessonRoute {
                 </header>
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
-                        {lesson::view_reader(state, page.view_lesson_tool(UiPart::Write, Page::view_write_form))}
+                        {lesson::view_text_pane(state, page.view_lesson_tool(UiPart::Write, Page::view_write_form))}
                         if is_why_open { {page.view_inline_explanation()} }
-                        {stage::render_partition_panel(&page.tools.stage, player)}
-                        {stage::render_error(player)}
+                        {stage::view_partition_panel(&page.tools.stage, player)}
+                        {stage::view_error(player)}
                         {lesson::view_exploring_notice(state)}
                     </section>
                     {lesson::view_footer(state)}
@@ -53,7 +55,7 @@ impl LessonRoute {
                         None => page.view_lesson_simulation(),
                     }}
                 </main>
-                {log::render_tooltip(&page.tools.log)}
+                {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
         }
@@ -68,7 +70,7 @@ impl Route for LessonRoute {
     /// Returns the classes that select the step's layout: its kind, the cluster size, and its tables and tools.
     fn css_classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
-        let shows = |part| state.shows_part(part);
+        let shows = |part| state.shows_ui_part(part);
         let tables = [
             UiPart::Keys,
             UiPart::Log,
@@ -78,13 +80,14 @@ impl Route for LessonRoute {
         let tables = tables.into_iter().filter(|part| shows(*part)).count();
         // While the student explores a failure scenario, the stage needs the space.
         let has_scenarios =
-            state.step_lists_part(UiPart::Futures) && !state.is_exploring(&page.player);
+            state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
         let has_console = page.has_lesson_tool(UiPart::Console);
         // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
         let is_about_console =
             has_console && page.player.kubernetes.is_none() && !shows(UiPart::Write);
-        let reads = state.sends_request(|request| matches!(request, Request::Range(_)));
-        let deletes = state.sends_request(|request| matches!(request, Request::DeleteRange(_)));
+        let reads = state.any_step_sends_request(|request| matches!(request, Request::Range(_)));
+        let deletes =
+            state.any_step_sends_request(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
             "lesson",
             state.step_css_kind(),
@@ -103,7 +106,7 @@ impl Route for LessonRoute {
             deletes.then_some("deletes"),
             page.player.kubernetes.is_some().then_some("with-shop"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
-            state.shows_summary().then_some("with-morals"),
+            state.shows_rule_summary().then_some("with-morals"),
         )
     }
 
@@ -117,8 +120,8 @@ impl Route for LessonRoute {
 
     /// Returns the route on which `view` (a panel) opens: the lesson route if the current step offers the view, and
     /// otherwise the workbench (the full simulator).
-    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
-        let shows = |part| page.tools.lesson.shows_part(part);
+    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
+        let shows = |part| page.tools.lesson.shows_ui_part(part);
         let is_available = match view {
             ViewId::Log => shows(UiPart::Log),
             ViewId::Write => shows(UiPart::Write),
@@ -144,7 +147,9 @@ impl Route for LessonRoute {
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         let is_harmless = match &message {
             Message::Navigate(
-                Navigation::Open(view) | Navigation::Close(view) | Navigation::Toggle(view),
+                Navigation::OpenView(view)
+                | Navigation::CloseView(view)
+                | Navigation::ToggleView(view),
             ) => [ViewId::Help, ViewId::Share, ViewId::Embed].contains(view),
             Message::Navigate(_)
             | Message::Player(_)
@@ -172,16 +177,16 @@ impl Page {
     /// attribute, because older phones don't support it.
     fn view_lesson_menu(&self) -> Html {
         let toggle = |_| {
-            if !close_menu(MENU_BUTTON)
-                && let Some(button) = query_selector(MENU_BUTTON)
+            if !close_menu(MENU_BUTTON_SELECTOR)
+                && let Some(button) = query_selector(MENU_BUTTON_SELECTOR)
             {
                 let _ = button.set_attribute("aria-expanded", "true");
                 // Safari doesn't focus a clicked button, but the Escape handler needs the focus.
-                focus(MENU_BUTTON);
+                focus(MENU_BUTTON_SELECTOR);
             }
         };
         let escape = |event: KeyboardEvent| {
-            if event.key() == "Escape" && close_menu(MENU_BUTTON) {
+            if event.key() == "Escape" && close_menu(MENU_BUTTON_SELECTOR) {
                 event.prevent_default();
             }
         };
@@ -190,8 +195,8 @@ impl Page {
                 <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
                     aria-label={tr!("command.more")} title={tr!("command.more")}
                     onclick={toggle} onkeydown={escape}>{"•••"}</button>
-                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MENU_BUTTON)} onkeydown={escape}>
-                    {view_lesson_switch(true)}
+                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MENU_BUTTON_SELECTOR)} onkeydown={escape}>
+                    {view_lesson_workbench_toggle(true)}
                     {share::view_button(self.layout.is_open(ViewId::Share))}
                     {view_language_button()}
                     {view_theme_button(self.is_dark)}
@@ -205,22 +210,22 @@ impl Page {
         let (player, state) = (&self.player, &self.tools.lesson);
         let is_playing = state.phase().is_some_and(StepPhase::is_playing);
         let tools =
-            stage::render_lesson_toolbar(&self.tools.stage, player, state.may_need_partition());
+            stage::view_lesson_toolbar(&self.tools.stage, player, state.may_need_partition());
         html! {
             <>
                 <div class="lesson-picture">
-                    if state.shows_summary() {
+                    if state.shows_rule_summary() {
                         {lesson::view_rule_summary(state)}
                     } else {
                         <div class="stagewrap">
-                            if state.guide().is_some() { {stage::render_for_lesson(&self.tools.stage, player, state.is_asking(player))} }
-                            {lesson::view_curtain(state)}
+                            if state.guide().is_some() { {stage::view_for_lesson(&self.tools.stage, player, state.is_asking(player))} }
+                            {lesson::view_reveal_animation(state)}
                         </div>
                     }
-                    {self.view_lesson_table(UiPart::Keys, || lesson::view_key_table(state, player))}
-                    {self.view_lesson_table(UiPart::Log, || view_logs_with_legend(state, player))}
-                    {self.view_lesson_table(UiPart::Futures, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
-                    {self.view_lesson_table(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
+                    {self.view_table_if_shown(UiPart::Keys, || lesson::view_key_table(state, player))}
+                    {self.view_table_if_shown(UiPart::Log, || view_logs_with_legend(state, player))}
+                    {self.view_table_if_shown(UiPart::Futures, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
+                    {self.view_table_if_shown(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
                     {self.view_lesson_tool(UiPart::Console, Page::view_console)}
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{legend_button(player.kubernetes.is_some())}{tools.unwrap_or_default()}</div>
@@ -235,7 +240,7 @@ impl Page {
                     }
                 </div>
                 <footer class="transport" aria-label={tr!("play.title")}>
-                    {timeline::render_lesson_controls(player)}
+                    {timeline::view_lesson_controls(player)}
                     {lesson::view_timeline(state)}
                 </footer>
             </>
@@ -261,13 +266,13 @@ impl Page {
 
     /// Renders a table beside the stage if the lesson step shows `part`. Its space is reserved from the start of the
     /// step, so that the stage doesn't resize.
-    fn view_lesson_table(&self, part: UiPart, render: impl FnOnce() -> Html) -> Html {
+    fn view_table_if_shown(&self, part: UiPart, render: impl FnOnce() -> Html) -> Html {
         let state = &self.tools.lesson;
-        if !state.shows_part(part) {
+        if !state.shows_ui_part(part) {
             return Html::default();
         }
-        let highlighted = self.player.highlights.has_part(part).to_string();
-        let named = state.step_lists_part(part).to_string();
+        let highlighted = self.player.highlights.has_ui_part(part).to_string();
+        let named = state.step_mentions_ui_part(part).to_string();
         // The log table has its own scroll container.
         let tabindex = matches!(part, UiPart::Keys | UiPart::WriteMilestones).then_some("0");
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{render()}</div> }
@@ -275,12 +280,12 @@ impl Page {
 
     fn has_lesson_tool(&self, part: UiPart) -> bool {
         let state = &self.tools.lesson;
-        state.shows_part(part) && state.phase() != Some(StepPhase::Finished)
+        state.shows_ui_part(part) && state.phase() != Some(StepPhase::Finished)
     }
 
     /// Renders the write form or the console, if the lesson step shows `part`.
     fn view_lesson_tool(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
-        let highlighted = self.player.highlights.has_part(part).to_string();
+        let highlighted = self.player.highlights.has_ui_part(part).to_string();
         html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
     }
 }
@@ -288,7 +293,7 @@ impl Page {
 /// Renders the members' Raft logs with a legend of the cell states.
 fn view_logs_with_legend(state: &lesson::State, player: &Player) -> Html {
     // Don't underline certain entries until the lesson has explained the symbol.
-    let shows_certain = state.has_shown_certainty();
+    let shows_certain = state.has_shown_write_certainty();
     let states = [
         ("committed", key!("log.committed")),
         ("stored", key!("log.stored")),
@@ -300,7 +305,7 @@ fn view_logs_with_legend(state: &lesson::State, player: &Player) -> Html {
     });
     html! {
         <>
-            {log::view(player, log::MatrixStyle::Lesson { marks_certain: shows_certain })}
+            {log::view(player, log::MatrixStyle::Lesson { marks_unlosable_entries: shows_certain })}
             <p class="log-legend" aria-hidden="true">
                 {for legend}
                 if shows_certain { <span><b class="certain">{tr!("log.underlined")}</b>{tr!("log.certain")}</span> }

@@ -29,7 +29,7 @@ impl MemberRoute {
                     {knowledge::view_table(state, true)}
                     {knowledge::view_status_line(state, player)}
                 </main>
-                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_transport(player, play)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_playback_controls(player, play)}</footer>
                 {page.view_overlays()}
             </>
         }
@@ -53,7 +53,7 @@ impl Route for MemberRoute {
         Chunk::FOR_WORKBENCH
     }
 
-    fn placement(&self, _: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, _: &Page, view: ViewId) -> ViewPlacement {
         match view {
             ViewId::Help => ViewPlacement::ThisRoute,
             _ => ViewPlacement::Unavailable,
@@ -69,7 +69,7 @@ impl Route for MemberRoute {
         use timeline::Message::{Step, StepWithCurrentFilter};
         Some(match message {
             Message::Timeline(Step(_, forward) | StepWithCurrentFilter(forward)) => {
-                knowledge::Message::Step(forward).into()
+                knowledge::Message::StepToMemberEvent(forward).into()
             }
             Message::Layout(layout::Message::Escape) if page.layout.overlay.is_none() => {
                 Navigation::ToggleMemberView.into()

@@ -72,7 +72,7 @@ pub trait Route: Sync {
     }
 
     /// Returns the route on which `view` opens when it is requested from this one.
-    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement;
+    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement;
 
     /// Returns the browser tab's title, or `None` if it depends on the open lesson or scenario.
     fn title(&self) -> Option<Key> {

@@ -11,11 +11,11 @@ use crate::lessons::is_script;
 use crate::raft::Term;
 use crate::timeline::Session;
 use crate::ui::components::chart::Gesture;
-use crate::ui::components::{close_definition, is_in_action_bar};
+use crate::ui::components::{close_glossary_tooltip, is_action_bar_command};
 use crate::ui::layout::{self, Layout, PageArea};
 use crate::ui::player::{Chunk, Effect, Lifecycle, Navigation, Player, Tool as _, ViewId};
 use crate::ui::scheduler::{FrameSchedule, RenderSlots};
-use crate::ui::tools::inspector::why::topic_for_index;
+use crate::ui::tools::inspector::why::topic_for_log_index;
 use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::{Topic, default_topic};
@@ -27,11 +27,11 @@ pub struct Page {
     pub route: &'static dyn Route,
     /// Whether the app is embedded in a host page. If so, the run saved on the last visit is not used.
     pub is_embedded: bool,
-    /// The route to return to when the user leaves the incident (log analysis) route, and the `Player::generation` when
+    /// The route to return to when the user leaves the incident (log analysis) route, and the `Player::run_generation` when
     /// they entered it. A different generation means that the simulation run has been replaced since.
-    pub(super) before_incident: (&'static dyn Route, u64),
+    pub(super) route_before_incident: (&'static dyn Route, u64),
     pub player: Player,
-    pub schedule: FrameSchedule,
+    pub frame_schedule: FrameSchedule,
     pub layout: Layout,
     /// The playback and view state of the simulation run while an incident (a replay of real etcd logs) is shown, and
     /// vice versa.
@@ -69,9 +69,9 @@ impl Page {
         let mut page = Page {
             route: &WorkbenchRoute,
             is_embedded: false,
-            before_incident: (&WorkbenchRoute, 0),
+            route_before_incident: (&WorkbenchRoute, 0),
             player: Player::new(session),
-            schedule: FrameSchedule::default(),
+            frame_schedule: FrameSchedule::default(),
             layout: Layout::default(),
             hidden_scene: SceneState::default(),
             is_dark: false,
@@ -99,11 +99,11 @@ impl Page {
         let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
             return;
         };
-        let message = self.reroute_message(message);
+        let message = self.redirect_file_message(message);
         self.player.playback.record_user_input();
         match self.update_tool(message) {
             Some(Message::Navigate(navigation)) => self.navigate(navigation),
-            Some(Message::Player(control)) => self.player.message(control),
+            Some(Message::Player(control)) => self.player.handle_message(control),
             Some(Message::Layout(message)) => self.update_layout(message),
             _ => {}
         }
@@ -112,7 +112,7 @@ impl Page {
         let views = std::mem::replace(&mut self.player.open_views, self.layout.mounted_views());
         if views != self.player.open_views || route != self.route.name() {
             // A cell that is removed under the pointer gets no `mouseleave`.
-            self.close_entry_card();
+            self.close_log_entry_tooltip();
         }
         if self.player.change_token() == before {
             self.refresh_tools()
@@ -121,14 +121,14 @@ impl Page {
         }
     }
 
-    fn close_entry_card(&mut self) {
+    fn close_log_entry_tooltip(&mut self) {
         let message = log::Message::Hover(None);
         self.tools.log.update(message, &mut self.player);
     }
 
     /// Intercepts messages about files that the user has opened. A `.quorum` script is opened as a lesson, and etcd log
     /// files switch the app to the incident (log analysis) route.
-    fn reroute_message(&mut self, message: Message) -> Message {
+    fn redirect_file_message(&mut self, message: Message) -> Message {
         match message {
             // Scripts and saved runs can both be `.txt` files, so the content decides.
             Message::Share(share::Message::FileRead(Ok(text))) if is_script(&text) => {
@@ -142,7 +142,7 @@ impl Page {
                     } else {
                         self.route
                     };
-                    self.before_incident = (back, self.player.generation);
+                    self.route_before_incident = (back, self.player.run_generation);
                     self.set_route(&IncidentRoute);
                     // Discard any earlier incident, which wasn't on screen, instead of adding to it.
                     chunks::incident::reset(self);
@@ -170,7 +170,7 @@ impl Page {
                         self.navigate(navigation);
                     }
                 }
-                Effect::CompareWith(options, seed) => {
+                Effect::StartWhatIf(options, seed) => {
                     if self.open_and_focus(ViewId::WhatIf) {
                         chunks::workbench::start_what_if(self, &options, seed);
                     }
@@ -229,14 +229,14 @@ impl Page {
         // A browser that refuses to print never fires `afterprint`.
         self.set_printing(false);
         match navigation {
-            Navigation::Open(view) => _ = self.open_view(view),
-            Navigation::Close(view) => self.close_view(view),
-            Navigation::Toggle(view) => self.toggle_view(view),
+            Navigation::OpenView(view) => _ = self.open_view(view),
+            Navigation::CloseView(view) => self.close_view(view),
+            Navigation::ToggleView(view) => self.toggle_view(view),
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
             Navigation::Seek(position) => self.player.seek(position),
             Navigation::Explain(_)
-                if self.route.placement(self, ViewId::Why) == ViewPlacement::Unavailable => {}
+                if self.route.route_for_view(self, ViewId::Why) == ViewPlacement::Unavailable => {}
             Navigation::Explain(topic) => chunks::workbench::ask_why(self, topic),
             Navigation::ShowOperation(id) => {
                 if self.open_and_focus(ViewId::Operations) {
@@ -257,7 +257,7 @@ impl Page {
 
     /// Opens and initializes a view (panel), switching routes if needed. Returns `false` if the view is unavailable.
     fn open_view(&mut self, view: ViewId) -> bool {
-        match self.route.placement(self, view) {
+        match self.route.route_for_view(self, view) {
             ViewPlacement::ThisRoute => {}
             ViewPlacement::Workbench => self.set_route(&WorkbenchRoute),
             ViewPlacement::Unavailable => return false,
@@ -265,7 +265,7 @@ impl Page {
         let focus = self.layout.open(view);
         self.focus(focus);
         match view {
-            ViewId::Cut => self.tools.stage.propose_partition(&self.player),
+            ViewId::Cut => self.tools.stage.init_partition_draft(&self.player),
             _ if CORE_VIEWS.contains(&view) => {}
             _ => chunks::workbench::prepare_view(self, view),
         }
@@ -287,7 +287,7 @@ impl Page {
             ViewId::Share => {
                 let is_exploring = tools.lesson.is_exploring(player);
                 let lesson = tools.lesson.shareable_lesson();
-                tools.share.on_open(player, lesson, is_exploring);
+                tools.share.on_panel_open(player, lesson, is_exploring);
             }
             ViewId::Embed => {
                 let shows_run = tools.share.shares_run();
@@ -300,7 +300,7 @@ impl Page {
 
     pub(super) fn ask_why(&mut self, mut topic: Option<Topic>) {
         if let Some(Topic::Entry(index, Term(0))) = topic {
-            topic = topic_for_index(index, &self.player);
+            topic = topic_for_log_index(index, &self.player);
         }
         // In a lesson, the first *Why?* explains the status line. Asking again lists the other topics.
         if self.route.is_lesson() && !self.layout.is_open(ViewId::Why) {
@@ -321,7 +321,7 @@ impl Page {
     fn toggle_view(&mut self, view: ViewId) {
         if view.info().area == PageArea::Overlay {
             self.player.error = None;
-            close_definition();
+            close_glossary_tooltip();
         }
         if self.layout.is_open(view) {
             self.close_view(view)
@@ -332,7 +332,7 @@ impl Page {
 
     pub(super) fn update_layout(&mut self, message: layout::Message) {
         match message {
-            layout::Message::ToggleSidebar => self.toggle_view(self.layout.sidebar),
+            layout::Message::ToggleSidebar => self.toggle_view(self.layout.sidebar_tab),
             layout::Message::ToggleSheet(area) => {
                 // On a phone, the action bar would take space from the sheet.
                 self.tools.stage.close_action_bar();
@@ -363,9 +363,9 @@ impl Page {
             return;
         }
         self.set_route(&WorkbenchRoute);
-        self.layout.sidebar = ViewId::Lesson;
+        self.layout.sidebar_tab = ViewId::Lesson;
         self.layout.sidebar_open |= self.layout.sidebar_fits;
-        self.layout.stage = ViewId::Stage;
+        self.layout.stage_view = ViewId::Stage;
         // A student who is deciding for a member stays in that member's view until they choose to leave it.
         if let Some(decision) = self.tools.lesson.pending_decision(&self.player) {
             self.player.select(CommandTarget::Member(decision.member));
@@ -399,20 +399,25 @@ impl Page {
         if by_keyboard {
             self.focus(Some(".action-bar .btn, .inspector-body .btn"));
         }
-        if self.route.placement(self, ViewId::Selected) == ViewPlacement::Unavailable {
+        if self.route.route_for_view(self, ViewId::Selected) == ViewPlacement::Unavailable {
             return;
         }
         // If the inspector shows a member's keys, keep that tab for the newly selected member.
         let shows_keys =
-            self.layout.inspector == ViewId::Keys && matches!(target, CommandTarget::Member(_));
+            self.layout.inspector_tab == ViewId::Keys && matches!(target, CommandTarget::Member(_));
         if !shows_keys {
-            self.layout.inspector = ViewId::Selected;
+            self.layout.inspector_tab = ViewId::Selected;
         }
         // If the action bar offers commands, the inspector need not open. On a phone it would also displace another panel.
-        let has_bar = self.tools.stage.is_bar_open
-            && self.player.selection.commands.iter().any(is_in_action_bar);
+        let has_bar = self.tools.stage.is_action_bar_open
+            && self
+                .player
+                .selection
+                .commands
+                .iter()
+                .any(is_action_bar_command);
         if !has_bar && (by_keyboard || !self.layout.is_phone) {
-            self.layout.open(self.layout.inspector);
+            self.layout.open(self.layout.inspector_tab);
         }
     }
 
@@ -429,8 +434,8 @@ impl Page {
         let previous = self.player.replace_session(session, is_playing);
         self.tools.share.store_outgoing_run(&previous, is_untouched);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
-        if [ViewId::SideBySide, ViewId::Storyboard].contains(&self.layout.stage) {
-            self.layout.stage = ViewId::Stage;
+        if [ViewId::SideBySide, ViewId::Storyboard].contains(&self.layout.stage_view) {
+            self.layout.stage_view = ViewId::Stage;
         }
         if self.tools.lesson.is_active() {
             chunks::lesson::on_step_changed(self);
@@ -450,8 +455,8 @@ impl Page {
 
     /// Handles Escape by closing the topmost tooltip, overlay or panel. The browser closes modal dialogs itself.
     fn handle_escape(&mut self) {
-        self.close_entry_card();
-        if self.drop_deferred_messages() || close_definition() {
+        self.close_log_entry_tooltip();
+        if self.drop_deferred_messages() || close_glossary_tooltip() {
             return;
         }
         if let Some(panel) = self.layout.overlay {
@@ -471,11 +476,11 @@ impl Page {
         if self.layout.sheet.take().is_some() || closed_bar {
             return;
         }
-        if self.layout.stage == ViewId::Storyboard {
+        if self.layout.stage_view == ViewId::Storyboard {
             return self.close_view(ViewId::Storyboard);
         }
         if self.layout.sidebar_open && !self.layout.sidebar_ignores_escape {
-            self.close_view(self.layout.sidebar);
+            self.close_view(self.layout.sidebar_tab);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The playground route: the home page's interactive cluster, which `?playground` shows on its own.
 
 use super::{Page, Route, ViewPlacement, chunks};
-use crate::ui::player::{Navigation, ViewId, Wait};
+use crate::ui::player::{Navigation, PlaybackHold, ViewId};
 use crate::ui::tools::{Message, log, playground, stage};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster};
 use crate::words::tr;
@@ -20,8 +20,8 @@ impl PlaygroundRoute {
         });
         html! {
             <>
-                {page.view_playground(stage::render_for_playground(&page.player, links.collect(), None))}
-                {log::render_tooltip(&page.tools.log)}
+                {page.view_playground(stage::view_for_playground(&page.player, links.collect(), None))}
+                {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
         }
@@ -43,7 +43,7 @@ impl Route for PlaygroundRoute {
 
     /// Returns the route on which `view` (a panel) opens. Most views open in the workbench (the full simulator). So
     /// does `ViewId::Stage`, because the *Workbench* button switches routes by opening that view.
-    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
         match view {
             ViewId::Why => ViewPlacement::ThisRoute,
             _ if page.is_embedded => ViewPlacement::Unavailable,
@@ -70,8 +70,8 @@ impl Route for PlaygroundRoute {
     }
 
     fn on_leave(&self, page: &mut Page) {
-        page.player.playback.wait = Wait::None;
-        (page.player.playground_key, page.player.error) = (None, None);
+        page.player.playback.hold = PlaybackHold::None;
+        (page.player.playground_etcd_key, page.player.error) = (None, None);
     }
 }
 
@@ -101,15 +101,15 @@ impl Page {
         html! {
             <main class="pg">
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
-                <div class="pg-stage">{playground::render_client_cards(state, player)}{stage}</div>
-                {playground::render_status_line(state, player)}
-                <div class="pg-dock">{playground::render_action_buttons(state, player)}{playground::render_playback_bar(state, player)}</div>
+                <div class="pg-stage">{playground::view_client_cards(state, player)}{stage}</div>
+                {playground::view_status_line(state, player)}
+                <div class="pg-dock">{playground::view_action_buttons(state, player)}{playground::view_playback_bar(state, player)}</div>
                 <div class="pg-side">
-                    {playground::render_tour(state, player)}
-                    {log::render_values(player)}
-                    {playground::render_writes(state, player)}
-                    if !self.is_embedded { {playground::render_restart_tour_button(state)} }
-                    {playground::render_cluster_size(player)}
+                    {playground::view_tour(state, player)}
+                    {log::view_with_values(player)}
+                    {playground::view_writes(state, player)}
+                    if !self.is_embedded { {playground::view_restart_tour_button(state)} }
+                    {playground::view_cluster_size(player)}
                     if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
                 </div>
             </main>

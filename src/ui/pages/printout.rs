@@ -37,7 +37,7 @@ impl Page {
         };
     }
 
-    pub(super) fn render_printout(&self) -> Option<Html> {
+    pub(super) fn view_printout(&self) -> Option<Html> {
         if self.route.name() == LessonRoute.name() {
             return self.lesson_printout();
         }
@@ -49,7 +49,7 @@ impl Page {
         let state = &self.tools.lesson;
         let (lesson, steps) = (state.guide()?.lesson(), lesson::printed_steps(state)?);
         // Omit links that encode the whole lesson in the fragment: they are too long to type.
-        let name = state.locator();
+        let name = state.url_id();
         let name = name.filter(|name| !name.is_empty() && !name.starts_with('#'));
         let url = name.map(|name| EmbedContent::Lesson(name.to_owned(), 1).url(&base_url(), &[]));
         Some(html! {
@@ -64,31 +64,31 @@ impl Page {
 
     fn run_printout(&self) -> Html {
         let session = &self.player.session;
-        if self.layout.stage == ViewId::Storyboard {
-            let still = |player: &Player| stage::render_static(player, image_export::PANEL_SIZE_PX);
+        if self.layout.stage_view == ViewId::Storyboard {
+            let still = |player: &Player| stage::view_static(player, image_export::PANEL_SIZE_PX);
             let caption = |_, text: &str| html! { {text.to_owned()} };
             let figures = image_export::view_figures(&self.tools.image_export, still, caption);
             return html! { <>{view_header(tr!("picture.cluster"), None)}{figures}</> };
         }
-        let player = Player::paused(session.clone());
+        let player = Player::new_paused(session.clone());
         let events = notable_event_positions(session, MAX_EVENTS).into_iter().map(|at| {
             let mut past = session.clone();
             past.seek_position(at);
-            html! { <tr><th scope="row">{at.time.to_string()}</th><td>{view_status_line(&Player::paused(past))}</td></tr> }
+            html! { <tr><th scope="row">{at.time.to_string()}</th><td>{view_status_line(&Player::new_paused(past))}</td></tr> }
         });
         let events: Vec<Html> = events.collect();
         html! {
             <>
                 {view_header(&tr!("picture.moment", time = session.now()), None)}
                 <figure class="across">
-                    if self.layout.stage == ViewId::Sequence {
+                    if self.layout.stage_view == ViewId::Sequence {
                         <img src={svg_data_url(&sequence::export_svg(&self.tools.sequence, &self.player))} alt={tr!("sequence.title")} />
                     } else {
-                        {stage::render_static(&player, FULL_STAGE_SIZE)}
+                        {stage::view_static(&player, FULL_STAGE_SIZE)}
                     }
                     <figcaption>{view_status_line(&player)}</figcaption>
                 </figure>
-                {log::render_print_table(&player, FULL_LOG_ENTRIES)}
+                {log::view_print_table(&player, FULL_LOG_ENTRIES)}
                 if !events.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for events}</table></section> }
             </>
         }
@@ -100,18 +100,18 @@ fn view_header(title: &str, url: Option<&str>) -> Html {
 }
 
 fn view_status_line(player: &Player) -> Html {
-    view_spans(&player.frame.sentence, &player.frame.names)
+    view_spans(&player.frame.status_line, &player.frame.names)
 }
 
 /// Renders one printed lesson step: its text and tables, with the diagram beside them.
 fn view_step(step: &PrintedStep) -> Html {
     let player = &step.player;
     let is_small = player.frame.member_ids.len() < 3;
-    let has_keys = step.parts.contains(&UiPart::Keys);
+    let has_keys = step.ui_parts.contains(&UiPart::Keys);
     let keys = has_keys.then(|| lesson::view_key_table(&lesson::State::default(), player));
     // The key table has a column per member, so larger clusters need the full page width.
     let (narrow, wide) = if is_small { (keys, None) } else { (None, keys) };
-    let (diagram, tables) = match &step.decision {
+    let (diagram, tables) = match &step.deciding_member_and_message {
         Some((member, arrival)) => {
             let mut known = knowledge::State::default();
             known.refresh_member(player, *member, arrival.as_ref());
@@ -127,10 +127,10 @@ fn view_step(step: &PrintedStep) -> Html {
             let tables = html! {
                 <>
                     {narrow}
-                    if step.parts.contains(&UiPart::Log) { {log::render_print_table(player, STEP_LOG_ENTRIES)} }
+                    if step.ui_parts.contains(&UiPart::Log) { {log::view_print_table(player, STEP_LOG_ENTRIES)} }
                 </>
             };
-            let stage = stage::render_static_step(player, (width, height), step.has_question);
+            let stage = stage::view_static_step(player, (width, height), step.has_question);
             let style = format!("--high:{height:.0}px");
             (html! { <div class="scaled" {style}>{stage}</div> }, tables)
         }

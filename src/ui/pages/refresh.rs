@@ -6,15 +6,15 @@ use crate::ui::player::{Chunk, Highlights, Lifecycle, ViewId};
 
 impl Page {
     /// Advances playback by `wall_us` of real time, or until `should_stop` returns `true`. Returns the unused time in
-    /// microseconds. Call [`Page::refresh_frame`] afterwards to update the view models.
+    /// microseconds. Call [`Page::refresh_if_due`] afterwards to update the view models.
     pub fn advance_time_slice(&mut self, wall_us: u64, should_stop: &dyn Fn() -> bool) -> u64 {
         let rate = self.player.rate();
-        if !(rate > 0.0 || self.player.playback.is_waiting()) {
+        if !(rate > 0.0 || self.player.playback.is_on_hold()) {
             return 0;
         }
         let left_us = self.player.advance_time_slice(wall_us, should_stop);
         let wall_us = wall_us.saturating_sub(left_us);
-        self.schedule.record_elapsed(wall_us);
+        self.frame_schedule.record_elapsed(wall_us);
         if self.is_playground() {
             let changed = chunks::playground::advance(self, wall_us);
             self.needs_render |= changed;
@@ -35,42 +35,45 @@ impl Page {
     }
 
     /// Recomputes the view models that are due in this animation frame. Returns whether the page needs re-rendering.
-    pub fn refresh_frame(&mut self) -> bool {
-        let is_new = self.refresh_due(false);
+    pub fn refresh_if_due(&mut self) -> bool {
+        let is_new = self.refresh_view_models(false);
         std::mem::take(&mut self.needs_render) || is_new
     }
 
     /// Recomputes all view models, so that the complete result of an action is visible at once.
     pub fn refresh(&mut self) {
-        self.refresh_due(true);
+        self.refresh_view_models(true);
     }
 
     /// Recomputes the view models of the cluster diagram and side panels that are due for a refresh. If `all` is set,
     /// recomputes them even if they aren't due. Returns whether any were recomputed.
-    fn refresh_due(&mut self, all: bool) -> bool {
+    fn refresh_view_models(&mut self, all: bool) -> bool {
         self.player.open_views = self.layout.mounted_views();
-        self.player.update_speed();
-        let view = self.layout.stage;
+        self.player.update_auto_speed();
+        let view = self.layout.stage_view;
         let ahead_us = self.lookahead_us();
         // In the side-by-side view, the second run may advance even when this one doesn't.
         let stage_due = all || view == ViewId::SideBySide || self.player.needs_refresh(ahead_us);
         if stage_due {
-            self.schedule.is_sequence_view = view == ViewId::Sequence;
+            self.frame_schedule.is_sequence_view = view == ViewId::Sequence;
             if Chunk::Console.is_loaded() {
                 chunks::console::sync_to_playhead(self);
             }
             self.player.refresh(self.lookahead_us());
         }
         // When automatic speed holds a moment for the user to read, the panels must be current.
-        let is_due = self.schedule.are_panels_due() || self.player.playback.is_waiting();
+        let is_due = self.frame_schedule.are_panels_due() || self.player.playback.is_on_hold();
         let side_due = all || self.player.are_panels_stale() && is_due;
         if side_due {
             self.player.refresh_panels();
-            self.schedule.mark_panels_refreshed();
+            self.frame_schedule.mark_panels_refreshed();
             let rate = self.player.rate();
             let operations = &self.tools.inspector.operations;
-            if self.schedule.take_details_due(rate) || all || operations.is_stale(&self.player) {
-                self.player.refresh_details();
+            if self.frame_schedule.take_details_refresh_due(rate)
+                || all
+                || operations.has_playhead_drifted(&self.player)
+            {
+                self.player.invalidate_detail_panels();
             }
         }
         self.refresh_tools();
@@ -80,7 +83,7 @@ impl Page {
     pub(super) fn refresh_tools(&mut self) {
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
         // `Page::on_chunk_settled` refreshes them once the chunk is loaded.
-        if self.tools.lesson.shows_certainty() && Chunk::Workbench.is_loaded() {
+        if self.tools.lesson.shows_write_certainty() && Chunk::Workbench.is_loaded() {
             chunks::workbench::refresh_failure_scenarios(self);
         }
         if let Some(member) = self.route.viewed_member(self) {
@@ -96,7 +99,7 @@ impl Page {
     }
 
     /// Recomputes the member view, which shows only what `member` knows.
-    pub(super) fn refresh_knowledge(&mut self, member: NodeId) {
+    pub(super) fn refresh_member_view(&mut self, member: NodeId) {
         let pending = self.tools.lesson.pending_decision(&self.player);
         let matching = pending.filter(|decision| decision.member == member);
         let arrival = matching.and_then(|decision| decision.arrival.as_ref());
@@ -109,9 +112,9 @@ impl Page {
         if self.player.incident.is_some() {
             return 0;
         }
-        let (playback, schedule) = (&self.player.playback, &self.schedule);
+        let (playback, schedule) = (&self.player.playback, &self.frame_schedule);
         let rate = playback.rate();
-        match self.player.idle_us().filter(|_| rate > 0.0) {
+        match self.player.remaining_idle_us().filter(|_| rate > 0.0) {
             Some(idle_us) => schedule.idle_look_ahead_us(idle_us, rate, playback.speed.us_per_ms()),
             None => schedule.look_ahead_us(rate),
         }

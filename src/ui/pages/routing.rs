@@ -16,7 +16,8 @@ impl Page {
         self.route = route;
         self.pause_for_explanation(false);
         let panel = self.layout.overlay;
-        if panel.is_some_and(|panel| route.placement(self, panel) != ViewPlacement::ThisRoute) {
+        if panel.is_some_and(|panel| route.route_for_view(self, panel) != ViewPlacement::ThisRoute)
+        {
             self.layout.overlay = None;
         }
         let shows_run = route.shows_run();
@@ -25,7 +26,7 @@ impl Page {
         }
         let shows_incident = self.player.incident.is_some();
         if shows_incident == shows_run && (shows_incident || self.hidden_scene.incident.is_some()) {
-            self.swap_scene();
+            self.swap_run_and_incident();
             // Suspend playback again if a *Why?* explanation is still open.
             route.after_update(self);
             self.refresh();
@@ -35,8 +36,8 @@ impl Page {
     /// Leaves the incident (log analysis) route for the route that was shown before it. If the simulation run has been
     /// replaced in the meantime, opens the workbench instead and returns `false`.
     pub fn return_to_run(&mut self) -> bool {
-        let (route, generation) = self.before_incident;
-        let is_same = self.player.generation == generation;
+        let (route, generation) = self.route_before_incident;
+        let is_same = self.player.run_generation == generation;
         self.set_route(if is_same { route } else { &WorkbenchRoute });
         is_same
     }
@@ -45,7 +46,7 @@ impl Page {
     /// discards the current incident.
     pub(super) fn show_incident(&mut self, incident: Option<Box<dyn IncidentPlayback>>) {
         if incident.is_some() != self.player.incident.is_some() {
-            self.swap_scene();
+            self.swap_run_and_incident();
         }
         if incident.is_some() {
             self.player.incident = incident;
@@ -60,14 +61,14 @@ impl Page {
         self.refresh();
     }
 
-    fn swap_scene(&mut self) {
+    fn swap_run_and_incident(&mut self) {
         self.player.playback.is_playing = false;
         self.hidden_scene
             .swap(&mut self.player, &mut self.layout, &mut self.tools);
     }
 
     /// Returns whether a run or an incident is on screen for keyboard shortcuts to act on.
-    pub fn shows_scene(&self) -> bool {
+    pub fn shows_run_or_incident(&self) -> bool {
         self.route.shows_run() || self.player.incident.is_some()
     }
 
@@ -81,7 +82,7 @@ impl Page {
     }
 
     /// Returns the simulation run's playback state, even while an incident is shown instead.
-    pub fn run_playback(&self) -> &Playback {
+    pub fn simulation_playback_state(&self) -> &Playback {
         match self.player.incident {
             Some(_) => &self.hidden_scene.playback,
             None => &self.player.playback,

@@ -20,7 +20,7 @@ pub struct SavedPosition {
     pub branch_end: Position,
     pub is_playing: bool,
     /// The zero-based index of the speed preset, or `None` for automatic speed.
-    pub speed_step: Option<usize>,
+    pub speed_index: Option<usize>,
     /// The state of the example scenario that the user has open, if any, and whether the sidebar is open.
     pub scenario: Option<(SavedScenario, bool)>,
 }
@@ -34,16 +34,16 @@ impl SavedPosition {
     /// Captures the position of the page's run. `code` is the encoded run, or just its checksum.
     pub fn capture(page: &Page, code: &str) -> SavedPosition {
         let session = &page.player.session;
-        let (current, playback) = (session.current_branch(), page.run_playback());
+        let (current, playback) = (session.current_branch(), page.simulation_playback_state());
         let branch_index = session.branches().position(|branch| branch.id == current);
-        let scenario = page.tools.scenarios.save(&page.player);
+        let scenario = page.tools.scenarios.to_saved(&page.player);
         SavedPosition {
             run_checksum: checksum(code).to_owned(),
             branch_index: branch_index.unwrap_or_default(),
             playhead: session.position(),
             branch_end: session.end(),
             is_playing: playback.is_playing,
-            speed_step: (!playback.is_auto_speed()).then(|| playback.speed.step()),
+            speed_index: (!playback.is_auto_speed()).then(|| playback.speed.index()),
             scenario: scenario.map(|watched| (watched, page.layout.sidebar_open)),
         }
     }
@@ -53,7 +53,7 @@ impl SavedPosition {
         let positions = [playhead.step, playhead.time.0, end.step, end.time.0];
         let positions = positions.map(|number| number.to_string()).join(" ");
         let (code, branch) = (&self.run_checksum, self.branch_index);
-        let speed = self.speed_step.map(|step| step.to_string());
+        let speed = self.speed_index.map(|step| step.to_string());
         let speed = speed.as_deref().unwrap_or(AUTO_SPEED_TOKEN);
         let playing = u8::from(self.is_playing);
         let mut text = format!("{code} {branch} {positions} {playing} {speed}");
@@ -80,7 +80,7 @@ impl SavedPosition {
             playhead: position_at(2)?,
             branch_end: position_at(4)?,
             is_playing: number(6)? == 1,
-            speed_step: match *fields.get(7)? {
+            speed_index: match *fields.get(7)? {
                 AUTO_SPEED_TOKEN => None,
                 _ => Some(index(7)?),
             },
@@ -151,7 +151,7 @@ mod tests {
             playhead,
             branch_end,
             is_playing: false,
-            speed_step: Some(3),
+            speed_index: Some(3),
             scenario: None,
         }
     }
@@ -164,7 +164,7 @@ mod tests {
             playhead: position_at(17, 4_000),
             branch_end: position_at(20, 5_001),
             is_playing: true,
-            speed_step: Some(5),
+            speed_index: Some(5),
             scenario: None,
         };
         let watched = SavedScenario {

@@ -3,7 +3,7 @@
 use crate::raft::NodeId;
 use crate::timeline::Position;
 use crate::ui::layout::Layout;
-use crate::ui::player::{Cached, Playback, Player, Selection, Tool as _, ViewId};
+use crate::ui::player::{CachedTool, Playback, Player, Selection, Tool as _, ViewId};
 use crate::ui::scheduler::Shared;
 use crate::ui::tools::{Tools, sequence, timeline};
 use crate::view::incident::IncidentPlayback;
@@ -16,7 +16,7 @@ pub struct SceneState {
     /// none.
     pub incident: Option<Box<dyn IncidentPlayback>>,
     pub playback: Playback,
-    stops_at: Option<Position>,
+    auto_pause_at: Option<Position>,
     selected_member: NodeId,
     selection: Shared<Selection>,
     why_topic: Option<Topic>,
@@ -25,8 +25,8 @@ pub struct SceneState {
     is_action_bar_open: bool,
     /// The view shown in the stage area, such as the cluster diagram or the sequence diagram.
     stage_view: ViewId,
-    timeline: Cached<timeline::State>,
-    sequence: Cached<sequence::State>,
+    timeline: CachedTool<timeline::State>,
+    sequence_diagram: CachedTool<sequence::State>,
 }
 
 impl Default for SceneState {
@@ -34,7 +34,7 @@ impl Default for SceneState {
         SceneState {
             incident: None,
             playback: Playback::default(),
-            stops_at: None,
+            auto_pause_at: None,
             selected_member: NodeId(1),
             selection: Shared::default(),
             why_topic: None,
@@ -42,8 +42,8 @@ impl Default for SceneState {
             status: None,
             is_action_bar_open: false,
             stage_view: ViewId::Stage,
-            timeline: Cached::default(),
-            sequence: Cached::default(),
+            timeline: CachedTool::default(),
+            sequence_diagram: CachedTool::default(),
         }
     }
 }
@@ -53,25 +53,28 @@ impl SceneState {
     pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
         player.playback.is_scrubbing = false;
         tools.timeline.viewport.release_pointers();
-        tools.sequence.pane.release_pointers();
+        tools.sequence.viewport.release_pointers();
         swap(&mut self.incident, &mut player.incident);
         swap(&mut self.playback, &mut player.playback);
-        swap(&mut self.stops_at, &mut player.stops_at);
+        swap(&mut self.auto_pause_at, &mut player.auto_pause_at);
         swap(&mut self.selected_member, &mut player.selected_member);
         swap(&mut self.selection, &mut player.selection);
         swap(&mut self.why_topic, &mut player.why_topic);
         swap(&mut self.error, &mut player.error);
         swap(&mut self.status, &mut player.status);
-        swap(&mut self.is_action_bar_open, &mut tools.stage.is_bar_open);
-        swap(&mut self.stage_view, &mut layout.stage);
+        swap(
+            &mut self.is_action_bar_open,
+            &mut tools.stage.is_action_bar_open,
+        );
+        swap(&mut self.stage_view, &mut layout.stage_view);
         swap(&mut self.timeline, &mut tools.timeline);
-        swap(&mut self.sequence, &mut tools.sequence);
+        swap(&mut self.sequence_diagram, &mut tools.sequence);
     }
 
     /// Discards all cached text after the UI language has changed.
     pub fn language_changed(&mut self) {
         (self.error, self.status) = (None, None);
         self.timeline.language_changed();
-        self.sequence.language_changed();
+        self.sequence_diagram.language_changed();
     }
 }

@@ -89,8 +89,8 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "M" => timeline::Message::SelectAdjacentRequest(false).into(),
         "." => timeline::Message::StepWithCurrentFilter(true).into(),
         "," => timeline::Message::StepWithCurrentFilter(false).into(),
-        "PageDown" => timeline::Message::SeekByPage(true).into(),
-        "PageUp" => timeline::Message::SeekByPage(false).into(),
+        "PageDown" => timeline::Message::SeekByTenthOfWindow(true).into(),
+        "PageUp" => timeline::Message::SeekByTenthOfWindow(false).into(),
         "Home" => timeline::Message::SeekToStart.into(),
         "End" => timeline::Message::SeekToEnd.into(),
         "+" => timeline::Message::Zoom(2).into(),
@@ -99,7 +99,7 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "ctrl+Z" | "ctrl+y" => timeline::Message::Redo.into(),
         "b" => Navigation::ToggleMemberView.into(),
         "y" => Navigation::Explain(None).into(),
-        "s" => toggle_view(ViewId::Sequence),
+        "s" => toggle_view_message(ViewId::Sequence),
         "[" => timeline::Message::Slower.into(),
         "]" => timeline::Message::Faster.into(),
         "c" => PlayerMessage::ToggleFault(Command::Crash, selected).into(),
@@ -108,13 +108,13 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "t" => PlayerMessage::ToggleFault(Command::TimeOut, selected).into(),
         "n" => stage::Message::SelectNextMessage.into(),
         "N" => stage::Message::SelectNextLink.into(),
-        "x" => toggle_view(ViewId::Cut),
-        "w" => open_view(ViewId::Write),
-        "/" => open_view(ViewId::Console),
-        "?" => toggle_view(ViewId::Help),
+        "x" => toggle_view_message(ViewId::Cut),
+        "w" => open_view_message(ViewId::Write),
+        "/" => open_view_message(ViewId::Console),
+        "?" => toggle_view_message(ViewId::Help),
         _ => match key.parse::<u64>() {
             Ok(id @ 1..=9) => Navigation::Select(CommandTarget::Member(NodeId(id)), false).into(),
-            _ => toggle_view(tool_shortcuts().find(|(combo, ..)| *combo == key)?.2),
+            _ => toggle_view_message(tool_shortcuts().find(|(combo, ..)| *combo == key)?.2),
         },
     })
 }
@@ -141,12 +141,12 @@ pub(super) fn help_entries(can_act: bool) -> Vec<Shortcut> {
     all
 }
 
-fn toggle_view(view: ViewId) -> Message {
-    Navigation::Toggle(view).into()
+fn toggle_view_message(view: ViewId) -> Message {
+    Navigation::ToggleView(view).into()
 }
 
-fn open_view(view: ViewId) -> Message {
-    Navigation::Open(view).into()
+fn open_view_message(view: ViewId) -> Message {
+    Navigation::OpenView(view).into()
 }
 
 /// A row in the list of keyboard shortcuts: the names of the keys, and the translation key of their description.
@@ -202,7 +202,7 @@ mod tests {
             let title = tr(view.info().title);
             assert_eq!(
                 press(key, FocusKind::Page),
-                Some(toggle_view(view)),
+                Some(toggle_view_message(view)),
                 "src/ui/tools/mod.rs gives {title} the key {key}, which is taken"
             );
         }

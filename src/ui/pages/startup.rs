@@ -28,7 +28,7 @@ impl Page {
         if let Some(speed) = parameters.speed {
             self.player.playback.set_speed(speed);
         }
-        let position = self.tools.lesson.step_position();
+        let position = self.tools.lesson.name_step_and_count();
         if let (Some(step), Some((.., steps))) = (parameters.step, position) {
             // `step == steps` is valid: it is the lesson's end screen.
             self.url_errors
@@ -48,10 +48,9 @@ impl Page {
             // A new run must first be simulated up to this time.
             self.player.fast_forward_to(FastForwardTarget::Time(at));
         }
-        if let Some(code) = parameters
-            .what_if_code
-            .filter(|_| self.route.placement(self, ViewId::WhatIf) != ViewPlacement::Unavailable)
-        {
+        if let Some(code) = parameters.what_if_code.filter(|_| {
+            self.route.route_for_view(self, ViewId::WhatIf) != ViewPlacement::Unavailable
+        }) {
             self.update(what_if::Message::OpenEncoded(code).into());
         }
         self.refresh();
@@ -68,7 +67,7 @@ impl Page {
         let share = &mut self.tools.share;
         share.restore_last_visit(code, saved, &mut self.player);
         self.apply_effects();
-        if self.tools.share.open_progress().is_none() {
+        if self.tools.share.replay_progress().is_none() {
             // The saved run could not be decoded, so the URL parameters apply to the default run.
             self.apply_url_parameters();
         }
@@ -91,8 +90,8 @@ impl Page {
         self.replace_session(session, false);
         if let Some((position, is_same_run)) = self.pending_position.take() {
             self.player.playback.is_playing = position.is_playing;
-            match position.speed_step {
-                Some(step) => self.player.playback.set_speed(Speed::from_step(step)),
+            match position.speed_index {
+                Some(step) => self.player.playback.set_speed(Speed::from_index(step)),
                 None => self.player.playback.enable_auto_speed(),
             }
             if let Some((watched, open)) = position.scenario.filter(|_| is_same_run) {

@@ -32,7 +32,7 @@ impl Route for SubmissionsRoute {
         &[Chunk::Workbench]
     }
 
-    fn placement(&self, _: &Page, _: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, _: &Page, _: ViewId) -> ViewPlacement {
         ViewPlacement::Unavailable
     }
 

@@ -27,7 +27,7 @@ impl Page {
                 return Some(format!("{title}{comma} {step}"));
             }
             _ if lesson.is_active() => return None,
-            _ => match self.tools.scenarios.save(&self.player) {
+            _ => match self.tools.scenarios.to_saved(&self.player) {
                 Some(watched) => watched.scenario.title,
                 None => key!("lesson.workbench"),
             },

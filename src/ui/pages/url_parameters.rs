@@ -74,7 +74,7 @@ impl UrlParameters {
             }
             "at" => self.seek_to = Some(parse_seconds(value).ok_or("at=1.5")?),
             "speed" => {
-                let all = (0..=Speed::MAX_STEP).map(Speed::from_step);
+                let all = (0..=Speed::MAX_INDEX).map(Speed::from_index);
                 let labels = all.map(|speed| speed.label().replace('×', ""));
                 let expected = || format!("speed={}", labels.collect::<Vec<_>>().join(", "));
                 self.speed = Some(Speed::from_label(value).ok_or_else(expected)?);
@@ -169,7 +169,7 @@ mod tests {
         assert_eq!(parameters.errors, [] as [String; 0]);
         assert_eq!(parameters.step, Some(2));
         assert_eq!(parameters.seek_to, Some(SimTime(1_250_000)));
-        assert_eq!(parameters.speed, Some(Speed::from_step(5)));
+        assert_eq!(parameters.speed, Some(Speed::from_index(5)));
         assert_eq!(parameters.autoplay, Some(false));
         let views = vec![ViewId::Log, ViewId::Write];
         assert_eq!(parameters.embedded_views, Some(views));

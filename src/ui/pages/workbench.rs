@@ -3,7 +3,7 @@
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::components::{close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{
-    self, Splitter, view_brand, view_language_button, view_lesson_switch, view_splitter,
+    self, Splitter, view_brand, view_language_button, view_lesson_workbench_toggle, view_splitter,
     view_theme_button,
 };
 use crate::ui::player::{Chunk, Navigation, PageArea, ViewId};
@@ -19,7 +19,7 @@ pub struct WorkbenchRoute;
 impl WorkbenchRoute {
     pub(super) fn view(page: &Page) -> Html {
         let (player, layout, tools) = (&page.player, &page.layout, &page.tools);
-        let has_console = layout.dock == ViewId::Console;
+        let has_console = layout.dock_view == ViewId::Console;
         let classes = classes!(
             layout.log_open.then_some("has-log"),
             if has_console {
@@ -31,22 +31,22 @@ impl WorkbenchRoute {
         let panels = html! {
             <>
                 if layout.log_open { {log::view(player, log::MatrixStyle::Standard)} }
-                {page.render_slots.render(Slot::WriteForm, || page.view_dock())}
+                {page.render_slots.render_or_cached(Slot::WriteForm, || page.view_dock())}
             </>
         };
         html! {
             <>
-                {page.render_slots.render(Slot::TopBar, || page.view_top_bar())}
+                {page.render_slots.render_or_cached(Slot::TopBar, || page.view_top_bar())}
                 <main data-inspector={layout.inspector_open.to_string()}>
                     if layout.sidebar_open { {page.view_sidebar()} }
                     {page.view_stage_grid(page.view_stage_area(), classes, panels)}
-                    {page.render_slots.render(Slot::Inspector, || page.view_inspector())}
-                    {log::render_tooltip(&tools.log)}
+                    {page.render_slots.render_or_cached(Slot::Inspector, || page.view_inspector())}
+                    {log::view_tooltip(&tools.log)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
-                    {timeline::render_playback_controls(&tools.timeline, player, page.view_sheet_buttons(), tools.lesson.is_active())}
-                    {page.render_slots.render(Slot::Timeline, || page.view_timeline())}
-                    {page.render_slots.render(Slot::Clock, || timeline::render_clock(player, layout.is_open(ViewId::Branches)))}
+                    {timeline::view_playback_controls(&tools.timeline, player, page.view_sheet_buttons(), tools.lesson.is_active())}
+                    {page.render_slots.render_or_cached(Slot::Timeline, || page.view_timeline())}
+                    {page.render_slots.render_or_cached(Slot::Clock, || timeline::view_clock(player, layout.is_open(ViewId::Branches)))}
                 </footer>
                 {page.view_overlays()}
             </>
@@ -75,7 +75,7 @@ impl Route for WorkbenchRoute {
             layout.sidebar_open.then_some("with-left"),
             (layout.sheet == Some(PageArea::Inspector)).then_some("with-member"),
             timeline.has_marks.then_some("under-load"),
-            (layout.stage == ViewId::Storyboard).then_some("with-strip"),
+            (layout.stage_view == ViewId::Storyboard).then_some("with-strip"),
         )
     }
 
@@ -87,7 +87,7 @@ impl Route for WorkbenchRoute {
         Chunk::FOR_WORKBENCH
     }
 
-    fn placement(&self, _: &Page, _: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, _: &Page, _: ViewId) -> ViewPlacement {
         ViewPlacement::ThisRoute
     }
 }
@@ -96,14 +96,14 @@ impl Page {
     /// Renders the workbench's central area. It shows the cluster diagram, the sequence diagram, two runs side by side,
     /// or the editor for exporting a storyboard (a series of snapshots).
     pub(super) fn view_stage_area(&self) -> Html {
-        let shown = self.layout.stage;
+        let shown = self.layout.stage_view;
         if shown == ViewId::Storyboard {
             return image_export::view(&self.tools.image_export, |player| {
-                stage::render_static(player, image_export::PANEL_SIZE_PX)
+                stage::view_static(player, image_export::PANEL_SIZE_PX)
             });
         }
         let switch = [ViewId::Stage, ViewId::Sequence];
-        let switch = switch.map(|view| view_switch_button(view, view == shown, "btn"));
+        let switch = switch.map(|view| view_panel_button(view, view == shown, "btn"));
         html! {
             <div class="stagewrap">
                 <div class="switch" role="group" aria-label={tr!("sequence.views")}>{for switch}</div>
@@ -114,7 +114,7 @@ impl Page {
                 }}
                 if shown == ViewId::Stage {
                     <button type="button" class="btn ghost ask-marks"
-                        onclick={on_click(Navigation::Toggle(ViewId::Help))}>{tr!("marks.title")}</button>
+                        onclick={on_click(Navigation::ToggleView(ViewId::Help))}>{tr!("marks.title")}</button>
                 }
             </div>
         }
@@ -124,7 +124,7 @@ impl Page {
     /// that set the storyboard's time range.
     fn view_timeline(&self) -> Html {
         let state = &self.tools.timeline;
-        let has_handles = self.layout.stage == ViewId::Storyboard;
+        let has_handles = self.layout.stage_view == ViewId::Storyboard;
         let handles = has_handles.then(|| {
             image_export::view_range_handles(&self.tools.image_export, state.timeline.window)
         });
@@ -137,36 +137,36 @@ impl Page {
         let toggle = |id: &'static str, view: ViewId, is_open: bool, name: &'static str| {
             html! {
                 <button type="button" class={classes!("btn", "part", id)} {id} aria-expanded={is_open.to_string()}
-                    onclick={on_click(Navigation::Toggle(view))}>{name}</button>
+                    onclick={on_click(Navigation::ToggleView(view))}>{name}</button>
             }
         };
         let settings_open = layout.is_open(ViewId::Settings);
         html! {
             <header class="topbar">
                 <h1>{view_brand()}</h1>
-                if self.tools.lesson.is_active() { {view_lesson_switch(false)} }
+                if self.tools.lesson.is_active() { {view_lesson_workbench_toggle(false)} }
                 <div class="parts" role="group" aria-label={tr!("top.parts")}>
                     {sidebar_button("open-left", "btn part open-left", layout.sidebar_open)}
                     {toggle("open-log", ViewId::Log, layout.log_open, tr!("play.sheet-log"))}
-                    {toggle("open-inspector", layout.inspector, layout.inspector_open, tr!("top.inspector"))}
+                    {toggle("open-inspector", layout.inspector_tab, layout.inspector_open, tr!("top.inspector"))}
                 </div>
                 <div class="anchor">
                     <button type="button" class="btn" id="new-cluster" aria-expanded={settings_open.to_string()}
-                        onclick={on_click(Navigation::Toggle(ViewId::Settings))}>{tr!("top.new-cluster")}</button>
+                        onclick={on_click(Navigation::ToggleView(ViewId::Settings))}>{tr!("top.new-cluster")}</button>
                     if settings_open { {settings::view(&self.tools.settings, &self.player)} }
                 </div>
                 {vitals::view(&self.player)}
                 {share::view_button(layout.is_open(ViewId::Share))}
                 {view_language_button()}
                 {view_theme_button(self.is_dark)}
-                {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::Toggle(ViewId::Help))}
+                {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::ToggleView(ViewId::Help))}
             </header>
         }
     }
 
     /// Renders the sidebar, which is beside the stage, or below it on a phone in portrait.
     fn view_sidebar(&self) -> Html {
-        let open = self.layout.sidebar;
+        let open = self.layout.sidebar_tab;
         let tabs = ViewId::in_area(PageArea::Sidebar);
         let tabs = tabs.filter(|view| *view == open || self.tools.has_content(*view));
         let tabs = tabs.map(|view| tab_button(view, view == open, tr(view.info().title)));
@@ -199,12 +199,12 @@ impl Page {
     fn view_dock(&self) -> Html {
         let layout = &self.layout;
         let views = ViewId::in_area(PageArea::Dock);
-        let views = views.map(|view| view_switch_button(view, view == layout.dock, "view"));
+        let views = views.map(|view| view_panel_button(view, view == layout.dock_view, "view"));
         html! {
-            <section class={classes!("write", (layout.dock == ViewId::Console).then_some("console-dock"))} id="sheet-write" aria-label={tr!("write.title")}>
-                if layout.dock == ViewId::Console { {view_splitter(Splitter::Dock)} }
+            <section class={classes!("write", (layout.dock_view == ViewId::Console).then_some("console-dock"))} id="sheet-write" aria-label={tr!("write.title")}>
+                if layout.dock_view == ViewId::Console { {view_splitter(Splitter::Dock)} }
                 <div class="views" role="group" aria-label={tr!("console.views")}>{for views}</div>
-                {match layout.dock {
+                {match layout.dock_view {
                     ViewId::Console => self.view_console(),
                     _ => self.view_write_form(),
                 }}
@@ -214,10 +214,10 @@ impl Page {
 
     fn view_inspector(&self) -> Html {
         let (player, layout) = (&self.player, &self.layout);
-        let body = inspector::view_page(&self.tools.inspector, layout.inspector, player);
+        let body = inspector::view_page(&self.tools.inspector, layout.inspector_tab, player);
         let is_sheet = layout.sheet == Some(PageArea::Inspector);
         let splitter = view_splitter(Splitter::Inspector);
-        inspector::view(layout.inspector, body, player, is_sheet, splitter)
+        inspector::view(layout.inspector_tab, body, player, is_sheet, splitter)
     }
 
     /// Renders the buttons that switch between panels on small screens.
@@ -245,19 +245,19 @@ impl Page {
 }
 
 /// Renders a toggle button that opens `view` (a panel or tab). The button appears pressed if `shown` is set.
-fn view_switch_button(view: ViewId, shown: bool, class: &'static str) -> Html {
+fn view_panel_button(view: ViewId, shown: bool, class: &'static str) -> Html {
     html! {
         <button type="button" {class} aria-pressed={shown.to_string()}
-            onclick={on_click(Navigation::Open(view))}>{tr(view.info().title)}</button>
+            onclick={on_click(Navigation::OpenView(view))}>{tr(view.info().title)}</button>
     }
 }
 
 /// Renders a button that opens or closes the sidebar's scenario list.
 fn sidebar_button(id: &'static str, class: &'static str, open: bool) -> Html {
     let navigation = if open {
-        Navigation::Close(ViewId::Scenarios)
+        Navigation::CloseView(ViewId::Scenarios)
     } else {
-        Navigation::Open(ViewId::Scenarios)
+        Navigation::OpenView(ViewId::Scenarios)
     };
     html! {
         <button type="button" {class} {id} aria-expanded={open.to_string()} title={tr!("sidebar.title")}

@@ -1,14 +1,14 @@
 //! Automatic playback speed: advances the simulation event by event, each at the speed that [`SpeedState`] chooses.
 
-use super::{Player, Wait};
+use super::{PlaybackHold, Player};
 use crate::sim::SimTime;
-use crate::ui::scheduler::MAX_FRAME_US;
+use crate::ui::scheduler::MAX_ADVANCE_PER_FRAME_US;
 use crate::view::auto_speed::{
     SpeedState, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
 };
 
 /// The wall-clock time for which playback holds still after a commit or an election win.
-const HOLD_US: u64 = 800_000;
+const KEY_EVENT_PAUSE_US: u64 = 800_000;
 
 impl Player {
     /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`. Returns the unused time.
@@ -17,10 +17,10 @@ impl Player {
         wall_us: u64,
         should_yield: &dyn Fn() -> bool,
     ) -> u64 {
-        let mut left_us = wall_us.min(MAX_FRAME_US);
+        let mut left_us = wall_us.min(MAX_ADVANCE_PER_FRAME_US);
         while left_us > 0 && self.playback.appears_playing() && !self.playback.is_scrubbing {
-            if let Wait::Timed(hold_us) = self.playback.wait {
-                self.playback.advance_wait(left_us);
+            if let PlaybackHold::Timed(hold_us) = self.playback.hold {
+                self.playback.count_down_hold(left_us);
                 left_us = left_us.saturating_sub(hold_us);
                 continue;
             }
@@ -33,13 +33,13 @@ impl Player {
             let (us, spent_us) = self.playback.advance_up_to(left_us, until_event);
             left_us -= spent_us;
             let until = self.session.now().after(us);
-            if let Some(stop) = self.stops_at.filter(|stop| stop.time <= until) {
+            if let Some(stop) = self.auto_pause_at.filter(|stop| stop.time <= until) {
                 self.seek(stop);
                 break;
             }
             self.advance_to(until, should_yield);
             if state.has_election_or_commit(self.session.world()) {
-                self.playback.wait = Wait::Timed(HOLD_US);
+                self.playback.hold = PlaybackHold::Timed(KEY_EVENT_PAUSE_US);
             }
             if should_yield() {
                 self.update_speed_level();
@@ -56,7 +56,7 @@ impl Player {
         let action = session.last_action();
         let action = action.filter(|last| last.time == session.now());
         if action.is_some_and(|last| may_cost_leader_quorum(&last.action, session.world())) {
-            self.playback.start_grace_period();
+            self.playback.start_post_fault_slowdown();
         }
         self.playback.set_speed_level(state.speed());
         state
@@ -65,12 +65,12 @@ impl Player {
     /// Removes from the precomputed animation the network messages that will be sent at or after the next automatic
     /// speed change. The browser would animate them at the old speed, so they would flash up just before playback
     /// briefly stops.
-    pub(super) fn drop_flights_after_speed_change(&mut self) {
+    pub(super) fn trim_predicted_messages(&mut self) {
         if self.playback.is_auto_speed()
-            && !self.look_ahead.flights.is_empty()
+            && !self.predicted_events.flights.is_empty()
             && let Some(change) = next_speed_change_time(&self.session, self.look_ahead_us)
         {
-            let flights = &mut self.look_ahead.flights;
+            let flights = &mut self.predicted_events.flights;
             flights.retain(|flight| flight.sent < change);
         }
     }

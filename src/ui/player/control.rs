@@ -21,7 +21,7 @@ pub enum PlayerMessage {
 }
 
 impl Player {
-    pub fn message(&mut self, message: PlayerMessage) {
+    pub fn handle_message(&mut self, message: PlayerMessage) {
         match message {
             PlayerMessage::RunCommand(command, view) => {
                 match self.selection.to_action(self.session.world(), command) {
@@ -31,7 +31,7 @@ impl Player {
             }
             PlayerMessage::ToggleFault(command, member) => self.toggle_fault(command, member),
             PlayerMessage::SetLinkDirection(direction) => {
-                self.update_selection(|selection| selection.direction = direction)
+                self.modify_selection(|selection| selection.direction = direction)
             }
             PlayerMessage::SetEndpoint(member) => self.pin_endpoint(member),
             PlayerMessage::Play if self.playback.appears_playing() => {}

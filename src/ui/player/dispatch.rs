@@ -22,9 +22,9 @@ pub fn dispatcher<R: Dispatch>() -> Callback<R> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Navigation {
     /// Opens a view (panel or tab), or brings it to the front.
-    Open(ViewId),
-    Close(ViewId),
-    Toggle(ViewId),
+    OpenView(ViewId),
+    CloseView(ViewId),
+    ToggleView(ViewId),
     /// Selects a member, link, client or other target. The flag moves the focus to it too, for keyboard users.
     Select(CommandTarget, bool),
     /// Opens the *Why?* panel, which explains the given topic or, for `None`, lists the topics. In a `Topic::Entry`, a

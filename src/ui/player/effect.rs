@@ -12,7 +12,7 @@ use yew::Callback;
 pub enum Effect {
     Navigate(Navigation),
     /// Opens the what-if tool, to compare the current run with one that uses the given options and seed.
-    CompareWith(Box<WorldOptions>, u64),
+    StartWhatIf(Box<WorldOptions>, u64),
     /// Replaces the simulation run and closes any overlay. The user can restore the old run. The flag starts playback.
     ReplaceSession(Box<Session>, bool),
     /// Reports that a lesson has replaced the simulation run, which resets all tools (UI panels) except the lesson.

@@ -20,7 +20,7 @@ pub(super) struct FastForward {
     target: FastForwardTarget,
     /// The position that the fast-forward has reached. If the playhead is elsewhere, the user has moved it or acted on
     /// the cluster, so the fast-forward is cancelled.
-    position: Position,
+    reached_position: Position,
     /// Whether playback continues after the target is reached.
     was_playing: bool,
 }
@@ -32,7 +32,7 @@ impl Player {
         const MAX_BLOCKING_STEPS: u64 = 3_000;
         self.fast_forward = Some(FastForward {
             target,
-            position: self.session.position(),
+            reached_position: self.session.position(),
             was_playing: self.playback.is_playing,
         });
         self.playback.is_playing = true;
@@ -57,7 +57,7 @@ impl Player {
                 player.session.now() >= latest || found.is_none_or(|op| op.returned.is_some())
             }
         };
-        let is_current = self.session.position() == state.position;
+        let is_current = self.session.position() == state.reached_position;
         while is_current && !is_done(self) {
             let until = match state.target {
                 FastForwardTarget::Time(time) => time,
@@ -67,7 +67,10 @@ impl Player {
             };
             let is_late = !self.advance_to(until, should_yield);
             let position = self.session.position();
-            self.fast_forward = Some(FastForward { position, ..state });
+            self.fast_forward = Some(FastForward {
+                reached_position: position,
+                ..state
+            });
             if is_late || should_yield() {
                 return true;
             }
@@ -86,7 +89,7 @@ mod tests {
     use crate::timeline::Session;
 
     fn paused_player() -> Player {
-        Player::paused(Session::new(WorldOptions::with_members(25), 7).unwrap())
+        Player::new_paused(Session::new(WorldOptions::with_members(25), 7).unwrap())
     }
 
     #[test]

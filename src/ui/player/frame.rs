@@ -14,26 +14,26 @@ use crate::view::{
 pub struct SharedFrame {
     pub time: SimTime,
     /// The number of simulation events so far.
-    pub step: u64,
+    pub event_count: u64,
     pub vitals: Shared<Vitals>,
     pub names: Shared<Names>,
     pub members: SharedList<MemberView>,
     pub member_ids: Shared<Vec<NodeId>>,
-    pub groups: Shared<Vec<Vec<NodeId>>>,
-    pub sides: Shared<Vec<Vec<NodeId>>>,
-    pub links: Shared<Vec<LinkView>>,
-    pub unstarted: Shared<Vec<(NodeId, String)>>,
+    pub partition_groups: Shared<Vec<Vec<NodeId>>>,
+    pub partition_sides: Shared<Vec<Vec<NodeId>>>,
+    pub faulty_links: Shared<Vec<LinkView>>,
+    pub unstarted_members: Shared<Vec<(NodeId, String)>>,
     pub faults: Shared<Vec<TimedFaultView>>,
-    pub flights: SharedList<FlightView>,
-    pub losses: SharedList<LossView>,
+    pub messages_in_flight: SharedList<FlightView>,
+    pub lost_messages: SharedList<LossView>,
     pub clients: SharedList<ClientView>,
-    pub sentence: Shared<Vec<TextSpan>>,
+    pub status_line: Shared<Vec<TextSpan>>,
     /// The first and last index shown in the table of the members' Raft logs.
     pub log_range: (Index, Index),
     /// The index of the last log entry that can no longer be lost.
     pub certain_index: Index,
     pub log_rows: SharedList<LogRow>,
-    pub recent: Shared<Vec<RecentEvent>>,
+    pub recent_events: Shared<Vec<RecentEvent>>,
 }
 
 impl SharedFrame {
@@ -46,25 +46,25 @@ impl SharedFrame {
     /// Updates from `frame`, keeping the pointers of unchanged parts.
     pub fn refresh(&mut self, frame: Frame) {
         self.time = frame.time;
-        self.step = frame.step;
+        self.event_count = frame.step;
         self.vitals.set_if_changed(frame.vitals);
         let member_ids = frame.members.iter().map(|m| m.id).collect();
         self.member_ids.set_if_changed(member_ids);
         self.names.set_if_changed(frame.names);
-        Shared::reconcile(&mut self.members, frame.members, |m| m.id);
-        self.groups.set_if_changed(frame.groups);
-        self.sides.set_if_changed(frame.sides);
-        self.links.set_if_changed(frame.links);
-        self.unstarted.set_if_changed(frame.unstarted);
+        Shared::reconcile_list(&mut self.members, frame.members, |m| m.id);
+        self.partition_groups.set_if_changed(frame.groups);
+        self.partition_sides.set_if_changed(frame.sides);
+        self.faulty_links.set_if_changed(frame.links);
+        self.unstarted_members.set_if_changed(frame.unstarted);
         self.faults.set_if_changed(frame.faults);
-        Shared::reconcile(&mut self.flights, frame.flights, |f| f.id);
-        Shared::reconcile(&mut self.losses, frame.losses, |l| l.flight.id);
-        Shared::reconcile(&mut self.clients, frame.clients, |c| c.id);
-        self.sentence.set_if_changed(frame.sentence);
+        Shared::reconcile_list(&mut self.messages_in_flight, frame.flights, |f| f.id);
+        Shared::reconcile_list(&mut self.lost_messages, frame.losses, |l| l.flight.id);
+        Shared::reconcile_list(&mut self.clients, frame.clients, |c| c.id);
+        self.status_line.set_if_changed(frame.sentence);
         self.log_range = (frame.log.first, frame.log.last);
         self.certain_index = frame.log.certain;
-        Shared::reconcile(&mut self.log_rows, frame.log.rows, |r| r.member);
-        self.recent.set_if_changed(frame.recent);
+        Shared::reconcile_list(&mut self.log_rows, frame.log.rows, |r| r.member);
+        self.recent_events.set_if_changed(frame.recent);
     }
 
     pub fn member(&self, id: NodeId) -> Option<&Shared<MemberView>> {

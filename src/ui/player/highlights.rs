@@ -49,7 +49,7 @@ impl Highlights {
         entries.collect()
     }
 
-    pub fn has_part(&self, part: UiPart) -> bool {
+    pub fn has_ui_part(&self, part: UiPart) -> bool {
         self.items.contains(&Highlight::Part(part))
     }
 }

@@ -25,9 +25,9 @@ pub use fast_forward::FastForwardTarget;
 pub use frame::SharedFrame;
 pub use highlights::Highlights;
 pub use permissions::{Permission, Permissions};
-pub use playback::{Playback, Speed, Wait};
-pub use selection::{DURATION_SPEC, START_TIME_SPEC, Selection, parse_input};
-pub use tool::{Cached, Lifecycle, RefreshPriority, Tool};
+pub use playback::{Playback, PlaybackHold, Speed};
+pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection, parse_number_input};
+pub use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};
 pub use view_id::{PageArea, ViewId, ViewInfo};
 
 use super::scheduler::Shared;
@@ -52,7 +52,7 @@ pub struct Player {
     pub incident: Option<Box<dyn IncidentPlayback>>,
     pub playback: Playback,
     /// The number of simulation runs that the app has shown before the current one.
-    pub generation: u64,
+    pub run_generation: u64,
     /// The member that was selected last, even if something else is selected now.
     pub selected_member: NodeId,
     pub selection: Shared<Selection>,
@@ -78,38 +78,38 @@ pub struct Player {
     /// The view model for the stage (cluster diagram).
     pub frame: SharedFrame,
     /// The view model for the side panels: a copy of `frame` that is updated less often while the cluster stays busy.
-    pub panel_frame: SharedFrame,
+    pub side_panel_frame: SharedFrame,
     /// The view model of the Kubernetes demo, if the run has one, at the same moment as [`Player::frame`].
     pub kubernetes: Option<Shared<KubernetesView>>,
     /// The single etcd key that the playground (the home page's cluster) writes to. If set, the Raft log table shows
     /// the values written to this key. `None` outside the playground.
-    pub playground_key: Option<&'static str>,
+    pub playground_etcd_key: Option<&'static str>,
     /// The etcd key whose value the members display outside the playground.
-    pub shown_key: ShownKey,
+    pub displayed_etcd_key: ShownKey,
     /// Each member's value of the etcd key shown in the cluster diagram, and the replication progress, at the same
     /// moment as [`Player::frame`].
-    pub replication: Shared<ReplicationView>,
+    pub key_replication: Shared<ReplicationView>,
     replication_cache: replication::Cache,
     /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. The predicted network messages
     /// are moved out of this field into `frame`.
-    look_ahead: LookAhead,
+    predicted_events: LookAhead,
     /// The end of the current idle period, if playback is speeding through one.
     idle_until: Option<SimTime>,
     /// The position at which playback pauses automatically.
-    pub stops_at: Option<Position>,
+    pub auto_pause_at: Option<Position>,
     fast_forward: Option<fast_forward::FastForward>,
     /// The simulated time past the playhead for which `frame` includes upcoming messages.
     pub look_ahead_us: u64,
-    /// A refresh counter for each [`RefreshPriority`].
-    versions: [u64; 3],
+    /// A refresh counter for each [`RefreshFrequency`].
+    refresh_counters: [u64; 3],
 }
 
 impl Player {
     /// Creates a player that is playing `session`, with the first member selected.
     pub fn new(session: Session) -> Player {
         let mut player = Player {
-            playback: Playback::playing(),
-            generation: 0,
+            playback: Playback::new_playing(),
+            run_generation: 0,
             selected_member: NodeId(1),
             selection: Shared::new(Selection::new(&session)),
             selected_message: None,
@@ -122,30 +122,30 @@ impl Player {
             error: None,
             status: None,
             effects: Vec::new(),
-            panel_frame: SharedFrame::default(),
+            side_panel_frame: SharedFrame::default(),
             frame: SharedFrame::default(),
             kubernetes: kubernetes_view(&session).map(Shared::new),
-            playground_key: None,
-            shown_key: ShownKey::default(),
-            replication: Shared::default(),
+            playground_etcd_key: None,
+            displayed_etcd_key: ShownKey::default(),
+            key_replication: Shared::default(),
             replication_cache: replication::Cache::default(),
-            look_ahead: LookAhead::default(),
+            predicted_events: LookAhead::default(),
             idle_until: None,
-            stops_at: None,
+            auto_pause_at: None,
             fast_forward: None,
             look_ahead_us: 0,
-            versions: [0; 3],
+            refresh_counters: [0; 3],
             incident: None,
             session,
         };
         let frame = player.build_frame(0);
         player.frame.refresh(frame);
-        player.panel_frame = player.frame.clone();
+        player.side_panel_frame = player.frame.clone();
         player
     }
 
     /// Creates a paused player, for rendering a still image.
-    pub fn paused(session: Session) -> Player {
+    pub fn new_paused(session: Session) -> Player {
         let mut player = Player::new(session);
         player.playback.is_playing = false;
         player
@@ -153,8 +153,8 @@ impl Player {
 
     /// Returns the status line, which describes the latest event, as plain text.
     pub fn status_line_text(&self) -> String {
-        let frame = &self.panel_frame;
-        frame.names.plain_text(&frame.sentence)
+        let frame = &self.side_panel_frame;
+        frame.names.plain_text(&frame.status_line)
     }
 
     /// Returns whether the user has `permission`. While an incident is shown, only playback control is permitted.
@@ -173,10 +173,14 @@ impl Player {
     /// Returns a value that compares unequal after any change to state that several tools depend on.
     pub fn change_token(&self) -> impl PartialEq + use<> {
         let session = &self.session;
-        let branch = (self.generation, session.current_branch(), session.edits());
+        let branch = (
+            self.run_generation,
+            session.current_branch(),
+            session.edits(),
+        );
         let views = self.open_views.clone();
         let shown = (self.selection.clone(), self.why_topic, views);
-        let shown = (shown, self.shown_key.clone());
+        let shown = (shown, self.displayed_etcd_key.clone());
         let incident = self.incident.as_ref();
         let incident = incident.map(|replay| Rc::as_ptr(replay.drawn()));
         let position = (self.scene().position(), incident);
@@ -184,8 +188,8 @@ impl Player {
     }
 
     /// Returns the refresh counter for tools of the given priority. A tool is stale once the counter has changed.
-    pub fn version(&self, priority: RefreshPriority) -> u64 {
-        self.versions[priority as usize]
+    pub fn refresh_counter(&self, priority: RefreshFrequency) -> u64 {
+        self.refresh_counters[priority as usize]
     }
 
     /// Returns the index of the log entry that the open *Why?* explanation is about, if any.
@@ -198,7 +202,7 @@ impl Player {
 
     /// Returns whether this is still the app's initial run, with no user actions in it.
     pub fn is_untouched(&self) -> bool {
-        self.generation == 0 && self.session.edits() == 0
+        self.run_generation == 0 && self.session.edits() == 0
     }
 
     /// Encodes the current timeline branch and the playhead position as the URL fragment of a share link.
@@ -220,7 +224,7 @@ impl Player {
             next.playback.enable_auto_speed();
         }
         next.playback.is_playing = plays;
-        next.generation = self.generation + 1;
+        next.run_generation = self.run_generation + 1;
         next.status = self.status.take();
         next.permissions = self.permissions.clone();
         std::mem::replace(self, next).session
@@ -228,10 +232,10 @@ impl Player {
 
     /// Clears the per-run state after `session` was replaced in place.
     pub fn reset_for_new_run(&mut self) {
-        self.generation += 1;
-        (self.shown_key, self.replication_cache) = Default::default();
+        self.run_generation += 1;
+        (self.displayed_etcd_key, self.replication_cache) = Default::default();
         self.selection = Shared::new(Selection::new(&self.session));
-        (self.why_topic, self.stops_at) = (None, None);
+        (self.why_topic, self.auto_pause_at) = (None, None);
         (self.idle_until, self.fast_forward) = (None, None);
     }
 
@@ -239,11 +243,11 @@ impl Player {
     pub fn refresh(&mut self, ahead_us: u64) {
         self.look_ahead_us = ahead_us;
         self.fast_forward = self.fast_forward.filter(|_| self.playback.is_playing);
-        self.versions[RefreshPriority::Stage as usize] += 1;
+        self.refresh_counters[RefreshFrequency::EveryFrame as usize] += 1;
         if let Some(incident) = &self.incident {
             let frame = incident.frame();
             let replication = ReplicationView::from_incident(&frame);
-            self.replication.set_if_changed(replication);
+            self.key_replication.set_if_changed(replication);
             self.frame.refresh(frame);
             self.kubernetes = None;
             return self.refresh_selection();
@@ -251,7 +255,7 @@ impl Player {
         self.speed_up_if_idle();
         let frame = self.build_frame(ahead_us);
         self.frame.refresh(frame);
-        Shared::set_option(&mut self.kubernetes, kubernetes_view(&self.session));
+        Shared::set_option_if_changed(&mut self.kubernetes, kubernetes_view(&self.session));
         self.auto_select_endpoint();
         self.refresh_selection();
     }
@@ -260,25 +264,27 @@ impl Player {
     /// are labelled with the values that they carry for the etcd key shown in the cluster diagram.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
-        self.shown_key.update(session);
-        let key = self.playground_key.unwrap_or(self.shown_key.get());
+        self.displayed_etcd_key.update(session);
+        let key = self
+            .playground_etcd_key
+            .unwrap_or(self.displayed_etcd_key.get());
         let is_about_messages = self.highlights.has_messages()
             || matches!(self.selection.target, CommandTarget::Message(_));
         let labelling = ValueLabeller::new(key, is_about_messages);
         let mut frame = labelling.build_labelled_frame(session);
         let state = ReplicationView::new(session, key, &mut self.replication_cache);
-        if self.playground_key.is_some() {
+        if self.playground_etcd_key.is_some() {
             let columns = (frame.log.first, frame.log.last);
             frame.log.rows =
                 replication::log_rows_with_values(session, key, columns, &state.overwritten);
         }
-        self.replication.set_if_changed(state);
-        self.look_ahead = match ahead_us {
+        self.key_replication.set_if_changed(state);
+        self.predicted_events = match ahead_us {
             0 => LookAhead::default(),
             us => labelling.labelled_look_ahead(session, us),
         };
-        self.drop_flights_after_speed_change();
-        frame.flights.append(&mut self.look_ahead.flights);
+        self.trim_predicted_messages();
+        frame.flights.append(&mut self.predicted_events.flights);
         frame
     }
 
@@ -310,7 +316,7 @@ impl Player {
             self.reset_endpoint();
         }
         let members = self.frame.member_ids.len();
-        if let Some(largest) = self.frame.groups.first()
+        if let Some(largest) = self.frame.partition_groups.first()
             && 2 * largest.len() > members
             && !self.is_endpoint_pinned
             && !largest.contains(&self.endpoint)
@@ -321,13 +327,13 @@ impl Player {
 
     /// Copies the cluster diagram's view model to the side panels, and marks those panels as needing a refresh.
     pub fn refresh_panels(&mut self) {
-        self.versions[RefreshPriority::Panels as usize] += 1;
-        self.panel_frame = self.frame.clone();
+        self.refresh_counters[RefreshFrequency::WithSidePanels as usize] += 1;
+        self.side_panel_frame = self.frame.clone();
     }
 
-    /// Marks the tools with [`RefreshPriority::Details`] as stale, so that they recompute their expensive data.
-    pub fn refresh_details(&mut self) {
-        self.versions[RefreshPriority::Details as usize] += 1;
+    /// Marks the tools with [`RefreshFrequency::Throttled`] as stale, so that they recompute their expensive data.
+    pub fn invalidate_detail_panels(&mut self) {
+        self.refresh_counters[RefreshFrequency::Throttled as usize] += 1;
     }
 
     /// Returns whether a simulation event has happened since [`Player::refresh`], or will within `ahead_us`.
@@ -335,12 +341,14 @@ impl Player {
         let until = self.session.now().after(ahead_us);
         let next = self.session.world().next_time();
         let is_near = next.is_some_and(|at| at <= until) && self.incident.is_none();
-        self.scene().position().step != self.frame.step || is_near || self.has_outage_grown()
+        self.scene().position().step != self.frame.event_count
+            || is_near
+            || self.is_outage_duration_stale()
     }
 
     /// Returns whether the displayed time for which the cluster has been unable to accept writes is noticeably out of
     /// date. That time grows even when no simulation event happens.
-    fn has_outage_grown(&self) -> bool {
+    fn is_outage_duration_stale(&self) -> bool {
         let WriteAvailability::NoneFor(us) = self.frame.vitals.writes else {
             return false;
         };
@@ -350,8 +358,8 @@ impl Player {
 
     /// Returns whether the side panels' view model is older than the cluster diagram's.
     pub fn are_panels_stale(&self) -> bool {
-        self.panel_frame.step != self.frame.step
-            || self.panel_frame.vitals.writes != self.frame.vitals.writes
+        self.side_panel_frame.event_count != self.frame.event_count
+            || self.side_panel_frame.vitals.writes != self.frame.vitals.writes
     }
 
     /// Applies an action at the playhead. If it is rejected, returns `false` and shows the error in `view`.
@@ -365,7 +373,7 @@ impl Player {
             return false;
         }
         let branch = self.session.current_branch();
-        self.stops_at = None;
+        self.auto_pause_at = None;
         let result = self.session.act(action);
         self.status = None;
         self.report_new_branch(branch);
@@ -380,7 +388,7 @@ impl Player {
     }
 
     /// Returns the error message that `view` should display, if any.
-    pub fn error_for(&self, view: ViewId) -> Option<String> {
+    pub fn error_for_view(&self, view: ViewId) -> Option<String> {
         let (at, text) = self.error.as_ref()?;
         (*at == view).then(|| text.clone())
     }
@@ -423,7 +431,7 @@ impl Player {
             }
             _ => {}
         }
-        self.update_selection(|selection| {
+        self.modify_selection(|selection| {
             selection.target = target;
             selection.direction = Direction::Both;
         });
@@ -435,7 +443,7 @@ impl Player {
     }
 
     /// Applies `change` to the selection, then recomputes the commands that are available and permitted for it.
-    pub fn update_selection(&mut self, change: impl FnOnce(&mut Selection)) {
+    pub fn modify_selection(&mut self, change: impl FnOnce(&mut Selection)) {
         let mut selection = (*self.selection).clone();
         change(&mut selection);
         selection.refresh(self.scene());
@@ -454,8 +462,8 @@ impl Player {
             }
             _ => None,
         };
-        Shared::set_option(&mut self.selected_message, found);
-        self.update_selection(|_| {});
+        Shared::set_option_if_changed(&mut self.selected_message, found);
+        self.modify_selection(|_| {});
     }
 }
 

@@ -1,6 +1,6 @@
 //! Playback state and speeds: converts elapsed wall-clock time to simulated time.
 
-use crate::ui::scheduler::MAX_FRAME_US;
+use crate::ui::scheduler::MAX_ADVANCE_PER_FRAME_US;
 use crate::view::auto_speed::SpeedLevel;
 use crate::words::tr;
 
@@ -33,33 +33,33 @@ impl Default for Speed {
 }
 
 /// The index of 1× in `SPEED_RATIOS`.
-const REAL_TIME_STEP: usize = 9;
+const REAL_TIME_INDEX: usize = 9;
 /// The speed-ups for skipping idle periods, as `(minimum idle time in microseconds, steps)`. Playback moves that many
 /// steps up `SPEED_RATIOS`; three steps are about 10× faster.
 const IDLE_SPEEDUPS: [(u64, usize); 2] = [(300_000, 5), (8_000, 3)];
 
 impl Speed {
     /// The fastest step; the slowest is 0.
-    pub const MAX_STEP: usize = SPEED_RATIOS.len() - 1;
+    pub const MAX_INDEX: usize = SPEED_RATIOS.len() - 1;
 
     /// Returns the speed at `step`, clamped to the fastest.
-    pub fn from_step(step: usize) -> Speed {
-        Speed(step.min(Speed::MAX_STEP))
+    pub fn from_index(step: usize) -> Speed {
+        Speed(step.min(Speed::MAX_INDEX))
     }
 
     /// Parses a speed label without its `×`, such as `1/20`.
     pub fn from_label(label: &str) -> Option<Speed> {
-        let mut all = (0..=Speed::MAX_STEP).map(Speed::from_step);
+        let mut all = (0..=Speed::MAX_INDEX).map(Speed::from_index);
         all.find(|speed| speed.label().trim_end_matches('×') == label)
     }
 
-    pub fn step(self) -> usize {
+    pub fn index(self) -> usize {
         self.0
     }
 
     /// Returns the next faster speed, saturating at the fastest.
     pub fn faster(self) -> Speed {
-        Speed::from_step(self.0 + 1)
+        Speed::from_index(self.0 + 1)
     }
 
     /// Returns the next slower speed, saturating at the slowest.
@@ -117,20 +117,20 @@ fn describe_ratio(ratio: (u32, u32)) -> String {
 }
 
 /// The wall-clock time for which automatic speed stays slow after a fault that may cost the leader its quorum.
-const GRACE_PERIOD_US: u64 = 4_000_000;
+const POST_FAULT_SLOWDOWN_US: u64 = 4_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct AutoSpeedState {
     level: SpeedLevel,
     /// The remaining wall-clock time for which playback stays slower than real time after the user has injected a
     /// fault.
-    grace_us: u64,
+    post_fault_slowdown_us: u64,
 }
 
 impl AutoSpeedState {
     fn slowdown(self) -> u32 {
         match self.level {
-            SpeedLevel::RealTime if self.grace_us > 0 => SpeedLevel::Idle.slowdown(),
+            SpeedLevel::RealTime if self.post_fault_slowdown_us > 0 => SpeedLevel::Idle.slowdown(),
             level => level.slowdown(),
         }
     }
@@ -138,7 +138,7 @@ impl AutoSpeedState {
 
 /// The reason why simulated time is on hold although playback is on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Wait {
+pub enum PlaybackHold {
     /// Not on hold.
     #[default]
     None,
@@ -151,19 +151,19 @@ pub enum Wait {
 /// The playback state. It converts wall-clock time to simulated time without losing fractions of a microsecond.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Playback {
-    /// Whether playback is on. Simulated time still stands still while scrubbing or during a [`Wait`].
+    /// Whether playback is on. Simulated time still stands still while scrubbing or during a [`PlaybackHold`].
     pub is_playing: bool,
     pub speed: Speed,
     /// Whether the user is dragging the playhead.
     pub is_scrubbing: bool,
-    pub wait: Wait,
+    pub hold: PlaybackHold,
     /// The state of automatic speed; `None` while the fixed [`Playback::speed`] applies.
     auto_speed: Option<AutoSpeedState>,
     /// The number of steps up `SPEED_RATIOS` by which playback is currently sped up, because the cluster is idle.
     speedup_steps: usize,
-    /// The remaining wall-clock time for which [`Playback::speed_up_wait`] is disabled after user input.
-    input_grace_us: u64,
-    remainder: u64,
+    /// The remaining wall-clock time for which [`Playback::speed_up_controller_wait`] is disabled after user input.
+    speedup_cooldown_us: u64,
+    sim_time_remainder: u64,
     /// The wall-clock microseconds `(played, dropped)` since the achieved speed was last computed. Time is dropped when
     /// the machine is too slow to simulate it.
     speed_sample_us: (u64, u64),
@@ -173,7 +173,7 @@ pub struct Playback {
 
 impl Playback {
     /// Creates a playback that is playing at the default speed.
-    pub fn playing() -> Playback {
+    pub fn new_playing() -> Playback {
         Playback {
             is_playing: true,
             ..Playback::default()
@@ -183,46 +183,47 @@ impl Playback {
     /// Returns the simulated microseconds per wall-clock millisecond, or 0 while time stands still.
     pub fn rate(&self) -> f64 {
         let (numerator, denominator) = self.speed_ratio();
-        if self.is_playing && !self.is_scrubbing && self.wait == Wait::None {
+        if self.is_playing && !self.is_scrubbing && self.hold == PlaybackHold::None {
             1_000.0 * f64::from(numerator) / f64::from(denominator)
         } else {
             0.0
         }
     }
 
-    /// Returns whether playback is on, but on hold because of a [`Wait`].
-    pub fn is_waiting(&self) -> bool {
-        self.is_playing && !self.is_scrubbing && self.wait != Wait::None
+    /// Returns whether playback is on, but on hold because of a [`PlaybackHold`].
+    pub fn is_on_hold(&self) -> bool {
+        self.is_playing && !self.is_scrubbing && self.hold != PlaybackHold::None
     }
 
     /// Returns whether the UI should show playback as on. That includes timed holds, but not waiting for the user.
     pub fn appears_playing(&self) -> bool {
-        self.is_playing && self.wait != Wait::ForUser
+        self.is_playing && self.hold != PlaybackHold::ForUser
     }
 
-    /// Pauses or resumes playback, and ends any [`Wait`].
+    /// Pauses or resumes playback, and ends any [`PlaybackHold`].
     pub fn toggle(&mut self) {
         self.is_playing = !self.appears_playing();
-        self.wait = Wait::None;
+        self.hold = PlaybackHold::None;
     }
 
-    /// Counts down a [`Wait::Timed`] by `wall_us`.
-    pub fn advance_wait(&mut self, wall_us: u64) {
-        if let Wait::Timed(left) = self.wait {
-            self.wait = match left.saturating_sub(wall_us) {
-                0 => Wait::None,
-                left => Wait::Timed(left),
+    /// Counts down a [`PlaybackHold::Timed`] by `wall_us`.
+    pub fn count_down_hold(&mut self, wall_us: u64) {
+        if let PlaybackHold::Timed(left) = self.hold {
+            self.hold = match left.saturating_sub(wall_us) {
+                0 => PlaybackHold::None,
+                left => PlaybackHold::Timed(left),
             };
         }
     }
 
     /// Converts elapsed wall-clock time to simulated microseconds at the fixed speed, including any idle speed-up.
-    pub fn advance(&mut self, wall_us: u64) -> u64 {
-        self.input_grace_us = self.input_grace_us.saturating_sub(wall_us);
+    pub fn advance_at_fixed_speed(&mut self, wall_us: u64) -> u64 {
+        self.speedup_cooldown_us = self.speedup_cooldown_us.saturating_sub(wall_us);
         let (numerator, denominator) = SPEED_RATIOS[self.effective_speed().0];
-        let total = wall_us.min(MAX_FRAME_US) * u64::from(numerator) + self.remainder;
+        let total =
+            wall_us.min(MAX_ADVANCE_PER_FRAME_US) * u64::from(numerator) + self.sim_time_remainder;
         let denominator = u64::from(denominator);
-        self.remainder = total % denominator;
+        self.sim_time_remainder = total % denominator;
         total / denominator
     }
 
@@ -257,19 +258,19 @@ impl Playback {
         self.set_speedup(found.map_or(0, |(_, steps)| *steps));
     }
 
-    /// Suspends [`Playback::speed_up_wait`] for a few seconds after user input, to leave time for the next action.
+    /// Suspends [`Playback::speed_up_controller_wait`] for a few seconds after user input, to leave time for the next action.
     pub fn record_user_input(&mut self) {
-        self.input_grace_us = 4_000_000;
+        self.speedup_cooldown_us = 4_000_000;
     }
 
     /// Speeds up playback while the Kubernetes demo's controllers wait for `length_us` of simulated time. The speed-up
     /// never shortens the wait below four real seconds, so that the user can read what the controllers are waiting for.
-    pub fn speed_up_wait(&mut self, length_us: u64) {
+    pub fn speed_up_controller_wait(&mut self, length_us: u64) {
         const MIN_READING_MS: f64 = 4_000.0;
         let leaves_time = |steps: &usize| {
-            length_us as f64 / Speed::from_step(self.speed.0 + steps).us_per_ms() >= MIN_READING_MS
+            length_us as f64 / Speed::from_index(self.speed.0 + steps).us_per_ms() >= MIN_READING_MS
         };
-        let has_recent_input = self.input_grace_us > 0;
+        let has_recent_input = self.speedup_cooldown_us > 0;
         let (_, max_steps) = IDLE_SPEEDUPS[0];
         let max = if has_recent_input { 0 } else { max_steps };
         self.set_speedup((0..=max).rfind(leaves_time).unwrap_or(0));
@@ -277,7 +278,7 @@ impl Playback {
 
     fn set_speedup(&mut self, steps: usize) {
         if steps != self.speedup_steps {
-            (self.speedup_steps, self.remainder) = (steps, 0);
+            (self.speedup_steps, self.sim_time_remainder) = (steps, 0);
         }
     }
 
@@ -288,8 +289,8 @@ impl Playback {
 
     /// Returns the chosen speed plus any idle speed-up.
     fn effective_speed(&self) -> Speed {
-        let step = (self.speed.0 + self.speedup_steps).min(REAL_TIME_STEP);
-        Speed::from_step(step.max(self.speed.0))
+        let step = (self.speed.0 + self.speedup_steps).min(REAL_TIME_INDEX);
+        Speed::from_index(step.max(self.speed.0))
     }
 
     /// Returns the current speed, automatic or fixed, as `(numerator, denominator)`.
@@ -321,7 +322,7 @@ impl Playback {
     /// Switches to automatic speed, until [`Playback::set_speed`] is called.
     pub fn enable_auto_speed(&mut self) {
         self.auto_speed = Some(AutoSpeedState::default());
-        (self.speedup_steps, self.remainder) = (0, 0);
+        (self.speedup_steps, self.sim_time_remainder) = (0, 0);
     }
 
     pub(super) fn set_speed_level(&mut self, level: SpeedLevel) {
@@ -330,19 +331,21 @@ impl Playback {
         }
     }
 
-    pub(super) fn start_grace_period(&mut self) {
+    pub(super) fn start_post_fault_slowdown(&mut self) {
         if let Some(automatic) = &mut self.auto_speed {
-            automatic.grace_us = GRACE_PERIOD_US;
+            automatic.post_fault_slowdown_us = POST_FAULT_SLOWDOWN_US;
         }
     }
 
-    /// Returns the wall-clock time until the current [`Wait::Timed`] ends, or else until the temporary slowdown after a
+    /// Returns the wall-clock time until the current [`PlaybackHold::Timed`] ends, or else until the temporary slowdown after a
     /// fault ends. `None` if neither is in progress, or while playback waits for the user.
     pub(super) fn until_speed_change_us(&self) -> Option<u64> {
-        match self.wait {
-            Wait::Timed(us) => Some(us),
-            Wait::ForUser => None,
-            Wait::None => Some(self.auto_speed?.grace_us).filter(|us| *us > 0),
+        match self.hold {
+            PlaybackHold::Timed(us) => Some(us),
+            PlaybackHold::ForUser => None,
+            PlaybackHold::None => {
+                Some(self.auto_speed?.post_fault_slowdown_us).filter(|us| *us > 0)
+            }
         }
     }
 
@@ -352,16 +355,19 @@ impl Playback {
     pub(super) fn advance_up_to(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
         let slowdown = u64::from(self.speed_ratio().1);
         // This drops less than 0.1 ms of remainder from a slower speed.
-        self.remainder %= slowdown;
-        let until_limit =
-            limit_us.map(|us| us.saturating_mul(slowdown).saturating_sub(self.remainder));
+        self.sim_time_remainder %= slowdown;
+        let until_limit = limit_us.map(|us| {
+            us.saturating_mul(slowdown)
+                .saturating_sub(self.sim_time_remainder)
+        });
         let limits = until_limit.into_iter().chain(self.until_speed_change_us());
         let spent_us = limits.fold(wall_us, u64::min);
         if let Some(automatic) = &mut self.auto_speed {
-            automatic.grace_us = automatic.grace_us.saturating_sub(spent_us);
+            automatic.post_fault_slowdown_us =
+                automatic.post_fault_slowdown_us.saturating_sub(spent_us);
         }
-        let total = spent_us + self.remainder;
-        self.remainder = total % slowdown;
+        let total = spent_us + self.sim_time_remainder;
+        self.sim_time_remainder = total % slowdown;
         (total / slowdown, spent_us)
     }
 
@@ -369,7 +375,7 @@ impl Playback {
     pub fn set_speed(&mut self, speed: Speed) {
         (self.speed, self.auto_speed) = (speed, None);
         (self.speed_sample_us, self.achieved_basis_points) = ((0, 0), None);
-        self.remainder = 0;
+        self.sim_time_remainder = 0;
     }
 }
 
@@ -379,27 +385,27 @@ mod tests {
 
     #[test]
     fn default_speed_is_a_fiftieth_and_rises_while_idle() {
-        let mut playback = Playback::playing();
+        let mut playback = Playback::new_playing();
         assert_eq!(playback.speed.label(), "1/50×");
         let passes = |playback: &mut Playback, idle_us| {
             playback.speed_up_idle(idle_us);
-            playback.advance(1_000_000)
+            playback.advance_at_fixed_speed(1_000_000)
         };
         assert_eq!(passes(&mut playback, 0), 20_000);
         assert_eq!(passes(&mut playback, 90_000), 200_000);
         assert_eq!(passes(&mut playback, 900_000), 1_000_000);
-        playback.set_speed(Speed::from_step(REAL_TIME_STEP + 1));
+        playback.set_speed(Speed::from_index(REAL_TIME_INDEX + 1));
         let passed_us = passes(&mut playback, 900_000);
         assert_eq!(passed_us, 2_000_000, "no speed-up beyond real time");
     }
 
     #[test]
     fn the_scale_goes_from_a_thousandth_to_ten_and_stops_there() {
-        assert_eq!(Speed::from_step(0).label(), "1/1000×");
-        assert_eq!(Speed::from_step(0).slower(), Speed::from_step(0));
-        assert_eq!(Speed::from_step(99).label(), "10×");
-        assert_eq!(Speed::from_step(99).faster(), Speed::from_step(99));
-        assert_eq!(Speed::from_step(9).aria_label(), "real time");
+        assert_eq!(Speed::from_index(0).label(), "1/1000×");
+        assert_eq!(Speed::from_index(0).slower(), Speed::from_index(0));
+        assert_eq!(Speed::from_index(99).label(), "10×");
+        assert_eq!(Speed::from_index(99).faster(), Speed::from_index(99));
+        assert_eq!(Speed::from_index(9).aria_label(), "real time");
     }
 
     #[test]
@@ -411,22 +417,24 @@ mod tests {
     #[test]
     fn no_fraction_of_a_microsecond_is_lost() {
         let mut playback = Playback::default();
-        playback.set_speed(Speed::from_step(0));
-        let passed: u64 = (0..60).map(|_| playback.advance(16_667)).sum();
+        playback.set_speed(Speed::from_index(0));
+        let passed: u64 = (0..60)
+            .map(|_| playback.advance_at_fixed_speed(16_667))
+            .sum();
         assert_eq!(passed, 60 * 16_667 / 1000);
     }
 
     #[test]
     fn wait_ends_on_timeout_or_play() {
-        let mut playback = Playback::playing();
-        playback.wait = Wait::Timed(150_000);
-        assert!(playback.rate() == 0.0 && playback.is_waiting() && playback.appears_playing());
-        playback.advance_wait(100_000);
-        playback.advance_wait(100_000);
+        let mut playback = Playback::new_playing();
+        playback.hold = PlaybackHold::Timed(150_000);
+        assert!(playback.rate() == 0.0 && playback.is_on_hold() && playback.appears_playing());
+        playback.count_down_hold(100_000);
+        playback.count_down_hold(100_000);
         assert!(playback.rate() > 0.0);
-        playback.wait = Wait::ForUser;
-        playback.advance_wait(100_000);
-        assert!(playback.is_waiting() && !playback.appears_playing());
+        playback.hold = PlaybackHold::ForUser;
+        playback.count_down_hold(100_000);
+        assert!(playback.is_on_hold() && !playback.appears_playing());
         playback.toggle();
         assert!(playback.rate() > 0.0);
         playback.toggle();
@@ -435,8 +443,8 @@ mod tests {
 
     #[test]
     fn label_shows_actual_speed_on_slow_machine() {
-        let mut playback = Playback::playing();
-        playback.set_speed(Speed::from_step(Speed::MAX_STEP));
+        let mut playback = Playback::new_playing();
+        playback.set_speed(Speed::from_index(Speed::MAX_INDEX));
         let mut label = |passed_us, lost_us| {
             playback.record_speed_sample(passed_us, lost_us);
             playback.actual_speed_label()
@@ -447,14 +455,17 @@ mod tests {
         assert_eq!(label(950_000, 50_000), "10×", "a small lag is ignored");
         playback.record_speed_sample(250_000, 750_000);
         assert_eq!(playback.actual_speed_label(), "2.50×");
-        playback.set_speed(Speed::from_step(REAL_TIME_STEP));
+        playback.set_speed(Speed::from_index(REAL_TIME_INDEX));
         assert_eq!(playback.actual_speed_label(), "1×");
     }
 
     #[test]
     fn a_hidden_tab_does_not_jump() {
         let mut playback = Playback::default();
-        playback.set_speed(Speed::from_step(9));
-        assert_eq!(playback.advance(3_600_000_000), MAX_FRAME_US);
+        playback.set_speed(Speed::from_index(9));
+        assert_eq!(
+            playback.advance_at_fixed_speed(3_600_000_000),
+            MAX_ADVANCE_PER_FRAME_US
+        );
     }
 }

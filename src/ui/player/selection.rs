@@ -15,9 +15,9 @@ use std::collections::BTreeMap;
 const HOUR_US: i64 = 3_600_000_000;
 
 /// The input field for a fault's duration.
-pub const DURATION_SPEC: NumberSpec = seconds_spec(key!("command.for"), 1);
+pub const DURATION_INPUT_SPEC: NumberSpec = seconds_spec(key!("command.for"), 1);
 /// The input field for a fault's start time.
-pub const START_TIME_SPEC: NumberSpec = seconds_spec(key!("command.at"), 0);
+pub const START_TIME_INPUT_SPEC: NumberSpec = seconds_spec(key!("command.at"), 0);
 
 const fn seconds_spec(name: Key, min: i64) -> NumberSpec {
     NumberSpec {
@@ -43,7 +43,7 @@ pub struct Selection {
     /// The fault's start time in seconds, as entered; empty to start immediately.
     pub start_input: String,
     /// The two members chosen in the inspector's form for selecting a link.
-    pub link_ends: (NodeId, NodeId),
+    pub link_form_members: (NodeId, NodeId),
 }
 
 impl Default for Selection {
@@ -55,7 +55,7 @@ impl Default for Selection {
             inputs: BTreeMap::new(),
             duration_input: String::new(),
             start_input: String::new(),
-            link_ends: (NodeId(1), NodeId(2)),
+            link_form_members: (NodeId(1), NodeId(2)),
         }
     }
 }
@@ -88,23 +88,24 @@ impl Selection {
         let parameters = command.parameters().iter();
         let typed = parameters.filter_map(|key| Some((*key, self.inputs.get(key)?)));
         let values: Result<Vec<(Parameter, i64)>, String> = typed
-            .map(|(parameter, text)| Ok((parameter, parse_input(text, &parameter.knob())?)))
+            .map(|(parameter, text)| Ok((parameter, parse_number_input(text, &parameter.knob())?)))
             .collect();
         let mut action =
             commands::build_action(world, self.target, self.direction, command, &values?);
         if action.can_end() && !self.duration_input.trim().is_empty() {
-            action =
-                action.during(parse_input(&self.duration_input, &DURATION_SPEC)?.unsigned_abs());
+            action = action.during(
+                parse_number_input(&self.duration_input, &DURATION_INPUT_SPEC)?.unsigned_abs(),
+            );
         }
         if !self.start_input.trim().is_empty() {
-            let at = parse_input(&self.start_input, &START_TIME_SPEC)?.unsigned_abs();
+            let at = parse_number_input(&self.start_input, &START_TIME_INPUT_SPEC)?.unsigned_abs();
             action = action.at(crate::sim::SimTime(at));
         }
         Ok(action)
     }
 
     /// Returns the label of a command's button, including the entered duration if the fault can be temporary.
-    pub fn command_label(&self, view: &CommandView) -> String {
+    pub fn command_button_label(&self, view: &CommandView) -> String {
         let command = tr(view.command.label_key());
         let duration = self.duration_input.trim();
         if view.can_end && !duration.is_empty() {
@@ -119,7 +120,7 @@ impl Selection {
 ///
 /// # Errors
 /// Returns a message for the user that names the field and gives an example or the valid range.
-pub fn parse_input(text: &str, spec: &NumberSpec) -> Result<i64, String> {
+pub fn parse_number_input(text: &str, spec: &NumberSpec) -> Result<i64, String> {
     parse_number(text, spec).map_err(|error| {
         let (name, unit) = (tr(spec.name), spec.unit);
         let text = text.trim();

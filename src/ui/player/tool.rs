@@ -1,4 +1,4 @@
-//! The [`Tool`] trait, which each UI panel's state implements, and [`Cached`], which refreshes a tool only when stale.
+//! The [`Tool`] trait, which each UI panel's state implements, and [`CachedTool`], which refreshes a tool only when stale.
 
 use super::{Chunk, Player};
 use std::ops::{Deref, DerefMut};
@@ -6,27 +6,27 @@ use yew::Html;
 
 /// The frequency at which a tool refreshes during playback. After user input, all tools refresh immediately.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RefreshPriority {
+pub enum RefreshFrequency {
     /// In every frame, together with the stage (cluster diagram).
-    Stage,
+    EveryFrame,
     /// Whenever the side panels refresh, which is less often than every frame while the cluster stays busy.
-    Panels,
+    WithSidePanels,
     /// A few times per second, for data that is expensive to compute.
-    Details,
+    Throttled,
 }
 
 /// The state of a UI panel. Like a Yew component, it has a `Message`, `update` and `view`, but the page owns the state,
 /// so it outlives the panel's DOM. `tools/mod.rs` registers each tool.
 pub trait Tool: Default {
     type Message;
-    const PRIORITY: RefreshPriority = RefreshPriority::Panels;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::WithSidePanels;
     /// The Wasm chunk that holds the tool's code. No method is called before it has loaded.
     const CHUNK: Chunk = Chunk::Workbench;
 
     /// Handles a message. Changes that involve other tools or the browser go through [`Player::emit`].
     fn update(&mut self, message: Self::Message, player: &mut Player);
 
-    /// Recomputes the tool's view model from `Player`. [`Cached`] calls this method whenever the tool is stale, even if
+    /// Recomputes the tool's view model from `Player`. [`CachedTool`] calls this method whenever the tool is stale, even if
     /// its panel is closed. Implementations can check [`Player::open_views`] to skip the work.
     fn refresh(&mut self, _player: &Player) {}
 
@@ -47,18 +47,18 @@ pub trait Tool: Default {
     }
 
     /// Returns the message that continues the tool's background work, if any, and the delay before it in milliseconds.
-    fn background_work(&self) -> Option<(Self::Message, u32)> {
+    fn next_background_message(&self) -> Option<(Self::Message, u32)> {
         None
     }
 }
 
 /// A wrapper that tracks whether a [`Tool`] (a UI panel's state) needs a refresh. The tool becomes stale when it is
-/// borrowed mutably, or when [`Player::version`] changes.
+/// borrowed mutably, or when [`Player::refresh_counter`] changes.
 #[derive(Default)]
-pub struct Cached<T> {
+pub struct CachedTool<T> {
     tool: T,
-    /// The [`Player::version`] at the last refresh; `None` after a mutable borrow.
-    version: Option<u64>,
+    /// The [`Player::refresh_counter`] at the last refresh; `None` after a mutable borrow.
+    refreshed_version: Option<u64>,
 }
 
 /// A lifecycle event that the page broadcasts to all tools.
@@ -72,7 +72,7 @@ pub enum Lifecycle<'a> {
     LanguageChanged,
 }
 
-impl<T: Tool> Cached<T> {
+impl<T: Tool> CachedTool<T> {
     pub fn apply(&mut self, event: Lifecycle) {
         match event {
             Lifecycle::Refresh(player) => self.refresh(player),
@@ -83,15 +83,15 @@ impl<T: Tool> Cached<T> {
 
     /// Calls [`Tool::refresh`] if the tool is stale.
     pub fn refresh(&mut self, player: &Player) {
-        let version = Some(player.version(T::PRIORITY));
-        if self.version != version {
+        let version = Some(player.refresh_counter(T::REFRESH_FREQUENCY));
+        if self.refreshed_version != version {
             self.tool.refresh(player);
-            self.version = version;
+            self.refreshed_version = version;
         }
     }
 }
 
-impl<T> Deref for Cached<T> {
+impl<T> Deref for CachedTool<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
@@ -99,9 +99,9 @@ impl<T> Deref for Cached<T> {
     }
 }
 
-impl<T> DerefMut for Cached<T> {
+impl<T> DerefMut for CachedTool<T> {
     fn deref_mut(&mut self) -> &mut T {
-        self.version = None;
+        self.refreshed_version = None;
         &mut self.tool
     }
 }
@@ -127,8 +127,8 @@ mod tests {
     #[test]
     fn a_tool_is_refreshed_when_it_or_what_it_shows_has_changed() {
         let mut player = Player::for_test();
-        let mut tool = Cached::<Counter>::default();
-        let refreshed = |tool: &mut Cached<Counter>, player: &Player| {
+        let mut tool = CachedTool::<Counter>::default();
+        let refreshed = |tool: &mut CachedTool<Counter>, player: &Player| {
             tool.refresh(player);
             tool.0
         };

@@ -39,7 +39,7 @@ impl Player {
 
     /// Returns the speed's short label and its description. An incident replay varies its pace, so its speed is given
     /// relative to the default.
-    pub fn speed_labels(&self) -> (String, String) {
+    pub fn speed_label_and_description(&self) -> (String, String) {
         let speed = self.playback.speed;
         if self.incident.is_some() {
             let times = format!("{}×", speed.relative_to_default());
@@ -71,16 +71,16 @@ impl Player {
         }
         let rate = self.playback.rate();
         if rate == 0.0 {
-            self.playback.advance_wait(wall_us);
+            self.playback.count_down_hold(wall_us);
             return 0;
         }
         let now = self.session.now();
-        let mut us = self.playback.advance(wall_us);
+        let mut us = self.playback.advance_at_fixed_speed(wall_us);
         if let Some(idle_until) = self.idle_until {
             us = us.min(idle_until.since(now));
         }
         let until = now.after(us);
-        let stop = self.stops_at.filter(|target| target.time <= until);
+        let stop = self.auto_pause_at.filter(|target| target.time <= until);
         // Stop just short of the target's time, so that `seek` runs only the events up to its step.
         let before = stop.map_or(until, |target| SimTime(target.time.0.saturating_sub(1)));
         let has_arrived = self.advance_to(before, should_yield);
@@ -125,7 +125,7 @@ impl Player {
         let has_load = clients.any(|id| world.workload_of(id).is_some());
         if let Some(idle_us) = kubernetes::controller_wait_us(world).filter(|_| !has_load) {
             self.idle_until = None;
-            return self.playback.speed_up_wait(idle_us);
+            return self.playback.speed_up_controller_wait(idle_us);
         }
         let is_busy = has_load || world.messages_in_flight().next().is_some();
         let idle_until = world.next_time().filter(|_| !is_busy);
@@ -146,24 +146,24 @@ impl Player {
     }
 
     /// Chooses the speed for the cluster's state at the playhead, if the speed is automatic.
-    pub fn update_speed(&mut self) {
+    pub fn update_auto_speed(&mut self) {
         if self.playback.is_auto_speed() {
             self.update_speed_level();
         }
     }
 
     /// Returns the simulated time left in the idle period that playback is speeding through, if any.
-    pub fn idle_us(&self) -> Option<u64> {
+    pub fn remaining_idle_us(&self) -> Option<u64> {
         Some(self.idle_until?.since(self.session.now()))
     }
 
     /// Plays up to `position` and pauses there. A second call with the same position jumps there immediately.
     pub fn play_to(&mut self, position: Position) {
-        if self.playback.is_playing && self.stops_at == Some(position) {
+        if self.playback.is_playing && self.auto_pause_at == Some(position) {
             return self.seek(position);
         }
         self.playback.is_playing = true;
-        self.stops_at = Some(position);
+        self.auto_pause_at = Some(position);
     }
 
     /// Predicts the wall-clock time until a member's role next changes, and until a Raft log does, assuming no user
@@ -173,26 +173,30 @@ impl Player {
         let until = |at: SimTime| at.since(self.scene().position().time) as f64 / rate;
         if let Some(incident) = &self.incident {
             return NextChanges {
-                role_change_ms: Some(until(incident.pace().1)),
-                log_change_ms: None,
+                until_role_change_ms: Some(until(incident.pace().1)),
+                until_log_change_ms: None,
             };
         }
-        let role_changes = self.look_ahead.turn.into_iter().chain(self.idle_until);
+        let role_changes = self
+            .predicted_events
+            .turn
+            .into_iter()
+            .chain(self.idle_until);
         NextChanges {
-            role_change_ms: role_changes.min().map(until),
-            log_change_ms: self.look_ahead.news.map(until),
+            until_role_change_ms: role_changes.min().map(until),
+            until_log_change_ms: self.predicted_events.news.map(until),
         }
     }
 
     /// Moves the playhead to `position` and pauses.
     pub fn seek(&mut self, position: Position) {
-        (self.playback.is_playing, self.stops_at) = (false, None);
+        (self.playback.is_playing, self.auto_pause_at) = (false, None);
         self.scene_mut().seek_position(position);
     }
 
     /// Moves the playhead to `time` and pauses.
     pub fn seek_time(&mut self, time: SimTime) {
-        (self.playback.is_playing, self.stops_at) = (false, None);
+        (self.playback.is_playing, self.auto_pause_at) = (false, None);
         self.scene_mut().seek(time);
     }
 }

@@ -17,7 +17,7 @@ const STAGE_SIZES: [(&str, (f64, f64)); 2] =
 pub(super) async fn render_first_frame() -> String {
     let mut page = Page::new_playground(false, false);
     page.player.error = Some((ViewId::Stage, tr!("playground.loading").to_owned()));
-    page.player.frame.flights = Default::default();
+    page.player.frame.messages_in_flight = Default::default();
     let mut stages = String::new();
     for (class, size) in STAGE_SIZES {
         stages += &render_static_stage(&page.player, class, size).await;
@@ -30,7 +30,7 @@ pub(super) async fn render_first_frame() -> String {
 }
 
 async fn render_static_stage(player: &Player, class: &str, (width, height): (f64, f64)) -> String {
-    let stage = stage::render_for_playground(player, Vec::new(), Some((width, height)));
+    let stage = stage::view_for_playground(player, Vec::new(), Some((width, height)));
     let still = FrozenAt(player.session.now());
     let html = render_to_string(
         html! { <ContextProvider<FrozenAt> context={still}>{stage}</ContextProvider<FrozenAt>> },

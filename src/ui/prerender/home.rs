@@ -76,7 +76,7 @@ fn language_switch_label() -> Html {
 
 /// Splits the course into `(lessons, puzzles)`. The course is divided into groups, and the last group holds the
 /// puzzles.
-fn split_puzzles(content: &SiteContent) -> (Vec<&LessonDocument>, Vec<&LessonDocument>) {
+fn lessons_and_puzzles(content: &SiteContent) -> (Vec<&LessonDocument>, Vec<&LessonDocument>) {
     let mut lessons: Vec<_> = content.lessons().collect();
     let count = content.course.last().map_or(0, |group| group.items.len());
     let puzzles = lessons.split_off(lessons.len() - count);
@@ -91,7 +91,7 @@ fn total_minutes<'a>(lessons: impl IntoIterator<Item = &'a LessonDocument>) -> u
 }
 
 fn view_content_counts(content: &SiteContent) -> Html {
-    let (lessons, puzzles) = split_puzzles(content);
+    let (lessons, puzzles) = lessons_and_puzzles(content);
     html! {
         <>
             {per_language(|| tr!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
@@ -127,7 +127,7 @@ fn view_groups<T>(
 }
 
 fn view_course(content: &SiteContent) -> Html {
-    let (lessons, _) = split_puzzles(content);
+    let (lessons, _) = lessons_and_puzzles(content);
     // A translation has its own front matter, so the total is computed per language.
     let minutes = || total_minutes(lessons.iter().copied());
     let sum = per_language(|| tr!("welcome.sum", lessons = lessons.len(), minutes = minutes()));

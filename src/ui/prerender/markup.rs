@@ -30,7 +30,7 @@ pub(super) fn map_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
 pub(super) fn remove_attributes(html: &str, names: &[&str]) -> String {
     map_tags(html, |mut tag| {
         let mut kept = String::new();
-        while let Some((before, value, after)) = split_at_value(tag) {
+        while let Some((before, value, after)) = split_at_first_quoted(tag) {
             match before.rsplit_once(' ') {
                 Some((start, name)) if names.contains(&name.trim_end_matches('=')) => kept += start,
                 _ => kept.extend([before, "\"", value, "\""]),
@@ -42,7 +42,7 @@ pub(super) fn remove_attributes(html: &str, names: &[&str]) -> String {
 }
 
 /// Splits a tag into the text before, inside and after its first pair of double quotes.
-fn split_at_value(tag: &str) -> Option<(&str, &str, &str)> {
+fn split_at_first_quoted(tag: &str) -> Option<(&str, &str, &str)> {
     let (before, rest) = tag.split_once('"')?;
     let (value, after) = rest.split_once('"')?;
     Some((before, value, after))

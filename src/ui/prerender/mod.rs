@@ -10,8 +10,8 @@ mod first_frame;
 mod glossary;
 mod home;
 mod lesson_page;
+mod loading_snapshots;
 mod markup;
-mod preview;
 mod stage_placeholder;
 mod static_page;
 #[cfg(test)]
@@ -63,7 +63,7 @@ pub async fn prerender(input: String) -> Result<String, String> {
 /// chunk first.
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(prerender))]
 fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
-    chunks::link_lesson_chunk();
+    chunks::keep_lesson_chunk_unsplit();
     Box::pin(async move {
         let input = serde_json::from_str(&input).map_err(|error| error.to_string())?;
         serde_json::to_string(&render_site(input).await?).map_err(|error| error.to_string())
@@ -89,7 +89,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
         home: home::fill_template(&template, &content).await?,
         home_picture: render_to_string(faq::draw_plain_cluster(TOUR_CLUSTER_SIZE)).await,
         pages,
-        previews: preview::render_previews(&content).await?,
+        previews: loading_snapshots::render_snapshot_files(&content).await?,
     })
 }
 

@@ -47,7 +47,7 @@ pub(super) fn view_spans(line: &[StyledSpan]) -> Html {
     let runs = line.chunk_by(|a, b| a.strong == b.strong).map(|run| {
         let html = run
             .chunk_by(|a, b| a.link == b.link)
-            .map(view_linked_spans)
+            .map(view_same_link_spans)
             .collect();
         if run[0].strong {
             html! { <strong>{html}</strong> }
@@ -59,7 +59,7 @@ pub(super) fn view_spans(line: &[StyledSpan]) -> Html {
 }
 
 /// Renders a run of spans that share the same link, or have none.
-fn view_linked_spans(run: &[StyledSpan]) -> Html {
+fn view_same_link_spans(run: &[StyledSpan]) -> Html {
     let html = run.iter().map(|span| {
         let text = if span.code {
             view_code(&span.text)

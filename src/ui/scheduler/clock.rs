@@ -26,20 +26,20 @@ pub enum Tick {
     Render { changed: bool },
 }
 
-/// The input to [`FrameClock::sync`].
+/// The input to [`FrameClock::sync_with_playback`].
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct PlaybackState {
     /// The simulated time at the playhead.
     pub now: SimTime,
     /// The simulated time at the end of the current timeline branch.
-    pub end: SimTime,
+    pub branch_end: SimTime,
     /// Simulated microseconds per wall-clock millisecond; 0 while paused.
     pub rate: f64,
     /// Whether playback is on but simulated time is frozen, for example to let the user look at an event. The clock
     /// keeps measuring wall-clock time, so that a freeze of fixed length can end.
-    pub is_waiting: bool,
+    pub is_time_frozen: bool,
     /// The delay until the next [`Tick::Advance`]; `None` if none is needed.
-    pub next_frame_ms: Option<u32>,
+    pub next_frame_delay_ms: Option<u32>,
 }
 
 /// The timer that drives playback by emitting [`Tick`]s to a callback.
@@ -50,13 +50,13 @@ pub struct FrameClock {
     /// The wall-clock time up to which the simulation has advanced; `None` while paused.
     advanced_to_ms: Option<f64>,
     /// Whether the simulation was still behind the wall clock at the end of the last tick.
-    is_late: bool,
+    is_simulation_lagging: bool,
     /// The time spent advancing the simulation since the last render.
-    busy_ms: f64,
+    simulating_since_render_ms: f64,
     /// The time that a lagging simulation may spend catching up before the app must render again.
     catch_up_budget_ms: f64,
     /// The wall-clock time that was last passed to the [`Animator`] to update the animations.
-    animated_at_ms: f64,
+    last_animator_update_ms: f64,
     render_start_ms: f64,
 }
 
@@ -69,10 +69,10 @@ impl FrameClock {
             frame_timer: None,
             render_timer: None,
             advanced_to_ms: None,
-            is_late: false,
-            busy_ms: 0.0,
+            is_simulation_lagging: false,
+            simulating_since_render_ms: 0.0,
             catch_up_budget_ms: 0.0,
-            animated_at_ms: 0.0,
+            last_animator_update_ms: 0.0,
             render_start_ms: 0.0,
         }
     }
@@ -87,9 +87,9 @@ impl FrameClock {
 
     /// Adds `left_us` to the next tick: the elapsed wall-clock time that this tick was too slow to simulate. `took_ms`
     /// is the time that this tick spent simulating. Returns the microseconds discarded because the lag is too large.
-    pub fn carry_over(&mut self, left_us: u64, took_ms: f64) -> u64 {
-        self.busy_ms += took_ms;
-        self.is_late = left_us > 0;
+    pub fn carry_over_lag(&mut self, left_us: u64, took_ms: f64) -> u64 {
+        self.simulating_since_render_ms += took_ms;
+        self.is_simulation_lagging = left_us > 0;
         let left_ms = left_us as f64 / 1_000.0;
         if let Some(passed) = &mut self.advanced_to_ms {
             *passed -= left_ms.min(MAX_LAG_MS);
@@ -99,7 +99,7 @@ impl FrameClock {
 
     /// Returns whether the simulation is lagging and should advance again before the next render.
     pub fn is_catching_up(&self) -> bool {
-        self.is_late && self.busy_ms < self.catch_up_budget_ms
+        self.is_simulation_lagging && self.simulating_since_render_ms < self.catch_up_budget_ms
     }
 
     /// Marks the frame timer as expired. Call it on [`Tick::Advance`].
@@ -117,7 +117,7 @@ impl FrameClock {
     /// Cancels any pending [`Tick::Render`] and starts timing the render. Call it before every re-render.
     pub fn before_render(&mut self) {
         self.render_timer = None;
-        (self.render_start_ms, self.busy_ms) = (now_ms(), 0.0);
+        (self.render_start_ms, self.simulating_since_render_ms) = (now_ms(), 0.0);
     }
 
     /// Records the render time in `schedule`; call it from `rendered`. Skips the first render, which is unusually slow.
@@ -134,18 +134,27 @@ impl FrameClock {
 
     /// Updates the animations to match `state`, and schedules the next [`Tick::Advance`] during playback. `rendered` is
     /// whether a re-render follows. A call between two ticks, as after user input, doesn't disturb running animations.
-    pub fn sync(&mut self, state: PlaybackState, rendered: bool) {
+    pub fn sync_with_playback(&mut self, state: PlaybackState, rendered: bool) {
         let wall = self.advanced_to_ms.unwrap_or_else(now_ms);
-        if rendered || state.rate == 0.0 || wall != self.animated_at_ms && !self.is_catching_up() {
-            self.animated_at_ms = wall;
-            Animator::with(|animator| animator.update(state.now, state.end, wall, state.rate));
+        if rendered
+            || state.rate == 0.0
+            || wall != self.last_animator_update_ms && !self.is_catching_up()
+        {
+            self.last_animator_update_ms = wall;
+            Animator::with(|animator| {
+                animator.update(state.now, state.branch_end, wall, state.rate)
+            });
         }
-        let Some(delay_ms) = state.next_frame_ms else {
-            (self.frame_timer, self.advanced_to_ms, self.is_late) = (None, None, false);
+        let Some(delay_ms) = state.next_frame_delay_ms else {
+            (
+                self.frame_timer,
+                self.advanced_to_ms,
+                self.is_simulation_lagging,
+            ) = (None, None, false);
             return;
         };
         // From now on, elapsed wall-clock time advances the simulation.
-        self.advanced_to_ms = (state.rate > 0.0 || state.is_waiting).then_some(wall);
+        self.advanced_to_ms = (state.rate > 0.0 || state.is_time_frozen).then_some(wall);
         if self.frame_timer.is_none() {
             let (on_tick, since) = (self.on_tick.clone(), (now_ms() - wall) as u32);
             let frame = move || on_tick.emit(Tick::Advance);

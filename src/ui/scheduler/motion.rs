@@ -20,9 +20,9 @@ pub struct MessagePath {
     pub sent_at: SimTime,
     pub arrives_at: SimTime,
     /// The time at which the message stopped, if the network is holding it.
-    pub stopped_at: Option<SimTime>,
-    pub start: Point,
-    pub end: Point,
+    pub held_at: Option<SimTime>,
+    pub start_point: Point,
+    pub end_point: Point,
     /// The fraction of the path that the message covers: less than 1 if a cut link stops it.
     pub max_progress: f64,
 }
@@ -33,13 +33,13 @@ impl MessagePath {
         if timing.reduced_motion {
             return 0.5 * self.max_progress;
         }
-        let now = timing.now.min(self.stopped_at.unwrap_or(timing.now));
+        let now = timing.now.min(self.held_at.unwrap_or(timing.now));
         flight_fraction(self.sent_at.0, self.arrives_at.0, now.0).min(self.max_progress)
     }
 
     /// Returns whether the message is visible. A held message, or one stopped by a cut link, stays visible.
     fn is_visible(&self, now: SimTime) -> bool {
-        self.stopped_at.is_some()
+        self.held_at.is_some()
             || self.max_progress < 1.0
             || (self.sent_at..=self.arrives_at).contains(&now)
     }
@@ -60,7 +60,7 @@ pub enum MotionKind {
     BranchEnd(Window, u32),
     /// Scrolling chart content, which moves right at a constant speed. The fields are the time at which its offset is
     /// 0, and the speed in pixels per simulated microsecond.
-    Scroll(SimTime, f64),
+    ChartScroll(SimTime, f64),
     /// A network message in flight.
     Message(MessagePath),
 }
@@ -74,13 +74,13 @@ struct Timing {
     rate: f64,
     reduced_motion: bool,
     /// A wall-clock time in milliseconds and the matching simulated time. The rate has been constant since then.
-    anchor: (f64, SimTime),
+    wall_sim_anchor: (f64, SimTime),
 }
 
 impl Timing {
     /// Converts a simulated time in microseconds to the wall-clock time at which playback reaches it.
     fn to_wall_ms(self, at: f64) -> f64 {
-        let (wall, since) = self.anchor;
+        let (wall, since) = self.wall_sim_anchor;
         wall + (at - since.0 as f64) / self.rate
     }
 
@@ -90,7 +90,7 @@ impl Timing {
         LinearMotion {
             from,
             to,
-            interval_ms: (self.to_wall_ms(since), self.to_wall_ms(until)),
+            start_and_end_ms: (self.to_wall_ms(since), self.to_wall_ms(until)),
             now_ms: self.to_wall_ms(self.now.0 as f64),
             hides_at_rest: false,
         }
@@ -123,11 +123,12 @@ impl MotionKind {
             MotionKind::BranchEnd(window, width) => {
                 timeline_offset(*window, *width, timing.branch_end)
             }
-            MotionKind::Scroll(since, scale) => {
+            MotionKind::ChartScroll(since, scale) => {
                 format!("{}px", format_coord(now.since(*since) as f64 * scale))
             }
             MotionKind::Message(path) => {
-                let offset = format_px(path.start.lerp(path.end, path.progress(timing)));
+                let offset =
+                    format_point_px(path.start_point.lerp(path.end_point, path.progress(timing)));
                 let mut style = format!("transform:translate({offset})");
                 if !path.is_visible(now) {
                     style += ";opacity:0";
@@ -139,20 +140,24 @@ impl MotionKind {
     }
 
     /// Returns the movement for the browser to animate, or `None` if the value must be set on each clock tick instead.
-    fn to_animation(&self, timing: Timing) -> Option<LinearMotion> {
+    fn to_linear_motion(&self, timing: Timing) -> Option<LinearMotion> {
         if timing.rate == 0.0 || timing.reduced_motion {
             return None;
         }
         let now = timing.now;
         Some(match self {
-            MotionKind::Message(path) if path.stopped_at.is_none() => {
-                let target = path.start.lerp(path.end, path.max_progress);
+            MotionKind::Message(path) if path.held_at.is_none() => {
+                let target = path.start_point.lerp(path.end_point, path.max_progress);
                 let sent = path.sent_at.0 as f64;
                 let total = path.arrives_at.since(path.sent_at) as f64;
                 let times = (sent, sent + total * path.max_progress);
                 LinearMotion {
                     hides_at_rest: path.max_progress == 1.0,
-                    ..timing.linear_motion(format_px(path.start), format_px(target), times)
+                    ..timing.linear_motion(
+                        format_point_px(path.start_point),
+                        format_point_px(target),
+                        times,
+                    )
                 }
             }
             MotionKind::Playhead(window, width) => timing.timeline_motion(*window, *width, now)?,
@@ -161,10 +166,10 @@ impl MotionKind {
                 timing.timeline_motion(*window, *width, timing.branch_end)?
             }
             // At this speed the chart would scroll past its rendered content, so it moves once per tick instead.
-            MotionKind::Scroll(_, scale) if timing.rate * scale > MAX_SCROLL_PX_PER_MS => {
+            MotionKind::ChartScroll(_, scale) if timing.rate * scale > MAX_SCROLL_PX_PER_MS => {
                 return None;
             }
-            MotionKind::Scroll(since, scale) => {
+            MotionKind::ChartScroll(since, scale) => {
                 let target = format!("{}px", format_coord(SCROLL_DURATION_US * scale));
                 let since = since.0 as f64;
                 timing.linear_motion("0px".into(), target, (since, since + SCROLL_DURATION_US))
@@ -180,7 +185,7 @@ const MAX_SCROLL_PX_PER_MS: f64 = 0.12;
 /// The simulated duration of a chart's scroll animation. The scrolling has no set end, but a Web Animation needs one.
 const SCROLL_DURATION_US: f64 = 60e6;
 
-fn format_px(at: Point) -> String {
+fn format_point_px(at: Point) -> String {
     format!("{}px,{}px", format_coord(at.x), format_coord(at.y))
 }
 
@@ -200,7 +205,7 @@ impl AnimatedElement {
             return;
         }
         let previous = self.animation.take();
-        let movement = self.motion.to_animation(timing);
+        let movement = self.motion.to_linear_motion(timing);
         let animation = movement.map(|movement| browser::animate(&self.element, &movement));
         self.animation = animation.map(|animation| (generation, animation));
         if let Some((_, animation)) = previous {
@@ -261,12 +266,12 @@ impl Animator {
     /// playback speed in simulated microseconds per wall-clock millisecond.
     pub fn update(&mut self, now: SimTime, end: SimTime, wall: f64, rate: f64) {
         let before = self.timing;
-        let (at, since) = before.anchor;
+        let (at, since) = before.wall_sim_anchor;
         let expected = since.0 as f64 + (wall - at) * rate;
         let drift = (now.0 as f64 - expected).abs();
         // The end of the branch moves only while the playhead is there.
         let was_live = before.branch_end <= before.now;
-        let mut anchor = before.anchor;
+        let mut anchor = before.wall_sim_anchor;
         if rate != before.rate || was_live != (end <= now) || drift > MAX_DRIFT_MS * rate {
             anchor = (wall, now);
             self.generation += 1;
@@ -275,7 +280,7 @@ impl Animator {
             now,
             branch_end: end,
             rate,
-            anchor,
+            wall_sim_anchor: anchor,
             ..before
         };
         for animated in self.elements.values_mut() {
@@ -323,7 +328,7 @@ pub struct FrozenAt(pub SimTime);
 pub struct Animated {
     frozen_at: Option<FrozenAt>,
     id: u64,
-    node: NodeRef,
+    node_ref: NodeRef,
 }
 
 /// Renders a `tag` element that the [`Animator`] moves or updates, as `motion` describes, without re-rendering.
@@ -349,7 +354,7 @@ impl Component for Animated {
         Animated {
             frozen_at: context.map(|(frozen_at, _)| frozen_at),
             id,
-            node: NodeRef::default(),
+            node_ref: NodeRef::default(),
         }
     }
 
@@ -372,11 +377,11 @@ impl Component for Animated {
             }
             _ => None,
         };
-        html! { <@{props.tag} ref={&self.node} class={props.class} {style}>{props.children.clone()}</@> }
+        html! { <@{props.tag} ref={&self.node_ref} class={props.class} {style}>{props.children.clone()}</@> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        if let Some(element) = self.node.cast::<Element>() {
+        if let Some(element) = self.node_ref.cast::<Element>() {
             let motion = ctx.props().motion.clone();
             Animator::with(|animator| animator.register(self.id, element, motion));
         }

@@ -25,19 +25,19 @@ const SLOT_COUNT: usize = 5;
 /// frames, and the skipped half is served from this cache.
 #[derive(Default)]
 pub struct RenderSlots {
-    is_alternating: bool,
-    is_second_half: bool,
+    renders_slots_alternately: bool,
+    is_second_group_turn: bool,
     /// Whether the result of user input has yet to be rendered.
     has_pending_input: bool,
     /// Whether the last frame skipped some slots although the state had changed, so that another frame is needed.
-    has_stale_half: bool,
+    has_stale_slots: bool,
     cache: RefCell<[Html; SLOT_COUNT]>,
 }
 
 impl RenderSlots {
     /// Makes the next render include all slots, even if a clock tick comes first.
     pub fn invalidate_all(&mut self) {
-        self.is_alternating = false;
+        self.renders_slots_alternately = false;
         self.has_pending_input = true;
     }
 
@@ -50,20 +50,20 @@ impl RenderSlots {
     /// show old state. If `busy`, only half of the slots re-render in this frame, and the rest in the next.
     pub fn begin_frame(&mut self, busy: bool, changed: bool) -> bool {
         let busy = busy && !self.has_pending_input;
-        let should_render = changed || self.has_stale_half;
+        let should_render = changed || self.has_stale_slots;
         if should_render {
-            self.is_alternating = busy;
-            self.is_second_half ^= busy;
-            self.has_stale_half = busy && changed;
+            self.renders_slots_alternately = busy;
+            self.is_second_group_turn ^= busy;
+            self.has_stale_slots = busy && changed;
         }
         should_render
     }
 
     /// Calls `view` if the slot re-renders in this frame, and otherwise returns its cached `Html`.
-    pub fn render(&self, slot: Slot, view: impl FnOnce() -> Html) -> Html {
+    pub fn render_or_cached(&self, slot: Slot, view: impl FnOnce() -> Html) -> Html {
         let cached = &mut self.cache.borrow_mut()[slot as usize];
         let second = !matches!(slot, Slot::Inspector);
-        if !self.is_alternating || second == self.is_second_half {
+        if !self.renders_slots_alternately || second == self.is_second_group_turn {
             *cached = view();
         }
         cached.clone()
@@ -78,7 +78,7 @@ mod tests {
     fn rendered_halves(slots: &RenderSlots) -> [bool; 2] {
         [Slot::Inspector, Slot::Clock].map(|slot| {
             let mut rendered = false;
-            let _ = slots.render(slot, || {
+            let _ = slots.render_or_cached(slot, || {
                 rendered = true;
                 Html::default()
             });

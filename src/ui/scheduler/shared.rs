@@ -53,7 +53,7 @@ impl<T: PartialEq> Shared<T> {
     }
 
     /// Like [`Shared::set_if_changed`], for an optional value.
-    pub fn set_option(old: &mut Option<Shared<T>>, new: Option<T>) {
+    pub fn set_option_if_changed(old: &mut Option<Shared<T>>, new: Option<T>) {
         match (old.as_mut(), new) {
             (Some(old), Some(new)) => old.set_if_changed(new),
             (_, new) => *old = new.map(Shared::new),
@@ -61,7 +61,11 @@ impl<T: PartialEq> Shared<T> {
     }
 
     /// Replaces a list, but keeps the pointer of each item that equals the new item with the same key.
-    pub fn reconcile<K: PartialEq>(old: &mut SharedList<T>, new: Vec<T>, key: impl Fn(&T) -> K) {
+    pub fn reconcile_list<K: PartialEq>(
+        old: &mut SharedList<T>,
+        new: Vec<T>,
+        key: impl Fn(&T) -> K,
+    ) {
         let unchanged = old.len() == new.len() && old.iter().zip(&new).all(|(o, n)| **o == *n);
         if unchanged {
             return;

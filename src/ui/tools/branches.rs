@@ -1,7 +1,7 @@
 //! The branches panel: switches, renames, compares and deletes the branches of a simulation run.
 
 use crate::timeline::{BranchError, BranchId};
-use crate::ui::components::{button, close_button, input_value, on_click, term_button};
+use crate::ui::components::{button, close_button, glossary_term_button, input_value, on_click};
 use crate::ui::player::{Navigation, Permission, Player, Tool, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::Wording;
@@ -15,7 +15,7 @@ pub enum Message {
     Switch(BranchId),
     Rename(BranchId, String),
     /// Shows the confirmation prompt for deleting a branch. `None` dismisses the prompt.
-    ConfirmDelete(Option<BranchId>),
+    SetPendingDelete(Option<BranchId>),
     Delete(BranchId),
     /// Compares the current branch with the given branch, or closes that comparison if it is open.
     ToggleCompare(BranchId),
@@ -41,14 +41,14 @@ impl Tool for State {
         match message {
             Message::Switch(id) => player.switch_branch(id),
             Message::Rename(id, name) => {
-                show_result(player.session.rename_branch(id, &name), player)
+                set_or_clear_error(player.session.rename_branch(id, &name), player)
             }
-            Message::ConfirmDelete(id) => self.pending_delete = id,
+            Message::SetPendingDelete(id) => self.pending_delete = id,
             Message::Delete(id) => {
                 self.pending_delete = None;
-                show_result(player.session.delete_branch(id), player);
+                set_or_clear_error(player.session.delete_branch(id), player);
             }
-            Message::ToggleCompare(id) => self.compare(id, player),
+            Message::ToggleCompare(id) => self.toggle_comparison(id, player),
         }
     }
 
@@ -72,7 +72,7 @@ impl Tool for State {
 }
 
 impl State {
-    fn compare(&mut self, other: BranchId, player: &Player) {
+    fn toggle_comparison(&mut self, other: BranchId, player: &Player) {
         let before = self.comparison.take();
         if before.is_some_and(|(id, _)| id == other) {
             return;
@@ -90,14 +90,17 @@ impl State {
 }
 
 /// Shows the error of a failed branch operation in the panel, or clears the previous error on success.
-fn show_result(result: Result<(), BranchError>, player: &mut Player) {
+fn set_or_clear_error(result: Result<(), BranchError>, player: &mut Player) {
     player.error = result.err().map(|e| (ViewId::Branches, e.wording()));
 }
 
 pub fn view(state: &State, player: &Player) -> Html {
     // Empty if the run has only one branch. The width is a dummy, since the list doesn't use pixel positions.
     let branches = timeline::branches(&player.session, player.scene().whole(), 1);
-    let (name, close) = (tr!("time.branches"), Navigation::Toggle(ViewId::Branches));
+    let (name, close) = (
+        tr!("time.branches"),
+        Navigation::ToggleView(ViewId::Branches),
+    );
     html! {
         <section class="panel branches" aria-label={name}>
             <div class="row between">
@@ -105,13 +108,13 @@ pub fn view(state: &State, player: &Player) -> Html {
                 {close_button("close-branches", close)}
             </div>
             <p class="run-facts">
-                <span data-testid="steps">{term_button(key!("word.step"), tr!("play.steps", n = player.panel_frame.step))}</span>
+                <span data-testid="steps">{glossary_term_button(key!("word.step"), tr!("play.steps", n = player.side_panel_frame.event_count))}</span>
                 {" · "}
-                <span data-testid="seed">{term_button(key!("word.seed"), tr!("play.seed", n = player.session.seed()))}</span>
+                <span data-testid="seed">{glossary_term_button(key!("word.seed"), tr!("play.seed", n = player.session.seed()))}</span>
             </p>
             if branches.is_empty() { <p class="dim">{tr!("time.one-branch")}</p> }
-            <ul>{for branches.iter().map(|branch| render_row(branch, state))}</ul>
-            <p class="error" role="alert">{player.error_for(ViewId::Branches)}</p>
+            <ul>{for branches.iter().map(|branch| view_row(branch, state))}</ul>
+            <p class="error" role="alert">{player.error_for_view(ViewId::Branches)}</p>
         </section>
     }
 }
@@ -132,7 +135,7 @@ impl Memo for NameInputProps {
     }
 }
 
-fn render_row(branch: &BranchView, state: &State) -> Html {
+fn view_row(branch: &BranchView, state: &State) -> Html {
     let id = branch.id;
     let (fork, end, actions) = (&branch.fork, &branch.end, branch.actions);
     let summary = tr!("time.about", from = fork, to = end, actions = actions);
@@ -148,14 +151,14 @@ fn render_row(branch: &BranchView, state: &State) -> Html {
                     {button("btn", tr!("time.go"), Message::Switch(id))}
                     <button type="button" class="btn" aria-expanded={compared.is_some().to_string()}
                         onclick={on_click(Message::ToggleCompare(id))}>{tr!("time.compare")}</button>
-                    {button("btn", tr!("time.delete"), Message::ConfirmDelete(Some(id)))}
+                    {button("btn", tr!("time.delete"), Message::SetPendingDelete(Some(id)))}
                 </span>
             }
             if state.pending_delete == Some(id) {
                 <p class="row" role="alert">
                     {tr!("time.really", branch = branch.name)}
                     {button("btn", tr!("time.delete-it"), Message::Delete(id))}
-                    {button("btn", tr!("time.keep-it"), Message::ConfirmDelete(None))}
+                    {button("btn", tr!("time.keep-it"), Message::SetPendingDelete(None))}
                 </p>
             }
             if let Some((_, lines)) = compared {
@@ -188,7 +191,7 @@ mod tests {
             state.refresh(player);
             state.comparison.clone()
         };
-        let error = |player: &Player| player.error_for(ViewId::Branches).unwrap_or_default();
+        let error = |player: &Player| player.error_for_view(ViewId::Branches).unwrap_or_default();
 
         let rename = |name: &str| Message::Rename(other, name.to_owned());
         send(rename("without infra1"), &mut player);
@@ -205,7 +208,7 @@ mod tests {
         assert_eq!(send(Message::Switch(main), &mut player), None);
         assert_eq!(player.session.end(), end);
         assert_eq!(error(&player), "", "switching clears the error");
-        send(Message::ConfirmDelete(Some(other)), &mut player);
+        send(Message::SetPendingDelete(Some(other)), &mut player);
         assert_eq!(player.session.branches().count(), 2, "not confirmed yet");
         send(Message::Delete(other), &mut player);
         assert_eq!(player.session.branches().count(), 1);

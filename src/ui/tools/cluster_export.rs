@@ -18,7 +18,7 @@ pub enum Message {
     Download,
 }
 
-/// The inputs that the exported files were generated from. In order: the run's [`Player::generation`], the timeline
+/// The inputs that the exported files were generated from. In order: the run's [`Player::run_generation`], the timeline
 /// branch, the simulation step of the last action before the playhead, the member count, the export target and the UI
 /// language.
 type CacheKey = (u64, BranchId, u64, usize, ExportTarget, Language);
@@ -27,7 +27,7 @@ type CacheKey = (u64, BranchId, u64, usize, ExportTarget, Language);
 pub struct State {
     target: ExportTarget,
     /// The name of the selected file. If no file has this name, the first file is shown.
-    file_name: String,
+    selected_file_name: String,
     export: ClusterExport,
     cache_key: Option<CacheKey>,
     /// Whether copying to the clipboard succeeded, or `None` if the shown file hasn't been copied.
@@ -41,10 +41,10 @@ impl Tool for State {
         match message {
             Message::SetTarget(target) => {
                 self.target = target;
-                self.file_name = String::new();
+                self.selected_file_name = String::new();
             }
             Message::SelectFile(name) => {
-                self.file_name = name;
+                self.selected_file_name = name;
                 self.copy_succeeded = None;
             }
             Message::Copied(copied) => self.copy_succeeded = Some(copied),
@@ -64,7 +64,7 @@ impl Tool for State {
         let session = &player.session;
         let last = session.last_action().map_or(0, |action| action.step);
         let members = session.world().members().count();
-        let (run, branch) = (player.generation, session.current_branch());
+        let (run, branch) = (player.run_generation, session.current_branch());
         let key = Some((run, branch, last, members, self.target, language()));
         if self.cache_key != key {
             self.cache_key = key;
@@ -87,7 +87,7 @@ impl Tool for State {
         html! {
             <div class="sect real" data-testid="real">
                 <p class="dim">{tr!("real.about")}</p>
-                {render_target_picker(self.target)}
+                {view_target_picker(self.target)}
                 <div class="row">
                     <select aria-label={tr!("real.file")} onchange={choose}>{for names}</select>
                     <button type="button" class="btn" onclick={copy}>{tr!("real.copy")}</button>
@@ -109,12 +109,14 @@ impl Tool for State {
 impl State {
     fn selected_file(&self) -> Option<&File> {
         let files = &self.export.files;
-        let named = files.iter().find(|file| file.name == self.file_name);
+        let named = files
+            .iter()
+            .find(|file| file.name == self.selected_file_name);
         named.or(files.first())
     }
 }
 
-fn render_target_picker(selected: ExportTarget) -> Html {
+fn view_target_picker(selected: ExportTarget) -> Html {
     let targets = [
         (ExportTarget::Procfile, tr!("real.procfile")),
         (ExportTarget::Systemd, tr!("real.systemd")),

@@ -12,8 +12,8 @@ pub type Shortcut = (Vec<&'static str>, Key);
 
 /// Renders the help dialog. If the user `can_act` on the cluster, it includes a hint about mouse gestures. With
 /// `has_kubernetes`, its legend includes the Kubernetes symbols.
-pub fn render_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
-    let (title, close) = (tr!("top.keys"), Navigation::Close(ViewId::Help));
+pub fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
+    let (title, close) = (tr!("top.keys"), Navigation::CloseView(ViewId::Help));
     let rows = keys.iter().map(|(keys, label)| {
         let keys = keys.iter().map(|key| html! { <kbd>{*key}</kbd> });
         html! { <div><dt>{for keys}</dt><dd>{tr(*label)}</dd></div> }

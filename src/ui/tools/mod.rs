@@ -31,7 +31,7 @@ pub mod lesson;
 pub mod log;
 pub mod planner;
 pub mod playground;
-mod register;
+mod register_macro;
 pub mod request_form;
 pub mod scenarios;
 pub mod search;
@@ -47,15 +47,15 @@ pub mod what_if;
 
 use super::layout;
 use super::player::{
-    Cached, Chunk, Dispatch, Lifecycle, Navigation, PageArea, Player, PlayerMessage, Tool as _,
+    CachedTool, Chunk, Dispatch, Lifecycle, Navigation, PageArea, Player, PlayerMessage, Tool as _,
     ViewId, ViewInfo, impl_dispatch,
 };
 use crate::words::key;
-use register::{is_in_chunk, register_tools};
+use register_macro::{is_in_chunk, register_tools};
 use std::cell::RefCell;
 use yew::{Callback, Html};
 
-const INSPECTOR_OPENERS: &str = "#open-inspector, .say-why";
+const INSPECTOR_OPENER_SELECTOR: &str = "#open-inspector, .say-why";
 
 register_tools! {
     sidebar {
@@ -101,15 +101,15 @@ register_tools! {
         /// The etcdctl console.
         Console    Dock      "console.title"    ""             "#console-line"    ""
         /// The inspector tab with details of the selected member, client, link or message.
-        Selected   Inspector "why.tab.selected" "tab-selected" ""                 INSPECTOR_OPENERS
+        Selected   Inspector "why.tab.selected" "tab-selected" ""                 INSPECTOR_OPENER_SELECTOR
         /// The inspector tab with *Why?* explanations.
-        Why        Inspector "why.page.title"   "tab-why"      ""                 INSPECTOR_OPENERS
+        Why        Inspector "why.page.title"   "tab-why"      ""                 INSPECTOR_OPENER_SELECTOR
         /// The inspector tab that lists the keys in a member's key-value store.
-        Keys       Inspector "tab.keys"         "tab-keys"     ""                 INSPECTOR_OPENERS
+        Keys       Inspector "tab.keys"         "tab-keys"     ""                 INSPECTOR_OPENER_SELECTOR
         /// The inspector tab that lists client operations.
-        Operations Inspector "tab.clients"      "tab-clients"  ""                 INSPECTOR_OPENERS
+        Operations Inspector "tab.clients"      "tab-clients"  ""                 INSPECTOR_OPENER_SELECTOR
         /// The inspector tab that lists the checked safety properties.
-        Checks     Inspector "tab.checks"       "tab-checks"   ""                 INSPECTOR_OPENERS
+        Checks     Inspector "tab.checks"       "tab-checks"   ""                 INSPECTOR_OPENER_SELECTOR
         /// The panel for setting up a network partition.
         Cut        Overlay   "stage.cut"        ""             ".cut-panel .chip" "#cut"
         /// The settings for starting a new cluster.

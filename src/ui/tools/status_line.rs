@@ -8,7 +8,7 @@ use yew::prelude::*;
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often so that speech can
 /// keep up.
 pub fn view(player: &Player, announcement: &AttrValue) -> Html {
-    let modified = &player.panel_frame.vitals.modified;
+    let modified = &player.side_panel_frame.vitals.modified;
     html! {
         <div class="say">
             if !modified.is_empty() {
@@ -16,7 +16,7 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
                     {tr!("vital.modified-note", rules = modified.join(", "))}
                 </p>
             }
-            <p class="sentence" data-testid="sentence">{view_spans(&player.panel_frame.sentence, &player.panel_frame.names)}</p>
+            <p class="sentence" data-testid="sentence">{view_spans(&player.side_panel_frame.status_line, &player.side_panel_frame.names)}</p>
             if player.incident.is_none() {
                 {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Explain(None))}
             }

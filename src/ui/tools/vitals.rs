@@ -1,6 +1,6 @@
 //! The cluster's vitals in the top bar: write availability, fault tolerance, term and revision.
 
-use crate::ui::components::{on_click, term_button, term_style};
+use crate::ui::components::{glossary_term_button, on_click, term_style};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
 use crate::view::{Names, Vitals, WriteAvailability, names::format_duration};
@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 pub fn view(player: &Player) -> Html {
     memo(VitalsProps {
-        vitals: player.panel_frame.vitals.clone(),
-        names: player.panel_frame.names.clone(),
+        vitals: player.side_panel_frame.vitals.clone(),
+        names: player.side_panel_frame.names.clone(),
     })
 }
 
@@ -20,12 +20,12 @@ struct VitalsProps {
     names: Shared<Names>,
 }
 
-fn render_stat(name: Html, key: &'static str, value: String) -> Html {
+fn view_stat(name: Html, key: &'static str, value: String) -> Html {
     html! { <div class={classes!("vital", format!("vital-{key}"))}>{name}<b data-vital={key}>{value}</b></div> }
 }
 
 /// Renders whether the cluster accepts writes, and how many more failures it tolerates.
-fn render_availability(vitals: &Vitals) -> Html {
+fn view_availability(vitals: &Vitals) -> Html {
     let (class, text) = match vitals.writes {
         WriteAvailability::Possible => ("vital available", tr!("vital.available").to_owned()),
         WriteAvailability::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
@@ -40,7 +40,7 @@ fn render_availability(vitals: &Vitals) -> Html {
         <>
             <div {class} title={tr!("vital.availability")}><b data-vital="writes">{text}</b></div>
             if let Some(more) = tolerance {
-                {render_stat(term_button(key!("word.quorum"), tr!("vital.can-lose")), "can-lose", tr!("vital.more", n = more))}
+                {view_stat(glossary_term_button(key!("word.quorum"), tr!("vital.can-lose")), "can-lose", tr!("vital.more", n = more))}
             }
         </>
     }
@@ -57,10 +57,10 @@ impl Memo for VitalsProps {
         };
         html! {
             <section class="vitals" aria-label={tr!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
-                if vitals.violated { {render_violation()} }
-                {render_availability(vitals)}
-                {render_stat(term_button(key!("word.term"), tr!("vital.term")), "term", display(vitals.term.0))}
-                {render_stat(term_button(key!("word.revision"), tr!("vital.revision")), "revision", display(vitals.revision))}
+                if vitals.violated { {view_violation()} }
+                {view_availability(vitals)}
+                {view_stat(glossary_term_button(key!("word.term"), tr!("vital.term")), "term", display(vitals.term.0))}
+                {view_stat(glossary_term_button(key!("word.revision"), tr!("vital.revision")), "revision", display(vitals.revision))}
                 if !vitals.modified.is_empty() {
                     <div class="vital warn" title={vitals.modified.join(", ")}>
                         <span>{tr!("vital.modified")}</span>
@@ -73,9 +73,9 @@ impl Memo for VitalsProps {
 }
 
 /// Renders the safety violation warning. A click opens the list of safety properties.
-fn render_violation() -> Html {
+fn view_violation() -> Html {
     html! {
-        <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={on_click(Navigation::Open(ViewId::Checks))}>
+        <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={on_click(Navigation::OpenView(ViewId::Checks))}>
             <b data-vital="violated">{"✕ "}{tr!("vital.violated")}</b>
             <span class="visually-hidden">{", "}{tr!("vital.checks")}</span>
         </button>

@@ -27,24 +27,24 @@ pub const HIT_RADIUS_PX: f64 = 10.0;
 
 /// The parameters for animating a chart between renders as the playhead advances.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct ChartScroll {
+pub struct ChartScrollAnimation {
     /// The playhead time at which the diagram was laid out.
-    pub rendered_at: SimTime,
+    pub playhead_at_render: SimTime,
     pub px_per_us: f64,
     /// Whether the chart pans automatically to keep the playhead visible.
     pub follows_playhead: bool,
     /// Whether the content scrolls left under a fixed playhead. Otherwise the playhead moves over fixed content.
-    pub is_scrolling: bool,
+    pub scrolls_under_playhead: bool,
 }
 
-impl ChartScroll {
-    pub fn new(viewport: &ChartViewport, rendered_at: SimTime) -> ChartScroll {
-        ChartScroll {
-            rendered_at,
-            px_per_us: viewport.plot().px_per_us(),
+impl ChartScrollAnimation {
+    pub fn new(viewport: &ChartViewport, rendered_at: SimTime) -> ChartScrollAnimation {
+        ChartScrollAnimation {
+            playhead_at_render: rendered_at,
+            px_per_us: viewport.plot_scale().px_per_us(),
             follows_playhead: viewport.follows_playhead,
             // Until the first window of a run is full, the playhead moves instead of the content.
-            is_scrolling: viewport.follows_playhead && viewport.window.from > 0,
+            scrolls_under_playhead: viewport.follows_playhead && viewport.time_window.from > 0,
         }
     }
 }
@@ -58,7 +58,7 @@ pub struct ChartConfig {
     pub id_prefix: &'static str,
     pub aria_label: Key,
     /// The translation key of the notice that some items are not drawn. Its placeholder `{n}` is their number.
-    pub omitted_text: Key,
+    pub omitted_notice_key: Key,
     pub can_export: bool,
 }
 
@@ -67,9 +67,9 @@ pub struct ChartProps {
     pub config: &'static ChartConfig,
     /// `None` until the size of the chart is known.
     pub diagram: Option<Shared<Diagram>>,
-    pub pane: ChartViewport,
+    pub viewport: ChartViewport,
     /// The playhead time at which `diagram` was laid out.
-    pub rendered_at: SimTime,
+    pub playhead_at_render: SimTime,
     /// The selected item, whose description is announced to screen readers.
     pub selected: Option<Selectable>,
     /// Whether to show the zoom-to-fit button.
@@ -98,7 +98,7 @@ pub fn Chart(props: &ChartProps) -> Html {
         }
     };
     let diagram = props.diagram.as_ref();
-    let scroll = ChartScroll::new(&props.pane, props.rendered_at);
+    let scroll = ChartScrollAnimation::new(&props.viewport, props.playhead_at_render);
     let height = diagram.map_or(0.0, |diagram| diagram.height);
     let omitted = diagram.map_or(0, |diagram| diagram.left_out);
     let mut spots = diagram.iter().flat_map(|diagram| &diagram.spots);
@@ -116,12 +116,12 @@ pub fn Chart(props: &ChartProps) -> Html {
                 if let Some(diagram) = diagram {
                     {for diagram.lanes.iter().map(|lane| view_lane_label(lane, props.focus_on_select))}
                 }
-                if let Some((at, text)) = &props.pane.tooltip {
+                if let Some((at, text)) = &props.viewport.tooltip {
                     <div class="sq-tip" data-testid={format!("{}-tip", config.test_id)} style={tooltip_style(*at, &plot)}>{text}</div>
                 }
             </div>
             if omitted > 0 {
-                <p class="sq-left-out" role="status">{tr_with(config.omitted_text, &[("n", &omitted)])}</p>
+                <p class="sq-left-out" role="status">{tr_with(config.omitted_notice_key, &[("n", &omitted)])}</p>
             }
             <p class="visually-hidden" role="status" data-testid={format!("{}-chosen", config.test_id)}>{selected}</p>
             <div class="sq-tools">

@@ -1,6 +1,6 @@
 //! Renders a chart's [`Diagram`] as SVG.
 
-use super::ChartScroll;
+use super::ChartScrollAnimation;
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
 use crate::view::sequence::{Diagram, GUTTER_WIDTH, Geometry, Shape};
@@ -10,7 +10,7 @@ use yew::prelude::*;
 #[derive(PartialEq)]
 pub struct ChartSvgProps {
     pub diagram: Shared<Diagram>,
-    pub scroll: ChartScroll,
+    pub scroll: ChartScrollAnimation,
     pub id_prefix: &'static str,
 }
 
@@ -25,11 +25,11 @@ impl Memo for ChartSvgProps {
         let content: Html = axis.chain(fixed.into_iter().map(view_shape)).collect();
         let playhead: Html = playhead.into_iter().map(view_shape).collect();
         let animate = |inner: Html, speed: f64| {
-            let motion = MotionKind::Scroll(self.scroll.rendered_at, speed);
+            let motion = MotionKind::ChartScroll(self.scroll.playhead_at_render, speed);
             view_animated("g", "", motion, inner)
         };
         let clip = format!("{}-clip", self.id_prefix);
-        let (scale, scrolls) = (self.scroll.px_per_us, self.scroll.is_scrolling);
+        let (scale, scrolls) = (self.scroll.px_per_us, self.scroll.scrolls_under_playhead);
         html! {
             <svg width="100%" height="100%" aria-hidden="true">
                 <clipPath id={clip.clone()}><rect x={format_coord(GUTTER_WIDTH)} y="0" width="100%" height="100%" /></clipPath>

@@ -8,7 +8,7 @@ use crate::view::stage::geometry::Point;
 /// A chart's visible time range, size and pointer state.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChartViewport {
-    pub window: TimeWindow,
+    pub time_window: TimeWindow,
     /// Width and height in pixels.
     pub size: (f64, f64),
     /// The longest time span that can be visible at once.
@@ -33,7 +33,7 @@ pub enum GestureResult {
 impl ChartViewport {
     pub fn new(window: TimeWindow, max_span_us: u64) -> ChartViewport {
         ChartViewport {
-            window,
+            time_window: window,
             max_span_us,
             size: (0.0, 0.0),
             follows_playhead: true,
@@ -45,8 +45,8 @@ impl ChartViewport {
 
     /// Returns a viewport for a new simulation run: the same size and zoom, starting at time zero.
     pub fn for_new_run(&self) -> ChartViewport {
-        let mut viewport = ChartViewport::new(self.window, self.max_span_us);
-        viewport.window.from = 0;
+        let mut viewport = ChartViewport::new(self.time_window, self.max_span_us);
+        viewport.time_window.from = 0;
         viewport.size = self.size;
         viewport
     }
@@ -58,8 +58,8 @@ impl ChartViewport {
     }
 
     /// Returns the mapping between simulated time and pixel positions.
-    pub fn plot(&self) -> Plot {
-        Plot::new(self.window, self.size)
+    pub fn plot_scale(&self) -> Plot {
+        Plot::new(self.time_window, self.size)
     }
 
     /// Returns whether the chart's size is known yet.
@@ -70,7 +70,7 @@ impl ChartViewport {
     /// Pans to keep `now` visible, if `follows_playhead` is set.
     pub fn follow_playhead(&mut self, now: SimTime) {
         if self.follows_playhead {
-            self.window = self.window.following_playhead(now);
+            self.time_window = self.time_window.following_playhead(now);
         }
     }
 
@@ -114,7 +114,7 @@ impl ChartViewport {
             Gesture::Wheel(_, dx, _) => return self.pan(dx / self.size.0.max(1.0), end),
             Gesture::Zoom(thousandths) => {
                 // There is no pointer position, so zoom around the playhead if it is visible, else the centre.
-                let plot = self.plot();
+                let plot = self.plot_scale();
                 let x = plot.x(now);
                 let middle = self.size.0 / 2.0;
                 let anchor = if x == plot.clamped_x(now) { x } else { middle };
@@ -137,13 +137,15 @@ impl ChartViewport {
     /// Returns the x position to zoom around, as a fraction of the plot's width. This is the playhead's position if
     /// `follows_playhead` is set, and otherwise `at`.
     fn zoom_anchor(&self, at: Point, now: SimTime) -> f64 {
-        let plot = self.plot();
+        let plot = self.plot_scale();
         let follows = self.follows_playhead;
         plot.fraction_at(if follows { plot.x(now) } else { at.x })
     }
 
     fn zoom(&mut self, thousandths: u64, fraction: f64) -> GestureResult {
-        self.window = self.window.scaled(thousandths, fraction, self.max_span_us);
+        self.time_window = self
+            .time_window
+            .scaled(thousandths, fraction, self.max_span_us);
         self.tooltip = None;
         GestureResult::WindowChanged
     }
@@ -151,7 +153,7 @@ impl ChartViewport {
     fn pan(&mut self, fraction: f64, end: SimTime) -> GestureResult {
         self.follows_playhead = false;
         self.tooltip = None;
-        self.window = self.window.moved(fraction, end);
+        self.time_window = self.time_window.moved(fraction, end);
         GestureResult::WindowChanged
     }
 

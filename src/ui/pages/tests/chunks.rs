@@ -141,7 +141,7 @@ fn navigation_from_a_tool_is_deferred_until_its_chunk_loads() {
 fn lesson_stays_until_all_workbench_chunks_load() {
     let messages: [Message; 2] = [
         layout::Message::SetLessonOnly(false).into(),
-        Navigation::Open(ViewId::Sequence).into(),
+        Navigation::OpenView(ViewId::Sequence).into(),
     ];
     for message in messages {
         let mut page = cold_lesson("leader-crashes");

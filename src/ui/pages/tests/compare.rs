@@ -12,7 +12,7 @@ fn side_by_side_page() -> Page {
     let mut options = page.player.session.options().clone();
     options.network.latency_us *= 5;
     let seed = page.player.session.seed();
-    emit_and_apply(&mut page, Effect::CompareWith(Box::new(options), seed));
+    emit_and_apply(&mut page, Effect::StartWhatIf(Box::new(options), seed));
     finish_tasks(&mut page);
     page.send(what_if::Message::ShowSideBySide);
     page
@@ -24,7 +24,7 @@ fn emit_and_apply(page: &mut Page, effect: Effect) {
 }
 
 fn finish_tasks(page: &mut Page) {
-    while let Some((next, _)) = page.background_work() {
+    while let Some((next, _)) = page.next_background_message() {
         page.update(next);
     }
 }
@@ -37,7 +37,7 @@ fn other_player(page: &Page) -> &Player {
 fn starting_a_comparison_moves_the_focus_to_it() {
     let mut page = new_page(3);
     let options = Box::new(page.player.session.options().clone());
-    emit_and_apply(&mut page, Effect::CompareWith(options, 8));
+    emit_and_apply(&mut page, Effect::StartWhatIf(options, 8));
     let panel = ViewId::WhatIf.info().focus_selector;
     assert_eq!(page.focus_selector(), Some(panel));
 }
@@ -45,7 +45,7 @@ fn starting_a_comparison_moves_the_focus_to_it() {
 #[test]
 fn both_runs_share_one_playhead() {
     let mut page = side_by_side_page();
-    assert_eq!(page.layout.stage, ViewId::SideBySide);
+    assert_eq!(page.layout.stage_view, ViewId::SideBySide);
     for _ in 0..5 {
         page.frame_after(400_000);
         assert_eq!(other_player(&page).session.now(), page.player.session.now());
@@ -86,7 +86,7 @@ fn other_run_follows_the_ui_language() {
     page.player.playback.is_playing = false;
     let status_text = |page: &Page| {
         let other = other_player(page);
-        other.frame.names.plain_text(&other.frame.sentence)
+        other.frame.names.plain_text(&other.frame.status_line)
     };
     let english = status_text(&page);
     page.send(layout::Message::SetLanguage(Language::Portuguese));

@@ -151,7 +151,7 @@ fn page_is_independent_of_what_infra3_cannot_know() {
     let snapshot = |text: &str, step: usize| {
         let mut page = new_page(5);
         page.send(lesson::Message::FileLoaded(Ok(text.to_owned())));
-        page.send(lesson::Message::ToggleScript);
+        page.send(lesson::Message::ToggleStepScript);
         page.send(lesson::Message::GoToStep(step));
         let error = page.tools.lesson.error();
         assert!(page.dom().has(".knows .me"), "{error:?}");
@@ -229,10 +229,10 @@ fn changing_the_step_resets_the_tools() {
     let mut page = at_decision(1);
     page.decide(false);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
-    let generation = page.player.generation;
-    assert!(page.tools.stage.is_bar_open && page.dom().has(".dead-end"));
+    let generation = page.player.run_generation;
+    assert!(page.tools.stage.is_action_bar_open && page.dom().has(".dead-end"));
     page.send(lesson::Message::GoToStep(1));
-    assert!(page.player.generation > generation && !page.tools.stage.is_bar_open);
+    assert!(page.player.run_generation > generation && !page.tools.stage.is_action_bar_open);
     assert!(!page.dom().has(".dead-end"));
 }
 

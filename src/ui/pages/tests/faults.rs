@@ -31,20 +31,23 @@ fn adding_member() -> Page {
 #[test]
 fn added_member_can_be_started_once() {
     let mut page = adding_member();
-    assert!(page.player.frame.unstarted.is_empty());
+    assert!(page.player.frame.unstarted_members.is_empty());
     page.advance(1_000_000);
-    let unstarted = &page.player.frame.unstarted;
+    let unstarted = &page.player.frame.unstarted_members;
     assert_eq!(**unstarted, [(NodeId(4), "newcomer".to_owned())]);
     assert_eq!(page.player.frame.member_ids.len(), 3);
     page.send(stage::Message::StartMember(NodeId(4)));
-    assert!(page.player.frame.unstarted.is_empty());
+    assert!(page.player.frame.unstarted_members.is_empty());
     page.advance(1_000_000);
     assert_eq!(page.player.frame.members[3].name, "newcomer");
     let rows = page.player.frame.log_rows.iter();
     let logs: Vec<usize> = rows.map(|row| row.cells.len()).collect();
     assert_eq!(logs, [logs[0]; 4], "the new member has caught up");
     page.send(stage::Message::StartMember(NodeId(4)));
-    assert!(page.player.error_for(ViewId::Stage).is_some(), "only once");
+    assert!(
+        page.player.error_for_view(ViewId::Stage).is_some(),
+        "only once"
+    );
 }
 
 #[test]
@@ -73,7 +76,7 @@ fn member_name_matches_member_list_everywhere() {
     assert_eq!(page.tools.console.prompt(&page.player), "newcomer $ ");
     page.send(select(CommandTarget::Member(NodeId(4))));
     page.send(PlayerMessage::RunCommand(Command::Crash, ViewId::Stage));
-    let recent = page.player.frame.recent.iter();
+    let recent = page.player.frame.recent_events.iter();
     let text: String = recent
         .map(|event| page.player.frame.names.plain_text(&event.sentence))
         .collect();
@@ -85,46 +88,46 @@ fn member_name_matches_member_list_everywhere() {
 fn member_that_joins_while_a_partition_is_drafted_gets_a_group() {
     let mut page = adding_member();
     page.advance(1_000_000);
-    page.send(Navigation::Toggle(ViewId::Cut));
-    assert_eq!(page.tools.stage.draft.voter_counts(), [2, 1]);
+    page.send(Navigation::ToggleView(ViewId::Cut));
+    assert_eq!(page.tools.stage.partition_draft.voter_counts(), [2, 1]);
     page.send(stage::Message::StartMember(NodeId(4)));
-    assert_eq!(page.tools.stage.draft.voter_counts(), [3, 1]);
-    page.send(stage::Message::CycleGroup(NodeId(4)));
-    assert_eq!(page.tools.stage.draft.voter_counts(), [2, 2]);
+    assert_eq!(page.tools.stage.partition_draft.voter_counts(), [3, 1]);
+    page.send(stage::Message::CycleMemberGroup(NodeId(4)));
+    assert_eq!(page.tools.stage.partition_draft.voter_counts(), [2, 2]);
 }
 
 #[test]
 fn partition_panel_closes_on_apply_and_reopens_with_current_groups() {
     let mut page = new_page(5);
-    page.send(Navigation::Toggle(ViewId::Cut));
+    page.send(Navigation::ToggleView(ViewId::Cut));
     assert!(page.layout.is_open(ViewId::Cut));
     page.send(stage::Message::SetGroupCount(3));
     for _ in 0..2 {
-        page.send(stage::Message::CycleGroup(NodeId(5)));
+        page.send(stage::Message::CycleMemberGroup(NodeId(5)));
     }
-    let sides = page.tools.stage.draft.sides();
+    let sides = page.tools.stage.partition_draft.sides();
     page.send(stage::Message::ApplyPartition);
     assert_eq!(page.layout.overlay, None);
     assert_eq!(page.focus_selector(), Some("#cut"));
-    page.send(Navigation::Toggle(ViewId::Cut));
-    assert_eq!(page.player.frame.groups.len(), 3);
-    let reopened = page.tools.stage.draft.sides();
+    page.send(Navigation::ToggleView(ViewId::Cut));
+    assert_eq!(page.player.frame.partition_groups.len(), 3);
+    let reopened = page.tools.stage.partition_draft.sides();
     assert_eq!(reopened, sides, "the groups keep their letters");
     page.send(stage::Message::Heal(ViewId::Cut));
     assert_eq!(page.layout.overlay, None);
-    assert_eq!(page.player.frame.groups.len(), 1);
+    assert_eq!(page.player.frame.partition_groups.len(), 1);
 }
 
 #[test]
 fn invalid_partition_is_reported_only_in_the_panel() {
     let mut page = new_page(3);
-    page.send(Navigation::Toggle(ViewId::Cut));
-    page.send(stage::Message::CycleGroup(NodeId(1)));
+    page.send(Navigation::ToggleView(ViewId::Cut));
+    page.send(stage::Message::CycleMemberGroup(NodeId(1)));
     page.send(stage::Message::ApplyPartition);
-    assert!(page.player.error_for(ViewId::Cut).is_some());
-    assert_eq!(page.player.error_for(ViewId::Stage), None);
+    assert!(page.player.error_for_view(ViewId::Cut).is_some());
+    assert_eq!(page.player.error_for_view(ViewId::Stage), None);
     assert!(page.layout.is_open(ViewId::Cut));
-    page.send(Navigation::Toggle(ViewId::Cut));
+    page.send(Navigation::ToggleView(ViewId::Cut));
     assert_eq!(page.player.error, None);
 }
 
@@ -133,8 +136,8 @@ fn scheduled_fault_starts_on_time_and_ends_after_its_duration() {
     let mut page = new_page(3);
     page.send(select(CommandTarget::Member(NodeId(3))));
     page.send(inspector::Message::SetFaultDuration("0.5".to_owned()));
-    page.send(inspector::Message::SetFaultTime("0.1".to_owned()));
-    page.send(Navigation::Open(ViewId::Selected));
+    page.send(inspector::Message::SetFaultStartTime("0.1".to_owned()));
+    page.send(Navigation::OpenView(ViewId::Selected));
     assert!(!page.dom().buttons_named("Pause for 0.5 s").is_empty());
     page.send(inspector_command(Command::Pause));
     assert_eq!(page.player.error, None);
@@ -150,11 +153,14 @@ fn scheduled_fault_starts_on_time_and_ends_after_its_duration() {
 fn link_latency_is_validated_applied_and_reset() {
     let mut page = new_page(3);
     page.send(inspector::Message::SetLinkEnds(NodeId(2), NodeId(3)));
-    assert_eq!(page.player.selection.link_ends, (NodeId(2), NodeId(3)));
+    assert_eq!(
+        page.player.selection.link_form_members,
+        (NodeId(2), NodeId(3))
+    );
     page.send(Navigation::Select(link_target(2, 3), true));
     let buttons = ".action-bar .btn, .inspector-body .btn";
     assert_eq!(page.focus_selector(), Some(buttons));
-    assert!(page.tools.stage.is_bar_open);
+    assert!(page.tools.stage.is_action_bar_open);
 
     let steps = page.player.session.steps();
     let latency =
@@ -166,23 +172,23 @@ fn link_latency_is_validated_applied_and_reset() {
     ] {
         page.send(latency(text));
         page.send(inspector_command(Command::Delay));
-        let notice = page.player.error_for(ViewId::Selected).unwrap();
+        let notice = page.player.error_for_view(ViewId::Selected).unwrap();
         assert!(notice.contains(expected), "{notice}");
     }
     assert_eq!(page.player.session.steps(), steps, "nothing was done");
     page.send(latency("30"));
     page.send(inspector_command(Command::Delay));
     assert_eq!(page.player.error, None);
-    assert_eq!(page.player.frame.links.len(), 2, "both directions");
+    assert_eq!(page.player.frame.faulty_links.len(), 2, "both directions");
     page.send(inspector::Message::RestoreDefault(Command::Delay));
-    assert!(page.player.frame.links.is_empty());
+    assert!(page.player.frame.faulty_links.is_empty());
 }
 
 #[test]
 fn selecting_a_link_from_a_member_to_itself_is_rejected() {
     let mut page = new_page(3);
     page.send(Navigation::Select(link_target(2, 2), true));
-    assert!(page.player.error_for(ViewId::Selected).is_some());
+    assert!(page.player.error_for_view(ViewId::Selected).is_some());
     let target = page.player.selection.target;
     assert_eq!(target, CommandTarget::Member(NodeId(1)));
 }
@@ -198,19 +204,19 @@ fn a_link_is_cut_one_way_and_mended() {
     page.send(PlayerMessage::SetLinkDirection(Direction::Back));
     page.send(inspector_command(Command::Cut));
     assert!(is_connected(&page, 1, 2) && !is_connected(&page, 2, 1));
-    assert_eq!(page.player.frame.links.len(), 1);
+    assert_eq!(page.player.frame.faulty_links.len(), 1);
     page.send(inspector_command(Command::Mend));
-    assert!(page.player.frame.links.is_empty());
+    assert!(page.player.frame.faulty_links.is_empty());
 }
 
 #[test]
 fn message_in_flight_can_be_selected_held_and_delivered() {
     let mut page = new_page(3);
-    while page.player.frame.flights.is_empty() {
+    while page.player.frame.messages_in_flight.is_empty() {
         page.send(Time::Step(StepFilter::Step, true));
     }
     page.send(stage::Message::SelectNextMessage);
-    assert!(page.tools.stage.is_bar_open && page.player.selected_message.is_some());
+    assert!(page.tools.stage.is_action_bar_open && page.player.selected_message.is_some());
     assert!(!page.dom().has(".flight.held"));
     let hold = PlayerMessage::RunCommand(Command::HoldMessage, ViewId::Stage);
     page.send(hold);
@@ -226,11 +232,11 @@ fn message_in_flight_can_be_selected_held_and_delivered() {
 fn new_client_sends_load_until_it_is_stopped() {
     let mut page = new_page(3);
     let [first, second] = [0, 1].map(|id| CommandTarget::Client(ClientId(id)));
-    page.send(inspector::Message::NewClient);
+    page.send(inspector::Message::SelectUnusedClient);
     assert_eq!(page.player.selection.target, first);
     page.send(inspector_command(Command::StartLoad));
     assert_eq!(page.player.error, None);
-    page.send(inspector::Message::NewClient);
+    page.send(inspector::Message::SelectUnusedClient);
     let target = page.player.selection.target;
     assert_eq!(target, second, "even before the first sends a request");
     page.advance(2_000_000);
@@ -247,7 +253,7 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     let id = NodeId(leader);
     let is_crashed = |page: &Page| page.dom().member_roles()[leader as usize - 1] == "crashed";
     page.send(select(CommandTarget::Member(id)));
-    page.send(Navigation::Open(ViewId::Selected));
+    page.send(Navigation::OpenView(ViewId::Selected));
     for command in [Command::Damage, Command::Crash, Command::Restart] {
         page.send(inspector_command(command));
     }
@@ -273,7 +279,7 @@ fn leadership_is_transferred_to_the_selected_member() {
     let (mut page, leader) = page_after_put(3);
     let other = leader % 3 + 1;
     page.send(select(CommandTarget::Member(NodeId(other))));
-    page.send(Navigation::Open(ViewId::Selected));
+    page.send(Navigation::OpenView(ViewId::Selected));
     let label = "Transfer leadership to this member";
     assert_eq!(page.dom().buttons_named(label).len(), 1);
     page.send(inspector_command(Command::Transfer));
@@ -309,8 +315,8 @@ fn the_client_chart_shows_a_pending_write_beside_a_partition_and_a_crash() {
     page.send_request(Verb::Put, "a", "1", leader);
     page.press_keys(&[&(leader % 3 + 1).to_string(), "c"]);
     page.advance(200_000);
-    page.send(Navigation::Open(ViewId::Operations));
-    let size = operations::Message::Chart(Gesture::Resize(900.0, 400.0));
+    page.send(Navigation::OpenView(ViewId::Operations));
+    let size = operations::Message::ChartGesture(Gesture::Resize(900.0, 400.0));
     page.send(inspector::Message::Operations(size));
     let dom = page.dom();
     let labels = dom.texts("[data-testid=clients] .sq-label");

@@ -150,7 +150,7 @@ impl Fuzzer {
 
     /// Returns the ID of a random message in flight, or an arbitrary ID if there is none.
     fn flight(&mut self, page: &Page) -> FlightId {
-        match &page.player.frame.flights[..] {
+        match &page.player.frame.messages_in_flight[..] {
             [] => FlightId(self.below(500)),
             flights => self.pick(flights).id,
         }
@@ -244,9 +244,9 @@ impl Fuzzer {
         let view = self.pick(ViewId::ALL);
         match self.below(17) {
             16 => Navigation::ToggleMemberView,
-            0..3 => Navigation::Open(view),
-            3 => Navigation::Close(view),
-            4..8 => Navigation::Toggle(view),
+            0..3 => Navigation::OpenView(view),
+            3 => Navigation::CloseView(view),
+            4..8 => Navigation::ToggleView(view),
             8..11 => Navigation::Select(self.target(page), self.flip()),
             11 => Navigation::Explain(None),
             12 => Navigation::Explain(Some(self.topic(page))),
@@ -261,14 +261,14 @@ impl Fuzzer {
             8 => stage::Message::SelectNextMessage,
             9 => stage::Message::SelectNextLink,
             10 => stage::Message::Isolate(self.members()),
-            11 => stage::Message::MoveCut {
+            11 => stage::Message::MovePartitionLine {
                 from: self.members(),
                 to: self.members(),
             },
-            12 => stage::Message::CycleGroup(self.member()),
+            12 => stage::Message::CycleMemberGroup(self.member()),
             13 => stage::Message::SetGroupCount(self.index(9)),
             14 if self.flip() => stage::Message::ApplyPartition,
-            14 if self.flip() => stage::Message::SetDirection(self.pick(&DIRECTIONS)),
+            14 if self.flip() => stage::Message::SetCutDirection(self.pick(&DIRECTIONS)),
             14 => stage::Message::ApplyLinkFault(self.pick(&[
                 stage::GroupLinkFault::Cut,
                 stage::GroupLinkFault::Slow,
@@ -284,7 +284,7 @@ impl Fuzzer {
         let hovered = log::HoveredEntry {
             index: Index(self.below(12)),
             term: Term(self.below(5)),
-            anchor: (9, 9),
+            anchor_position: (9, 9),
         };
         log::Message::Hover(self.flip().then_some(hovered))
     }
@@ -321,7 +321,7 @@ impl Fuzzer {
             6 => Time::SetStepFilter(self.pick(&StepFilter::ALL)),
             7 => Time::SeekToStart,
             8 => Time::SeekToEnd,
-            9 => Time::SeekByPage(self.flip()),
+            9 => Time::SeekByTenthOfWindow(self.flip()),
             10 => Time::Undo,
             11 => Time::Redo,
             12..20 => Time::Gesture(self.gesture()),
@@ -336,7 +336,7 @@ impl Fuzzer {
         match self.below(5) {
             0 => branches::Message::Switch(branch),
             1 => branches::Message::Rename(branch, self.text()),
-            2 => branches::Message::ConfirmDelete(self.flip().then_some(branch)),
+            2 => branches::Message::SetPendingDelete(self.flip().then_some(branch)),
             3 => branches::Message::Delete(branch),
             _ => branches::Message::ToggleCompare(branch),
         }
@@ -345,11 +345,11 @@ impl Fuzzer {
     fn inspector_message(&mut self, page: &Page) -> inspector::Message {
         match self.between(9, 26) {
             9 => inspector::Message::SetVisible(self.below(4) > 0),
-            10 => inspector::Message::NewClient,
+            10 => inspector::Message::SelectUnusedClient,
             11 => inspector::Message::RestoreDefault(self.pick(&SAFE_COMMANDS)),
             12 => inspector::Message::SetParameter(self.pick(Parameter::ALL), self.text()),
             13 => inspector::Message::SetFaultDuration(self.text()),
-            14 => inspector::Message::SetFaultTime(self.text()),
+            14 => inspector::Message::SetFaultStartTime(self.text()),
             15 | 16 => inspector::Message::SetLinkEnds(self.member(), self.member()),
             24 | 25 => inspector::Message::Topology(self.topology_message()),
             17 => inspector::Message::ToggleStartCommand,
@@ -375,8 +375,8 @@ impl Fuzzer {
         let zone = self.flip().then(|| self.pick(&Zone::ALL));
         let messages = [
             topology::Message::ToggleIsolation(region, zone),
-            topology::Message::SelectOrigin(region),
-            topology::Message::WriteFrom(region),
+            topology::Message::SelectClientRegion(region),
+            topology::Message::WriteFromRegion(region),
             topology::Message::RestoreLatencies,
         ];
         self.pick(&messages)
@@ -387,7 +387,7 @@ impl Fuzzer {
             0 => operations::Message::SetPrefix(self.text()),
             1 => operations::Message::CloseDetails,
             2 => operations::Message::Seek(crate::sim::SimTime(self.below(5_000_000))),
-            _ => operations::Message::Chart(self.gesture()),
+            _ => operations::Message::ChartGesture(self.gesture()),
         }
     }
 
@@ -418,7 +418,7 @@ impl Fuzzer {
         match self.below(7) {
             0 => search::Message::SetMembers(self.index(9)),
             1 => search::Message::SetProfile(self.index(12)),
-            2 => search::Message::DisableRule(self.index(99)),
+            2 => search::Message::SetDisabledRule(self.index(99)),
             3 => search::Message::Start,
             4 => search::Message::Advance,
             5 => search::Message::Stop,
@@ -466,7 +466,7 @@ impl Fuzzer {
             7..10 => settings::Message::Start,
             12 | 13 => {
                 let arrangement = self.pick(&Arrangement::ALL);
-                settings::Message::SetArrangement((self.below(4) > 0).then_some(arrangement))
+                settings::Message::SetTopologyPreset((self.below(4) > 0).then_some(arrangement))
             }
             14 => {
                 let (region, other) = (self.pick(&Region::ALL), self.pick(&Region::ALL));
@@ -568,7 +568,7 @@ proptest! {
         if has_kubernetes {
             crate::view::kubernetes::start_demo(&mut page.player.session).unwrap();
         }
-        page.schedule = FrameSchedule::interactive(false);
+        page.frame_schedule = FrameSchedule::new_throttled(false);
         for choice in choices {
             let mut fuzzer = Fuzzer(choice);
             match fuzzer.below(300) {
@@ -577,7 +577,7 @@ proptest! {
                 _ => page.update(fuzzer.any_message(&page)),
             }
             let rate = page.player.playback.rate();
-            page.schedule.next_delay_ms(rate, page.player.next_changes());
+            page.frame_schedule.next_delay_ms(rate, page.player.next_changes());
         }
         page.refresh();
         set_language(Language::English);
@@ -662,7 +662,7 @@ proptest! {
                 10 | 11 => page.send(fuzzer.layout_message()),
                 _ => page.update(fuzzer.any_message(&page)),
             }
-            _ = (page.view(), page.background_work(), page.document_title());
+            _ = (page.view(), page.next_background_message(), page.document_title());
         }
         set_language(Language::English);
     }

@@ -50,7 +50,7 @@ fn example_homework_passes_lint() {
 #[test]
 fn script_hides_the_solution_until_the_task_is_done() {
     let mut page = student_page();
-    page.send(lesson::Message::ToggleScript);
+    page.send(lesson::Message::ToggleStepScript);
     let script = page.text(".lesson-script");
     assert_contains(&script, "start 5 members");
     assert!(!script.contains("put name"), "{script}");
@@ -150,7 +150,7 @@ fn printout_survives_a_resize_and_closes_on_navigation() {
     page.send(layout::Message::Print);
     page.send(Time::Gesture(Gesture::Resize(0.0, 0.0)));
     assert!(page.dom().has(".printout"));
-    page.send(Navigation::Close(ViewId::Share));
+    page.send(Navigation::CloseView(ViewId::Share));
     assert!(!page.dom().has(".printout"));
 }
 

@@ -28,7 +28,7 @@ fn page_with_incident() -> Page {
 pub(super) fn load_logs(page: &mut Page, members: &[&str]) {
     let handle = AbortHandle::default();
     page.send(incident::Message::ReadStarted(handle.clone(), 1));
-    let mut send = |event| page.send(incident::Message::FileRead(handle.clone(), event));
+    let mut send = |event| page.send(incident::Message::ReadProgress(handle.clone(), event));
     for member in members {
         let name = format!("{member}.log.gz");
         let bytes = std::fs::read(format!("{LOGS_DIR}/{name}")).unwrap();
@@ -58,7 +58,7 @@ fn incident_opens_at_the_worst_moment_and_leaves_the_run_untouched() {
     let edits = page.player.session.edits();
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     page.send(Time::Undo);
-    page.send(Navigation::Open(ViewId::Write));
+    page.send(Navigation::OpenView(ViewId::Write));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.player.selection.commands.is_empty());
     assert_eq!(page.player.selected_member, NodeId(3));
@@ -92,20 +92,25 @@ fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     page.send(Time::Step(StepFilter::Message, true));
     assert!(playhead(&page) > dragged && !page.player.playback.is_playing);
     page.send(Time::Faster);
-    assert_eq!(page.player.speed_labels().0, "2.5×");
+    assert_eq!(page.player.speed_label_and_description().0, "2.5×");
 }
 
 #[test]
 fn sequence_diagram_shows_the_finding_and_seeks_on_click() {
     let mut page = page_with_incident();
-    page.send(Navigation::Open(ViewId::Sequence));
+    page.send(Navigation::OpenView(ViewId::Sequence));
     page.send(Gesture::Resize(1_000.0, 400.0));
     page.send(Time::SeekToEnd);
     let diagram = page.tools.sequence.diagram.clone().unwrap();
     let spot = diagram.spots.first().expect("votes are visible").clone();
     page.send(Gesture::PointerDown(1, spot.from));
     page.send(Gesture::PointerUp(1, spot.from));
-    let sent = page.tools.sequence.pane.plot().time_at(spot.from.x);
+    let sent = page
+        .tools
+        .sequence
+        .viewport
+        .plot_scale()
+        .time_at(spot.from.x);
     assert_eq!(playhead(&page), sent);
 }
 
@@ -143,15 +148,15 @@ fn viewing_an_incident_does_not_change_the_run() {
     page.advance(2_000_000);
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.send(Time::Undo);
-    page.send(Time::SetSpeed(Speed::MAX_STEP));
+    page.send(Time::SetSpeed(Speed::MAX_INDEX));
     page.send(Time::Zoom(4));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
-    page.send(Navigation::Open(ViewId::Sequence));
-    page.send(Navigation::Open(ViewId::Cut));
+    page.send(Navigation::OpenView(ViewId::Sequence));
+    page.send(Navigation::OpenView(ViewId::Cut));
     let ui_state = |page: &Page| {
         let player = &page.player;
         let zoom = page.tools.timeline.window(player);
-        let chosen = (player.selection.target, page.layout.stage);
+        let chosen = (player.selection.target, page.layout.stage_view);
         (player.playback.speed, player.status.clone(), zoom, chosen)
     };
     let before = ui_state(&page);
@@ -160,7 +165,11 @@ fn viewing_an_incident_does_not_change_the_run() {
     assert_eq!((speed, status), (Speed::default(), None));
     assert_eq!(chosen, (CommandTarget::Member(NodeId(1)), ViewId::Stage));
     assert_eq!(page.layout.overlay, None, "the partition panel closes");
-    assert_eq!(page.run_playback().speed, before.0, "the run's speed");
+    assert_eq!(
+        page.simulation_playback_state().speed,
+        before.0,
+        "the run's speed"
+    );
     page.send(Time::Slower);
     page.send(Time::Zoom(4));
     let zoom = ui_state(&page).2;
@@ -192,12 +201,12 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
     page.send(Time::Gesture(Gesture::PointerDown(1, Point::default())));
     assert!(page.player.playback.is_scrubbing);
     let stop = Some(page.player.session.end());
-    page.player.stops_at = stop;
+    page.player.auto_pause_at = stop;
     load_logs(&mut page, &["infra1"]);
     page.send(Time::SeekToStart);
     page.send(layout::Message::SetLanguage(Language::Portuguese));
     assert!(page.return_to_run());
-    assert_eq!(page.player.stops_at, stop);
+    assert_eq!(page.player.auto_pause_at, stop);
     let status = page.player.status.clone();
     page.send(Time::Gesture(Gesture::PointerMove(1, Point::default())));
     assert!(!page.player.playback.is_scrubbing, "the drag has ended");
@@ -209,10 +218,10 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
 fn sequence_diagram_shows_the_finding_after_logs_are_added() {
     let mut page = new_page(5);
     load_logs(&mut page, &["infra1"]);
-    page.send(Navigation::Open(ViewId::Sequence));
+    page.send(Navigation::OpenView(ViewId::Sequence));
     page.send(Gesture::Resize(1_000.0, 400.0));
     load_logs(&mut page, &["infra2", "infra3"]);
-    let shown = page.tools.sequence.pane.window;
+    let shown = page.tools.sequence.viewport.time_window;
     assert_eq!(Some(shown), page.player.scene().first_view());
     page.send(incident::Message::RenameMember(0, "blue".to_owned()));
     let diagram = page.tools.sequence.diagram.as_ref().unwrap();
@@ -225,7 +234,7 @@ fn incident_help_lists_only_applicable_shortcuts() {
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(layout::Message::Escape);
     assert_eq!(page.focus_selector(), None, "no action bar to close");
-    page.send(Navigation::Open(ViewId::Help));
+    page.send(Navigation::OpenView(ViewId::Help));
     let help = page.dom().text(".help dl");
     assert!(help.contains("select a member"), "{help}");
     assert!(!help.contains("crash") && !help.contains("planner"));
@@ -239,9 +248,12 @@ fn leaving_an_incident_reports_whether_the_run_was_replaced() {
     page.set_route(&IncidentRoute);
     assert!(!page.return_to_run());
     page.set_route(&IncidentRoute);
-    assert!(page.shows_scene());
+    assert!(page.shows_run_or_incident());
     page.send(incident::Message::CloseIncident);
-    assert!(!page.shows_scene(), "keys would act on a hidden run");
+    assert!(
+        !page.shows_run_or_incident(),
+        "keys would act on a hidden run"
+    );
     assert!(!page.dom().has(".incident-world"));
 }
 
@@ -261,7 +273,7 @@ fn logs_dropped_on_a_run_start_a_new_incident() {
 fn run_plays_after_returning_to_an_open_explanation() {
     let mut page = new_page(3);
     page.set_route(&LessonRoute);
-    page.send(Navigation::Open(ViewId::Why));
+    page.send(Navigation::OpenView(ViewId::Why));
     load_logs(&mut page, &["infra1"]);
     page.return_to_run();
     page.send(Time::TogglePlay);

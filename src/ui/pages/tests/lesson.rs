@@ -40,7 +40,7 @@ impl Page {
                 return;
             }
             self.elapse(100_000);
-            let is_drawn = self.refresh_frame();
+            let is_drawn = self.refresh_if_due();
             assert!(is_drawn || self.phase() != Some(phase), "stale frame");
         }
         let (name, current, position) = (self.tools.lesson.name(), self.phase(), self.position());
@@ -81,16 +81,16 @@ fn a_lesson_plays_answers_and_stops_by_itself() {
     page.play_to_phase(StepPhase::Stopped);
     assert!(!page.player.playback.is_playing);
     let slow = page.player.playback.speed;
-    assert!(slow.step() < fast.step(), "key moments play slower");
+    assert!(slow.index() < fast.index(), "key moments play slower");
     page.send(Time::TogglePlay);
     page.play_to_phase(StepPhase::Doing);
-    assert!(page.tools.lesson.shows_part(UiPart::Write));
+    assert!(page.tools.lesson.shows_ui_part(UiPart::Write));
 }
 
 #[test]
 fn embed_panel_offers_a_start_step_only_for_lessons() {
     let has_field = |mut page: Page| {
-        page.send(Navigation::Open(ViewId::Embed));
+        page.send(Navigation::OpenView(ViewId::Embed));
         page.dom().has("#embed-step")
     };
     assert!(has_field(lesson_page("leader-crashes")));
@@ -134,9 +134,9 @@ fn stuck_student_gets_hints_and_the_solution() {
     }
     assert!(!page.tools.lesson.announcement.is_empty());
     page.send(lesson::Message::ShowSolution);
-    page.refresh_frame();
+    page.refresh_if_due();
     // The solution starts by highlighting the control that it uses.
-    assert!(page.player.highlights.has_part(UiPart::Write));
+    assert!(page.player.highlights.has_ui_part(UiPart::Write));
     page.play_to_phase(StepPhase::Done { by_learner: false });
     page.send(lesson::Message::Next);
     assert_eq!(page.phase(), Some(StepPhase::Finished));
@@ -163,7 +163,7 @@ fn workbench_keeps_the_run_and_shows_the_lesson_in_the_sidebar() {
     let before = page.position();
     page.send(layout::Message::SetLessonOnly(false));
     assert_eq!(page.position(), before);
-    assert_eq!(page.layout.sidebar, ViewId::Lesson);
+    assert_eq!(page.layout.sidebar_tab, ViewId::Lesson);
     page.send(layout::Message::SetLessonOnly(true));
     assert_eq!(page.route.name(), "lesson");
 }
@@ -180,7 +180,8 @@ fn steps_show_failure_scenarios_then_underline_certain_entries() {
     let dom = page.dom();
     assert_eq!(dom.count(".with-futures .future"), 10);
     assert_eq!(dom.text(".futures .all"), "10 of 10");
-    let watch = why::Message::PlayScenario(page.player.session.now(), vec![NodeId(1), NodeId(2)]);
+    let watch =
+        why::Message::PlayFailureScenario(page.player.session.now(), vec![NodeId(1), NodeId(2)]);
     page.send(inspector::Message::Why(watch));
     assert!(!page.dom().has(".with-futures"), "the stage is back");
     page.send(lesson::Message::GoToStep(6));
@@ -272,7 +273,7 @@ fn why_panel_opens_beside_the_lesson_and_pauses_playback() {
     assert_eq!(page.position(), before);
     page.send(WHY);
     assert!(page.player.why_topic.is_none(), "all queries are listed");
-    page.send(Navigation::Toggle(ViewId::Why));
+    page.send(Navigation::ToggleView(ViewId::Why));
     page.elapse(500_000);
     assert_ne!(page.position(), before);
     page.send(WHY);
@@ -305,7 +306,7 @@ fn playback_holds_after_a_scripted_action() {
         let member = page.player.session.world().member(leader);
         member.unwrap().server().is_some()
     };
-    assert!(!is_running(&page) && page.player.playback.is_waiting());
+    assert!(!is_running(&page) && page.player.playback.is_on_hold());
     let crashed = page.position();
     page.frame_after(1_000_000);
     assert_eq!(page.position(), crashed);

@@ -15,10 +15,13 @@ fn editor_shows_lint_errors() {
                 ## Do\nWords.\n```do\ngoal value name = joe at all\n```\n```quorum\ncrash infra1\n```\n";
     page.send(lesson::Message::SetDraft(text.to_owned()));
     assert_eq!(page.text(".mistakes"), "");
-    let (check, _) = page.background_work().unwrap();
+    let (check, _) = page.next_background_message().unwrap();
     page.send(check);
     assert!(page.text(".mistakes").contains("does not reach this goal"));
-    assert!(page.background_work().is_none(), "the lint runs once");
+    assert!(
+        page.next_background_message().is_none(),
+        "the lint runs once"
+    );
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn custom_lesson_opens_from_its_link_alone() {
     assert_eq!(student.route.name(), "lesson");
     assert_eq!(student.player.frame.member_ids.len(), 3);
     assert_eq!(student.tools.lesson.draft, None, "it is not a draft");
-    let locator = student.tools.lesson.locator();
+    let locator = student.tools.lesson.url_id();
     assert_eq!(locator, Some(&link[..]), "a reload finds it again");
 
     student.send(lesson::Message::Next);
@@ -56,10 +56,10 @@ fn custom_lesson_opens_from_its_link_alone() {
         _ => None,
     });
     assert_eq!(queries, [format!("?lesson{other}")]);
-    let step = student.tools.lesson.step_position().unwrap().1;
+    let step = student.tools.lesson.name_step_and_count().unwrap().1;
     assert_eq!(step, 0, "each lesson has its own progress");
     student.send(lesson::Message::Open(link));
-    assert_eq!(student.tools.lesson.step_position().unwrap().1, 1);
+    assert_eq!(student.tools.lesson.name_step_and_count().unwrap().1, 1);
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn multilingual_lesson_is_shared_in_all_its_languages() {
     let mut student = student_page(&lesson.name.unwrap());
     student.send(lesson::Message::GoToStep(1));
     student.send(layout::Message::SetLanguage(Language::Portuguese));
-    let step = student.tools.lesson.step_position().unwrap().1;
+    let step = student.tools.lesson.name_step_and_count().unwrap().1;
     student.send(lesson::Message::Back);
     let text = student.tools.lesson.announcement.clone();
     set_language(Language::English);
@@ -99,7 +99,7 @@ fn lesson_with_an_error_gets_no_link() {
     let mut teacher = teacher_page(SOURCE);
     let invalid = SOURCE.replace("wait until", "wait unti");
     teacher.send(lesson::Message::SetDraft(invalid));
-    teacher.send(Navigation::Open(ViewId::Share));
+    teacher.send(Navigation::OpenView(ViewId::Share));
     let lesson = shared_lesson(&teacher);
     assert!(lesson.name.unwrap_err().contains("Fix the error"));
     // The invalid source can still be saved as a file.
@@ -174,16 +174,16 @@ fn truncated_link_shows_an_error_and_keeps_the_run() {
 #[test]
 fn share_panel_offers_the_lesson_until_the_student_changes_the_run() {
     let mut student = student_page(&link_to(SOURCE));
-    student.send(Navigation::Open(ViewId::Share));
+    student.send(Navigation::OpenView(ViewId::Share));
     assert_eq!(student.route.name(), "lesson");
     assert_eq!(student.layout.overlay, Some(ViewId::Share));
     assert!(!student.tools.share.shares_run());
     student.send(share::Message::SaveFile);
     let file = ("lesson.md".to_owned(), SOURCE.to_owned());
     assert_eq!(student.take_downloads(), [file]);
-    student.send(Navigation::Close(ViewId::Share));
+    student.send(Navigation::CloseView(ViewId::Share));
     student.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
-    student.send(Navigation::Open(ViewId::Share));
+    student.send(Navigation::OpenView(ViewId::Share));
     assert!(student.tools.share.shares_run());
     assert_eq!(student.phase(), Some(StepPhase::Reading));
 }

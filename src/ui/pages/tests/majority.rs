@@ -17,7 +17,7 @@ impl Page {
     fn play_until(&mut self, selector: &str, text: &str) -> f64 {
         const FRAME_US: u64 = 50_000;
         for frame in 0..600 {
-            let is_new = self.refresh_frame() || frame == 0;
+            let is_new = self.refresh_if_due() || frame == 0;
             if is_new && self.dom().has_text(selector, text) {
                 return (frame * FRAME_US) as f64 / 1e6;
             }
@@ -46,7 +46,7 @@ impl Page {
     }
 
     fn lesson_stage_html(&self, has_question: bool) -> String {
-        let html = stage::render_for_lesson(&self.tools.stage, &self.player, has_question);
+        let html = stage::view_for_lesson(&self.tools.stage, &self.player, has_question);
         dom::render(html)
     }
 }
@@ -145,7 +145,7 @@ fn members_show_the_key_that_was_last_written_or_selected() {
     page.send_request(Verb::Put, "city", "oslo", leader);
     page.advance(200_000);
     assert_eq!(page.applied_values(), ["oslo"; 3]);
-    page.send(Navigation::Open(ViewId::Keys));
+    page.send(Navigation::OpenView(ViewId::Keys));
     let select = keys::Message::Select(Some("name".into()));
     page.send(inspector::Message::Keys(select));
     assert_eq!(page.applied_values(), ["joe"; 3]);
@@ -156,7 +156,7 @@ fn members_show_the_key_that_was_last_written_or_selected() {
     page.send_request(Verb::Delete, "city", "", leader);
     page.advance(200_000);
     page.apply_action(Action::Crash { member: NodeId(1) });
-    assert_eq!(page.player.replication.key, "city");
+    assert_eq!(page.player.key_replication.key, "city");
     // The crashed member has applied the delete too.
     assert_eq!(page.applied_values(), ["–"; 3]);
 }
@@ -168,7 +168,7 @@ fn members_follow_a_workload_until_the_user_writes() {
     assert_eq!(numbers, ["1", "2", "3", "4", "5"]);
     page.apply_action(set_load(100));
     page.advance(500_000);
-    assert!(page.player.replication.key.starts_with("load/"));
+    assert!(page.player.key_replication.key.starts_with("load/"));
 }
 
 #[test]
@@ -213,7 +213,10 @@ fn speed_is_automatic_unless_a_url_or_a_stored_position_names_one() {
         let mut page = Page::default_workbench();
         page.open_url(query, link.clone());
         let stored = SavedPosition::capture(&page, &link).to_text();
-        assert_eq!(SavedPosition::from_text(&stored).unwrap().speed_step, speed);
+        assert_eq!(
+            SavedPosition::from_text(&stored).unwrap().speed_index,
+            speed
+        );
         let mut next_visit = Page::default_workbench();
         let code = page.player.session.save().to_base64url();
         next_visit.restore_saved_run(code, SavedPosition::from_text(&stored));

@@ -66,7 +66,7 @@ impl Page {
     /// Plays the simulation for `wall_us` microseconds of wall-clock time, then computes the next frame.
     fn frame_after(&mut self, wall_us: u64) {
         self.elapse(wall_us);
-        self.refresh_frame();
+        self.refresh_if_due();
     }
 
     /// Advances the simulation by `us` microseconds of simulated time and refreshes the whole page.
@@ -116,7 +116,7 @@ impl Page {
 }
 
 fn toggle(view: ViewId) -> Navigation {
-    Navigation::Toggle(view)
+    Navigation::ToggleView(view)
 }
 
 #[track_caller]
@@ -131,7 +131,7 @@ fn dispatcher_routes_messages_to_their_tool() {
     tools::set_dispatcher(Callback::from(move |message| {
         sink.borrow_mut().push(message);
     }));
-    let open = Navigation::Open(ViewId::Log);
+    let open = Navigation::OpenView(ViewId::Log);
     dispatcher().emit(open);
     let close = keys::Message::Select(None);
     dispatcher().emit(close.clone());
@@ -145,7 +145,7 @@ fn a_step_back_undoes_a_step_and_an_action() {
     for _ in 0..30 {
         page.send(Time::Step(StepFilter::Step, true));
     }
-    let (before, shown) = (page.player.session.steps(), page.player.frame.step);
+    let (before, shown) = (page.player.session.steps(), page.player.frame.event_count);
     page.send(request_form::Message::Send(Verb::Put));
     let answers = |page: &Page| page.tools.request_form.responses.iter().count();
     assert_eq!(answers(&page), 1);
@@ -154,7 +154,7 @@ fn a_step_back_undoes_a_step_and_an_action() {
         page.send(Time::Step(StepFilter::Step, false));
     }
     assert_eq!(page.player.session.steps(), before);
-    assert_eq!((page.player.frame.step, answers(&page)), (shown, 0));
+    assert_eq!((page.player.frame.event_count, answers(&page)), (shown, 0));
     page.send(Time::Step(StepFilter::Step, true));
     assert_eq!(answers(&page), 1, "stepping forward replays the put");
 }
@@ -167,7 +167,7 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     page.send(request_form::Message::SetKey("colour".to_owned()));
     page.send(PlayerMessage::SetEndpoint(NodeId(4)));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
-    page.send(Navigation::Open(ViewId::Checks));
+    page.send(Navigation::OpenView(ViewId::Checks));
     page.send(toggle(ViewId::Settings));
     page.send(settings::Message::SetMembers("3".to_owned()));
     page.send(settings::Message::SetSeed("42".to_owned()));
@@ -180,12 +180,12 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     assert!(page.player.playback.is_playing);
     assert_eq!(page.player.selected_member, NodeId(1));
     assert_eq!(page.player.endpoint, NodeId(1));
-    assert!(!page.tools.stage.is_bar_open);
+    assert!(!page.tools.stage.is_action_bar_open);
 
-    assert_eq!(page.player.playback.speed, Speed::from_step(12));
+    assert_eq!(page.player.playback.speed, Speed::from_index(12));
     assert_eq!(page.tools.timeline.step_filter, StepFilter::Election);
     assert_eq!(page.tools.request_form.key, "colour");
-    assert_eq!(page.layout.inspector, ViewId::Checks);
+    assert_eq!(page.layout.inspector_tab, ViewId::Checks);
 }
 
 #[test]
@@ -196,9 +196,9 @@ fn escape_closes_one_thing_at_a_time() {
     page.send(layout::Message::Escape);
     assert_eq!(page.layout.overlay, None);
     assert_eq!(page.focus_selector(), Some("#help"));
-    assert!(page.tools.stage.is_bar_open);
+    assert!(page.tools.stage.is_action_bar_open);
     page.send(layout::Message::Escape);
-    assert!(!page.tools.stage.is_bar_open);
+    assert!(!page.tools.stage.is_action_bar_open);
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn trying_a_partition_keeps_the_planner_open() {
     let mut page = new_page(3);
     page.send(toggle(ViewId::Planner));
     page.send(planner::Message::SimulateSplit(vec![3, 3]));
-    assert_eq!(page.player.frame.groups.len(), 2);
+    assert_eq!(page.player.frame.partition_groups.len(), 2);
     assert!(page.player.playback.is_playing && page.layout.is_open(ViewId::Planner));
 }
 
@@ -274,7 +274,7 @@ fn evidence_and_why_links_open_their_inspector_tabs() {
     page.advance(1_000_000);
     page.send(request_form::Message::Send(Verb::Put));
     page.advance(500_000);
-    page.send(Navigation::Open(ViewId::Checks));
+    page.send(Navigation::OpenView(ViewId::Checks));
     page.send(Navigation::ShowOperation(OperationId(1)));
     assert!(page.layout.is_open(ViewId::Operations));
     page.send(Navigation::Explain(Some(Topic::Operation(OperationId(1)))));
@@ -289,7 +289,7 @@ fn keys_tab_stays_open_when_another_member_is_selected() {
     page.advance(1_000_000);
     page.send(request_form::Message::Send(Verb::Put));
     page.advance(500_000);
-    page.send(Navigation::Open(ViewId::Keys));
+    page.send(Navigation::OpenView(ViewId::Keys));
     assert_eq!(page.tools.inspector.key_count(), 1);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.layout.is_open(ViewId::Keys));
@@ -320,7 +320,7 @@ fn hidden_sequence_diagram_is_not_recomputed() {
 #[test]
 fn frame_rate_follows_the_main_view_regardless_of_other_panels() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     for view in [
         ViewId::Sequence,
         ViewId::Planner,
@@ -328,21 +328,21 @@ fn frame_rate_follows_the_main_view_regardless_of_other_panels() {
         ViewId::Help,
     ] {
         page.send(toggle(view));
-        assert!(page.schedule.is_sequence_view, "{view:?}");
+        assert!(page.frame_schedule.is_sequence_view, "{view:?}");
     }
     page.send(toggle(ViewId::Sequence));
-    assert!(!page.schedule.is_sequence_view);
+    assert!(!page.frame_schedule.is_sequence_view);
 }
 
 #[test]
 fn language_change_updates_the_side_panels() {
     let mut page = new_page(3);
     page.send(Time::TogglePlay);
-    let english = page.player.panel_frame.sentence.clone();
+    let english = page.player.side_panel_frame.status_line.clone();
     page.send(layout::Message::SetLanguage(Language::Portuguese));
-    assert_ne!(*page.player.panel_frame.sentence, *english);
+    assert_ne!(*page.player.side_panel_frame.status_line, *english);
     page.send(layout::Message::SetLanguage(Language::English));
-    assert_eq!(*page.player.panel_frame.sentence, *english);
+    assert_eq!(*page.player.side_panel_frame.status_line, *english);
 }
 
 #[test]

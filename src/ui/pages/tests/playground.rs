@@ -3,7 +3,7 @@
 use super::super::{UrlParameters, button_message};
 use super::*;
 use crate::cluster::Action;
-use crate::ui::player::{Chunk, Wait};
+use crate::ui::player::{Chunk, PlaybackHold};
 use crate::ui::tools::playground::Message as Play;
 use crate::ui::tools::share;
 use crate::view::playground::CLIENT_IDS;
@@ -55,7 +55,7 @@ impl Harness {
     fn next_frame(&mut self) {
         self.page.elapse(FRAME_US);
         self.wall_us += FRAME_US;
-        if self.page.refresh_frame() {
+        if self.page.refresh_if_due() {
             self.render();
         }
     }
@@ -121,7 +121,7 @@ fn write_through_a_follower_takes_three_to_five_seconds_with_a_hold_at_the_commi
         visit.wait(0.7);
         assert_eq!(visit.page.position(), committed);
         // Messages sent at the moment of the commit are hidden, because they would cover the leader.
-        let flights = &visit.page.player.frame.flights;
+        let flights = &visit.page.player.frame.messages_in_flight;
         let hidden = flights
             .iter()
             .filter(|flight| flight.sent == committed.time);
@@ -143,7 +143,7 @@ fn new_leader_is_elected_within_eight_seconds_and_heartbeats_glow_in_real_time()
     assert!(visit.wait_for(".meter", "Elected") <= 8.0);
 
     let mut visit = Harness::new();
-    visit.send(Play::SetSpeed(Some(Speed::from_step(9))));
+    visit.send(Play::SetSpeed(Some(Speed::from_index(9))));
     for _ in 0..10 {
         visit.next_frame();
         assert_eq!(visit.dom.count(".link.glow"), 4);
@@ -202,7 +202,7 @@ fn time_waits_for_the_minority_write_only_in_the_tour() {
     let mut visit = Harness::new();
     visit.click("network");
     visit.wait(3.5);
-    assert_eq!(visit.page.player.playback.wait, Wait::None);
+    assert_eq!(visit.page.player.playback.hold, PlaybackHold::None);
     assert_eq!(visit.speed_label(), "10× slower");
     assert!((0.4..0.6).contains(&visit.wait_for("[data-testid=speed]", "real time")));
 }
@@ -334,7 +334,7 @@ fn workbench_continues_the_run_and_keeps_the_saved_one() {
         page.send(leave);
         assert_eq!(page.route.name(), "workbench");
         assert_eq!(page.position() == position, is_same_run);
-        assert!(page.player.playback.is_auto_speed() && page.player.playground_key.is_none());
+        assert!(page.player.playback.is_auto_speed() && page.player.playground_etcd_key.is_none());
         assert_eq!(page.tools.share.previous_run().unwrap()[..], code);
     }
 }
@@ -391,10 +391,10 @@ fn first_action_replaces_the_initial_status_immediately() {
 #[test]
 fn messages_of_a_new_leader_are_not_drawn_ahead_of_the_hold() {
     let mut page = Page::new_playground(false, true);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     page.send(Play::CrashOrRestart);
     let shows_no_op = |page: &Page| {
-        let mut flights = page.player.frame.flights.iter();
+        let mut flights = page.player.frame.messages_in_flight.iter();
         flights.any(|flight| flight.label == "no-op")
     };
     while page.player.frame.vitals.leader.is_none() {

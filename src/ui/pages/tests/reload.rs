@@ -14,7 +14,7 @@ pub(super) fn saved_state(page: &Page) -> (String, Option<SavedPosition>) {
 
 impl Page {
     fn finish_opening(&mut self) {
-        while self.tools.share.open_progress().is_some() {
+        while self.tools.share.replay_progress().is_some() {
             self.send(share::Message::ContinueOpening(10_000));
         }
     }
@@ -52,7 +52,7 @@ fn reload_restores_the_run_and_its_playback_state() {
     for playing in [true, false] {
         let restored = reloaded(&page);
         assert_eq!(restored.position(), page.position());
-        assert_eq!(restored.player.playback.speed, Speed::from_step(9));
+        assert_eq!(restored.player.playback.speed, Speed::from_index(9));
         assert_eq!(restored.player.playback.is_playing, playing);
         let hash = page.player.session.trace_hash();
         assert_eq!(restored.player.session.trace_hash(), hash);
@@ -65,9 +65,9 @@ fn reload_restores_the_scenario_and_the_sidebar() {
     let mut page = scenario_page();
     for open in [true, false] {
         let restored = reloaded(&page);
-        let watched = restored.tools.scenarios.save(&restored.player);
+        let watched = restored.tools.scenarios.to_saved(&restored.player);
         assert!(watched.is_some());
-        assert_eq!(watched, page.tools.scenarios.save(&page.player));
+        assert_eq!(watched, page.tools.scenarios.to_saved(&page.player));
         assert_eq!(restored.layout.sidebar_open, open);
         page.send(layout::Message::ToggleSidebar);
     }
@@ -88,14 +88,20 @@ fn return_to_scenario_works_after_a_reload() {
 #[test]
 fn run_without_a_scenario_has_none_after_a_reload() {
     let restored = reloaded(&new_page(3));
-    assert!(restored.tools.scenarios.save(&restored.player).is_none());
+    assert!(
+        restored
+            .tools
+            .scenarios
+            .to_saved(&restored.player)
+            .is_none()
+    );
 }
 
 #[test]
 fn invalid_link_falls_back_to_the_saved_run() {
     let mut previous = new_page(3);
     previous.advance(1_000_000);
-    previous.send(Time::SeekByPage(false));
+    previous.send(Time::SeekByTenthOfWindow(false));
     let (code, at) = saved_state(&previous);
     let mut page = new_page(5);
     page.offer_last_run(&code, at.as_ref());
@@ -122,5 +128,5 @@ fn url_parameters_apply_to_a_fresh_run_if_the_saved_one_is_corrupt() {
     let mut long = new_page(5);
     long.advance(30_000_000);
     let opening = open(&saved_state(&long).0);
-    assert!(opening.tools.share.open_progress().is_some() && opening.url_parameters.is_some());
+    assert!(opening.tools.share.replay_progress().is_some() && opening.url_parameters.is_some());
 }

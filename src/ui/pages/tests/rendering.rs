@@ -138,7 +138,7 @@ fn stale_read_page() -> Page {
 #[test]
 fn violation_shows_its_evidence_and_the_disabled_rule() {
     let mut page = stale_read_page();
-    page.send(Navigation::Open(ViewId::Checks));
+    page.send(Navigation::OpenView(ViewId::Checks));
     let dom = page.dom();
     assert_eq!(dom.header_stat("violated"), "✕ safety violated");
     let row = "[data-property=Linearizability]";
@@ -174,7 +174,7 @@ fn a_key_shows_its_value_its_numbers_and_its_revisions() {
         page.run_command(line);
         page.advance(200_000);
     }
-    page.send(Navigation::Open(ViewId::Keys));
+    page.send(Navigation::OpenView(ViewId::Keys));
     let open = keys::Message::Select(Some("name".into()));
     page.send(inspector::Message::Keys(open));
     let dom = page.dom();
@@ -196,7 +196,7 @@ fn a_member_that_lags_is_named_beside_the_key() {
     page.send_request(Verb::Put, "name", "ann", leader);
     page.await_response();
     page.press_keys(&[&leader.to_string()]);
-    page.send(Navigation::Open(ViewId::Keys));
+    page.send(Navigation::OpenView(ViewId::Keys));
     let dom = page.dom();
     let stores = dom.text("[data-testid=stores]");
     assert_contains(&stores, &format!("infra{lagging} behind by 1"));
@@ -229,12 +229,14 @@ fn get_of_a_missing_key_shows_key_not_found() {
 #[test]
 fn empty_client_chart_explains_why_it_is_empty() {
     let mut page = new_page(3);
-    page.send(Navigation::Open(ViewId::Operations));
+    page.send(Navigation::OpenView(ViewId::Operations));
     let mut send = |message| {
         page.send(inspector::Message::Operations(message));
         page.text(".clients-empty")
     };
-    let text = send(operations::Message::Chart(Gesture::Resize(900.0, 400.0)));
+    let text = send(operations::Message::ChartGesture(Gesture::Resize(
+        900.0, 400.0,
+    )));
     assert!(text.starts_with("No requests"), "{text}");
     let text = send(operations::Message::SetPrefix("x".to_owned()));
     assert_eq!(text, "No requests for keys with this prefix yet.");
@@ -266,8 +268,8 @@ fn the_lanes_of_both_charts_are_members_clients_and_keys() {
     assert_eq!(lanes, ["client A", "infra1", "infra2", "infra3"]);
     assert!(dom.has(".sq-request") && dom.has(".sq-reply") && dom.has(".sq-commit"));
 
-    page.send(Navigation::Open(ViewId::Operations));
-    let size = operations::Message::Chart(Gesture::Resize(900.0, 400.0));
+    page.send(Navigation::OpenView(ViewId::Operations));
+    let size = operations::Message::ChartGesture(Gesture::Resize(900.0, 400.0));
     page.send(inspector::Message::Operations(size));
     let dom = page.dom();
     let lanes = dom.texts("[data-testid=clients] .sq-name");
@@ -280,7 +282,7 @@ fn the_lanes_of_both_charts_are_members_clients_and_keys() {
 fn member_faults_are_shown_as_badges() {
     let mut page = new_page(3);
     page.press_keys(&["2"]);
-    page.send(Navigation::Open(ViewId::Selected));
+    page.send(Navigation::OpenView(ViewId::Selected));
     let remarks = "[data-fact=machine]";
     assert!(!page.dom().has(remarks));
     for (command, badge, expected) in [

@@ -8,7 +8,7 @@ use crate::view::{FlightView, WriteAvailability};
 /// Plays until the next scheduled frame. Returns the delay in wall-clock milliseconds.
 fn next_frame(page: &mut Page) -> u32 {
     let (rate, changes) = (page.player.playback.rate(), page.player.next_changes());
-    let ms = page.schedule.next_delay_ms(rate, changes);
+    let ms = page.frame_schedule.next_delay_ms(rate, changes);
     page.frame_after(u64::from(ms) * 1_000);
     ms
 }
@@ -47,15 +47,22 @@ fn no_time_is_lost_after_idle_periods_at_real_time_or_faster() {
 #[test]
 fn side_panels_are_throttled_under_steady_load() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::with_empty_budget(false);
+    page.frame_schedule = FrameSchedule::with_empty_budget(false);
     page.send(Time::SetSpeed(9));
-    let lags = |page: &Page| page.player.panel_frame.step < page.player.frame.step;
+    let lags =
+        |page: &Page| page.player.side_panel_frame.event_count < page.player.frame.event_count;
     let mut lagged = false;
     // The first election, in frames of 20 ms.
     for _ in 0..40 {
         page.frame_after(20_000);
-        assert_eq!(page.player.frame.step, page.player.session.steps());
-        assert!(page.player.frame.time.since(page.player.panel_frame.time) < 260_000);
+        assert_eq!(page.player.frame.event_count, page.player.session.steps());
+        assert!(
+            page.player
+                .frame
+                .time
+                .since(page.player.side_panel_frame.time)
+                < 260_000
+        );
         lagged |= lags(&page);
     }
     assert!(lagged);
@@ -63,37 +70,43 @@ fn side_panels_are_throttled_under_steady_load() {
         page.frame_after(20_000);
     }
     page.send(Time::TogglePlay);
-    assert_eq!(page.player.panel_frame, page.player.frame, "after pausing");
+    assert_eq!(
+        page.player.side_panel_frame, page.player.frame,
+        "after pausing"
+    );
     page.send(Time::Step(StepFilter::Step, true));
-    assert_eq!(page.player.panel_frame, page.player.frame);
+    assert_eq!(page.player.side_panel_frame, page.player.frame);
 }
 
 #[test]
 fn side_panels_catch_up_once_the_run_is_idle() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::with_empty_budget(false);
+    page.frame_schedule = FrameSchedule::with_empty_budget(false);
     page.send(Time::SetSpeed(9));
-    while page.player.panel_frame.step == page.player.frame.step {
+    while page.player.side_panel_frame.event_count == page.player.frame.event_count {
         page.frame_after(20_000);
     }
     // So slow that no more events happen. The speed is set directly, because a UI message would refresh everything.
-    page.player.playback.set_speed(Speed::from_step(0));
+    page.player.playback.set_speed(Speed::from_index(0));
     let steps = page.player.session.steps();
     for _ in 0..13 {
         page.frame_after(20_000);
     }
     assert_eq!(page.player.session.steps(), steps);
-    assert_eq!(page.player.panel_frame.step, page.player.frame.step);
+    assert_eq!(
+        page.player.side_panel_frame.event_count,
+        page.player.frame.event_count
+    );
 }
 
 #[test]
 fn inspector_is_throttled_while_playing_and_current_when_paused() {
     for view in [ViewId::Why, ViewId::Checks] {
         let mut page = new_page(3);
-        page.schedule = FrameSchedule::interactive(false);
+        page.frame_schedule = FrameSchedule::new_throttled(false);
         page.advance(1_000_000);
         page.send(Time::SetSpeed(9));
-        page.send(Navigation::Open(view));
+        page.send(Navigation::OpenView(view));
         let refreshed = |page: &Page| page.tools.inspector.computed_at(view);
         let playhead = |page: &Page| Some(page.position());
         assert_eq!(refreshed(&page), playhead(&page), "on opening");
@@ -116,7 +129,7 @@ fn inspector_is_throttled_while_playing_and_current_when_paused() {
 #[test]
 fn outage_duration_keeps_counting_while_the_run_is_idle() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     page.advance(1_000_000);
     for member in [1, 2, 3].map(NodeId) {
         page.player.session.act(Action::Crash { member }).unwrap();
@@ -127,7 +140,7 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
         page.frame_after(50_000);
     }
     let lasted = page.player.session.now().since(crashed);
-    let WriteAvailability::NoneFor(shown) = page.player.panel_frame.vitals.writes else {
+    let WriteAvailability::NoneFor(shown) = page.player.side_panel_frame.vitals.writes else {
         panic!("all members are down");
     };
     assert!(lasted >= 2_000_000, "{lasted}");
@@ -137,10 +150,10 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
 #[test]
 fn upcoming_messages_are_prerendered_only_while_playing() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     let upcoming = |page: &Page| {
         let now = page.player.session.now();
-        let mut flights = page.player.frame.flights.iter().cloned();
+        let mut flights = page.player.frame.messages_in_flight.iter().cloned();
         flights.find(|flight| flight.sent > now)
     };
     while upcoming(&page).is_none() {
@@ -151,7 +164,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
         page.frame_after(2_000);
     }
     // The message is unchanged once it is sent, so its DOM element is reused.
-    assert!(page.player.frame.flights.contains(&first));
+    assert!(page.player.frame.messages_in_flight.contains(&first));
     while upcoming(&page).is_none() {
         page.frame_after(2_000);
     }
@@ -169,7 +182,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
 #[test]
 fn notable_events_trigger_an_early_frame_unless_under_load() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     page.advance(1_000_000);
     let leader = page.leader_id();
     let last = |page: &Page| {
@@ -179,7 +192,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
     page.send(PlayerMessage::SetEndpoint(leader));
     for _ in 0..3 {
         for _ in 0..60 {
-            let change = page.player.next_changes().log_change_ms;
+            let change = page.player.next_changes().until_log_change_ms;
             assert_eq!(change, None, "heartbeats are not notable");
             next_frame(&mut page);
         }
@@ -188,12 +201,15 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
         let mut early = 0;
         for _ in 0..15 {
             early += usize::from(next_frame(&mut page) < MAX_FRAME_DELAY_MS);
-            assert_eq!(page.player.panel_frame.step, page.player.frame.step);
+            assert_eq!(
+                page.player.side_panel_frame.event_count,
+                page.player.frame.event_count
+            );
         }
         assert_eq!(last(&page), before + 1);
         assert!(early >= 3, "{early}");
     }
-    page.schedule = FrameSchedule::with_empty_budget(false);
+    page.frame_schedule = FrameSchedule::with_empty_budget(false);
     page.send(request_form::Message::Send(Verb::Put));
     let delay_ms = next_frame(&mut page);
     assert_eq!(delay_ms, MAX_FRAME_DELAY_MS, "no early frame under load");
@@ -202,7 +218,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
 #[test]
 fn role_change_triggers_the_next_frame() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     let campaigns = |page: &Page| {
         let mut members = page.player.session.world().members();
         members.any(|member| member.server().unwrap().node().role() == Role::PreCandidate)
@@ -218,7 +234,7 @@ fn role_change_triggers_the_next_frame() {
 #[test]
 fn idle_periods_are_fast_forwarded_until_the_next_message() {
     let mut page = new_page(3);
-    page.schedule = FrameSchedule::interactive(false);
+    page.frame_schedule = FrameSchedule::new_throttled(false);
     page.advance(1_000_000);
     let in_flight = |page: &Page| {
         let mut messages = page.player.session.world().messages_in_flight();
@@ -250,7 +266,7 @@ fn overloaded_page() -> Page {
     };
     page.player.session.act(load).unwrap();
     page.refresh();
-    page.send(Time::SetSpeed(Speed::MAX_STEP));
+    page.send(Time::SetSpeed(Speed::MAX_INDEX));
     page
 }
 
@@ -266,7 +282,10 @@ fn time_slice_ends_at_its_budget_and_pausing_drops_the_rest() {
     page.send(Time::TogglePlay);
     page.frame_after(1_000_000);
     assert_eq!(page.position(), paused_at);
-    assert_eq!(page.player.frame.step, paused_at.step, "nothing lags");
+    assert_eq!(
+        page.player.frame.event_count, paused_at.step,
+        "nothing lags"
+    );
 }
 
 #[test]

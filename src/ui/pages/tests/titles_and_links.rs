@@ -75,7 +75,7 @@ fn share_link_uses_the_lessons_static_page_if_it_has_one() {
     ] {
         let mut page = open_lesson(name, SOURCE);
         page.send(lesson::Message::GoToStep(1));
-        page.send(Navigation::Open(ViewId::Share));
+        page.send(Navigation::OpenView(ViewId::Share));
         let dom = page.dom();
         let link = dom.find("#share-link").attr("value").unwrap();
         assert_eq!(link, format!("https://example.org/quorum/{expected}"));
@@ -85,7 +85,7 @@ fn share_link_uses_the_lessons_static_page_if_it_has_one() {
 #[test]
 fn scenario_list_is_short_and_links_to_the_faq() {
     let mut page = new_page(5);
-    page.send(Navigation::Open(ViewId::Scenarios));
+    page.send(Navigation::OpenView(ViewId::Scenarios));
     let dom = page.dom();
     assert_eq!(dom.count(".scenario"), 9);
     let more = dom.find("#left .sect > p a");
@@ -98,6 +98,6 @@ fn keyboard_selection_in_an_embed_focuses_the_action_bar() {
     let mut page = new_page(3);
     page.set_route(&EmbedRoute);
     page.send(stage::Message::SelectNextLink);
-    assert!(page.tools.stage.is_bar_open);
+    assert!(page.tools.stage.is_action_bar_open);
     assert!(page.focus_selector().unwrap().contains(".action-bar"));
 }

@@ -145,9 +145,9 @@ fn entry_card_closes_when_the_view_changes_and_on_escape() {
     let entry = log::HoveredEntry {
         index: Index(1),
         term: Term(1),
-        anchor: (10, 10),
+        anchor_position: (10, 10),
     };
-    let has_card = |page: &Page| log::render_tooltip(&page.tools.log) != yew::Html::default();
+    let has_card = |page: &Page| log::view_tooltip(&page.tools.log) != yew::Html::default();
     for keys in [&["Escape"][..], &["2", "b", "b"]] {
         page.send(log::Message::Hover(Some(entry)));
         assert!(has_card(&page));

@@ -131,7 +131,7 @@ pub(super) struct FaqQuestion {
     /// The scenes of the answer's animation: `scenes[i]` illustrates step `i` of the answer. Later steps are text only.
     pub scenes: Vec<Scene>,
     /// The index of the scene whose end state the page shows first.
-    pub initial_scene: usize,
+    pub initial_scene_index: usize,
     /// The URL fragment that opens the simulation run in the app, at the end of `scenes[initial_scene]`.
     pub run_fragment: String,
 }
@@ -169,14 +169,14 @@ impl FaqQuestion {
             config,
             document,
             scenes,
-            initial_scene,
+            initial_scene_index: initial_scene,
             run_fragment,
         })
     }
 
     /// Returns the cluster state that the page shows before the animation plays.
     pub fn initial_state(&self) -> &ClusterState {
-        &self.scenes[self.initial_scene].end_state
+        &self.scenes[self.initial_scene_index].end_state
     }
 }
 

@@ -53,7 +53,7 @@ pub struct FaqMember {
     pub role: FaqRole,
     pub term: u64,
     /// For a candidate, whether each voter has granted its vote.
-    pub votes: Vec<bool>,
+    pub granted_by_voter: Vec<bool>,
     pub fault: Option<MemberFault>,
     /// The values of the member's latest writes, each with whether it is committed.
     pub latest_writes: Vec<(String, bool)>,
@@ -74,7 +74,7 @@ pub struct FaqClient {
     pub command: String,
     pub outcome: ClientOutcome,
     /// Whether the client got its response in an earlier scene.
-    pub is_idle: bool,
+    pub was_answered_earlier: bool,
 }
 
 #[derive(Clone, Default)]
@@ -148,7 +148,7 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
         let previous = scenes.last().map(|scene| scene.end_state.clone());
         let mut end_state = previous.unwrap_or_default();
         for client in end_state.clients.values_mut() {
-            client.is_idle = client.outcome != ClientOutcome::Pending;
+            client.was_answered_earlier = client.outcome != ClientOutcome::Pending;
         }
         scenes.push(Scene {
             end_state,
@@ -188,11 +188,11 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
             let client = state.clients.entry(name.to_owned()).or_default();
             client.member = member.parse().ok()?;
             client.command = command.join(" ");
-            client.is_idle = false;
+            client.was_answered_earlier = false;
         }
         ["gets", name, kind, ref response @ ..] => {
             let client = state.clients.entry(name.to_owned()).or_default();
-            client.is_idle = false;
+            client.was_answered_earlier = false;
             client.outcome = match kind {
                 "nothing" => ClientOutcome::Pending,
                 "ok" => ClientOutcome::Ok(response.join(" ")),
@@ -223,7 +223,7 @@ fn parse_member(role: &str, term: &str, writes: &[&str]) -> Option<FaqMember> {
     Some(FaqMember {
         role: FaqRole::NAMES.iter().find(|(name, _)| *name == role)?.1,
         term: term.parse().ok()?,
-        votes: votes.chars().map(|vote| vote == '1').collect(),
+        granted_by_voter: votes.chars().map(|vote| vote == '1').collect(),
         fault: match fault {
             "" => None,
             "paused" => Some(MemberFault::Paused),

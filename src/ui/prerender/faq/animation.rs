@@ -27,9 +27,9 @@ pub(super) async fn to_json(question: &FaqQuestion, steps: &[Step]) -> String {
                 }
             });
         }
-        scenes.push(json!({ "ms": duration_ms(scene, step), "keyframes": keyframes }));
+        scenes.push(json!({ "ms": scene_duration_ms(scene, step), "keyframes": keyframes }));
     }
-    json!({ "parts": parts, "scenes": scenes, "moment": question.initial_scene }).to_string()
+    json!({ "parts": parts, "scenes": scenes, "moment": question.initial_scene_index }).to_string()
 }
 
 async fn message_json(
@@ -63,7 +63,7 @@ pub(super) fn caption_length(step: &Step) -> u64 {
 }
 
 /// Returns a scene's duration: long enough for its last message to arrive and for the user to read its caption.
-pub(super) fn duration_ms(scene: &Scene, step: &Step) -> u64 {
+pub(super) fn scene_duration_ms(scene: &Scene, step: &Step) -> u64 {
     let ends = scene.keyframes.iter().map(|frame| match &frame.event {
         SceneEvent::MessageSent(message) => frame.at_ms + message.duration_ms,
         SceneEvent::StateChanged(_) => frame.at_ms,

@@ -144,7 +144,10 @@ impl DiagramLayout {
             let peers = nodes[i + 1..].iter().filter(|(_, other)| other == side);
             links.extend(peers.map(|(to, _)| [*from, *to]));
         }
-        let active = state.clients.iter().filter(|(_, client)| !client.is_idle);
+        let active = state
+            .clients
+            .iter()
+            .filter(|(_, client)| !client.was_answered_earlier);
         let wires: Vec<[Point; 2]> = active
             .filter_map(|(name, client)| {
                 let member = *self.positions.get(&client.member)?;
@@ -175,7 +178,7 @@ impl DiagramLayout {
                 } else {
                     <circle class="disc" r={format_coord(radius)} />
                 }
-                {draw_vote_meter(&member.votes, -radius - 14.0)}
+                {draw_vote_meter(&member.granted_by_voter, -radius - 14.0)}
                 if matches!(role, FaqRole::Crashed | FaqRole::RefusesToStart) { <path class="cross" d="M-18 -18l36 36m0 -36l-36 36" /> }
                 <text class="number" y="8">{id}</text>
                 <text class="name" y={format_coord(radius + 21.0)}>{format!("infra{id}")}</text>
@@ -253,7 +256,10 @@ pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) ->
     let mut scenes = question.scenes.iter();
     let has_several = scenes.any(|scene| scene.end_state.clients.len() > 1);
     let title = question.config.client.as_ref().map(|title| title.get());
-    let active = state.clients.iter().filter(|(_, client)| !client.is_idle);
+    let active = state
+        .clients
+        .iter()
+        .filter(|(_, client)| !client.was_answered_earlier);
     let cards = active.map(|(name, client)| {
         let (outcome, response) = match &client.outcome {
             ClientOutcome::Pending => ("pending", "…".to_owned()),
@@ -266,7 +272,7 @@ pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) ->
                     {title.clone().unwrap_or_else(|| tr!("question.client").to_owned())}
                     if has_several { {" "}{name.clone()} }
                 </small>
-                <span><code>{shorten_keys(&client.command)}</code>{" "}<small>{format!("→\u{a0}infra{}", client.member)}</small></span>
+                <span><code>{abbreviate_key_paths(&client.command)}</code>{" "}<small>{format!("→\u{a0}infra{}", client.member)}</small></span>
                 <b>{response}</b>
             </p>
         }
@@ -275,7 +281,7 @@ pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) ->
 }
 
 /// Shortens each long etcd key in a command to its last two path segments.
-fn shorten_keys(command: &str) -> String {
+fn abbreviate_key_paths(command: &str) -> String {
     let words = command
         .split(' ')
         .map(|word| match word.rmatch_indices('/').nth(1) {
@@ -310,7 +316,7 @@ pub fn draw_plain_cluster(count: usize) -> Html {
     let member = FaqMember {
         role: FaqRole::Follower,
         term: 1,
-        votes: Vec::new(),
+        granted_by_voter: Vec::new(),
         fault: None,
         latest_writes: Vec::new(),
     };

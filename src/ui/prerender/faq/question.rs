@@ -97,7 +97,7 @@ fn static_figure(question: &FaqQuestion, steps: &[Step]) -> Html {
     html! {
         <figure class="world">
             <div class="stage"><div>{draw_initial_state(question)}</div></div>
-            <figcaption class="says alone" id="says">{view_blocks(&steps[question.initial_scene].text)}</figcaption>
+            <figcaption class="says alone" id="says">{view_blocks(&steps[question.initial_scene_index].text)}</figcaption>
         </figure>
     }
 }
@@ -106,7 +106,7 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
     let scenes = question.scenes.iter().zip(steps);
     let durations: Vec<u64> = scenes
         .clone()
-        .map(|(scene, step)| animation::duration_ms(scene, step))
+        .map(|(scene, step)| animation::scene_duration_ms(scene, step))
         .collect();
     let seconds = (durations.iter().sum::<u64>() + 500) / 1_000;
     let longest = steps
@@ -116,7 +116,7 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
         let (is_ok, summary) = summarize_scene(scene);
         let href = app_url(&format!("lesson={}&step={}", question.document.folder, i + 1));
         html! {
-            <li><a {href} aria-current={(i == question.initial_scene).then_some("step")}>
+            <li><a {href} aria-current={(i == question.initial_scene_index).then_some("step")}>
                 {draw_thumbnail(&scene.end_state)}<b>{step.title.clone()}</b>
                 <span class={is_ok.then_some("ok")}>{summary}</span><span class="said">{view_inline(&step.text)}</span>
             </a></li>
@@ -138,7 +138,7 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
                     <span class="again">{tr!("question.again")}</span>
                 </button>
                 <p>
-                    <span id="says" aria-live="polite">{view_inline(&steps[question.initial_scene].text)}</span>
+                    <span id="says" aria-live="polite">{view_inline(&steps[question.initial_scene_index].text)}</span>
                     // A hidden copy of the longest caption reserves space for all of them.
                     <span aria-hidden="true">{for longest.map(|step| view_inline(&step.text))}</span>
                 </p>

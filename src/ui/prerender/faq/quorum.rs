@@ -96,7 +96,7 @@ mod tests {
             let member = |id| FaqMember {
                 role: if id == 3 { third } else { FaqRole::Follower },
                 term: 1,
-                votes: Vec::new(),
+                granted_by_voter: Vec::new(),
                 fault: None,
                 latest_writes: Vec::new(),
             };

@@ -6,7 +6,7 @@ use crate::etcdctl::{JobSignal, JobState, Process, ProcessEffects, job_line};
 use crate::sim::SimTime;
 
 /// Returns the client that must run `program` (`kubectl` has a dedicated one), or `None` if any client can run it.
-pub fn required_client(program: &Program) -> Option<ClientId> {
+pub fn dedicated_client_for(program: &Program) -> Option<ClientId> {
     Kubectl::is_kubectl_program(program).then_some(ClientId::KUBECTL)
 }
 
@@ -17,7 +17,7 @@ pub struct ConsoleCommand {
     /// The simulated client that sends the command's requests.
     pub client: ClientId,
     /// The processes that the command has started on its simulated client to send requests to the cluster.
-    pub programs: Vec<ProcessId>,
+    pub spawned_process_ids: Vec<ProcessId>,
     /// The simulation step at which the command started.
     pub start_step: u64,
     /// The simulation step of the last event or signal that the command received.
@@ -38,7 +38,7 @@ impl ConsoleCommand {
             process,
             command_line,
             client,
-            programs: Vec::new(),
+            spawned_process_ids: Vec::new(),
             start_step: step,
             last_event_step: step,
             job_number: None,
@@ -49,10 +49,10 @@ impl ConsoleCommand {
     }
 
     /// Returns the simulation action that starts `program` on behalf of this command.
-    pub fn run_action(&self, program: Program) -> Action {
+    pub fn start_program_action(&self, program: Program) -> Action {
         Action::Run {
             // `kubectl` needs its own client even when another command, such as `etcdctl lock`, starts it.
-            client: required_client(&program).unwrap_or(self.client),
+            client: dedicated_client_for(&program).unwrap_or(self.client),
             program: Box::new(program),
             typed: self.command_line.clone(),
         }
@@ -70,14 +70,14 @@ impl ConsoleCommand {
 
     /// Formats the command's line in the output of `jobs`. The line is marked with `+` if the command's job number is
     /// `latest`, the highest one in use.
-    pub fn job_line(&self, latest: Option<usize>, state: JobState) -> String {
+    pub fn format_job_status(&self, latest: Option<usize>, state: JobState) -> String {
         let number = self.job_number.unwrap_or(0);
         job_line(number, self.job_number == latest, state, self.first_line())
     }
 
     /// Writes a line to the command's standard input.
     pub fn send_input(&mut self, line: &str) -> ProcessEffects {
-        if self.programs.is_empty() {
+        if self.spawned_process_ids.is_empty() {
             self.command_line.push('\n');
             self.command_line.push_str(line);
         }
@@ -90,7 +90,10 @@ impl ConsoleCommand {
         program: ProcessId,
         event: &ProgramEvent,
     ) -> Option<ProcessEffects> {
-        let index = self.programs.iter().position(|known| *known == program)?;
+        let index = self
+            .spawned_process_ids
+            .iter()
+            .position(|known| *known == program)?;
         Some(self.process.handle_event(index, event))
     }
 }

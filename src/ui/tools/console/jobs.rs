@@ -33,7 +33,7 @@ impl State {
             let signal = running.kill_signal.filter(|_| was_interrupted(code));
             let by_signal = signal.and_then(JobSignal::exit_code);
             let state = JobState::Ended(by_signal.unwrap_or(code));
-            let line = running.job_line(latest, state);
+            let line = running.format_job_status(latest, state);
             self.screen
                 .print_line(running.last_event_step, OutputStyle::Info, &line);
             false
@@ -54,7 +54,7 @@ impl State {
             return;
         }
         self.assign_job_number(&mut running);
-        let line = running.job_line(running.job_number, JobState::Stopped);
+        let line = running.format_job_status(running.job_number, JobState::Stopped);
         self.print_info(&line, player);
         self.background.push(running);
     }
@@ -71,7 +71,7 @@ impl State {
                     } else {
                         JobState::Running
                     };
-                    let line = running.job_line(latest, state);
+                    let line = running.format_job_status(latest, state);
                     self.screen.print_line(step, OutputStyle::Stdout, &line);
                 }
                 return;
@@ -110,13 +110,13 @@ impl State {
             ) => {
                 running.kill_signal = Some(signal);
                 let reaction = running.process.interrupt();
-                self.apply_reaction(&mut running, reaction, player);
+                self.apply_command_reaction(&mut running, reaction, player);
             }
             JobCommand::Signal(_, JobSignal::Kill) if done => {
                 running.exit_code = Some(SIGKILL_EXIT_CODE)
             }
             _ => {}
         }
-        self.store_command(running);
+        self.set_foreground_or_background(running);
     }
 }

@@ -23,7 +23,7 @@ use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::view::{client_views, lossy_text, request_form::choose_client};
 use crate::words::tr;
-use console_command::{ConsoleCommand, required_client};
+use console_command::{ConsoleCommand, dedicated_client_for};
 use history_search::HistorySearch;
 use std::collections::VecDeque;
 
@@ -69,9 +69,9 @@ pub struct State {
     typeahead: VecDeque<String>,
     /// The simulation step and exit code of the last finished command. The code is printed only after all commands on
     /// the line (as in `a; b`) have run.
-    pending_exit: Option<(u64, u8)>,
+    unprinted_exit_status: Option<(u64, u8)>,
     /// The timeline branch that the console last synced with.
-    branch: Option<BranchId>,
+    last_synced_branch: Option<BranchId>,
     /// The number of trace events that the console has already processed.
     trace_cursor: usize,
 }
@@ -101,7 +101,7 @@ impl Tool for State {
             Message::Interrupt if self.cancel_search() => {}
             Message::Interrupt => self.interrupt(player),
             Message::Suspend => self.suspend(player),
-            Message::CloseStdin => self.close_input(player),
+            Message::CloseStdin => self.close_stdin(player),
             Message::Clear => self.screen.clear(),
         }
         // Show the output immediately, even while playback is paused.
@@ -153,7 +153,7 @@ impl State {
         self.echo_input(&format!("{prompt}{line}"), player);
         if awaits_input {
             let reaction = running.send_input(&line);
-            self.apply_reaction(&mut running, reaction, player);
+            self.apply_command_reaction(&mut running, reaction, player);
         } else {
             if !line.is_empty() {
                 self.print_info(tr!("console.waits"), player);
@@ -195,7 +195,7 @@ impl State {
         match result {
             LineResult::Done(output, code) => {
                 self.screen.print_output(step, &output);
-                self.pending_exit = Some((step, code));
+                self.unprinted_exit_status = Some((step, code));
             }
             LineResult::Clear => self.screen.clear(),
             LineResult::More => {}
@@ -203,9 +203,9 @@ impl State {
             LineResult::Begun(process, reaction) => {
                 // Read the clients from the session, because the displayed frame may predate the last command.
                 let any = || choose_client(&client_views(&player.session), player.endpoint);
-                let required = reaction.start.first().and_then(required_client);
+                let required = reaction.start.first().and_then(dedicated_client_for);
                 let client = required.unwrap_or_else(any);
-                let acts = will_act(&reaction, player.session.world());
+                let acts = will_change_simulation(&reaction, player.session.world());
                 if acts && !player.session.is_live() {
                     player.session.fork();
                     self.sync_branch(player);
@@ -214,15 +214,15 @@ impl State {
                 // that step.
                 let start_step = step + u64::from(acts);
                 if typed_at.is_some() {
-                    self.screen.postpone_last(step, start_step);
+                    self.screen.move_last_to_step(step, start_step);
                 }
                 let line = self.shell.command_text().to_owned();
                 let mut running = ConsoleCommand::new(process, line, client, start_step);
                 if self.shell.is_background() {
                     self.assign_job_number(&mut running);
                 }
-                self.apply_reaction(&mut running, reaction, player);
-                self.store_command(running);
+                self.apply_command_reaction(&mut running, reaction, player);
+                self.set_foreground_or_background(running);
             }
         }
         if typed_at.is_some() {
@@ -275,16 +275,16 @@ impl State {
         let running = self.foreground.take().or_else(|| self.background.pop());
         if let Some(mut running) = running {
             let reaction = running.process.interrupt();
-            self.apply_reaction(&mut running, reaction, player);
-            self.store_command(running);
+            self.apply_command_reaction(&mut running, reaction, player);
+            self.set_foreground_or_background(running);
             self.reap_finished(player);
         }
     }
 
-    fn close_input(&mut self, player: &mut Player) {
+    fn close_stdin(&mut self, player: &mut Player) {
         if let Some(mut running) = self.foreground.take() {
             let reaction = running.process.close_input();
-            self.apply_reaction(&mut running, reaction, player);
+            self.apply_command_reaction(&mut running, reaction, player);
             self.foreground = Some(running);
             self.reap_finished(player);
         }
@@ -303,7 +303,7 @@ impl State {
 
 /// Returns whether a newly started command will change the simulation, by starting a client program or a member, or by
 /// changing a member's data. `reaction` holds the command's initial requests. Invalid requests don't count.
-fn will_act(reaction: &ProcessEffects, world: &World) -> bool {
+fn will_change_simulation(reaction: &ProcessEffects, world: &World) -> bool {
     let change = reaction.changes.first().map(|change| Action::Data {
         change: Box::new(change.clone()),
     });

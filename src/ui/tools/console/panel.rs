@@ -30,17 +30,17 @@ pub fn view(state: &State, player: &Player) -> Html {
     let console = memo(ConsoleProps {
         output: state.screen.visible.clone(),
         prompt,
-        search_text,
+        search_result_text: search_text,
         input: state.input.clone(),
         is_busy: state.is_busy(),
         is_waiting_for_play: state.is_busy() && !player.playback.is_playing,
-        member_ids: player.panel_frame.member_ids.clone(),
-        names: player.panel_frame.names.clone(),
+        member_ids: player.side_panel_frame.member_ids.clone(),
+        member_names: player.side_panel_frame.names.clone(),
         endpoint: player.endpoint,
         has_kubernetes: player.kubernetes.is_some(),
     });
     // The request form and the console share the dock (the bottom panel), so both show the same error.
-    html! { <>{console}{error_alert("write-error", player.error_for(ViewId::Write))}</> }
+    html! { <>{console}{error_alert("write-error", player.error_for_view(ViewId::Write))}</> }
 }
 
 #[derive(PartialEq)]
@@ -50,13 +50,13 @@ struct ConsoleProps {
     prompt: String,
     /// The text shown during a Ctrl-R history search: the matching history line, a usage hint or a "not found" message.
     /// `None` if no search is active.
-    search_text: Option<String>,
+    search_result_text: Option<String>,
     input: String,
     is_busy: bool,
     /// Whether a foreground command is blocked because playback is paused.
     is_waiting_for_play: bool,
     member_ids: Shared<Vec<NodeId>>,
-    names: Shared<Names>,
+    member_names: Shared<Names>,
     endpoint: NodeId,
 }
 
@@ -126,7 +126,7 @@ impl Memo for OutputBlock {
 
 impl Memo for ConsoleProps {
     fn view(&self) -> Html {
-        let (line, searching) = (self.input.clone(), self.search_text.is_some());
+        let (line, searching) = (self.input.clone(), self.search_result_text.is_some());
         let onkeydown = move |event: KeyboardEvent| on_keydown(&event, &line, searching);
         let oninput = on_input(Message::SetInput);
         let texts = join_partial_lines(&self.output).into_iter().enumerate();
@@ -148,7 +148,7 @@ impl Memo for ConsoleProps {
                 }
             </>
         };
-        let name = match self.search_text {
+        let name = match self.search_result_text {
             Some(_) => tr!("console.search"),
             None => tr!("console.line"),
         };
@@ -156,8 +156,8 @@ impl Memo for ConsoleProps {
             <div class="console">
                 {autoscroll_list("screen", tr!("console.output"), output)}
                 // Always rendered, so that screen readers announce changes to it.
-                <output for="console-line" class={if self.search_text.is_some() { "sought" } else { "visually-hidden" }}>
-                    {self.search_text.clone()}
+                <output for="console-line" class={if self.search_result_text.is_some() { "sought" } else { "visually-hidden" }}>
+                    {self.search_result_text.clone()}
                 </output>
                 <div class="console-line">
                     <label for="console-line">{self.prompt.clone()}</label>
@@ -169,7 +169,7 @@ impl Memo for ConsoleProps {
                             {tr!("console.interrupt")}
                         </button>
                     }
-                    {endpoint_select((&self.member_ids, &self.names), self.endpoint)}
+                    {endpoint_select((&self.member_ids, &self.member_names), self.endpoint)}
                 </div>
             </div>
         }

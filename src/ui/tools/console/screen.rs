@@ -55,7 +55,7 @@ pub struct Screen {
 impl Screen {
     /// Inserts `text` after all output printed up to simulation step `step`, which may be in the past.
     pub fn print(&mut self, step: u64, style: OutputStyle, text: &str) {
-        let at = self.count_up_to(step);
+        let at = self.block_count_at_step(step);
         match self.scrollback[..at].last_mut() {
             _ if text.is_empty() => {}
             Some(last)
@@ -96,16 +96,16 @@ impl Screen {
     }
 
     /// Finds the last output block printed at or before simulation step `step`, and changes its step to `later`.
-    pub fn postpone_last(&mut self, step: u64, later: u64) {
-        let until = self.count_up_to(step);
+    pub fn move_last_to_step(&mut self, step: u64, later: u64) {
+        let until = self.block_count_at_step(step);
         if let Some(last) = self.scrollback[..until].last_mut() {
             last.step = later;
         }
     }
 
     /// Updates `visible` to the output printed up to and including simulation step `step`.
-    pub fn show_up_to(&mut self, step: u64) {
-        let until = self.count_up_to(step);
+    pub fn show_up_to_step(&mut self, step: u64) {
+        let until = self.block_count_at_step(step);
         if self.visible.as_slice() != &self.scrollback[..until] {
             self.visible = Shared::new(self.scrollback[..until].to_vec());
         }
@@ -117,11 +117,11 @@ impl Screen {
 
     /// Discards the output printed after simulation step `step`.
     pub fn truncate_after(&mut self, step: u64) {
-        self.scrollback.truncate(self.count_up_to(step));
+        self.scrollback.truncate(self.block_count_at_step(step));
     }
 
     /// Returns the number of output blocks printed up to and including simulation step `step`.
-    fn count_up_to(&self, step: u64) -> usize {
+    fn block_count_at_step(&self, step: u64) -> usize {
         self.scrollback.partition_point(|block| block.step <= step)
     }
 }

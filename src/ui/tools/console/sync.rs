@@ -24,14 +24,14 @@ impl State {
             });
             if let Some((running, reaction)) = reactions.next() {
                 running.last_event_step = step;
-                self.apply_reaction(running, reaction, player);
+                self.apply_command_reaction(running, reaction, player);
             }
             commands
                 .into_iter()
-                .for_each(|running| self.store_command(running));
+                .for_each(|running| self.set_foreground_or_background(running));
         }
         self.reap_finished(player);
-        self.screen.show_up_to(player.session.steps());
+        self.screen.show_up_to_step(player.session.steps());
     }
 
     /// Returns the client program events traced since the last call, as `(simulation step, program, event)`.
@@ -50,7 +50,7 @@ impl State {
     pub(super) fn sync_branch(&mut self, player: &Player) {
         let session = &player.session;
         let branch = session.current_branch();
-        let before = self.branch.replace(branch);
+        let before = self.last_synced_branch.replace(branch);
         let Some(before) = before.filter(|before| *before != branch) else {
             return;
         };
@@ -77,7 +77,7 @@ impl State {
 
     /// Applies a command's `reaction`: prints its output and performs its actions in the simulation. If the simulation
     /// rejects an action, prints the error and sets a nonzero exit code.
-    pub(super) fn apply_reaction(
+    pub(super) fn apply_command_reaction(
         &mut self,
         running: &mut ConsoleCommand,
         mut reaction: ProcessEffects,
@@ -93,12 +93,12 @@ impl State {
         let wake_time = reaction.sleeps.map(|us| now.after(us));
         running.sleep_until = wake_time.or(running.sleep_until);
         let next = player.session.world().next_process_id();
-        let mut programs = take(&mut running.programs);
-        let start = |program| running.run_action(program);
+        let mut programs = take(&mut running.spawned_process_ids);
+        let start = |program| running.start_program_action(program);
         let act = |action| player.session.act(action);
         let changes_files = !reaction.changes.is_empty() || reaction.launch.is_some();
         let refused = reaction.apply_to_cluster(&mut programs, next, start, act);
-        running.programs = programs;
+        running.spawned_process_ids = programs;
         for error in refused {
             let text = player.scene().names().localize(&error);
             self.screen.print_line(step, OutputStyle::Stderr, &text);
@@ -130,7 +130,7 @@ impl State {
     }
 
     /// Stores `running` as a background job if it has a job number, and as the foreground command otherwise.
-    pub(super) fn store_command(&mut self, running: ConsoleCommand) {
+    pub(super) fn set_foreground_or_background(&mut self, running: ConsoleCommand) {
         match running.job_number {
             Some(_) => self.background.push(running),
             None => self.foreground = Some(running),
@@ -151,7 +151,7 @@ impl State {
             self.shell.set_status(code);
             // Later commands on the same line must see the current time and members.
             self.shell.env.sync_with(player.session.world());
-            self.pending_exit = Some((running.last_event_step, code));
+            self.unprinted_exit_status = Some((running.last_event_step, code));
         }
         self.report_ended_jobs();
         while self.foreground.is_none() && player.session.is_live() {
@@ -159,7 +159,7 @@ impl State {
                 self.handle_line_result(next, None, player);
                 continue;
             }
-            if let Some((step, code)) = self.pending_exit.take() {
+            if let Some((step, code)) = self.unprinted_exit_status.take() {
                 self.screen.print_exit_code(step, code);
             }
             match self.typeahead.pop_front() {

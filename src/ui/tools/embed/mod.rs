@@ -19,7 +19,7 @@ pub use panel::view_dialog;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Embeds the open lesson (`true`) or the current simulation run (`false`).
-    SetEmbedLesson(bool),
+    SetEmbedsLesson(bool),
     /// Selects the app page that shows the embedded simulation run.
     SetPage(EmbedPage),
     /// Shows or hides the panel at this index of [`ViewId::EMBEDDABLE`].
@@ -27,7 +27,7 @@ pub enum Message {
     /// Grants or revokes the permission at this index of [`Permission::ALL`].
     TogglePermission(usize),
     /// Sets the text of the field that selects the embedded lesson's starting step. Empty means the first step.
-    SetStep(String),
+    SetStartStep(String),
     /// Sets the text of the width field, in pixels. Empty means the full available width.
     SetWidth(String),
     /// Sets the text of the height field, in pixels.
@@ -37,15 +37,15 @@ pub enum Message {
     /// Sets the colour theme. Empty means the visitor's theme.
     SetTheme(String),
     /// Sets whether the embed shows a static poster image until the visitor clicks it.
-    SetPoster(bool),
+    SetPosterEnabled(bool),
     /// Selects the snippet's format: iframe, custom element or Markdown.
     SetFormat(EmbedFormat),
     /// Reports whether the snippet was copied to the clipboard.
     Copied(bool),
     /// Downloads the poster image as an SVG file.
-    SaveImage,
+    DownloadPoster,
     /// Reports that the SCORM package was downloaded, or why it could not be built.
-    PackageSaved(Result<(), String>),
+    ScormExportFinished(Result<(), String>),
 }
 
 /// The page of the app that displays an embedded simulation run.
@@ -62,9 +62,9 @@ pub enum EmbedPage {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct State {
     /// The URL fragment that encodes the simulation run as of when the dialog opened, or the error from encoding it.
-    link: Option<Result<String, String>>,
+    run_fragment: Option<Result<String, String>>,
     /// The value of the `poster` query parameter: one letter for each member's role.
-    poster_code: String,
+    poster_param: String,
     poster_svg: String,
     /// The open lesson, if any.
     lesson: Option<ShareableLesson>,
@@ -74,7 +74,7 @@ pub struct State {
     fits_playground: bool,
     /// For each embeddable panel, whether the user has changed its visibility from [`DEFAULT_PANELS`].
     toggled_panels: [bool; ViewId::EMBEDDABLE.len()],
-    forbidden: [bool; Permission::ALL.len()],
+    denied_permissions: [bool; Permission::ALL.len()],
     start_step: String,
     width: String,
     height: String,
@@ -83,7 +83,7 @@ pub struct State {
     skips_poster: bool,
     format: EmbedFormat,
     copied: Option<bool>,
-    package_result: Option<Result<(), String>>,
+    scorm_export_result: Option<Result<(), String>>,
 }
 
 /// The default visibility of each panel in [`ViewId::EMBEDDABLE`]. Only two panels fit an iframe of the default height.
@@ -97,20 +97,22 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         self.copied = None;
         match message {
-            Message::SetEmbedLesson(lesson) => self.embeds_run = !lesson,
+            Message::SetEmbedsLesson(lesson) => self.embeds_run = !lesson,
             Message::SetPage(page) => self.page = page,
             Message::TogglePanel(index) => self.toggled_panels[index] = !self.toggled_panels[index],
-            Message::TogglePermission(index) => self.forbidden[index] = !self.forbidden[index],
-            Message::SetStep(text) => self.start_step = text,
+            Message::TogglePermission(index) => {
+                self.denied_permissions[index] = !self.denied_permissions[index]
+            }
+            Message::SetStartStep(text) => self.start_step = text,
             Message::SetWidth(text) => self.width = text,
             Message::SetHeight(text) => self.height = text,
             Message::SetLanguage(language) => self.language = language,
             Message::SetTheme(theme) => self.theme = theme,
-            Message::SetPoster(poster) => self.skips_poster = !poster,
+            Message::SetPosterEnabled(poster) => self.skips_poster = !poster,
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
-            Message::PackageSaved(result) => self.package_result = Some(result),
-            Message::SaveImage => {
+            Message::ScormExportFinished(result) => self.scorm_export_result = Some(result),
+            Message::DownloadPoster => {
                 let svg = self.poster_svg.clone();
                 player.emit(Effect::Download(POSTER_FILE_NAME.to_owned(), svg));
             }
@@ -122,13 +124,13 @@ impl State {
     /// Captures the current simulation run and the open lesson when the dialog opens. If `embeds_run`, the dialog
     /// starts out set to embed the run rather than the lesson.
     pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
-        self.link = Some(player.share_fragment());
+        self.run_fragment = Some(player.share_fragment());
         self.embeds_run = embeds_run;
         self.fits_playground = supports_session(&player.session);
         let now = frame(&player.session);
-        (self.poster_code, self.poster_svg) = (role_letters(&now.members), poster_svg(&now));
+        (self.poster_param, self.poster_svg) = (role_letters(&now.members), poster_svg(&now));
         self.lesson = lesson;
-        (self.copied, self.package_result) = (None, None);
+        (self.copied, self.scorm_export_result) = (None, None);
     }
 
     /// Returns the selected embed page, or `CustomPanels` if the playground is selected but can't show the run.
@@ -150,8 +152,8 @@ impl State {
     }
 
     /// Builds the `EmbedOptions` from the dialog's options, or returns the message that says why embedding is impossible.
-    fn embedding(&self) -> Result<EmbedOptions, String> {
-        let (subject, title) = match (self.embedded_lesson(), &self.link) {
+    fn build_embedding(&self) -> Result<EmbedOptions, String> {
+        let (subject, title) = match (self.embedded_lesson(), &self.run_fragment) {
             (Some(lesson), _) => {
                 let step = self.start_step.trim().parse().unwrap_or(1).max(1);
                 (lesson.content_at_step(step)?, lesson.title.clone())
@@ -186,15 +188,15 @@ impl State {
                 parameters.push(("play", "yes".to_owned()));
             }
         }
-        if self.forbidden.contains(&true) {
+        if self.denied_permissions.contains(&true) {
             let names = Permission::ALL.map(|(name, _)| name);
-            parameters.push(("allow", list(&names, &self.forbidden, "play")));
+            parameters.push(("allow", list(&names, &self.denied_permissions, "play")));
         }
         let overrides = [("lang", &self.language), ("theme", &self.theme)];
         let overrides = overrides.into_iter().filter(|(_, value)| !value.is_empty());
         parameters.extend(overrides.map(|(name, value)| (name, value.clone())));
         if !self.skips_poster {
-            parameters.push(("poster", self.poster_code.clone()));
+            parameters.push(("poster", self.poster_param.clone()));
         }
         let height = self.height.trim().parse();
         Ok(EmbedOptions {

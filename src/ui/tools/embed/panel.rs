@@ -2,7 +2,7 @@
 
 use super::{DEFAULT_HEIGHT_PX, EmbedPage, Message, State, scorm};
 use crate::lessons::PackagedLesson;
-use crate::ui::browser::{base_url, copy_field, is_local, window_size};
+use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, window_size};
 use crate::ui::components::{
     Dialog, button, close_button, copy_status_text, input_value, on_input, segment_button,
 };
@@ -17,26 +17,26 @@ const MAX_PREVIEW_SIZE_PX: (u32, u32) = (480, 330);
 /// The horizontal space that the dialog's margins and padding take up.
 const DIALOG_MARGINS_PX: u32 = 82;
 
-const CLOSE: Navigation = Navigation::Close(ViewId::Embed);
+const CLOSE_DIALOG_ACTION: Navigation = Navigation::CloseView(ViewId::Embed);
 
 pub fn view_dialog(state: &State) -> Html {
     let title = tr!("embed.title");
     let home = base_url();
     html! {
-        <Dialog label={title} class="embed" on_close={dispatcher().reform(|()| CLOSE)}>
+        <Dialog label={title} class="embed" on_close={dispatcher().reform(|()| CLOSE_DIALOG_ACTION)}>
             <div class="row between">
                 <h2>{title}</h2>
-                {close_button("close-embed", CLOSE)}
+                {close_button("close-embed", CLOSE_DIALOG_ACTION)}
             </div>
             <div class="embed-choice">{state.view_options()}</div>
-            {match state.embedding() {
+            {match state.build_embedding() {
                 Ok(embedding) => html! { <>{view_preview(&embedding, &home)}{state.view_snippet(&embedding, &home)}</> },
                 Err(error) => html! {
                     <div>
                         <p class="error" role="alert">{error}</p>
                         // A lesson that cannot be embedded can still be exported as a SCORM package.
-                        {state.view_package_button()}
-                        {state.view_package_status()}
+                        {state.view_scorm_button()}
+                        {state.view_scorm_status()}
                     </div>
                 },
             }}
@@ -83,15 +83,15 @@ impl State {
                 Permission::Partition => key!("embed.cut"),
                 Permission::OtherFaults => key!("embed.faults"),
             });
-            let is_allowed = !self.forbidden[index];
+            let is_allowed = !self.denied_permissions[index];
             checkbox(name, is_allowed, Message::TogglePermission(index))
         });
         html! {
             <>
                 if let Some(ShareableLesson { title, .. }) = &self.lesson {
                     <div class="segments" role="group" aria-label={tr!("embed.what")}>
-                        {segment_button(title.clone(), !self.embeds_run, Message::SetEmbedLesson(true))}
-                        {segment_button(tr!("embed.moment"), self.embeds_run, Message::SetEmbedLesson(false))}
+                        {segment_button(title.clone(), !self.embeds_run, Message::SetEmbedsLesson(true))}
+                        {segment_button(tr!("embed.moment"), self.embeds_run, Message::SetEmbedsLesson(false))}
                     </div>
                 }
                 if self.embedded_lesson().is_none() {
@@ -106,7 +106,7 @@ impl State {
                 <fieldset>
                     <legend>{tr!("embed.looks")}</legend>
                     if self.embedded_lesson().is_some() {
-                        {view_number_input("embed-step", tr!("embed.step"), &self.start_step, "1", Message::SetStep)}
+                        {view_number_input("embed-step", tr!("embed.step"), &self.start_step, "1", Message::SetStartStep)}
                     }
                     {view_number_input("embed-width", tr!("embed.width"), &self.width, "100%", Message::SetWidth)}
                     {view_number_input("embed-height", tr!("embed.height"), &self.height,
@@ -115,7 +115,7 @@ impl State {
                         &Language::ALL.map(|language| (language.code(), language.name())), Message::SetLanguage)}
                     {view_select("embed-theme", tr!("embed.theme"), &self.theme,
                         &[("light", tr!("top.to-light")), ("dark", tr!("top.to-dark"))], Message::SetTheme)}
-                    {checkbox(tr!("embed.poster"), !self.skips_poster, Message::SetPoster(self.skips_poster))}
+                    {checkbox(tr!("embed.poster"), !self.skips_poster, Message::SetPosterEnabled(self.skips_poster))}
                 </fieldset>
             </>
         }
@@ -137,22 +137,22 @@ impl State {
                 <div class="segments" role="group" aria-label={tr!("embed.form")}>{for formats}</div>
                 <textarea id="embed-code" readonly=true rows="4" spellcheck="false" aria-label={tr!("embed.code")}
                     value={embedding.to_snippet(self.format, home)} />
-                if is_local() { <p class="dim">{tr!("embed.home", address = home)}</p> }
+                if is_localhost_or_file() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 <div class="row">
                     <button type="button" class="btn primary" {onclick}>{tr!("recording.copy")}</button>
                     if self.format == EmbedFormat::Markdown {
-                        {button("btn", tr!("embed.picture"), Message::SaveImage)}
+                        {button("btn", tr!("embed.picture"), Message::DownloadPoster)}
                     }
-                    {self.view_package_button()}
+                    {self.view_scorm_button()}
                     <b role="status">{copy_status_text(self.copied)}</b>
                 </div>
-                {self.view_package_status()}
+                {self.view_scorm_status()}
             </div>
         }
     }
 
     /// Renders the button that exports the embedded lesson as a SCORM package, or nothing if no lesson is embedded.
-    fn view_package_button(&self) -> Html {
+    fn view_scorm_button(&self) -> Html {
         let Some(ShareableLesson {
             name: Ok(name),
             title,
@@ -170,8 +170,8 @@ impl State {
     }
 
     /// Renders the result of the last SCORM export, if any.
-    fn view_package_status(&self) -> Html {
-        match &self.package_result {
+    fn view_scorm_status(&self) -> Html {
+        match &self.scorm_export_result {
             Some(Ok(())) => html! { <p role="status">{tr!("embed.packed")}</p> },
             Some(Err(error)) => html! { <p class="error" role="alert">{error.clone()}</p> },
             None => Html::default(),

@@ -9,7 +9,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
 
-/// Fetches the files for the lesson's SCORM package, downloads it as a ZIP file and dispatches `Message::PackageSaved`.
+/// Fetches the files for the lesson's SCORM package, downloads it as a ZIP file and dispatches `Message::ScormExportFinished`.
 pub fn save_package(lesson: &PackagedLesson) {
     // A name without a dot is a course lesson or contains the lesson's text, so there is no lesson file to fetch.
     let is_file = lesson.name.contains('.');
@@ -25,13 +25,13 @@ pub fn save_package(lesson: &PackagedLesson) {
                 loaded.borrow_mut().push((name.clone(), text));
                 if loaded.borrow().len() == total {
                     let result = zip_and_save(&lesson, &loaded.borrow());
-                    dispatcher().emit(Message::PackageSaved(result));
+                    dispatcher().emit(Message::ScormExportFinished(result));
                 }
             }
             // An app opened from a local file has no site to fetch from.
-            Err(_) => {
-                dispatcher().emit(Message::PackageSaved(Err(tr!("embed.no-site").to_owned())))
-            }
+            Err(_) => dispatcher().emit(Message::ScormExportFinished(Err(
+                tr!("embed.no-site").to_owned()
+            ))),
         };
         fetch_text(&url, Callback::from(on_load));
     }

@@ -16,7 +16,7 @@ fn send(state: &mut State, message: Message) {
 }
 
 fn query_params(state: &State) -> Vec<(&'static str, String)> {
-    state.embedding().unwrap().parameters
+    state.build_embedding().unwrap().parameters
 }
 
 fn owned_pairs(names: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
@@ -38,14 +38,14 @@ fn embed_url_reflects_chosen_panels_and_permissions() {
         Message::TogglePanel(0),
         Message::TogglePanel(3),
         Message::TogglePermission(0),
-        Message::SetPoster(false),
+        Message::SetPosterEnabled(false),
         Message::SetLanguage("pt".to_owned()),
         Message::SetWidth("640".to_owned()),
         Message::SetHeight("10".to_owned()),
     ] {
         send(&mut state, message);
     }
-    let embedding = state.embedding().unwrap();
+    let embedding = state.build_embedding().unwrap();
     assert_eq!(
         embedding.parameters,
         owned_pairs(&[
@@ -74,11 +74,11 @@ fn open_lesson_is_embedded_unless_run_is_chosen() {
     };
     let mut state = open_dialog(Some(lesson));
     let from = |step| EmbedContent::Lesson("keys".to_owned(), step);
-    let content = |state: &State| state.embedding().unwrap().subject;
+    let content = |state: &State| state.build_embedding().unwrap().subject;
     assert_eq!(content(&state), from(1), "the author's step is ignored");
-    send(&mut state, Message::SetStep("2".to_owned()));
+    send(&mut state, Message::SetStartStep("2".to_owned()));
     assert_eq!(content(&state), from(2));
-    send(&mut state, Message::SetEmbedLesson(false));
+    send(&mut state, Message::SetEmbedsLesson(false));
     assert!(matches!(content(&state), EmbedContent::Run(_)));
 }
 
@@ -89,7 +89,7 @@ fn playground_is_the_default_unless_it_cannot_continue_the_run() {
         query_params(&state),
         owned_pairs(&[("playground", ""), ("poster", "fff")])
     );
-    let url = state.embedding().unwrap().url("q/");
+    let url = state.build_embedding().unwrap().url("q/");
     assert!(url.starts_with("q/?playground&poster=fff#r="));
     let large = Player::new(Session::new(WorldOptions::with_members(11), 7).unwrap());
     let mut state = State::default();

@@ -27,7 +27,7 @@ const EXCLUDED_SELECTOR: &str =
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Moves the start (`false`) or the end (`true`) of the storyboard's time range.
-    MoveHandle(bool, SimTime),
+    MoveRangeHandle(bool, SimTime),
     /// Sets the caption of the storyboard panel at this index.
     SetCaption(usize, String),
 }
@@ -43,8 +43,8 @@ struct StoryboardPanel {
 
 #[derive(Default)]
 pub struct State {
-    range: TimeRange,
-    panels: Vec<StoryboardPanel>,
+    time_range: TimeRange,
+    storyboard_panels: Vec<StoryboardPanel>,
     /// The inputs that `panels` was built from: the time range, the branch and the session's edit count.
     cache_key: Option<(TimeRange, BranchId, u64)>,
 }
@@ -53,12 +53,14 @@ impl Tool for State {
     type Message = Message;
 
     fn update(&mut self, message: Message, player: &mut Player) {
-        let TimeRange { from, to } = &mut self.range;
+        let TimeRange { from, to } = &mut self.time_range;
         match message {
-            Message::MoveHandle(false, at) => *from = at.min(*to),
-            Message::MoveHandle(true, at) => *to = at.min(player.session.end().time).max(*from),
+            Message::MoveRangeHandle(false, at) => *from = at.min(*to),
+            Message::MoveRangeHandle(true, at) => {
+                *to = at.min(player.session.end().time).max(*from)
+            }
             Message::SetCaption(index, text) => {
-                if let Some(panel) = self.panels.get_mut(index) {
+                if let Some(panel) = self.storyboard_panels.get_mut(index) {
                     panel.caption = text;
                 }
             }
@@ -71,13 +73,13 @@ impl Tool for State {
         }
         let session = &player.session;
         // The user may have switched to a shorter branch.
-        self.range.to = self.range.to.min(session.end().time);
-        self.range.from = self.range.from.min(self.range.to);
-        let key = Some((self.range, session.current_branch(), session.edits()));
+        self.time_range.to = self.time_range.to.min(session.end().time);
+        self.time_range.from = self.time_range.from.min(self.time_range.to);
+        let key = Some((self.time_range, session.current_branch(), session.edits()));
         if std::mem::replace(&mut self.cache_key, key) == key {
             return;
         }
-        let before = std::mem::take(&mut self.panels);
+        let before = std::mem::take(&mut self.storyboard_panels);
         let panel = |at: SimTime| {
             let mut copy = session.clone();
             copy.seek(at);
@@ -88,11 +90,11 @@ impl Tool for State {
                 .find(|old| old.player.frame.time == at && old.default_caption == caption);
             StoryboardPanel {
                 caption: same.map_or(&caption, |old| &old.caption).clone(),
-                player: Player::paused(copy),
+                player: Player::new_paused(copy),
                 default_caption: caption,
             }
         };
-        self.panels = storyboard_times(session, self.range).map(panel).into();
+        self.storyboard_panels = storyboard_times(session, self.time_range).map(panel).into();
     }
 
     fn reset(&mut self) {
@@ -109,7 +111,7 @@ impl State {
     /// storyboard opens.
     pub fn on_open(&mut self, player: &mut Player, window: Window) {
         player.playback.is_playing = false;
-        self.range = default_time_range(&player.session, window);
+        self.time_range = default_time_range(&player.session, window);
     }
 }
 
@@ -143,7 +145,7 @@ pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
         <div class="row">
             if has_image {
                 {view_save_buttons(tr!("picture.save"), save)}
-                {button("btn", tr!("picture.strip"), Navigation::Open(ViewId::Storyboard))}
+                {button("btn", tr!("picture.strip"), Navigation::OpenView(ViewId::Storyboard))}
             }
             {button("btn", tr!("picture.print"), layout::Message::Print)}
         </div>

@@ -19,10 +19,10 @@ const SLIDER_STEPS: u32 = 500;
 
 /// Renders the storyboard editor. `view_stage` renders the stage (cluster diagram) of one panel.
 pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
-    let captions: Vec<(String, String)> = { state.panels.iter() }
+    let captions: Vec<(String, String)> = { state.storyboard_panels.iter() }
         .map(|panel| (panel.player.frame.time.to_string(), panel.caption.clone()))
         .collect();
-    let [from, to] = [state.range.from, state.range.to].map(names::format_seconds);
+    let [from, to] = [state.time_range.from, state.time_range.to].map(names::format_seconds);
     let save = move |extension: &str| {
         let drawings = capture_svgs(".page .strip .still", EXCLUDED_SELECTOR);
         let pairs = drawings.into_iter().zip(captions.clone());
@@ -45,7 +45,7 @@ pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
                 {view_save_buttons(tr!("picture.save-strip"), save)}
                 {button("btn", tr!("picture.print"), layout::Message::Print)}
                 <p class="dim">{tr!("picture.about")}</p>
-                {close_button("close-strip", Navigation::Close(ViewId::Storyboard))}
+                {close_button("close-strip", Navigation::CloseView(ViewId::Storyboard))}
             </div>
             {view_figures(state, view_stage, field)}
         </section>
@@ -58,7 +58,7 @@ pub fn view_figures(
     view_stage: impl Fn(&Player) -> Html,
     caption: impl Fn(usize, &str) -> Html,
 ) -> Html {
-    let figures = state.panels.iter().enumerate().map(|(index, panel)| {
+    let figures = state.storyboard_panels.iter().enumerate().map(|(index, panel)| {
         html! {
             <figure>
                 <div class="scaled">{view_stage(&panel.player)}</div>
@@ -79,7 +79,7 @@ pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
     let handle = |id: &'static str, name: &'static str, is_end: bool, at: SimTime| {
         let oninput = on_input(move |value| {
             let time = window.time_at(value.parse().unwrap_or(0), SLIDER_STEPS);
-            Message::MoveHandle(is_end, time)
+            Message::MoveRangeHandle(is_end, time)
         });
         // Round to the nearest position. Rounding down would undo a step made with the arrow key.
         let value = window.x_at(at, 2 * SLIDER_STEPS).div_ceil(2);
@@ -88,8 +88,8 @@ pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
                 aria-valuetext={at.to_string()} {oninput} />
         }
     };
-    let (from, to) = (state.range.from, state.range.to);
-    let ticks = state.panels.iter().map(
+    let (from, to) = (state.time_range.from, state.time_range.to);
+    let ticks = state.storyboard_panels.iter().map(
         |panel| html! { <u style={format!("left:{}%", percent(panel.player.frame.time))}></u> },
     );
     let frame = format!("left:{}%;right:{}%", percent(from), 100.0 - percent(to));

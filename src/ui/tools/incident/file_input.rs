@@ -16,7 +16,7 @@ pub fn read_files(files: Vec<File>) {
     let bytes: f64 = files.iter().map(|file| file.size()).sum();
     dispatcher().emit(Message::ReadStarted(handle.clone(), bytes as u64));
     let sender = handle.clone();
-    let send = dispatcher().reform(move |event| Message::FileRead(sender.clone(), event));
+    let send = dispatcher().reform(move |event| Message::ReadProgress(sender.clone(), event));
     stream_files(files, handle, send);
 }
 
@@ -69,7 +69,7 @@ pub fn view_progress(read: u64, total: u64) -> Html {
 }
 
 /// Returns whether a dropped file's name marks it as an etcd log or a saved incident, rather than a run or a lesson.
-pub fn is_log_file(name: &str) -> bool {
+pub fn is_log_or_incident_file(name: &str) -> bool {
     let extensions = [".log", ".gz", ".json", ".jsonl", ".csv", ".quorum-incident"];
     name.contains(".log.") || extensions.iter().any(|end| name.ends_with(end))
 }

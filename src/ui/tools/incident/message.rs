@@ -8,11 +8,11 @@ pub enum Message {
     /// Reports that reading of the chosen or dropped files has started, with their total size in bytes.
     ReadStarted(AbortHandle, u64),
     /// Reports progress in reading the user's files. The `AbortHandle` identifies the read operation.
-    FileRead(AbortHandle, FileEvent),
+    ReadProgress(AbortHandle, FileEvent),
     /// Reads pasted text as an etcd log or a saved incident.
     Paste(String),
     /// Opens the incident that is encoded in the URL fragment.
-    OpenLink(String),
+    OpenFromLink(String),
     CancelRead,
     /// Closes the incident and returns to the form for opening logs.
     CloseIncident,
@@ -28,7 +28,7 @@ pub enum Message {
     /// Sets the display name of the member at this index.
     RenameMember(usize, String),
     /// Sets whether names, addresses and keys are anonymized in shared reports, files and links.
-    SetMasked(bool),
+    SetAnonymized(bool),
     /// Generates a Markdown report for a ticket and copies it to the clipboard.
     CopyReport,
     /// Reports whether the Markdown report was copied to the clipboard.

@@ -10,7 +10,7 @@ mod message;
 mod tests;
 mod view;
 
-pub use file_input::{is_log_file, read_files};
+pub use file_input::{is_log_or_incident_file, read_files};
 pub use message::Message;
 pub use view::view;
 
@@ -32,7 +32,7 @@ const PASTED_FILE_NAME: &str = "pasted.log";
 
 /// A read of log files that is in progress.
 struct ActiveRead {
-    handle: AbortHandle,
+    abort_handle: AbortHandle,
     bytes_read: u64,
     total_bytes: u64,
 }
@@ -43,9 +43,9 @@ pub struct State {
     /// The etcd logs read so far. They are kept only in memory.
     log_reader: Box<Reader>,
     /// The number of log files that were loaded before the current file read began. Cancelling keeps only these files.
-    prior_file_count: usize,
+    file_count_before_read: usize,
     /// The bytes read so far, if the file being read is a saved incident rather than a log.
-    incident_file_bytes: Vec<u8>,
+    incident_file_buffer: Vec<u8>,
     /// The most recent error message.
     error: Option<String>,
     /// The encoded incident from the URL fragment, if the incident was opened from a link.
@@ -57,17 +57,17 @@ pub struct State {
     /// Whether shared reports, files and links contain the real names, addresses and keys.
     is_unmasked: bool,
     /// The index of the expanded finding.
-    open_finding: Option<usize>,
+    expanded_finding: Option<usize>,
     /// The log excerpt that is shown instead of the findings, if any.
     excerpt: Option<LogExcerpt>,
     /// The shareable URL or an error message, once the user has requested a link.
-    link: Option<Result<String, String>>,
+    share_link: Option<Result<String, String>>,
     /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     link_copied: Option<bool>,
     /// The Markdown report for a ticket, and whether copying it succeeded (`None` before the attempt).
     report: Option<(String, Option<bool>)>,
     /// The incident with the user's member names, prepared for drawing.
-    drawn: Shared<IncidentViewModel>,
+    view_model: Shared<IncidentViewModel>,
 }
 
 impl Tool for State {
@@ -77,7 +77,7 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::ReadStarted(handle, bytes) => self.start_read(handle, bytes),
-            Message::FileRead(handle, event) => self.handle_file_event(&handle, event, player),
+            Message::ReadProgress(handle, event) => self.handle_file_event(&handle, event, player),
             Message::Paste(text) if text.trim().is_empty() => {}
             Message::Paste(text) => {
                 let handle = AbortHandle::default();
@@ -93,7 +93,7 @@ impl Tool for State {
                     self.handle_file_event(&handle, event, player);
                 }
             }
-            Message::OpenLink(code) => match Incident::from_link(&code) {
+            Message::OpenFromLink(code) => match Incident::from_link(&code) {
                 Some(incident) => {
                     self.clear(player);
                     self.set_incident(incident, player);
@@ -108,8 +108,8 @@ impl Tool for State {
             }
             Message::SeekToFinding(index) => self.seek_to_finding(index, player),
             Message::ToggleFinding(index) => {
-                self.open_finding = (self.open_finding != Some(index)).then_some(index);
-                if let Some(index) = self.open_finding {
+                self.expanded_finding = (self.expanded_finding != Some(index)).then_some(index);
+                if let Some(index) = self.expanded_finding {
                     self.seek_to_finding(index, player);
                 }
             }
@@ -130,14 +130,14 @@ impl Tool for State {
             Message::RenameMember(index, name) => {
                 if let Some(alias) = self.member_names.get_mut(index) {
                     *alias = name.trim().to_owned();
-                    self.refresh_drawn(player);
+                    self.rebuild_view_model(player);
                 }
             }
-            Message::SetMasked(masked) => {
-                (self.is_unmasked, self.link, self.report) = (!masked, None, None);
+            Message::SetAnonymized(masked) => {
+                (self.is_unmasked, self.share_link, self.report) = (!masked, None, None);
             }
             Message::SaveIncident => {
-                let name = self.file_name("quorum-incident");
+                let name = self.download_file_name("quorum-incident");
                 player.emit(Effect::Download(name, self.incident_to_share().to_file()));
             }
             Message::CopyReport => {
@@ -150,7 +150,7 @@ impl Tool for State {
             }
             Message::SaveReport => {
                 let html = ticket::html(&self.incident_to_share());
-                player.emit(Effect::Download(self.file_name("html"), html));
+                player.emit(Effect::Download(self.download_file_name("html"), html));
             }
             Message::CreateLink => {
                 let code = self.incident_to_share().to_link();
@@ -158,7 +158,7 @@ impl Tool for State {
                 let link = code
                     .map(|code| format!("{}?incident#n={code}", base_url()))
                     .ok_or_else(too_long);
-                (self.link, self.link_copied) = (Some(link), None);
+                (self.share_link, self.link_copied) = (Some(link), None);
             }
             Message::LinkCopied(copied) => self.link_copied = Some(copied),
             Message::Simulate => self.simulate(player),
@@ -196,7 +196,9 @@ impl State {
     /// Moves the playhead to the start of the finding at `index`.
     fn seek_to_finding(&self, index: usize, player: &mut Player) {
         if let Some(finding) = self.incident.findings.get(index) {
-            player.scene_mut().seek(self.drawn.sim_time(finding.from));
+            player
+                .scene_mut()
+                .seek(self.view_model.sim_time(finding.from));
             player.status = None;
         }
     }
@@ -204,8 +206,9 @@ impl State {
     /// Aborts the active file read, if any, and discards the files that it has added.
     fn cancel_read(&mut self) {
         if let Some(read) = self.active_read.take() {
-            read.handle.abort();
-            self.log_reader.keep_first_files(self.prior_file_count);
+            read.abort_handle.abort();
+            self.log_reader
+                .keep_first_files(self.file_count_before_read);
         }
     }
 
@@ -215,16 +218,16 @@ impl State {
         if !self.has_incident() {
             *self.log_reader = Reader::default();
         }
-        self.prior_file_count = self.log_reader.files.len();
-        (self.incident_file_bytes, self.error) = (Vec::new(), None);
+        self.file_count_before_read = self.log_reader.files.len();
+        (self.incident_file_buffer, self.error) = (Vec::new(), None);
         self.active_read = Some(ActiveRead {
-            handle,
+            abort_handle: handle,
             bytes_read: 0,
             total_bytes,
         });
     }
 
-    fn file_name(&self, extension: &str) -> String {
+    fn download_file_name(&self, extension: &str) -> String {
         let day = stamp::format_date(self.incident.span.0);
         format!("incident-{day}.{extension}")
     }
@@ -234,7 +237,7 @@ impl State {
         let Some(read) = self
             .active_read
             .as_mut()
-            .filter(|read| read.handle == *from)
+            .filter(|read| read.abort_handle == *from)
         else {
             return;
         };
@@ -242,13 +245,13 @@ impl State {
             FileEvent::FileStart(name) => self.log_reader.begin_file(&name),
             FileEvent::Bytes(bytes) => {
                 read.bytes_read += bytes.len() as u64;
-                if !self.incident_file_bytes.is_empty() || Incident::has_file_header(&bytes) {
-                    self.incident_file_bytes.extend(bytes);
+                if !self.incident_file_buffer.is_empty() || Incident::has_file_header(&bytes) {
+                    self.incident_file_buffer.extend(bytes);
                     return;
                 }
                 self.log_reader.feed(&bytes)
             }
-            FileEvent::FileEnd if !self.incident_file_bytes.is_empty() => {
+            FileEvent::FileEnd if !self.incident_file_buffer.is_empty() => {
                 return self.open_incident_file(player);
             }
             FileEvent::FileEnd => self.log_reader.end_file(),
@@ -265,9 +268,9 @@ impl State {
         }
     }
 
-    /// Opens the saved `.quorum-incident` file that has been read into `incident_file_bytes`.
+    /// Opens the saved `.quorum-incident` file that has been read into `incident_file_buffer`.
     fn open_incident_file(&mut self, player: &mut Player) {
-        let text = String::from_utf8(mem::take(&mut self.incident_file_bytes)).unwrap_or_default();
+        let text = String::from_utf8(mem::take(&mut self.incident_file_buffer)).unwrap_or_default();
         self.cancel_read();
         match Incident::from_file(&text) {
             Some(incident) => {
@@ -300,24 +303,29 @@ impl State {
             given.map_or(&member.name, |(_, alias)| alias).clone()
         };
         self.member_names = incident.members.iter().map(name_of).collect();
-        (self.incident, self.open_finding, self.excerpt, self.error) = (incident, None, None, None);
+        (
+            self.incident,
+            self.expanded_finding,
+            self.excerpt,
+            self.error,
+        ) = (incident, None, None, None);
         self.source_link = None;
-        self.refresh_drawn(player);
-        let scene = IncidentScene::new(self.drawn.to_rc());
+        self.rebuild_view_model(player);
+        let scene = IncidentScene::new(self.view_model.to_rc());
         player.emit(Effect::ShowIncident(Some(Box::new(scene))));
     }
 
     /// Returns the incident for export: anonymized, unless the user has turned masking off.
     fn incident_to_share(&self) -> Incident {
         if self.is_unmasked {
-            self.renamed_incident()
+            self.incident_with_edited_names()
         } else {
             mask(&self.incident)
         }
     }
 
     /// Returns the incident with the member names that the user has entered.
-    fn renamed_incident(&self) -> Incident {
+    fn incident_with_edited_names(&self) -> Incident {
         let mut incident = self.incident.clone();
         for (member, alias) in incident.members.iter_mut().zip(&self.member_names) {
             if !alias.is_empty() {
@@ -329,11 +337,11 @@ impl State {
 
     /// Rebuilds the incident's display data with the current member names, and discards the outdated share link and
     /// report.
-    fn refresh_drawn(&mut self, player: &mut Player) {
-        self.drawn = Shared::new(IncidentViewModel::new(self.renamed_incident()));
-        (self.link, self.report) = (None, None);
+    fn rebuild_view_model(&mut self, player: &mut Player) {
+        self.view_model = Shared::new(IncidentViewModel::new(self.incident_with_edited_names()));
+        (self.share_link, self.report) = (None, None);
         if let Some(incident) = &mut player.incident {
-            incident.set_drawn(self.drawn.to_rc());
+            incident.set_drawn(self.view_model.to_rc());
         }
     }
 
@@ -341,7 +349,7 @@ impl State {
     fn simulate(&mut self, player: &mut Player) {
         let logged = self.log_reader.writes_per_second();
         let writes = logged.unwrap_or(DEFAULT_WRITES_PER_SEC);
-        match replay(&self.drawn, writes.clamp(1, MAX_WRITES_PER_SEC)) {
+        match replay(&self.view_model, writes.clamp(1, MAX_WRITES_PER_SEC)) {
             Some((session, differences)) => {
                 player.emit(Effect::ReplaceSession(Box::new(session), false));
                 player.emit(Effect::SetStatus(differences));

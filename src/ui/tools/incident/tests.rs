@@ -26,7 +26,7 @@ fn read_logs(files: &[(&str, Vec<u8>)]) -> State {
 fn add_logs(state: &mut State, files: &[(&str, Vec<u8>)]) {
     let handle = AbortHandle::default();
     send(state, Message::ReadStarted(handle.clone(), 1));
-    let mut deliver = |event| send(state, Message::FileRead(handle.clone(), event));
+    let mut deliver = |event| send(state, Message::ReadProgress(handle.clone(), event));
     for (name, bytes) in files {
         deliver(FileEvent::FileStart((*name).to_owned()));
         for chunk in bytes.chunks(20_000) {
@@ -39,7 +39,7 @@ fn add_logs(state: &mut State, files: &[(&str, Vec<u8>)]) {
 
 /// Returns the headline of the first finding.
 fn first_finding(state: &State) -> String {
-    let findings = crate::incident::sentences::describe_findings(&state.drawn.incident);
+    let findings = crate::incident::sentences::describe_findings(&state.view_model.incident);
     findings[0].what.clone()
 }
 
@@ -84,7 +84,7 @@ fn members_can_be_renamed_and_shared_incident_is_masked() {
     );
     let code = state.incident_to_share().to_link().expect("fits in a link");
     let mut linked = State::default();
-    send(&mut linked, Message::OpenLink(code));
+    send(&mut linked, Message::OpenFromLink(code));
     assert_eq!(first_finding(&linked), first_finding(&opened));
     assert_ne!(first_finding(&linked), first_finding(&state));
 }
@@ -104,7 +104,7 @@ fn custom_member_names_survive_adding_logs() {
 
 #[test]
 fn pasted_text_is_read_like_a_file() {
-    let saved = leader_killed().renamed_incident().to_file();
+    let saved = leader_killed().incident_with_edited_names().to_file();
     let mut state = State::default();
     for (text, finds) in [("", false), ("Dear diary", false), (&saved, true)] {
         send(&mut state, Message::Paste(text.to_owned()));
@@ -121,7 +121,7 @@ fn unreadable_input_shows_error() {
     assert!(error("x.gz", &corrupt).contains("x.gz"));
     let mut state = State::default();
     for code in ["", "x", "AAAA"] {
-        send(&mut state, Message::OpenLink(code.to_owned()));
+        send(&mut state, Message::OpenFromLink(code.to_owned()));
         assert!(state.error.take().is_some(), "{code}");
     }
 }
@@ -155,7 +155,7 @@ fn replay_reproduces_member_replacement() {
         "infra4.log.gz",
     ];
     let state = read_logs(&names.map(|name| fixture("member-replaced", name)));
-    let (mut session, _) = replay(&state.drawn, DEFAULT_WRITES_PER_SEC).unwrap();
+    let (mut session, _) = replay(&state.view_model, DEFAULT_WRITES_PER_SEC).unwrap();
     session.go_live();
     let leader = session.world().leader().unwrap();
     let voters = &leader.server().unwrap().node().conf().voters;
@@ -180,7 +180,7 @@ fn added_logs_merge_with_loaded_logs() {
     let handle = AbortHandle::default();
     send(&mut state, Message::ReadStarted(handle.clone(), 9));
     let start = FileEvent::FileStart("x.log".to_owned());
-    send(&mut state, Message::FileRead(handle, start));
+    send(&mut state, Message::ReadProgress(handle, start));
     send(&mut state, Message::CancelRead);
     assert_eq!(state.log_reader.files.len(), 3);
 }
@@ -200,7 +200,7 @@ fn report_describes_findings_with_names_masked() {
         "{text}"
     );
     let mut player = Player::for_test();
-    state.update(Message::SetMasked(false), &mut player);
+    state.update(Message::SetAnonymized(false), &mut player);
     assert_eq!(state.report, None, "the masked report is outdated");
     state.update(Message::SaveReport, &mut player);
     let Some(Effect::Download(name, page)) = player.effects.pop() else {

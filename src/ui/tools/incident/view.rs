@@ -15,7 +15,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The number of findings shown before the rest are collapsed. A week of logs can have hundreds.
-const INITIAL_FINDINGS: usize = 12;
+const INITIALLY_SHOWN_FINDINGS: usize = 12;
 
 /// Renders the incident panel: the form for opening logs, a log excerpt, or the findings.
 pub fn view(state: &State) -> Html {
@@ -25,12 +25,12 @@ pub fn view(state: &State) -> Html {
         _ if !state.has_incident() => view_form(state),
         Some(excerpt) => view_excerpt(excerpt),
         None => memo(IncidentProps {
-            drawn: state.drawn.clone(),
+            view_model: state.view_model.clone(),
             read_progress: read.map(|read| (read.bytes_read, read.total_bytes)),
             has_logs: state.has_logs(),
-            open_finding: state.open_finding,
+            expanded_finding: state.expanded_finding,
             is_masked: !state.is_unmasked,
-            link: state.link.clone(),
+            share_link: state.share_link.clone(),
             link_copied: state.link_copied,
             report: state.report.clone(),
             error: state.error.clone(),
@@ -40,14 +40,14 @@ pub fn view(state: &State) -> Html {
 
 #[derive(PartialEq)]
 struct IncidentProps {
-    drawn: Shared<IncidentViewModel>,
+    view_model: Shared<IncidentViewModel>,
     /// The bytes read and the total bytes, while more log files are being added.
     read_progress: Option<(u64, u64)>,
     /// Whether the raw logs are loaded, so that more can be added.
     has_logs: bool,
-    open_finding: Option<usize>,
+    expanded_finding: Option<usize>,
     is_masked: bool,
-    link: Option<Result<String, String>>,
+    share_link: Option<Result<String, String>>,
     link_copied: Option<bool>,
     report: Option<(String, Option<bool>)>,
     error: Option<String>,
@@ -55,18 +55,18 @@ struct IncidentProps {
 
 impl Memo for IncidentProps {
     fn view(&self) -> Html {
-        let incident = &self.drawn.incident;
+        let incident = &self.view_model.incident;
         let summary = sentences::summarize(incident);
         let first_stop = summary.writes.find(". ");
         let split = first_stop.map_or(summary.writes.len(), |stop| stop + 1);
         let (writes, rest) = summary.writes.split_at(split);
         let groups = sentences::group_findings(incident);
-        let more = groups.len().saturating_sub(INITIAL_FINDINGS);
+        let more = groups.len().saturating_sub(INITIALLY_SHOWN_FINDINGS);
         // The most severe finding that has advice shows it even while collapsed.
         let advised = groups.iter().position(|group| !group.told.next.is_empty());
         let findings = groups.iter().enumerate();
         let mut findings = findings.map(|(n, group)| self.view_finding(group, advised == Some(n)));
-        let first: Html = findings.by_ref().take(INITIAL_FINDINGS).collect();
+        let first: Html = findings.by_ref().take(INITIALLY_SHOWN_FINDINGS).collect();
         html! {
             <section class="incident-told" aria-labelledby="incident-title" data-testid="incident">
                 <h1 id="incident-title">{tr!("incident.happened")}</h1>
@@ -77,7 +77,7 @@ impl Memo for IncidentProps {
                 if more > 0 {
                     <details>
                         <summary>{tr!("incident.more", n = more)}</summary>
-                        <ol class="plain findings" start={(INITIAL_FINDINGS + 1).to_string()}>{for findings}</ol>
+                        <ol class="plain findings" start={(INITIALLY_SHOWN_FINDINGS + 1).to_string()}>{for findings}</ol>
                     </details>
                 }
                 if !summary.unknown.is_empty() { {self.view_unrecognized(summary.unknown)} }
@@ -88,8 +88,8 @@ impl Memo for IncidentProps {
                     if self.has_logs { {view_add_button()} }
                     {button("btn", tr!("incident.another"), Message::CloseIncident)}
                 </div>
-                {self.view_remarks()}
-                {self.view_member_names()}
+                {self.view_log_caveats()}
+                {self.view_member_name_inputs()}
                 {self.view_share()}
             </section>
         }
@@ -101,10 +101,10 @@ impl IncidentProps {
     /// lines. If `is_advised`, the advice on what to do next is shown even while the finding is collapsed.
     fn view_finding(&self, group: &FindingGroup, is_advised: bool) -> Html {
         const MAX_QUOTED_LINES: usize = 6;
-        let incident = &self.drawn.incident;
+        let incident = &self.view_model.incident;
         let index = group.findings[0];
         let finding = &incident.findings[index];
-        let is_open = self.open_finding == Some(index);
+        let is_open = self.expanded_finding == Some(index);
         let text = &group.told;
         let (class, evidence) = if finding.what.is_logged() {
             ("logged", tr!("incident.logged"))
@@ -123,7 +123,7 @@ impl IncidentProps {
                     if !text.then.is_empty() { <span>{text.then.clone()}</span> }
                     <small>{evidence}</small>
                 </button>
-                if !text.next.is_empty() && (is_open || is_advised) { <p class="next">{render_inline_code(&text.next)}</p> }
+                if !text.next.is_empty() && (is_open || is_advised) { <p class="next">{view_inline_code(&text.next)}</p> }
                 if is_open {
                     <div class="why">
                         {self.view_occurrences(group)}
@@ -138,7 +138,7 @@ impl IncidentProps {
     /// Renders the logged warnings and errors that the analysis doesn't recognize, with the first line of each kind.
     fn view_unrecognized(&self, heading: String) -> Html {
         const INITIAL_LINE_KINDS: usize = 3;
-        let all = self.drawn.incident.unrecognized_lines();
+        let all = self.view_model.incident.unrecognized_lines();
         let more = all.len().saturating_sub(INITIAL_LINE_KINDS);
         let kinds = all.into_iter();
         let mut lines = kinds.map(|(line, count)| self.view_log_line(line, count));
@@ -164,9 +164,9 @@ impl IncidentProps {
             return Html::default();
         }
         let mut indices = group.findings.clone();
-        indices.shared_sort_by_key(|index| self.drawn.incident.findings[*index].from);
+        indices.shared_sort_by_key(|index| self.view_model.incident.findings[*index].from);
         let times = indices.into_iter().take(MAX_OCCURRENCES).map(|index| {
-            let at = stamp::format_time(self.drawn.incident.findings[index].from, 1);
+            let at = stamp::format_time(self.view_model.incident.findings[index].from, 1);
             button("btn to-line mono", at, Message::SeekToFinding(index))
         });
         html! { <p class="row times">{tr!("incident.times")}{for times}</p> }
@@ -175,7 +175,7 @@ impl IncidentProps {
     /// Renders an etcd log line as its time and message, expandable to the raw line. `count` is the number of similar
     /// lines, including this one.
     fn view_log_line(&self, line: LineRef, count: u32) -> Html {
-        let incident = &self.drawn.incident;
+        let incident = &self.view_model.incident;
         let location = format!("{}:{}", incident.file_name(line), line.number);
         let raw = incident.quoted_line(line).unwrap_or_default();
         let text = match summarize_line(raw) {
@@ -197,8 +197,8 @@ impl IncidentProps {
         }
     }
 
-    fn view_remarks(&self) -> Html {
-        let remarks = sentences::log_caveats(&self.drawn.incident);
+    fn view_log_caveats(&self) -> Html {
+        let remarks = sentences::log_caveats(&self.view_model.incident);
         if remarks.is_empty() {
             return Html::default();
         }
@@ -212,8 +212,8 @@ impl IncidentProps {
     }
 
     /// Renders the text fields for renaming the members.
-    fn view_member_names(&self) -> Html {
-        let fields = self.drawn.incident.members.iter().enumerate().map(|(index, member)| {
+    fn view_member_name_inputs(&self) -> Html {
+        let fields = self.view_model.incident.members.iter().enumerate().map(|(index, member)| {
             let id = format!("incident-member-{index}");
             let oninput = on_input(move |name| Message::RenameMember(index, name));
             html! {
@@ -233,9 +233,9 @@ impl IncidentProps {
 
     fn view_share(&self) -> Html {
         let onchange = dispatcher().reform(|event: Event| {
-            Message::SetMasked(event.target_unchecked_into::<HtmlInputElement>().checked())
+            Message::SetAnonymized(event.target_unchecked_into::<HtmlInputElement>().checked())
         });
-        let link = self.link.as_ref().map(|link| match link {
+        let link = self.share_link.as_ref().map(|link| match link {
             Ok(link) => html! {
                 <>
                     <CopyField id="incident-link" aria_label={tr!("incident.link")} text={link.clone()} copied={self.link_copied}
@@ -272,7 +272,7 @@ impl IncidentProps {
 }
 
 /// Renders `text`, with the parts between backticks as `<code>`.
-fn render_inline_code(text: &str) -> Html {
+fn view_inline_code(text: &str) -> Html {
     let parts = text.split('`').zip([false, true].into_iter().cycle());
     let parts = parts.map(|(part, is_code)| {
         if is_code {

@@ -24,7 +24,7 @@ pub fn view(view: &ChecksView) -> Html {
                 <ul class="check-list">{for view.rows.iter().map(|row| view_property(row, view.now))}</ul>
             </div>
             <div class="sect">
-                <button type="button" class="btn" onclick={on_click(Navigation::Open(ViewId::Search))}>{
+                <button type="button" class="btn" onclick={on_click(Navigation::OpenView(ViewId::Search))}>{
                     tr!("search.open")
                 }</button>
             </div>

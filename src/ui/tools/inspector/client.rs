@@ -12,8 +12,8 @@ use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(id: ClientId, player: &Player) -> Html {
-    let names = &player.panel_frame.names;
-    let notice = error_alert("client-error", player.error_for(ViewId::Selected));
+    let names = &player.side_panel_frame.names;
+    let notice = error_alert("client-error", player.error_for_view(ViewId::Selected));
     let mut workers = player.kubernetes.iter().flat_map(|demo| &demo.workers);
     if let Some(worker) = workers.find(|worker| worker.client == id) {
         return html! {
@@ -25,7 +25,7 @@ pub fn view(id: ClientId, player: &Player) -> Html {
             </div>
         };
     }
-    let mut clients = player.panel_frame.clients.iter();
+    let mut clients = player.side_panel_frame.clients.iter();
     let Some(client) = clients.find(|client| client.id == id) else {
         // The client has not sent a request yet.
         return html! {

@@ -3,7 +3,7 @@
 
 use super::Message;
 use crate::ui::components::{button, command_button, labeled_number_input};
-use crate::ui::player::{DURATION_SPEC, Player, START_TIME_SPEC, Selection, ViewId};
+use crate::ui::player::{DURATION_INPUT_SPEC, Player, START_TIME_INPUT_SPEC, Selection, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
 use crate::view::commands::{CommandTarget, CommandView, Section};
 use crate::words::tr;
@@ -21,15 +21,15 @@ impl Memo for Shared<Selection> {
         let sections = Section::SHOWN_IN_FORM.map(|section| view_section(section, selection));
         let lasts = labeled_number_input(
             "lasts".to_owned(),
-            DURATION_SPEC.name,
+            DURATION_INPUT_SPEC.name,
             &selection.duration_input,
             Message::SetFaultDuration,
         );
         let at = labeled_number_input(
             "at".to_owned(),
-            START_TIME_SPEC.name,
+            START_TIME_INPUT_SPEC.name,
             &selection.start_input,
-            Message::SetFaultTime,
+            Message::SetFaultStartTime,
         );
         let fields = html! {
             <>
@@ -66,13 +66,13 @@ fn view_section(section: Section, selection: &Selection) -> Html {
         <fieldset>
             <legend>{tr(section.title())}</legend>
             <div class="row">{for buttons.map(|view| command_button(selection, view, ViewId::Selected))}</div>
-            {for parameterized.into_iter().map(|view| view_command(selection, view))}
+            {for parameterized.into_iter().map(|view| view_command_row(selection, view))}
         </fieldset>
     }
 }
 
 /// Renders a command's button, preceded by an input for each of its parameters.
-fn view_command(selection: &Selection, view: &CommandView) -> Html {
+fn view_command_row(selection: &Selection, view: &CommandView) -> Html {
     let inputs = view.command.parameters().iter().map(|&parameter| {
         let id = format!("knob-{}", parameter as usize);
         let message = move |text| Message::SetParameter(parameter, text);

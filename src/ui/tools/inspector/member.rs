@@ -4,7 +4,8 @@ use super::Message;
 use super::fault_form::view_form;
 use super::faults::view_faults;
 use crate::ui::components::{
-    button, error_alert, member_view_button, on_click, term_button, term_style, view_action_bar,
+    button, error_alert, glossary_term_button, member_view_button, on_click, term_style,
+    view_action_bar,
 };
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::member::{
@@ -17,28 +18,28 @@ use yew::prelude::*;
 #[derive(Default)]
 pub struct State {
     /// Whether the section with the member's etcd command line is expanded.
-    pub(super) shows_command: bool,
+    pub(super) shows_start_command: bool,
     /// The command line that would start the member in real etcd, or `None` while that section is collapsed.
     pub(super) start_command: Option<String>,
     /// The contents of the member's disk, or `None` while the member is running.
-    pub(super) disk: Option<DiskView>,
+    pub(super) disk_contents: Option<DiskView>,
 }
 
 impl State {
     pub fn refresh(&mut self, player: &Player) {
         let (world, member) = (player.session.world(), player.selected_member);
-        self.disk = disk_view(&player.session, member);
+        self.disk_contents = disk_view(&player.session, member);
         let command = || cluster_export::multiline_start_command(world, member);
-        self.start_command = self.shows_command.then(command);
+        self.start_command = self.shows_start_command.then(command);
     }
 
     pub fn view(&self, player: &Player) -> Html {
-        let names = &player.panel_frame.names;
-        let Some(member) = player.panel_frame.member(player.selected_member) else {
+        let names = &player.side_panel_frame.names;
+        let Some(member) = player.side_panel_frame.member(player.selected_member) else {
             let text = tr!("look.absent", member = names.member(player.selected_member));
             return html! { <p class="sect dim">{text}</p> };
         };
-        let disk = self.disk.as_ref();
+        let disk = self.disk_contents.as_ref();
         let disk = disk.filter(|disk| disk.member == member.id);
         let role = match member.role {
             // The note says whether the member crashed, was removed, or failed to start.
@@ -54,12 +55,12 @@ impl State {
                         <span class="mono faint">{member.address.clone()}</span>
                     </div>
                     {view_action_bar(&player.selection, names, ViewId::Selected)}
-                    {error_alert("member-error", player.error_for(ViewId::Selected))}
+                    {error_alert("member-error", player.error_for_view(ViewId::Selected))}
                     {member_view_button()}
                     {view_details(member, disk, names)}
                     {view_form(player)}
                 </div>
-                {view_faults(&player.panel_frame)}
+                {view_faults(&player.side_panel_frame)}
                 {view_keys(member, disk)}
                 {view_start_command(member, self.start_command.as_deref())}
             </>
@@ -99,7 +100,7 @@ fn view_keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
                 </table>
                 if more > 0 { <p class="faint">{tr!("keys.more", n = more)}</p> }
                 if !is_down {
-                    {button("btn", tr!("keys.all"), Navigation::Open(ViewId::Keys))}
+                    {button("btn", tr!("keys.all"), Navigation::OpenView(ViewId::Keys))}
                 }
             }
         </div>
@@ -114,10 +115,10 @@ fn view_start_command(member: &MemberView, command: Option<&str>) -> Html {
                 onclick={on_click(Message::ToggleStartCommand)}>{tr!("real.flags")}</button>
             if let Some(command) = command {
                 <pre tabindex="0" data-testid="flags" lang="en">{command.to_owned()}</pre>
-                {button("btn", tr!("sidebar.real"), Navigation::Toggle(ViewId::ClusterExport))}
+                {button("btn", tr!("sidebar.real"), Navigation::ToggleView(ViewId::ClusterExport))}
             }
             if member.role == RoleView::Crashed {
-                {button("btn", tr!("real.start"), Message::TypeStartCommand)}
+                {button("btn", tr!("real.start"), Message::PrefillStartCommand)}
             }
         </div>
     }
@@ -138,8 +139,8 @@ fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> 
     };
     let voted = member.voted_for.map_or_else(none, |id| names.member(id));
     let leader = member.leader.map_or_else(none, |id| names.member(id));
-    let commit = term_button(key!("word.commit-index"), tr!("look.commit"));
-    let applied = term_button(key!("word.applied"), tr!("look.applied"));
+    let commit = glossary_term_button(key!("word.commit-index"), tr!("look.commit"));
+    let applied = glossary_term_button(key!("word.applied"), tr!("look.applied"));
     let revision = if is_down {
         disk.map(|disk| disk.revision)
     } else {
@@ -151,21 +152,21 @@ fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> 
         <>
             if is_down { <p class="on-disk" data-testid="on-disk">{tr!("look.on-disk")}{" "}{lost}</p> }
             <dl>
-                <dt>{term_button(key!("word.term"), tr!("vital.term"))}</dt>
+                <dt>{glossary_term_button(key!("word.term"), tr!("vital.term"))}</dt>
                 <dd class="term" data-fact="term" style={term_style(member.term)}>{member.term.0}</dd>
-                {row(term_button(key!("word.log"), tr!("look.log")), "log", log)}
+                {row(glossary_term_button(key!("word.log"), tr!("look.log")), "log", log)}
                 {row(commit, "commit", member.commit.to_string())}
                 if !is_down { {row(applied, "applied", member.applied.to_string())} }
                 {row(name(tr!("look.voted")), "voted", voted)}
                 if !is_down {
-                    {row(term_button(key!("word.leader"), tr!("role.leader")), "leader", leader)}
+                    {row(glossary_term_button(key!("word.leader"), tr!("role.leader")), "leader", leader)}
                     {row(name(tr!("look.disk")), "disk", synced_index_text(member.synced))}
                 }
                 if let Some(revision) = revision {
-                    {row(term_button(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
+                    {row(glossary_term_button(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
                 }
                 if let Some(progress) = member.progress {
-                    {row(term_button(key!("word.progress"), tr!("log.progress")), "progress", names::format_match_and_next(progress))}
+                    {row(glossary_term_button(key!("word.progress"), tr!("log.progress")), "progress", names::format_match_and_next(progress))}
                 }
                 if !remarks.is_empty() {
                     {row(name(tr!("command.machine")), "machine", remarks.join(", "))}

@@ -28,7 +28,9 @@ pub mod why;
 use crate::cluster::ClientId;
 use crate::raft::NodeId;
 use crate::ui::components::{sheet_header, target_name};
-use crate::ui::player::{Effect, Navigation, Player, RefreshPriority, Tool, ViewId, impl_dispatch};
+use crate::ui::player::{
+    Effect, Navigation, Player, RefreshFrequency, Tool, ViewId, impl_dispatch,
+};
 use crate::view::cluster_export;
 use crate::view::commands::{self, Command, CommandTarget, Parameter};
 use crate::view::inspector::checks::{ChecksView, checks_view};
@@ -41,7 +43,7 @@ pub enum Message {
     /// Reports that the inspector became visible (`true`) or hidden.
     SetVisible(bool),
     /// Selects a client that has not sent a request yet.
-    NewClient,
+    SelectUnusedClient,
     /// Restores a setting to the value it had at the start of the simulation run. The `Command` identifies the setting.
     RestoreDefault(Command),
     /// Sets the text of a command parameter's input in the fault form.
@@ -49,13 +51,13 @@ pub enum Message {
     /// Sets the text of the input for the duration of the next fault.
     SetFaultDuration(String),
     /// Sets the text of the input for the start time of the next fault.
-    SetFaultTime(String),
+    SetFaultStartTime(String),
     /// Sets the source and destination members in the network page's link picker.
     SetLinkEnds(NodeId, NodeId),
     /// Shows or hides the command line that would start the selected member in real etcd.
     ToggleStartCommand,
     /// Prefills the console with the command that starts the selected member.
-    TypeStartCommand,
+    PrefillStartCommand,
     Why(why::Message),
     Keys(keys::Message),
     Operations(operations::Message),
@@ -74,7 +76,7 @@ impl_dispatch! {
 #[derive(Default)]
 pub struct State {
     is_hidden: bool,
-    member: member::State,
+    member_page: member::State,
     pub why: why::State,
     keys: keys::State,
     pub operations: operations::State,
@@ -84,36 +86,38 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const PRIORITY: RefreshPriority = RefreshPriority::Details;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::Throttled;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::NewClient => {
+            Message::SelectUnusedClient => {
                 let client = CommandTarget::Client(unused_client(player));
                 player.emit(Navigation::Select(client, true));
             }
-            Message::TypeStartCommand => {
+            Message::PrefillStartCommand => {
                 let (world, member) = (player.session.world(), player.selected_member);
                 let line = cluster_export::console_start_command(world, member);
                 player.emit(Effect::PrefillConsole(line));
             }
-            Message::ToggleStartCommand => self.member.shows_command = !self.member.shows_command,
+            Message::ToggleStartCommand => {
+                self.member_page.shows_start_command = !self.member_page.shows_start_command
+            }
             Message::SetVisible(is_visible) => self.is_hidden = !is_visible,
             Message::RestoreDefault(command) => restore_default(command, player),
-            Message::SetParameter(parameter, text) => player.update_selection(|selection| {
+            Message::SetParameter(parameter, text) => player.modify_selection(|selection| {
                 selection.inputs.insert(parameter, text);
             }),
             Message::SetFaultDuration(text) => {
-                player.update_selection(|selection| selection.duration_input = text)
+                player.modify_selection(|selection| selection.duration_input = text)
             }
-            Message::SetFaultTime(text) => {
-                player.update_selection(|selection| selection.start_input = text)
+            Message::SetFaultStartTime(text) => {
+                player.modify_selection(|selection| selection.start_input = text)
             }
             Message::SetLinkEnds(from, to) => {
-                player.update_selection(|selection| selection.link_ends = (from, to));
+                player.modify_selection(|selection| selection.link_form_members = (from, to));
             }
             Message::Why(message) => self.why.update(message, player),
-            Message::Keys(message) => self.keys.update_and_highlight(message, player),
+            Message::Keys(message) => self.keys.update_and_highlight_key(message, player),
             Message::Operations(message) => self.operations.update(message, player),
             Message::Topology(message) => self.topology.update(message, player),
         }
@@ -123,7 +127,7 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         let shows = |page| !self.is_hidden && player.open_views.contains(&page);
         if shows(ViewId::Selected) {
-            self.member.refresh(player);
+            self.member_page.refresh(player);
         }
         if shows(ViewId::Why) {
             self.why.refresh(player);
@@ -131,12 +135,12 @@ impl Tool for State {
         if shows(ViewId::Keys) {
             self.keys.refresh(player)
         } else {
-            self.keys.hide()
+            self.keys.drop_view_model()
         }
         if shows(ViewId::Operations) {
             self.operations.refresh(player)
         } else {
-            self.operations.hide()
+            self.operations.drop_diagram()
         }
         self.checks = shows(ViewId::Checks).then(|| checks_view(&player.session));
     }
@@ -144,7 +148,7 @@ impl Tool for State {
     fn reset(&mut self) {
         *self = State {
             is_hidden: self.is_hidden,
-            member: std::mem::take(&mut self.member),
+            member_page: std::mem::take(&mut self.member_page),
             operations: self.operations.for_new_run(),
             ..State::default()
         };
@@ -152,7 +156,7 @@ impl Tool for State {
 
     fn language_changed(&mut self) {
         // A language change remounts the whole app, which scrolls the key list back to the top.
-        self.keys.hide();
+        self.keys.drop_view_model();
         self.operations.language_changed();
         self.why.language_changed();
     }
@@ -172,7 +176,7 @@ impl State {
     /// Returns the number of keys listed in the keys tab, or 0 while it is hidden.
     #[cfg(test)]
     pub fn key_count(&self) -> usize {
-        self.keys.view.as_ref().map_or(0, |view| view.total)
+        self.keys.view_model.as_ref().map_or(0, |view| view.total)
     }
 }
 
@@ -205,12 +209,12 @@ pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html
     let selected = match player.selection.target {
         // The names of both ends would be too long for a tab label.
         CommandTarget::Link(..) => tr!("why.tab.selected").to_owned(),
-        target => target_name(target, &player.panel_frame.names),
+        target => target_name(target, &player.side_panel_frame.names),
     };
     html! {
         <aside class="inspector drawer" id="sheet-member" data-open={open.to_string()}
             aria-label={tr!("look.member")}>
-            {sheet_header(tr!("look.member"), Html::default(), Navigation::Close(ViewId::Selected))}
+            {sheet_header(tr!("look.member"), Html::default(), Navigation::CloseView(ViewId::Selected))}
             {resizer}
             <Tabs active_page={page} selection_label={selected} />
             <div class="inspector-body" role="tabpanel" aria-labelledby={page.info().tab_id}>{body}</div>
@@ -219,13 +223,13 @@ pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html
 }
 
 pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
-    let names = &player.panel_frame.names;
+    let names = &player.side_panel_frame.names;
     let selected = match (page, player.selection.target) {
         (ViewId::Why, _) => return why::view_panel(&state.why, names),
         (ViewId::Keys, _) => return keys::view_panel(&state.keys, names),
         (ViewId::Operations, _) => return operations::view_panel(&state.operations),
         (ViewId::Checks, _) => return state.checks.as_ref().map(checks::view).unwrap_or_default(),
-        (_, CommandTarget::Member(_)) => state.member.view(player),
+        (_, CommandTarget::Member(_)) => state.member_page.view(player),
         (_, CommandTarget::Link(from, to)) => link::view(from, to, player),
         (_, CommandTarget::Message(_)) => message::view(player),
         (_, CommandTarget::Client(id)) => client::view(id, player),

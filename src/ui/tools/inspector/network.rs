@@ -15,28 +15,32 @@ const MAX_LISTED_LINKS: usize = 40;
 
 /// Renders the network page, starting with the members' regions and zones.
 pub fn view(topology: &topology::State, player: &Player) -> Html {
-    let (frame, names) = (&player.panel_frame, &player.panel_frame.names);
-    let links = frame.links.iter().take(MAX_LISTED_LINKS).map(|link| {
-        let (from, to) = (link.from, link.to);
-        let ends = format!("{} → {}", names.address_name(from), names.address_name(to));
-        let select = Navigation::Select(CommandTarget::Link(from, to), true);
-        html! { <li>{button("btn ghost", format!("{ends}: {}", link.label), select)}</li> }
-    });
+    let (frame, names) = (&player.side_panel_frame, &player.side_panel_frame.names);
+    let links = frame
+        .faulty_links
+        .iter()
+        .take(MAX_LISTED_LINKS)
+        .map(|link| {
+            let (from, to) = (link.from, link.to);
+            let ends = format!("{} → {}", names.address_name(from), names.address_name(to));
+            let select = Navigation::Select(CommandTarget::Link(from, to), true);
+            html! { <li>{button("btn ghost", format!("{ends}: {}", link.label), select)}</li> }
+        });
     html! {
         <>
             {topology.view(player)}
             <div class="sect" data-testid="network">
                 <b class="title">{target_name(CommandTarget::Network, names)}</b>
                 {view_action_bar(&player.selection, names, ViewId::Selected)}
-                {error_alert("network-error", player.error_for(ViewId::Selected))}
+                {error_alert("network-error", player.error_for_view(ViewId::Selected))}
                 {view_form(player)}
                 <div class="row choose">
-                    {button("btn", tr!("client.new"), Message::NewClient)}
+                    {button("btn", tr!("client.new"), Message::SelectUnusedClient)}
                 </div>
             </div>
             <div class="sect">
                 <h2>{tr!("network.links")}</h2>
-                if frame.links.is_empty() { <p class="faint">{tr!("network.no-links")}</p> }
+                if frame.faulty_links.is_empty() { <p class="faint">{tr!("network.no-links")}</p> }
                 <ul class="plain">{for links}</ul>
                 if frame.member_ids.len() > 1 { {view_link_picker(player)} }
             </div>
@@ -47,7 +51,7 @@ pub fn view(topology: &topology::State, player: &Player) -> Html {
 
 /// Renders two member dropdowns and a button that selects the link between the chosen members.
 fn view_link_picker(player: &Player) -> Html {
-    let ((from, to), frame) = (player.selection.link_ends, &player.panel_frame);
+    let ((from, to), frame) = (player.selection.link_form_members, &player.side_panel_frame);
     let members = (&frame.member_ids[..], &*frame.names);
     let link = CommandTarget::Link(Address::Member(from), Address::Member(to));
     html! {

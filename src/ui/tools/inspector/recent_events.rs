@@ -13,8 +13,8 @@ const MAX_EVENTS_WHILE_PLAYING: usize = 14;
 /// Renders the most recent events of the simulation run, newest last.
 pub fn view(player: &Player) -> Html {
     memo(RecentEventsProps {
-        events: player.panel_frame.recent.clone(),
-        names: player.panel_frame.names.clone(),
+        events: player.side_panel_frame.recent_events.clone(),
+        member_names: player.side_panel_frame.names.clone(),
         is_playing: player.playback.is_playing,
     })
 }
@@ -22,7 +22,7 @@ pub fn view(player: &Player) -> Html {
 #[derive(PartialEq)]
 struct RecentEventsProps {
     events: Shared<Vec<RecentEvent>>,
-    names: Shared<Names>,
+    member_names: Shared<Names>,
     is_playing: bool,
 }
 
@@ -38,7 +38,7 @@ impl Memo for RecentEventsProps {
             html! {
                 <li key={event.number} class={if event.major { "major" } else { "faint" }}>
                     <span class="mono">{names::format_seconds(event.time)}</span>
-                    <span>{view_spans(&event.sentence, &self.names)}</span>
+                    <span>{view_spans(&event.sentence, &self.member_names)}</span>
                 </li>
             }
         });

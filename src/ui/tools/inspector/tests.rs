@@ -17,7 +17,7 @@ fn send(state: &mut State, message: Message, page: ViewId, player: &mut Player) 
 
 /// Simulates a click on a command button for the current selection.
 fn press_control(state: &mut State, control: PlayerMessage, player: &mut Player) {
-    player.message(control);
+    player.handle_message(control);
     player.refresh(0);
     refresh(state, ViewId::Selected, player);
 }
@@ -31,7 +31,7 @@ fn refresh(state: &mut State, page: ViewId, player: &mut Player) {
 /// Returns the inspector tabs that currently hold computed data.
 fn pages_with_data(state: &State) -> Vec<ViewId> {
     let pages = [
-        (ViewId::Keys, state.keys.view.is_some()),
+        (ViewId::Keys, state.keys.view_model.is_some()),
         (ViewId::Operations, state.operations.diagram.is_some()),
         (ViewId::Checks, state.checks.is_some()),
     ];
@@ -63,7 +63,7 @@ fn hidden_page_is_not_computed() {
 #[test]
 fn new_client_selects_unused_id() {
     let mut player = player_with_keys(1);
-    State::default().update(Message::NewClient, &mut player);
+    State::default().update(Message::SelectUnusedClient, &mut player);
     let unused = Navigation::Select(CommandTarget::Client(ClientId(1)), true);
     assert!(matches!(player.effects[..], [Effect::Navigate(to)] if to == unused));
 }
@@ -90,7 +90,7 @@ fn command_uses_typed_parameters_and_restores_default() {
     let invalid = Message::SetParameter(parameter, "fast".into());
     send(&mut state, invalid, ViewId::Selected, &mut player);
     press_control(&mut state, clock, &mut player);
-    assert!(player.error_for(ViewId::Selected).is_some() && !faster(&player));
+    assert!(player.error_for_view(ViewId::Selected).is_some() && !faster(&player));
     assert_eq!(player.selected_member, member);
 }
 
@@ -100,7 +100,7 @@ fn fault_with_duration_and_start_time_is_scheduled() {
     let mut state = State::default();
     for typed in [
         Message::SetFaultDuration("2".into()),
-        Message::SetFaultTime("9".into()),
+        Message::SetFaultStartTime("9".into()),
     ] {
         send(&mut state, typed, ViewId::Selected, &mut player);
     }
@@ -115,14 +115,18 @@ fn disk_is_shown_only_while_member_is_down() {
     let mut player = player_with_keys(2);
     let mut state = State::default();
     refresh(&mut state, ViewId::Selected, &mut player);
-    assert_eq!(state.member.disk, None);
+    assert_eq!(state.member_page.disk_contents, None);
     let crash = PlayerMessage::RunCommand(Command::Crash, ViewId::Selected);
     press_control(&mut state, crash, &mut player);
-    let keys = state.member.disk.as_ref().map(|disk| disk.keys.len());
+    let keys = state
+        .member_page
+        .disk_contents
+        .as_ref()
+        .map(|disk| disk.keys.len());
     assert_eq!(keys, Some(2));
     let restart = PlayerMessage::RunCommand(Command::Restart, ViewId::Selected);
     press_control(&mut state, restart, &mut player);
-    assert_eq!(state.member.disk, None);
+    assert_eq!(state.member_page.disk_contents, None);
 }
 
 #[test]
@@ -130,11 +134,18 @@ fn toggle_shows_start_command() {
     let mut player = player_with_keys(0);
     let mut state = State::default();
     refresh(&mut state, ViewId::Selected, &mut player);
-    assert_eq!(state.member.start_command, None);
+    assert_eq!(state.member_page.start_command, None);
     let toggle = Message::ToggleStartCommand;
     send(&mut state, toggle, ViewId::Selected, &mut player);
     let name = format!("--name infra{}", player.selected_member);
-    assert!(state.member.start_command.as_ref().unwrap().contains(&name));
+    assert!(
+        state
+            .member_page
+            .start_command
+            .as_ref()
+            .unwrap()
+            .contains(&name)
+    );
 }
 
 #[test]
@@ -142,7 +153,7 @@ fn queried_entry_is_exposed_by_player() {
     let mut player = player_with_keys(1);
     let mut state = State::default();
     assert_eq!(player.explained_entry(), None);
-    let topic = why::topic_for_index(Index(1), &player);
+    let topic = why::topic_for_log_index(Index(1), &player);
     state.why.open_query(topic, &mut player);
     assert_eq!(player.explained_entry(), Some(Index(1)));
     state.why.open_query(None, &mut player);
@@ -156,12 +167,12 @@ fn new_run_clears_query_but_keeps_start_command_open() {
     let toggle = Message::ToggleStartCommand;
     send(&mut state, toggle, ViewId::Selected, &mut player);
     state.operations.select_and_reveal(OperationId(1), &player);
-    let topic = why::topic_for_index(Index(1), &player);
+    let topic = why::topic_for_log_index(Index(1), &player);
     state.why.open_query(topic, &mut player);
     let next = Session::new(WorldOptions::with_members(3), 2).unwrap();
     player.replace_session(next, false);
     state.reset();
     assert_eq!(player.explained_entry(), None);
     refresh(&mut state, ViewId::Selected, &mut player);
-    assert!(state.member.start_command.is_some(), "it stays open");
+    assert!(state.member_page.start_command.is_some(), "it stays open");
 }

@@ -17,9 +17,9 @@ pub enum Message {
     /// Isolates a region or zone from the rest of the cluster, or reconnects it if it is already isolated.
     ToggleIsolation(Region, Option<Zone>),
     /// Selects the client region whose write latency is broken down by phase.
-    SelectOrigin(Region),
+    SelectClientRegion(Region),
     /// Sends a write from a client in the given region.
-    WriteFrom(Region),
+    WriteFromRegion(Region),
     /// Restores the simulation run's initial latencies between regions, which a network reset clears.
     RestoreLatencies,
 }
@@ -36,11 +36,11 @@ impl State {
                 let action = toggle_isolation_action(region, zone, player);
                 action.into_iter().collect()
             }
-            Message::SelectOrigin(region) => {
+            Message::SelectClientRegion(region) => {
                 self.client_region = Some(region);
                 Vec::new()
             }
-            Message::WriteFrom(region) => {
+            Message::WriteFromRegion(region) => {
                 self.client_region = Some(region);
                 let table = estimate_latencies(player.session.world());
                 let row = table.and_then(|t| t.rows.into_iter().find(|row| row.region == region));
@@ -71,7 +71,7 @@ impl State {
                 if !areas.is_empty() {
                     <div class="sect places" data-testid="places">
                         <h2>{tr!("places.title")}</h2>
-                        <ul class="plain">{for areas.iter().map(|area| view_area(area, &player.panel_frame.names))}</ul>
+                        <ul class="plain">{for areas.iter().map(|area| view_failure_domain(area, &player.side_panel_frame.names))}</ul>
                         if are_region_delays_reset(world) {
                             <p>{tr!("places.reset")}</p>
                             {button("btn", tr!("places.put-back"), Message::RestoreLatencies)}
@@ -109,14 +109,14 @@ impl State {
             html! {
                 <tr data-from={row.region.slug()} aria-current={is_selected.then_some("true")}>
                     <th scope="row"><button type="button" class="btn ghost" aria-pressed={is_selected.to_string()}
-                        onclick={on_click(Message::SelectOrigin(row.region))}>{name}</button></th>
-                    <td data-kind="write">{format_range(row.write)}</td>
-                    <td>{format_range(row.read)}</td>
-                    <td>{format_range(row.local)}</td>
+                        onclick={on_click(Message::SelectClientRegion(row.region))}>{name}</button></th>
+                    <td data-kind="write">{format_latency_range(row.write)}</td>
+                    <td>{format_latency_range(row.read)}</td>
+                    <td>{format_latency_range(row.local)}</td>
                 </tr>
             }
         });
-        let names = &player.panel_frame.names;
+        let names = &player.side_panel_frame.names;
         let (leader, region) = (names.member(table.leader), tr(table.at.region.name_key()));
         html! {
             <div class="sect prices" data-testid="costs">
@@ -150,8 +150,8 @@ fn toggle_isolation_action(region: Region, zone: Option<Zone>, player: &Player) 
 }
 
 /// Renders a region or zone: its members, whether the cluster keeps quorum without it, and a button to isolate it.
-fn view_area(area: &FailureDomain, names: &Names) -> Html {
-    let name = area_name(area.region, area.zone);
+fn view_failure_domain(area: &FailureDomain, names: &Names) -> Html {
+    let name = region_or_zone_name(area.region, area.zone);
     let without = if area.has_quorum_outside() {
         key!("places.go-on")
     } else {
@@ -186,7 +186,7 @@ fn view_write_breakdown(row: &RegionLatency, measured: Option<u64>, names: &Name
             WritePhase::Forwarded => key!("places.leg-forwarded"),
             WritePhase::Majority => key!("places.leg-majority"),
         };
-        html! { <><dt>{tr_with(key, &[("member", &member)])}</dt><dd>{format_range(*time)}</dd></> }
+        html! { <><dt>{tr_with(key, &[("member", &member)])}</dt><dd>{format_latency_range(*time)}</dd></> }
     });
     let measured = measured.map(|us| {
         html! { <><dt>{tr!("places.measured")}</dt><dd data-testid="measured">{format_ms(us)}</dd></> }
@@ -195,17 +195,17 @@ fn view_write_breakdown(row: &RegionLatency, measured: Option<u64>, names: &Name
         <div class="legs" role="group" aria-label={tr!("places.write-from", place = region)}>
             <dl>
                 <dt><b>{tr!("places.write-from", place = region)}</b></dt>
-                <dd><b data-testid="cost">{format_range(row.write)}</b></dd>
+                <dd><b data-testid="cost">{format_latency_range(row.write)}</b></dd>
                 {for legs}
                 {measured}
             </dl>
-            {button("btn primary", tr!("places.do-write", place = region), Message::WriteFrom(row.region))}
+            {button("btn primary", tr!("places.do-write", place = region), Message::WriteFromRegion(row.region))}
         </div>
     }
 }
 
 /// Returns the name of a region (`Frankfurt`) or zone (`Frankfurt a`).
-fn area_name(region: Region, zone: Option<Zone>) -> String {
+fn region_or_zone_name(region: Region, zone: Option<Zone>) -> String {
     let name = tr(region.name_key());
     match zone {
         Some(zone) => format!("{name} {}", zone.letter()),
@@ -222,7 +222,7 @@ fn format_ms(us: u64) -> String {
 }
 
 /// Formats a latency range in milliseconds, such as `104–106`, or as one number if both ends are equal.
-fn format_range(range: LatencyRange) -> String {
+fn format_latency_range(range: LatencyRange) -> String {
     let (min, max) = (format_ms(range.least_us), format_ms(range.most_us));
     if min == max {
         min
@@ -271,7 +271,7 @@ mod tests {
     #[test]
     fn write_from_region_is_sent_and_sets_form_endpoint() {
         let (mut state, mut player) = (State::default(), three_zone_player());
-        state.update(Message::WriteFrom(Region::Tokyo), &mut player);
+        state.update(Message::WriteFromRegion(Region::Tokyo), &mut player);
         assert_eq!(player.error, None);
         let operations = player.session.operations();
         let operation = operations.get(operations.len() - 1).unwrap();
@@ -282,7 +282,7 @@ mod tests {
 
     #[test]
     fn latency_ranges_are_formatted_compactly() {
-        let between = |least_us, most_us| format_range(LatencyRange { least_us, most_us });
+        let between = |least_us, most_us| format_latency_range(LatencyRange { least_us, most_us });
         assert_eq!(between(104_000, 106_000), "104–106");
         assert_eq!(between(237_400, 237_400), "237");
         assert_eq!(between(2_000, 2_500), "2–2.5");

@@ -6,7 +6,7 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{MemberStatus, StatusInterval};
 use crate::ui::components::{
-    STEP_BACK_ICON, STEP_FORWARD_ICON, on_input, selected_index, svg_button, term_style,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, on_input, selected_index, svg_button, term_style,
 };
 use crate::ui::player::{Navigation, Player, dispatcher};
 use crate::ui::scheduler::{MotionKind, view_animated};
@@ -48,7 +48,7 @@ pub fn view_status_line(state: &State, player: &Player) -> Html {
 
 /// Renders the step buttons, a time slider that shows the member's roles over time, and the clock. `play` is the play
 /// button, placed between the step buttons.
-pub fn view_transport(player: &Player, play: Html) -> Html {
+pub fn view_playback_controls(player: &Player, play: Html) -> Html {
     let session = &player.session;
     let end = session.end().time.0.max(1);
     let mut lanes = session.summary().member_timelines().iter();
@@ -71,9 +71,9 @@ pub fn view_transport(player: &Player, play: Html) -> Html {
     html! {
         <>
             <div class="small-controls">
-                {svg_button("btn ghost icon", key!("know.before"), STEP_BACK_ICON, Message::Step(false))}
+                {svg_button("btn ghost icon", key!("know.before"), STEP_BACK_ICON_PATH, Message::StepToMemberEvent(false))}
                 {play}
-                {svg_button("btn ghost icon", key!("know.next"), STEP_FORWARD_ICON, Message::Step(true))}
+                {svg_button("btn ghost icon", key!("know.next"), STEP_FORWARD_ICON_PATH, Message::StepToMemberEvent(true))}
             </div>
             <div class="own-time">
                 <div aria-hidden="true">{for bars}</div>

@@ -2,7 +2,7 @@
 
 use super::{CROWDED_MEMBER_COUNT, State};
 use crate::cluster::Address;
-use crate::ui::components::{election_timer_arc, leader_crown, role_name, term_style};
+use crate::ui::components::{election_timer_arc, leader_crown, role_attribute, term_style};
 use crate::view::knowledge::{Knowledge, Peer, TermSentence};
 use crate::view::stage::geometry::{Point, ring_angle};
 use crate::view::{RoleView, names};
@@ -53,7 +53,7 @@ pub fn view_diagram(state: &State) -> Html {
                     Ok(message) => html! {
                         <div class="mail" style={hue} data-testid="mail">
                             <p class="from"><b>{message.sender.clone()}</b>{" "}<span>{message.label.clone()}</span></p>
-                            {for message.lines.iter().map(|text| html! { <p>{view_line(text)}</p> })}
+                            {for message.lines.iter().map(|text| html! { <p>{view_term_colored_sentence(text)}</p> })}
                         </div>
                     },
                     Err(silence) => html! { <div class="mail none" data-testid="mail"><p>{silence.clone()}</p></div> },
@@ -87,7 +87,7 @@ fn position_style(at: Point) -> String {
 }
 
 fn view_self(known: &Knowledge, me: &Peer) -> Html {
-    let role = role_name(known.role);
+    let role = role_attribute(known.role);
     html! {
         <>
             <svg viewBox="-50 -50 100 100" style={term_style(known.term)} role="img"
@@ -124,7 +124,7 @@ fn view_peer(peer: &Peer) -> Html {
 }
 
 /// Renders a sentence in which the Raft term, if there is one, is shown in that term's color.
-pub(super) fn view_line(line: &TermSentence) -> Html {
+pub(super) fn view_term_colored_sentence(line: &TermSentence) -> Html {
     html! {
         <>
             {line.before.clone()}

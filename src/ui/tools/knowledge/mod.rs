@@ -6,7 +6,7 @@ mod controls;
 mod diagram;
 mod table;
 
-pub use controls::{view_member_picker, view_status_line, view_transport};
+pub use controls::{view_member_picker, view_playback_controls, view_status_line};
 pub use diagram::view_diagram;
 pub use table::view_table;
 
@@ -25,13 +25,13 @@ const CROWDED_MEMBER_COUNT: usize = 8;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
     /// Seeks to the selected member's next event (`true`) or previous event (`false`).
-    Step(bool),
+    StepToMemberEvent(bool),
     /// Seeks to the time when the selected member cast its vote.
     SeekToVote,
     Seek(SimTime),
 }
 
-/// The cache key of a [`MessageHistory`]: the member, the simulation run's number ([`Player::generation`]), the
+/// The cache key of a [`MessageHistory`]: the member, the simulation run's number ([`Player::run_generation`]), the
 /// timeline branch, and the number of edits made to the run.
 type HistoryCacheKey = (NodeId, u64, BranchId, u64);
 
@@ -48,7 +48,7 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Step(forward) => {
+            Message::StepToMemberEvent(forward) => {
                 seek_member_event(&mut player.session, player.selected_member, forward);
                 player.seek(player.session.position());
             }
@@ -77,7 +77,7 @@ impl State {
     ) {
         let session = &player.session;
         let branch = session.current_branch();
-        let key = (member, player.generation, branch, session.edits());
+        let key = (member, player.run_generation, branch, session.edits());
         let cache = &mut self.message_history;
         cache.take_if(|(cached_key, _)| *cached_key != key);
         let (_, history) = cache.get_or_insert_with(|| (key, MessageHistory::new(session, member)));

@@ -1,9 +1,9 @@
 //! The table of one member's log, role, vote and timer. Its peers' logs, which it cannot see, are placeholders.
 
-use super::diagram::view_line;
+use super::diagram::view_term_colored_sentence;
 use super::{CROWDED_MEMBER_COUNT, Message, State};
 use crate::raft::Index;
-use crate::ui::components::{button, cell_aria_label, cell_state_name, cell_text, term_style};
+use crate::ui::components::{button, cell_aria_label, cell_state_attribute, cell_text, term_style};
 use crate::view::LogCell;
 use crate::view::knowledge::{Knowledge, Peer};
 use crate::words::tr;
@@ -32,7 +32,7 @@ pub fn view_table(state: &State, can_seek: bool) -> Html {
             <div data-vote={fact.has_voted.map(|_| "true")}>
                 <dt>{fact.name}</dt>
                 <dd>
-                    {view_line(&fact.line)}
+                    {view_term_colored_sentence(&fact.line)}
                     if fact.has_voted == Some(true) && can_seek { {" "}{button("quiet", tr!("know.vote.go"), Message::SeekToVote)} }
                 </dd>
             </div>
@@ -53,7 +53,7 @@ fn view_own_log(known: &Knowledge, me: &Peer) -> Html {
         html! {
             <span class="entry" style={term_style(cell.term)} role="img" aria-label={cell_aria_label(index.0, cell)}>
                 <span class="index">{index.to_string()}if cell.term.0 > 0 { <b>{format!(" T{}", cell.term)}</b> }</span>
-                <span class="cell" data-state={cell_state_name(cell.state)}>{cell_text(cell)}</span>
+                <span class="cell" data-state={cell_state_attribute(cell.state)}>{cell_text(cell)}</span>
             </span>
         }
     };

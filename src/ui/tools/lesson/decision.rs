@@ -17,16 +17,16 @@ impl State {
     }
 
     /// Returns whether the lesson's summary of Raft rules replaces the cluster diagram.
-    pub fn shows_summary(&self) -> bool {
-        self.guide().is_some_and(shows_summary)
+    pub fn shows_rule_summary(&self) -> bool {
+        self.guide().is_some_and(shows_rule_summary)
     }
 }
 
-fn shows_summary(guide: &Guide) -> bool {
-    guide.phase() == StepPhase::Finished && step_rules(guide).next().is_some()
+fn shows_rule_summary(guide: &Guide) -> bool {
+    guide.phase() == StepPhase::Finished && raft_rules_by_step(guide).next().is_some()
 }
 
-fn step_rules(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
+fn raft_rules_by_step(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
     (0..guide.lesson().steps.len()).filter_map(|step| Some((step, guide.moral(step)?)))
 }
 
@@ -50,7 +50,7 @@ pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html>
 }
 
 /// Renders the curtain animation that reveals the cluster diagram after the student has made a decision.
-pub fn view_curtain(state: &State) -> Html {
+pub fn view_reveal_animation(state: &State) -> Html {
     let has_decided =
         |guide: &Guide| guide.decision().is_some() && guide.phase() == StepPhase::Playing;
     html! { if state.guide().is_some_and(has_decided) { <div class="curtain" /> } }
@@ -124,10 +124,10 @@ pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
 
 /// Renders the table of all Raft rules that the lesson covers, each with the safety property that it protects.
 pub fn view_rule_summary(state: &State) -> Html {
-    let Some(open) = &state.open else {
+    let Some(open) = &state.open_lesson else {
         return Html::default();
     };
-    let rows = step_rules(&open.guide).map(|(step, moral)| {
+    let rows = raft_rules_by_step(&open.guide).map(|(step, moral)| {
         html! {
             <tr>
                 <td class="nth"><span>{step + 1}</span></td>

@@ -2,7 +2,7 @@
 
 use super::{Message, State};
 use crate::lessons::{MAX_LESSON_BYTES, check_with_source};
-use crate::ui::browser::read_file;
+use crate::ui::browser::read_text_file;
 use crate::ui::components::{button, file_button, on_input};
 use crate::ui::player::dispatcher;
 use crate::words::{Language, tr};
@@ -18,7 +18,7 @@ pub const EXAMPLE_LESSON: &str = include_str!("example.md");
 /// `pt.md`, …).
 pub fn read_lesson_files(files: &[File]) {
     let too_long = tr!("lesson.too-long");
-    let read = |file: &File, on_load| read_file(file, MAX_LESSON_BYTES, too_long, on_load);
+    let read = |file: &File, on_load| read_text_file(file, MAX_LESSON_BYTES, too_long, on_load);
     let codes = Language::ALL.map(Language::code);
     let translations = files.iter().filter_map(|file| {
         let name = file.name();
@@ -63,7 +63,10 @@ impl State {
     /// Plays the draft lesson through as a student would, and stores the resulting lints in `lint_output`.
     pub(super) fn lint_draft(&mut self) {
         self.needs_lint = false;
-        let open = self.open.as_ref().filter(|open| open.name == DRAFT_NAME);
+        let open = self
+            .open_lesson
+            .as_ref()
+            .filter(|open| open.name == DRAFT_NAME);
         let lints = open.map(|open| check_with_source(open.guide.lesson(), &open.source));
         let lines = lints.into_iter().flatten().map(|lint| lint.to_string());
         self.lint_output = lines.collect::<Vec<_>>().join("\n");

@@ -11,7 +11,11 @@ use yew::prelude::*;
 
 /// Renders a notice with a *Back to the lesson* button while the student is exploring outside the lesson's script.
 pub fn view_exploring_notice(state: &State) -> Html {
-    if !state.page.as_ref().is_some_and(|page| page.is_exploring) {
+    if !state
+        .step_view_model
+        .as_ref()
+        .is_some_and(|page| page.is_exploring)
+    {
         return Html::default();
     }
     html! {
@@ -36,7 +40,7 @@ pub(super) fn view_student_run_link(page: &LessonPage) -> Html {
 }
 
 pub fn view_footer(state: &State) -> Html {
-    let Some(page) = &state.page else {
+    let Some(page) = &state.step_view_model else {
         return Html::default();
     };
     let disabled_rule = state.guide().and_then(Guide::broken_rule);
@@ -58,7 +62,7 @@ fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
         ForwardLabel::Skip => tr!("lesson.skip").to_owned(),
         ForwardLabel::GoOn => tr!("lesson.go-on").to_owned(),
         ForwardLabel::NextLesson => match state.next_in_course() {
-            Some(next) => next.label(),
+            Some(next) => next.number_and_title(),
             // A standalone lesson has no next lesson and no course page.
             None if state.course.is_empty() => return Html::default(),
             None => {

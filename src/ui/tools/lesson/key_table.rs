@@ -11,8 +11,8 @@ use yew::prelude::*;
 pub fn view_key_table(state: &State, player: &Player) -> Html {
     let world = player.session.world();
     let stored = lesson::stored_keys(world);
-    let is_highlighted = player.highlights.has_part(UiPart::Keys);
-    let page = state.page.as_ref().filter(|_| is_highlighted);
+    let is_highlighted = player.highlights.has_ui_part(UiPart::Keys);
+    let page = state.step_view_model.as_ref().filter(|_| is_highlighted);
     let mentioned = page.map_or_else(lesson::MentionedRows::default, |page| {
         lesson::mentioned_rows(page, world, state.step_start_revision)
     });

@@ -13,19 +13,19 @@ const MAX_NEW_PER_STEP: usize = 2;
 pub struct KnownSymbols {
     known: Vec<LegendSymbol>,
     /// The symbols that the current lesson step introduces.
-    pub introduced: Vec<LegendSymbol>,
+    pub new_in_this_step: Vec<LegendSymbol>,
 }
 
 impl KnownSymbols {
     /// Parses a whitespace-separated list of known symbols. Unrecognized names are ignored.
     pub fn from_text(text: &str) -> KnownSymbols {
         let named = |name: &str| {
-            let mut all = LegendSymbol::ALL.into_iter();
+            let mut all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
             all.find(|symbol| format!("{symbol:?}") == name)
         };
         KnownSymbols {
             known: text.split_ascii_whitespace().filter_map(named).collect(),
-            introduced: Vec::new(),
+            new_in_this_step: Vec::new(),
         }
     }
 
@@ -37,15 +37,15 @@ impl KnownSymbols {
 
     /// Marks the symbols that the current lesson step introduced as known.
     pub fn end_step(&mut self) {
-        self.known.append(&mut self.introduced);
+        self.known.append(&mut self.new_in_this_step);
     }
 
     /// Chooses the diagram symbols that a new lesson step explains: the first few on screen that are new to the
     /// student.
     pub fn start_step(&mut self, session: &Session, parts: &[UiPart]) {
-        let all = LegendSymbol::ALL.into_iter();
+        let all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
         let new = all.filter(|s| !self.known.contains(s) && is_visible(*s, session, parts));
-        self.introduced = new.take(MAX_NEW_PER_STEP).collect();
+        self.new_in_this_step = new.take(MAX_NEW_PER_STEP).collect();
     }
 }
 
@@ -87,18 +87,18 @@ mod tests {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let mut symbols = KnownSymbols::default();
         symbols.start_step(&session, &[]);
-        assert_eq!(symbols.introduced, [Follower, Timer], "no leader yet");
+        assert_eq!(symbols.new_in_this_step, [Follower, Timer], "no leader yet");
         symbols.end_step();
         session.advance(3_000_000);
         symbols.start_step(&session, &[UiPart::Log]);
-        assert_eq!(symbols.introduced, [Leader, Term]);
+        assert_eq!(symbols.new_in_this_step, [Leader, Term]);
         symbols.end_step();
         symbols = KnownSymbols::from_text(&(symbols.to_text() + " Unicorn"));
         assert_eq!(symbols.to_text(), "Follower Timer Leader Term");
         let mut later = Vec::new();
         for _ in 0..3 {
             symbols.start_step(&session, &[UiPart::Log]);
-            later.extend(symbols.introduced.clone());
+            later.extend(symbols.new_in_this_step.clone());
             symbols.end_step();
         }
         assert!(later.contains(&Committed) && !later.contains(&Leader));

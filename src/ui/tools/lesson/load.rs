@@ -34,7 +34,7 @@ impl State {
             }
             Some(Err(error)) => {
                 (self.error, self.loading_name) = (Some(error.wording()), None);
-                player.emit(Navigation::Open(ViewId::Lesson));
+                player.emit(Navigation::OpenView(ViewId::Lesson));
             }
             None => {
                 let [url, _] = source_urls(&name);
@@ -54,8 +54,8 @@ impl State {
     pub(super) fn set_draft(&mut self, text: String, player: &mut Player) {
         self.draft = Some(text.as_str().into());
         (self.needs_lint, self.lint_output) = (true, String::new());
-        if !self.translations.is_empty() {
-            self.translations
+        if !self.draft_translations.is_empty() {
+            self.draft_translations
                 .insert(language().code().to_owned(), text.clone());
         }
         self.parse_and_open(DRAFT_NAME.to_owned(), String::new(), "lesson", text, player);
@@ -68,21 +68,21 @@ impl State {
             Err(why) => self.error = Some(why),
         }
         if self.error.is_some() {
-            player.emit(Navigation::Open(ViewId::Lesson));
+            player.emit(Navigation::OpenView(ViewId::Lesson));
         }
     }
 
     /// Stores one translation of the user's draft lesson; `code` is its language. Also displays the translation if it
     /// is in the UI language or is the first to load.
-    pub(super) fn open_translation(
+    pub(super) fn add_draft_translation(
         &mut self,
         code: String,
         file: Result<String, String>,
         player: &mut Player,
     ) {
-        let is_preferred = code == language().code() || self.translations.is_empty();
+        let is_preferred = code == language().code() || self.draft_translations.is_empty();
         if let Ok(text) = &file {
-            self.translations.insert(code, text.clone());
+            self.draft_translations.insert(code, text.clone());
         }
         if is_preferred || file.is_err() {
             self.open_file(file, player);
@@ -138,13 +138,13 @@ impl State {
         mut lesson: Lesson,
         player: &mut Player,
     ) -> Result<(), String> {
-        if let Some(open) = self.open.as_mut().filter(|open| open.name == name)
+        if let Some(open) = self.open_lesson.as_mut().filter(|open| open.name == name)
             && open.guide.switch_translation(lesson.clone())
         {
             let restarts = open.guide.load_extras(&text, &mut player.session);
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::introduced_terms(&text);
-            (open.epilogues, open.source) = (step_epilogues(&text), text);
+            (open.step_epilogues, open.source) = (step_epilogues(&text), text);
             if restarts {
                 self.enter_phase(player)
             } else {
@@ -172,21 +172,21 @@ impl State {
         guide.load_extras(&text, &mut session);
         let assignment = Assignment::new(guide.lesson().clone(), &text);
         let mut homework = load_homework(&name, &assignment);
-        if let Some(before) = self.open.as_ref().filter(|_| homework.by.is_empty()) {
-            homework.by.clone_from(&before.homework.by);
+        if let Some(before) = self.open_lesson.as_ref().filter(|_| homework.by.is_empty()) {
+            homework.by.clone_from(&before.student_work.by);
         }
-        self.pending_open = Some(OpenLesson {
-            homework,
+        self.pending_lesson = Some(OpenLesson {
+            student_work: homework,
             assignment,
             name,
-            locator,
-            epilogues: step_epilogues(&text),
+            url_id: locator,
+            step_epilogues: step_epilogues(&text),
             key_terms: view::introduced_terms(&text),
             source: text,
-            furthest_seen: guide.played_step().from,
+            furthest_seen_position: guide.played_step().from,
             run_generation: guide.session_generation(),
             guide,
-            leader_intervals,
+            leader_changes: leader_intervals,
             rule_violation: None,
             rule_breaking_steps: BTreeSet::new(),
         });
@@ -196,11 +196,11 @@ impl State {
 
     /// Reloads the open lesson after the UI language has changed.
     pub fn reload_for_language(&mut self, player: &mut Player) {
-        match self.locator().map(str::to_owned) {
+        match self.url_id().map(str::to_owned) {
             None => {}
             Some(locator) if !locator.is_empty() => self.load(locator, player),
             Some(_) => {
-                if let Some(text) = self.translations.get(language().code()).cloned() {
+                if let Some(text) = self.draft_translations.get(language().code()).cloned() {
                     self.set_draft(text, player);
                 }
             }

@@ -3,10 +3,12 @@
 //! [`Guide`] tracks the student's position in the lesson and decides where each button leads. This module adapts
 //! playback to that position: it pauses, slows down before important events, and fast-forwards while nothing happens.
 
+mod act_command;
 mod decision;
 mod editor;
 mod feedback;
 mod footer;
+mod glossary_terms;
 mod key_table;
 mod known_symbols;
 mod load;
@@ -17,19 +19,19 @@ mod playback;
 mod print;
 mod progress;
 mod puzzle;
-mod reader;
 mod rich_text;
 mod share;
-mod statement;
 mod submission;
-mod terms;
+mod text_pane;
 mod timeline;
 
+pub use act_command::run_statement;
 pub use decision::{
-    view_curtain, view_decision_prompt, view_disabled_rule_notice, view_rule_summary,
+    view_decision_prompt, view_disabled_rule_notice, view_reveal_animation, view_rule_summary,
 };
 pub use editor::read_lesson_files;
 pub use footer::{view_exploring_notice, view_footer};
+pub(crate) use glossary_terms::{view_key_terms, view_term_name};
 pub use key_table::view_key_table;
 pub use known_symbols::KnownSymbols;
 pub use next_button::scroll_after_focus;
@@ -37,11 +39,9 @@ pub use picker::view_picker;
 pub(crate) use print::view_printed_terms;
 pub use print::{PrintedStep, printed_steps};
 pub use progress::CourseProgress;
-pub use reader::view_reader;
 pub use rich_text::{parse_code_spans, view_with_code};
-pub use statement::run_statement;
 pub use submission::FormMessage;
-pub(crate) use terms::{view_key_terms, view_term_name};
+pub use text_pane::view_text_pane;
 pub use timeline::{view_question_prompt, view_stopped_notice, view_timeline};
 
 use crate::cluster::Action;
@@ -49,7 +49,7 @@ use crate::kv::{Request, Revision};
 use crate::lessons::{ForwardLabel, Guide, Homework, StepPhase, Text, UiPart};
 use crate::timeline::{OpenError, Position, RecordedAction, Saved, Session};
 use crate::ui::browser::ListedLesson;
-use crate::ui::player::{Chunk, Highlights, Player, RefreshPriority, Tool};
+use crate::ui::player::{Chunk, Highlights, Player, RefreshFrequency, Tool};
 use crate::ui::scheduler::Shared;
 use crate::view::lesson::{self as view, LeaderChange, LessonPage, LessonTimeline, RuleImpact};
 use crate::view::submissions::Assignment;
@@ -62,7 +62,7 @@ use submission::SubmissionForm;
 use yew::prelude::*;
 
 /// The UI parts that show when the latest write became certain (impossible to lose).
-const CERTAINTY_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestones];
+const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestones];
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
@@ -92,7 +92,7 @@ pub enum Message {
     /// Shows the simulation run in which the student solved the previous task.
     ShowStudentRun,
     /// Shows or hides the lesson step's script.
-    ToggleScript,
+    ToggleStepScript,
     /// Replaces the text of the user's draft lesson.
     SetDraft(String),
     /// Delivers the contents of a file to open as the user's draft lesson, or a read error.
@@ -112,22 +112,22 @@ struct OpenLesson {
     name: String,
     /// The string that identifies the lesson in a URL. It is the lesson's name, the whole encoded text of a lesson
     /// shared as a link, or empty for the user's draft.
-    locator: String,
+    url_id: String,
     /// The lesson's Markdown source.
     source: String,
     guide: Guide,
     /// The changes of leader in the lesson's scripted run.
-    leader_intervals: Vec<LeaderChange>,
+    leader_changes: Vec<LeaderChange>,
     /// The furthest position in the scripted run that the student has seen.
-    furthest_seen: Position,
+    furthest_seen_position: Position,
     /// Each step's closing text, which follows its script in the lesson's source. It is shown during the transition to
     /// the next step, or once the step's task is done.
-    epilogues: Vec<Text>,
+    step_epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
     /// The tasks and explanations that the lesson asks the student to submit.
     assignment: Assignment,
     /// The student's work on `assignment` so far.
-    homework: Homework,
+    student_work: Homework,
     /// The last seen value of [`Guide::session_generation`], used to detect that the guide replaced the simulation run.
     run_generation: u64,
     /// The consequences of the student's decision, if it broke a Raft rule. `None` until they have finished playing.
@@ -140,34 +140,34 @@ struct OpenLesson {
 pub struct State {
     pub course: Shared<Vec<ListedLesson>>,
     pub progress: CourseProgress,
-    pub symbols: KnownSymbols,
+    pub known_symbols: KnownSymbols,
     /// Whether a learning management system (LMS) grades the student's answers.
     pub is_lms_graded: bool,
     /// The text of the ARIA live region, which screen readers announce.
     pub announcement: String,
     /// The lesson name and step index at the last check for diagram symbols to explain. Limits the check to once a
     /// step.
-    legend_step: Option<(String, usize)>,
+    last_legend_check_step: Option<(String, usize)>,
     /// The simulation run that the browser saved during the previous visit.
     saved_session: Option<Session>,
-    open: Option<OpenLesson>,
+    open_lesson: Option<OpenLesson>,
     /// The lesson that becomes `open` once its simulation run has replaced the current one.
-    pending_open: Option<OpenLesson>,
+    pending_lesson: Option<OpenLesson>,
     loading_name: Option<String>,
     error: Option<String>,
     /// Whether the draft lesson has changed since it was last linted.
     needs_lint: bool,
     lint_output: String,
-    shows_script: bool,
+    shows_step_script: bool,
     /// The source of the lesson that the user is writing, if any.
     pub draft: Option<Rc<str>>,
     /// Whether the draft's editor is shown instead of its preview.
     pub is_editing: bool,
     /// The draft's source by language code. Empty unless the draft was loaded from one file per language.
-    translations: BTreeMap<String, String>,
+    draft_translations: BTreeMap<String, String>,
     submission_form: SubmissionForm,
     pacer: Pacer,
-    page: Option<LessonPage>,
+    step_view_model: Option<LessonPage>,
     /// The student's progress in the current puzzle, or `None` if the step is not a puzzle.
     puzzle: Option<PuzzleStatus>,
     /// Whether to show "just wait" as the puzzle's hint, because the next goal will be reached without another move.
@@ -182,27 +182,29 @@ pub struct State {
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Lesson;
-    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Open(name) => self.load(name, player),
             Message::SelectLesson(name) => self.navigate_to(name, player),
             Message::Loaded(from, text) => self.handle_loaded(&from, text, player),
-            Message::ToggleScript => self.shows_script = !self.shows_script,
+            Message::ToggleStepScript => self.shows_step_script = !self.shows_step_script,
             Message::SetDraft(text) => self.set_draft(text, player),
             Message::FileLoaded(file) => {
-                self.translations.clear();
+                self.draft_translations.clear();
                 self.open_file(file, player);
             }
-            Message::ClearTranslations => self.translations.clear(),
-            Message::TranslationLoaded(code, file) => self.open_translation(code, file, player),
+            Message::ClearTranslations => self.draft_translations.clear(),
+            Message::TranslationLoaded(code, file) => {
+                self.add_draft_translation(code, file, player)
+            }
             Message::LintDraft => self.lint_draft(),
             // A draft with errors can't be previewed, so the editor stays open and lists them.
             Message::ToggleEditor => self.is_editing = !self.is_editing || self.error.is_some(),
             Message::Submission(message) => self.update_submission(message, player),
             Message::ShowStudentRun => {
-                if let Some(open) = &self.open {
+                if let Some(open) = &self.open_lesson {
                     open.guide.show_previous_attempt(&mut player.session);
                     player.playback.is_playing = false;
                 }
@@ -213,8 +215,8 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
-        let Some(open) = &mut self.open else {
-            self.page = None;
+        let Some(open) = &mut self.open_lesson else {
+            self.step_view_model = None;
             return self.highlights.set_if_changed(Highlights::default());
         };
         let (guide, session) = (&open.guide, &player.session);
@@ -228,41 +230,46 @@ impl Tool for State {
             StepPhase::Finished => played.end,
             _ => played.from,
         };
-        open.furthest_seen = open.furthest_seen.max(position);
+        open.furthest_seen_position = open.furthest_seen_position.max(position);
         let position = (guide.step_index(), position);
         // Leader changes are known for a single run only, and would reveal too much in a decision.
         let shows_leaders = guide.lesson().has_one_cluster() && !guide.has_decisions();
-        let leaders = shows_leaders.then_some(&open.leader_intervals[..]);
+        let leaders = shows_leaders.then_some(&open.leader_changes[..]);
         let leaders = leaders.unwrap_or_default();
-        self.timeline = view::timeline(guide.played(), leaders, open.furthest_seen, position);
+        self.timeline = view::timeline(
+            guide.played(),
+            leaders,
+            open.furthest_seen_position,
+            position,
+        );
         // A puzzle needs no exploring notice, because its *Start again* button leads back.
         page.is_exploring &= !guide.is_puzzle();
-        self.page = Some(page);
+        self.step_view_model = Some(page);
         self.highlights.set_if_changed(highlights);
         self.refresh_puzzle(session);
     }
 
     /// Lints the draft lesson only once its author stops typing, because linting is slower than parsing.
-    fn background_work(&self) -> Option<(Message, u32)> {
+    fn next_background_message(&self) -> Option<(Message, u32)> {
         const PAUSE_MS: u32 = 600;
         let is_due = self.is_editing && self.needs_lint && self.error.is_none();
         is_due.then_some((Message::LintDraft, PAUSE_MS))
     }
 
-    /// Closes the open lesson when the simulation run is replaced. If the new run belongs to a lesson (`pending_open`),
+    /// Closes the open lesson when the simulation run is replaced. If the new run belongs to a lesson (`pending_lesson`),
     /// that lesson opens.
     fn reset(&mut self) {
         *self = State {
             course: self.course.clone(),
             progress: std::mem::take(&mut self.progress),
-            symbols: std::mem::take(&mut self.symbols),
+            known_symbols: std::mem::take(&mut self.known_symbols),
             is_lms_graded: self.is_lms_graded,
             needs_lint: self.needs_lint,
-            open: self.pending_open.take(),
+            open_lesson: self.pending_lesson.take(),
             draft: self.draft.take(),
             is_editing: self.is_editing,
-            translations: std::mem::take(&mut self.translations),
-            shows_script: self.shows_script,
+            draft_translations: std::mem::take(&mut self.draft_translations),
+            shows_step_script: self.shows_step_script,
             ..State::default()
         };
     }
@@ -272,7 +279,7 @@ impl Tool for State {
     fn view(&self, _: &Player) -> Html {
         html! {
             <div class="words docked">
-                {view_reader(self, Html::default())}{view_exploring_notice(self)}{view_footer(self)}
+                {view_text_pane(self, Html::default())}{view_exploring_notice(self)}{view_footer(self)}
             </div>
         }
     }
@@ -285,7 +292,7 @@ impl Tool for State {
 impl State {
     /// Returns whether a lesson is open, is loading, or failed to load.
     pub fn is_active(&self) -> bool {
-        self.open.is_some() || self.loading_name.is_some() || self.error.is_some()
+        self.open_lesson.is_some() || self.loading_name.is_some() || self.error.is_some()
     }
 
     /// Stores the simulation run saved during the user's previous visit. The next lesson to open continues that run,
@@ -296,7 +303,7 @@ impl State {
 
     /// Returns whether a lesson is loading and none is open yet, in which case the current run is only a placeholder.
     pub fn is_initial_load(&self) -> bool {
-        self.loading_name.is_some() && self.open.is_none()
+        self.loading_name.is_some() && self.open_lesson.is_none()
     }
 
     pub fn is_loading(&self) -> bool {
@@ -305,25 +312,25 @@ impl State {
 
     /// Returns the name of the lesson that is loading, or else of the open lesson.
     pub fn name(&self) -> Option<&str> {
-        let open = self.open.as_ref().map(|open| &open.name);
+        let open = self.open_lesson.as_ref().map(|open| &open.name);
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
     /// Returns the string that identifies the loading or open lesson in a URL. It is the lesson's name, the whole
     /// encoded text of a lesson shared as a link, or empty for the user's draft.
-    pub fn locator(&self) -> Option<&str> {
-        let open = self.open.as_ref().map(|open| &open.locator);
+    pub fn url_id(&self) -> Option<&str> {
+        let open = self.open_lesson.as_ref().map(|open| &open.url_id);
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
     /// Returns the open lesson's [`Guide`], which tracks the student's position in it.
     pub fn guide(&self) -> Option<&Guide> {
-        self.open.as_ref().map(|open| &open.guide)
+        self.open_lesson.as_ref().map(|open| &open.guide)
     }
 
     /// Returns the open lesson's name, the zero-based index of the current step, and the number of steps.
-    pub fn step_position(&self) -> Option<(String, usize, usize)> {
-        let open = self.open.as_ref()?;
+    pub fn name_step_and_count(&self) -> Option<(String, usize, usize)> {
+        let open = self.open_lesson.as_ref()?;
         let steps = open.guide.lesson().steps.len();
         Some((open.name.clone(), open.guide.step_index(), steps))
     }
@@ -375,43 +382,47 @@ impl State {
 
     /// Returns whether a UI part (a panel or diagram element) is visible in the current lesson step. A step shows the
     /// parts that it mentions or needs. A step with a task also shows most parts from earlier steps.
-    pub fn shows_part(&self, part: UiPart) -> bool {
+    pub fn shows_ui_part(&self, part: UiPart) -> bool {
         let task = self.guide().filter(|guide| guide.task().is_some());
         let is_kept = task.is_some_and(|guide| match part {
             // In a console task, the console needs the write form's space unless the task involves a key.
-            UiPart::Write if self.step_lists_part(UiPart::Console) => {
+            UiPart::Write if self.step_mentions_ui_part(UiPart::Console) => {
                 client_requests(&guide.played_step().actions).any(|request| request.key().is_some())
             }
-            _ => !CERTAINTY_PARTS.contains(&part),
+            _ => !CERTAINTY_UI_PARTS.contains(&part),
         });
-        !self.shows_summary()
-            && (self.step_lists_part(part) || is_kept && self.has_introduced_part(part))
+        !self.shows_rule_summary()
+            && (self.step_mentions_ui_part(part) || is_kept && self.has_introduced_ui_part(part))
     }
 
     /// Returns whether the current lesson step shows when the latest write became certain (impossible to lose).
-    pub fn shows_certainty(&self) -> bool {
-        CERTAINTY_PARTS.iter().any(|&part| self.shows_part(part))
+    pub fn shows_write_certainty(&self) -> bool {
+        CERTAINTY_UI_PARTS
+            .iter()
+            .any(|&part| self.shows_ui_part(part))
     }
 
     /// Returns whether any lesson step so far has shown when a write became certain (impossible to lose).
-    pub fn has_shown_certainty(&self) -> bool {
-        CERTAINTY_PARTS.iter().any(|&p| self.has_introduced_part(p))
+    pub fn has_shown_write_certainty(&self) -> bool {
+        CERTAINTY_UI_PARTS
+            .iter()
+            .any(|&p| self.has_introduced_ui_part(p))
     }
 
     /// Returns whether any of the lesson's scripts sends a client request that matches the predicate.
-    pub fn sends_request(&self, is_of_kind: fn(&Request) -> bool) -> bool {
+    pub fn any_step_sends_request(&self, is_of_kind: fn(&Request) -> bool) -> bool {
         let mut steps = self.guide().into_iter().flat_map(|g| &g.played().steps);
         steps.any(|step| client_requests(&step.actions).any(is_of_kind))
     }
 
     /// Returns whether any lesson step so far mentions or needs `part` (a panel or diagram element).
-    pub fn has_introduced_part(&self, part: UiPart) -> bool {
+    pub fn has_introduced_ui_part(&self, part: UiPart) -> bool {
         self.guide()
             .is_some_and(|guide| guide.visible_parts().contains(&part))
     }
 
     /// Returns whether the current lesson step itself mentions or needs `part` (a panel or diagram element).
-    pub fn step_lists_part(&self, part: UiPart) -> bool {
+    pub fn step_mentions_ui_part(&self, part: UiPart) -> bool {
         let guide = self.guide();
         // A decision step always shows the Raft logs, where its outcome is visible.
         let decides = |guide: &Guide| part == UiPart::Log && guide.decision().is_some();
@@ -433,7 +444,7 @@ impl State {
 
     /// Handles the messages that move to another step or phase of the lesson.
     fn handle_navigation(&mut self, message: &Message, player: &mut Player) {
-        let Some(OpenLesson { guide, .. }) = &mut self.open else {
+        let Some(OpenLesson { guide, .. }) = &mut self.open_lesson else {
             return;
         };
         self.error = None;
@@ -458,7 +469,7 @@ impl State {
     }
 
     fn next_in_course(&self) -> Option<&ListedLesson> {
-        let name = &self.open.as_ref()?.name;
+        let name = &self.open_lesson.as_ref()?.name;
         let index = self.course.iter().position(|lesson| lesson.slug == *name)?;
         self.course.get(index + 1)
     }

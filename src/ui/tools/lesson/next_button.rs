@@ -4,7 +4,8 @@
 use super::{Message, feedback};
 use crate::lessons::StepPhase;
 use crate::ui::browser::{
-    InViewObserver, SizeObserver, query_selector, scroll_range_into_view, scroll_to, window_size,
+    InViewObserver, SizeObserver, query_selector, reveal_in_container, scroll_range_into_view,
+    window_size,
 };
 use crate::ui::player::dispatcher;
 use crate::words::tr;
@@ -12,7 +13,7 @@ use std::cell::Cell;
 use yew::prelude::*;
 
 const TEXT_SELECTOR: &str = ".lesson-text";
-const LAST_CHOICE: &str = ".choice:last-child";
+const LAST_CHOICE_SELECTOR: &str = ".choice:last-child";
 /// The space left above a quiz question that is scrolled into view.
 const SCROLL_MARGIN_PX: f64 = 8.0;
 
@@ -48,7 +49,7 @@ pub enum ButtonMessage {
 #[derive(Default)]
 pub struct NextButton {
     /// The lesson name and step number for which the diagram above the lesson text was last resized.
-    step_id: String,
+    last_step_id: String,
     has_hidden_choices: bool,
     choices_observer: Option<InViewObserver>,
     size_observer: Option<SizeObserver>,
@@ -73,7 +74,7 @@ impl Component for NextButton {
                 return false;
             }
             ButtonMessage::Pressed if ctx.props().is_asking() && self.has_hidden_choices => {
-                scroll_to(LAST_CHOICE, TEXT_SELECTOR)
+                reveal_in_container(LAST_CHOICE_SELECTOR, TEXT_SELECTOR)
             }
             ButtonMessage::Pressed if ctx.props().phase.is_playing() => {
                 dispatcher().emit(Message::Skip)
@@ -95,15 +96,15 @@ impl Component for NextButton {
             };
             self.size_observer = Some(SizeObserver::new(lesson, notify));
         }
-        if self.step_id != props.step_id {
-            self.step_id.clone_from(&props.step_id);
+        if self.last_step_id != props.step_id {
+            self.last_step_id.clone_from(&props.step_id);
             fit_diagram_height(props.is_asking());
             self.choices_observer = None;
         }
         if props.is_asking() != self.choices_observer.is_some() {
             let link = link.clone();
             let notify = move |visible| link.send_message(ButtonMessage::ChoicesVisible(visible));
-            let elements = query_selector(LAST_CHOICE).zip(query_selector(TEXT_SELECTOR));
+            let elements = query_selector(LAST_CHOICE_SELECTOR).zip(query_selector(TEXT_SELECTOR));
             self.choices_observer = elements
                 .filter(|_| props.is_asking())
                 .map(|(last, text)| InViewObserver::new(&last, &text, notify));
@@ -176,12 +177,12 @@ pub fn scroll_after_focus(focused: &str) {
     text.set_scroll_top(down.ceil() as i32);
     feedback::scroll_into_view();
     // The table row that the text mentions may be out of view.
-    scroll_to_row(".stored [data-spoken=true]", ".lesson-table");
-    scroll_to_row(".cell.asked", ".scroller");
+    scroll_row_into_view(".stored [data-spoken=true]", ".lesson-table");
+    scroll_row_into_view(".cell.asked", ".scroller");
 }
 
 /// Scrolls a table by the minimum needed to bring a row into view. Both arguments are CSS selectors.
-fn scroll_to_row(row: &str, table: &str) {
+fn scroll_row_into_view(row: &str, table: &str) {
     let row = query_selector(row);
     let table = row.as_ref().and_then(|row| row.closest(table).ok()?);
     if let (Some(row), Some(table)) = (row, table) {

@@ -3,13 +3,13 @@
 use crate::cluster::Action;
 use crate::lessons::{Guide, Highlight, StepPhase, UiPart};
 use crate::timeline::{Position, Session};
-use crate::ui::player::{Highlights, Player, Speed, Wait};
+use crate::ui::player::{Highlights, PlaybackHold, Player, Speed};
 use std::mem::discriminant;
 
 /// A lesson's normal playback speed. Like all speeds in this module, it is a [`Speed`] level; higher is faster.
 const DEFAULT_SPEED: usize = 4;
 /// The simulated time before an important event of a lesson during which playback slows to `SLOW_MOTION_SPEED`.
-const SLOW_MOTION_US: u64 = 25_000;
+const SLOW_MOTION_LEAD_US: u64 = 25_000;
 const SLOW_MOTION_SPEED: usize = 2;
 /// The simulated duration above which a lesson step counts as long. In long steps, slow motion is one speed level
 /// faster, to limit the student's wait.
@@ -19,7 +19,7 @@ const LONG_PLAYBACK_US: u64 = 75_000;
 const FAST_FORWARD_TIERS: [(u64, usize); 2] = [(300_000, 8), (120_000, 7)];
 /// The simulated time before an important event during which idle playback (no message in flight) is slowed by
 /// `IDLE_SLOWDOWN_STEPS` speed levels. It would otherwise be too fast to watch the election timers expire.
-const IDLE_SLOWDOWN_US: u64 = 120_000;
+const IDLE_SLOWDOWN_LEAD_US: u64 = 120_000;
 const IDLE_SLOWDOWN_STEPS: usize = 2;
 /// The wall-clock time that a student must be stuck before the lesson gives the next hint or offers the solution.
 const HINT_DELAY_US: u64 = 20_000_000;
@@ -46,7 +46,7 @@ pub struct Pacer {
     /// highlighted.
     highlight_left_us: Option<u64>,
     /// The playhead position when `pause_after_events` last ran, so that each scripted event causes only one pause.
-    last_position: Option<Position>,
+    last_playhead: Option<Position>,
     action_highlights: Vec<Highlight>,
     /// The number of speed steps by which the user has overridden the lesson's speed. Positive is faster.
     speed_offset: isize,
@@ -130,13 +130,13 @@ impl Pacer {
         self.action_highlights.clear();
         self.last_action_count = player.session.recording().actions.len();
         self.was_paused = !player.playback.is_playing;
-        self.last_position = Some(player.session.position());
-        player.playback.wait = match guide.phase() {
-            StepPhase::Playing => Wait::Timed(START_DELAY_US),
+        self.last_playhead = Some(player.session.position());
+        player.playback.hold = match guide.phase() {
+            StepPhase::Playing => PlaybackHold::Timed(START_DELAY_US),
             // Give the student time to read the new text, which says what to watch.
-            StepPhase::GoingOn => Wait::Timed(ACTION_PAUSE_US),
-            _ if guide.is_frozen() => Wait::ForUser,
-            _ => Wait::None,
+            StepPhase::GoingOn => PlaybackHold::Timed(ACTION_PAUSE_US),
+            _ if guide.is_frozen() => PlaybackHold::ForUser,
+            _ => PlaybackHold::None,
         };
     }
 
@@ -144,12 +144,12 @@ impl Pacer {
     /// the student sees each event. Returns whether a re-render is needed.
     pub fn pause_after_events(&mut self, guide: &Guide, player: &mut Player) -> bool {
         let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Showing);
-        if !plays || player.playback.is_waiting() || guide.is_exploring(&player.session) {
+        if !plays || player.playback.is_on_hold() || guide.is_exploring(&player.session) {
             return false;
         }
         let was_shown = !std::mem::take(&mut self.action_highlights).is_empty();
         let (now, played) = (player.session.position(), guide.played_step());
-        let before = self.last_position.replace(now);
+        let before = self.last_playhead.replace(now);
         let Some(before) = before.filter(|before| *before < now) else {
             return was_shown;
         };
@@ -158,10 +158,10 @@ impl Pacer {
         let mut actions: Vec<&Action> = actions.map(|item| &item.action).collect();
         // Requests need no highlight, since their messages are visible.
         actions.retain(|action| !is_client_action(action));
-        player.playback.wait = if !actions.is_empty() {
-            Wait::Timed(ACTION_PAUSE_US)
+        player.playback.hold = if !actions.is_empty() {
+            PlaybackHold::Timed(ACTION_PAUSE_US)
         } else if played.moments.iter().any(|moment| is_new(moment.step)) {
-            Wait::Timed(OUTCOME_PAUSE_US)
+            PlaybackHold::Timed(OUTCOME_PAUSE_US)
         } else {
             return was_shown;
         };
@@ -173,7 +173,7 @@ impl Pacer {
     pub fn update_speed(&mut self, guide: &Guide, player: &mut Player) {
         let chosen = player.playback.speed;
         if let Some(set) = self.last_speed.filter(|set| *set != chosen) {
-            self.speed_offset += chosen.step() as isize - set.step() as isize;
+            self.speed_offset += chosen.index() as isize - set.index() as isize;
         }
         let left = guide.us_until_key_moment(&player.session).unwrap_or(0);
         // After a decision the whole script matters, not just its end.
@@ -181,7 +181,7 @@ impl Pacer {
             Some(_) if left < FAST_FORWARD_TIERS[0].0 => 0,
             _ => left,
         };
-        let is_idle = player.playback.is_sped_up() && (1..IDLE_SLOWDOWN_US).contains(&left);
+        let is_idle = player.playback.is_sped_up() && (1..IDLE_SLOWDOWN_LEAD_US).contains(&left);
         let slowdown = if is_idle { IDLE_SLOWDOWN_STEPS } else { 0 };
         let has_kubernetes = player.kubernetes.is_some();
         let far = match guide.phase() {
@@ -199,7 +199,7 @@ impl Pacer {
             None => speed_before_key_moment(guide, &player.session, left),
         };
         let step = base.saturating_sub(slowdown);
-        let speed = Speed::from_step(step.saturating_add_signed(self.speed_offset));
+        let speed = Speed::from_index(step.saturating_add_signed(self.speed_offset));
         if speed != chosen || player.playback.is_auto_speed() {
             player.playback.set_speed(speed);
         }
@@ -220,7 +220,7 @@ fn gives_automatic_hints(guide: &Guide, session: &Session) -> bool {
 fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> usize {
     let played = guide.played_step();
     let mut moments = played.moments.iter().filter(|at| **at <= played.stop);
-    let soon_after = session.now().after(left_us + SLOW_MOTION_US);
+    let soon_after = session.now().after(left_us + SLOW_MOTION_LEAD_US);
     let is_decisive = match guide.phase() {
         StepPhase::GoingOn => false,
         _ if guide.decision().is_some() => true,
@@ -228,7 +228,7 @@ fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> us
         _ => moments.count() == 1,
     };
     let is_long = played.stop.time.since(played.from.time) > LONG_PLAYBACK_US;
-    match (is_decisive, left_us < SLOW_MOTION_US) {
+    match (is_decisive, left_us < SLOW_MOTION_LEAD_US) {
         (true, true) => SLOW_MOTION_SPEED + usize::from(is_long),
         (true, false) | (false, true) => DEFAULT_SPEED,
         (false, false) => DEFAULT_SPEED + 1,

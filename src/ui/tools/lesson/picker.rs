@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 impl ListedLesson {
     /// Returns the lesson's number and title in the current language, such as `11 · The leader crashes`.
-    pub(super) fn label(&self) -> String {
+    pub(super) fn number_and_title(&self) -> String {
         let title = self.titles.get(language() as usize).or(self.titles.first());
         format!("{} · {}", self.number, title.map_or("", String::as_str))
     }
@@ -36,7 +36,7 @@ pub fn view_picker(state: &State) -> Html {
     };
     let options = state.course.iter().map(|lesson| {
         let selected = open == Some(&lesson.slug);
-        html! { <option {selected}>{lesson.label()}</option> }
+        html! { <option {selected}>{lesson.number_and_title()}</option> }
     });
     html! {
         <select id="lesson" aria-label={tr!("lesson.face")} {onchange}>

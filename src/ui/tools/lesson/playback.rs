@@ -1,19 +1,19 @@
 //! Drives a lesson's simulation run: pauses and resumes it at each phase, and updates the screen reader announcement.
 
 use super::submission::SubmissionForm;
-use super::{CERTAINTY_PARTS, OpenLesson, State, client_requests, decision, rich_text};
+use super::{CERTAINTY_UI_PARTS, OpenLesson, State, client_requests, decision, rich_text};
 use crate::kv::Request;
 use crate::lessons::{Guide, GuideEvent, StepPhase};
 use crate::timeline::RecordedAction;
-use crate::ui::components::close_definition;
-use crate::ui::player::{Effect, Navigation, Player, ViewId, Wait};
+use crate::ui::components::close_glossary_tooltip;
+use crate::ui::player::{Effect, Navigation, PlaybackHold, Player, ViewId};
 use crate::view::lesson as view;
 use crate::words::tr;
 
 impl State {
     /// Advances the lesson by `wall_us` of wall-clock time. Returns whether its state changed without user input.
     pub fn tick(&mut self, wall_us: u64, player: &mut Player) -> bool {
-        let Some(OpenLesson { guide, .. }) = &mut self.open else {
+        let Some(OpenLesson { guide, .. }) = &mut self.open_lesson else {
             return false;
         };
         // Resuming playback after the lesson has paused it counts as pressing *Next*.
@@ -41,7 +41,7 @@ impl State {
 
     /// Reveals the first hint immediately if the student's latest action does not lead toward the task's goal.
     pub fn hint_if_off_track(&mut self, player: &Player) {
-        if let Some(OpenLesson { guide, .. }) = &mut self.open
+        if let Some(OpenLesson { guide, .. }) = &mut self.open_lesson
             && self.pacer.is_off_track(guide, player)
             && guide.revealed_hints().is_empty()
             && guide.reveal_hint()
@@ -55,15 +55,19 @@ impl State {
     fn handle_guide_event(&mut self, event: GuideEvent, player: &mut Player) {
         match event {
             GuideEvent::Rested => player.playback.is_playing = false,
-            GuideEvent::Moved => player.playback.wait = Wait::None,
+            GuideEvent::Moved => player.playback.hold = PlaybackHold::None,
             GuideEvent::Reached | GuideEvent::Done => {
                 self.pacer.reset_hint_timer();
                 self.shows_wait_hint = false;
-                if let Some(open) = &mut self.open {
+                if let Some(open) = &mut self.open_lesson {
                     open.save_completed_run(player);
                 }
                 let is_frozen = self.guide().is_some_and(Guide::is_frozen);
-                player.playback.wait = if is_frozen { Wait::ForUser } else { Wait::None };
+                player.playback.hold = if is_frozen {
+                    PlaybackHold::ForUser
+                } else {
+                    PlaybackHold::None
+                };
                 self.announcement = tr!("lesson.reached").to_owned();
             }
             GuideEvent::Stopped | GuideEvent::Opened => self.enter_phase_and_focus(player),
@@ -74,7 +78,7 @@ impl State {
     /// Enter does not skip it; otherwise the *Next* button does.
     pub(super) fn enter_phase_and_focus(&mut self, player: &mut Player) {
         self.enter_phase(player);
-        player.emit(Navigation::Close(ViewId::Why));
+        player.emit(Navigation::CloseView(ViewId::Why));
         // The selection belongs to the previous phase.
         player.emit(Effect::CloseActionBar);
         player.emit(Effect::Focus(match self.phase() {
@@ -87,7 +91,7 @@ impl State {
     /// Pauses or resumes playback for the lesson step's current phase (reading, answering, watching, …), and updates
     /// the screen reader announcement. Must be called after every change of step or phase.
     pub fn enter_phase(&mut self, player: &mut Player) {
-        let Some(open) = &mut self.open else {
+        let Some(open) = &mut self.open_lesson else {
             return;
         };
         let generation = open.guide.session_generation();
@@ -96,7 +100,7 @@ impl State {
         }
         let guide = &open.guide;
         // A glossary term that is removed from the DOM gets no event that would close its tooltip.
-        close_definition();
+        close_glossary_tooltip();
         self.pacer.reset_hint_timer();
         self.submission_form = SubmissionForm::default();
         let is_deciding = guide.phase() == StepPhase::Asking && guide.decision().is_some();
@@ -110,13 +114,13 @@ impl State {
         player.playback.is_playing = guide.phase() != StepPhase::Stopped && !is_deciding;
         self.pacer.enter_phase(guide, player);
         (player.error, player.status) = (None, None);
-        if self.legend_step != Some((open.name.clone(), guide.step_index())) {
-            self.legend_step = Some((open.name.clone(), guide.step_index()));
-            self.symbols.end_step();
+        if self.last_legend_check_step != Some((open.name.clone(), guide.step_index())) {
+            self.last_legend_check_step = Some((open.name.clone(), guide.step_index()));
+            self.known_symbols.end_step();
             // A quiz question or task has enough text already, so new legend symbols wait for a step about the diagram.
             if guide.phase() == StepPhase::Reading && is_about_cluster_diagram(guide) {
                 let parts = guide.visible_parts();
-                self.symbols.start_step(&player.session, &parts);
+                self.known_symbols.start_step(&player.session, &parts);
             }
         }
         if let StepPhase::Reading | StepPhase::Asking | StepPhase::Doing = guide.phase() {
@@ -137,7 +141,7 @@ impl State {
 
     /// Recomputes the outcome of the student's decision and the screen reader announcement.
     pub(super) fn update_announcement(&mut self, player: &Player) {
-        let Some(open) = &mut self.open else {
+        let Some(open) = &mut self.open_lesson else {
             return;
         };
         let guide = &open.guide;
@@ -154,7 +158,9 @@ impl State {
 /// something. Always `false` if the step shows a chart in place of the diagram.
 fn is_about_cluster_diagram(guide: &Guide) -> bool {
     let step = guide.step();
-    let has_chart = step.ui_parts().any(|part| CERTAINTY_PARTS.contains(&part));
+    let has_chart = step
+        .ui_parts()
+        .any(|part| CERTAINTY_UI_PARTS.contains(&part));
     !has_chart && (!step.story.is_empty() || !guide.highlights().is_empty())
 }
 

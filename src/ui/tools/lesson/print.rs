@@ -1,8 +1,8 @@
 //! The printable version of a lesson: every step, with unanswered questions and space for written explanations.
 
 use super::State;
+use super::glossary_terms::view_key_terms;
 use super::rich_text::{view_spans, view_text, view_unhighlighted, view_unlinked_span};
-use super::terms::view_key_terms;
 use crate::cluster::TraceEvent;
 use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
 use crate::raft::NodeId;
@@ -22,15 +22,15 @@ pub struct PrintedStep {
     /// Whether the step has a quiz question, whose answer the printed diagram must not reveal.
     pub has_question: bool,
     /// The panels and diagram elements that the lesson step mentions or needs.
-    pub parts: Vec<UiPart>,
+    pub ui_parts: Vec<UiPart>,
     /// The member that the student decides for, and the message (if any) that it must react to. `None` if the lesson
     /// step asks for no such decision.
-    pub decision: Option<(NodeId, Option<TraceEvent>)>,
+    pub deciding_member_and_message: Option<(NodeId, Option<TraceEvent>)>,
 }
 
 /// Returns the open lesson's steps for printing. Replays a copy of the lesson, so the student's position is unchanged.
 pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
-    let open = state.open.as_ref()?;
+    let open = state.open_lesson.as_ref()?;
     let mut lesson = open.guide.lesson().clone();
     let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.source).ok()?;
     let mut guide = Guide::new(lesson, played, &mut session);
@@ -38,24 +38,25 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let prompts = explain_prompts(&open.source).into_iter();
     let steps = prompts.enumerate().map(|(step, question)| {
         guide.open_step(step, &mut session);
-        let mut player = Player::paused(session.clone());
+        let mut player = Player::new_paused(session.clone());
         player.set_highlights(Shared::new(Highlights {
             items: guide.highlights().into_iter().cloned().collect(),
             ..Highlights::default()
         }));
         let explain = question.map(|text| {
-            let question = view_unhighlighted(text, &open.locator);
-            let written = open.homework.explanation(Some(step)).map(str::to_owned);
+            let question = view_unhighlighted(text, &open.url_id);
+            let written = open.student_work.explanation(Some(step)).map(str::to_owned);
             html! { <div class="to-explain">{question}<p class="ruled">{written}</p></div> }
         });
         let decision = guide.decision();
         PrintedStep {
-            content: view_step(&view::page(&guide, &session), &open.locator),
+            content: view_step(&view::page(&guide, &session), &open.url_id),
             explanation_prompt: explain.unwrap_or_default(),
             player,
             has_question: guide.step().question.is_some(),
-            parts: guide.step().ui_parts().collect(),
-            decision: decision.map(|decision| (decision.member, decision.arrival.clone())),
+            ui_parts: guide.step().ui_parts().collect(),
+            deciding_member_and_message: decision
+                .map(|decision| (decision.member, decision.arrival.clone())),
         }
     });
     Some(steps.collect())
@@ -63,7 +64,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
 
 /// Renders the key terms of the open lesson.
 pub(crate) fn view_printed_terms(state: &State) -> Option<Html> {
-    Some(view_key_terms(&state.open.as_ref()?.key_terms, None))
+    Some(view_key_terms(&state.open_lesson.as_ref()?.key_terms, None))
 }
 
 fn view_step(page: &LessonPage, locator: &str) -> Html {

@@ -19,7 +19,7 @@ pub struct PuzzleStatus {
     /// Whether another hint is available.
     has_hint: bool,
     /// The explanation to show when the student's attempt looks like a solution to the puzzle but isn't one.
-    near_miss: Option<Vec<StyledSpan>>,
+    near_miss_feedback: Option<Vec<StyledSpan>>,
     /// Whether the student has moved to a time or branch where moves don't count.
     is_exploring: bool,
 }
@@ -30,7 +30,7 @@ impl PuzzleStatus {
         guide.is_puzzle().then(|| PuzzleStatus {
             moves_and_par: (guide.move_count(session), guide.reference_move_count()),
             has_hint: guide.has_hint(session),
-            near_miss: guide.near_miss(session).map(<[StyledSpan]>::to_vec),
+            near_miss_feedback: guide.near_miss(session).map(<[StyledSpan]>::to_vec),
             is_exploring: guide.is_exploring(session),
         })
     }
@@ -44,9 +44,9 @@ impl State {
     /// Recomputes the puzzle's status. If the attempt has just become a near miss (it looks like a solution but isn't),
     /// has screen readers announce why.
     pub(super) fn refresh_puzzle(&mut self, session: &Session) {
-        let guide = self.open.as_ref().map(|open| &open.guide);
+        let guide = self.open_lesson.as_ref().map(|open| &open.guide);
         let puzzle = guide.and_then(|guide| PuzzleStatus::from_guide(guide, session));
-        let near_miss = |puzzle: &Option<PuzzleStatus>| puzzle.as_ref()?.near_miss.clone();
+        let near_miss = |puzzle: &Option<PuzzleStatus>| puzzle.as_ref()?.near_miss_feedback.clone();
         if let Some(why) = near_miss(&puzzle).filter(|_| near_miss(&self.puzzle).is_none()) {
             self.announcement = spans_to_text(&why);
         }
@@ -57,7 +57,7 @@ impl State {
 
     /// Reveals the next puzzle hint. If the next goal will be reached without another move, tells the student to wait.
     pub(super) fn give_hint(&mut self, player: &Player) {
-        let Some(open) = &mut self.open else {
+        let Some(open) = &mut self.open_lesson else {
             return;
         };
         self.shows_wait_hint = open.guide.request_help(&player.session) == HelpOutcome::Time;
@@ -103,7 +103,7 @@ pub fn view_puzzle_feedback(
     state: &State,
 ) -> Html {
     let hint = page.hints.last().filter(|_| !state.shows_wait_hint);
-    let has_note = puzzle.near_miss.is_some() || puzzle.is_exploring;
+    let has_note = puzzle.near_miss_feedback.is_some() || puzzle.is_exploring;
     let has_feedback = has_note || state.shows_wait_hint || hint.is_some();
     if page.phase != StepPhase::Doing || !has_feedback {
         return Html::default();
@@ -116,13 +116,13 @@ pub fn view_puzzle_feedback(
     let notes = notes.into_iter().flatten();
     let mut text = hint.map(|hint| plain_text(&hint.text)).unwrap_or_default();
     text.extend(notes.clone());
-    text += &spans_to_text(puzzle.near_miss.as_deref().unwrap_or_default());
+    text += &spans_to_text(puzzle.near_miss_feedback.as_deref().unwrap_or_default());
     html! {
         <Feedback {text}>
             <div class="lesson-hint" data-testid="hint">
-                if let Some(hint) = hint { {view_text(hint, &open.locator)} }
+                if let Some(hint) = hint { {view_text(hint, &open.url_id)} }
                 {for notes.map(|note| html! { <p>{note}</p> })}
-                if let Some(why) = &puzzle.near_miss { <p data-testid="almost">{view_spans(why, &PageText::default(), &open.locator)}</p> }
+                if let Some(why) = &puzzle.near_miss_feedback { <p data-testid="almost">{view_spans(why, &PageText::default(), &open.url_id)}</p> }
             </div>
         </Feedback>
     }

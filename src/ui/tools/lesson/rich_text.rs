@@ -1,6 +1,6 @@
 //! Renders a lesson's formatted text. A phrase can refer to an object in the diagram; clicking it selects the object.
 
-use super::terms::view_with_tooltips;
+use super::glossary_terms::view_with_tooltips;
 use crate::cluster::Address;
 use crate::lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
 use crate::ui::components::{CopyableCommand, on_click};

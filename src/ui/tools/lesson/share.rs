@@ -8,7 +8,7 @@ use crate::words::tr;
 
 impl State {
     pub fn shareable_lesson(&self) -> Option<ShareableLesson> {
-        let open = self.open.as_ref();
+        let open = self.open_lesson.as_ref();
         let is_draft = open.map_or(self.is_editing, |open| open.name == DRAFT_NAME);
         if is_draft && self.error.is_some() {
             // The draft has errors, so the open lesson is an outdated version of it.
@@ -16,11 +16,11 @@ impl State {
                 name: Err(tr!("lesson.unfinished").to_owned()),
                 title: tr!("lesson.own").to_owned(),
                 step: 1,
-                files: self.draft_handout().files().collect(),
+                files: self.draft_with_translations().files().collect(),
             });
         }
         let open = open?;
-        let handout = self.handout_for(open);
+        let handout = self.unhosted_lesson_source(open);
         let link = handout.as_ref().map(SharedLesson::to_link);
         let handout = handout.unwrap_or_else(|| SharedLesson::new(&open.source));
         let step = open.guide.step_index() + 1;
@@ -34,17 +34,17 @@ impl State {
     }
 
     /// Returns the full source of a lesson that no server hosts: the user's draft, or a lesson encoded in a link.
-    pub(super) fn handout_for(&self, open: &OpenLesson) -> Option<SharedLesson> {
-        match &open.locator[..] {
-            "" => Some(self.draft_handout()),
+    pub(super) fn unhosted_lesson_source(&self, open: &OpenLesson) -> Option<SharedLesson> {
+        match &open.url_id[..] {
+            "" => Some(self.draft_with_translations()),
             locator => SharedLesson::from_link(locator)?.ok(),
         }
     }
 
     /// Returns the user's draft lesson with all its translations.
-    fn draft_handout(&self) -> SharedLesson {
-        let texts = self.translations.iter();
-        match self.translations.len() {
+    fn draft_with_translations(&self) -> SharedLesson {
+        let texts = self.draft_translations.iter();
+        match self.draft_translations.len() {
             0 => SharedLesson::new(self.draft.as_deref().unwrap_or_default()),
             _ => SharedLesson::from_translations(texts.map(|(code, text)| (&code[..], &text[..]))),
         }

@@ -67,7 +67,7 @@ impl OpenLesson {
     pub(super) fn save_completed_run(&mut self, player: &mut Player) {
         if let Some(done) = self.guide.solved_run() {
             let code = Saved::from(done.clone()).to_base64url();
-            self.homework.runs.insert(self.guide.step_index(), code);
+            self.student_work.runs.insert(self.guide.step_index(), code);
             self.save_homework(player);
         }
     }
@@ -76,19 +76,22 @@ impl OpenLesson {
     fn save_homework(&self, player: &mut Player) {
         if self.name != DRAFT_NAME {
             let key = storage_key(&self.name);
-            player.emit(Effect::SaveLocal(key, self.homework.to_link_unchecked()));
+            player.emit(Effect::SaveLocal(
+                key,
+                self.student_work.to_link_unchecked(),
+            ));
         }
     }
 
-    fn missing_parts(&self) -> Vec<String> {
-        let is_done = |step: usize| self.homework.runs.contains_key(&step);
-        self.assignment.missing_parts(&self.homework, is_done)
+    fn missing_homework_parts(&self) -> Vec<String> {
+        let is_done = |step: usize| self.student_work.runs.contains_key(&step);
+        self.assignment.missing_parts(&self.student_work, is_done)
     }
 
     /// Returns a sentence that says how many parts of the homework are done.
     fn progress_text(&self) -> String {
         let all = self.assignment.part_count();
-        let done = all - self.missing_parts().len();
+        let done = all - self.missing_homework_parts().len();
         tr!("proofs.so-far", n = done, all = all)
     }
 }
@@ -97,7 +100,7 @@ impl State {
     pub(super) fn update_submission(&mut self, message: FormMessage, player: &mut Player) {
         let wants_link = message == FormMessage::CopyLink;
         let link = wants_link.then(|| self.build_submission_link()).flatten();
-        let (Some(open), form) = (&mut self.open, &mut self.submission_form) else {
+        let (Some(open), form) = (&mut self.open_lesson, &mut self.submission_form) else {
             return;
         };
         match message {
@@ -111,9 +114,9 @@ impl State {
                     "#my-proof, #lesson-next"
                 }));
             }
-            FormMessage::SetName(name) => open.homework.by = name,
+            FormMessage::SetName(name) => open.student_work.by = name,
             FormMessage::SetExplanation(step, text) => {
-                _ = open.homework.explanations.insert(step, text)
+                _ = open.student_work.explanations.insert(step, text)
             }
             FormMessage::ClearOrRestore => {
                 let empty = Homework {
@@ -121,8 +124,8 @@ impl State {
                     ..Homework::default()
                 };
                 let cleared = form.cleared_homework.take();
-                let restored = cleared.filter(|_| open.homework.is_empty());
-                let before = std::mem::replace(&mut open.homework, restored.unwrap_or(empty));
+                let restored = cleared.filter(|_| open.student_work.is_empty());
+                let before = std::mem::replace(&mut open.student_work, restored.unwrap_or(empty));
                 form.cleared_homework = Some(before).filter(|before| !before.is_empty());
             }
         }
@@ -134,11 +137,11 @@ impl State {
     /// Builds the link that the student hands in as homework, or returns `None` if no lesson is open. The link opens
     /// the teacher's grading table, so the student can also use it to check the submission.
     fn build_submission_link(&self) -> Option<Result<String, String>> {
-        let open = self.open.as_ref()?;
-        let mut homework = open.homework.clone();
+        let open = self.open_lesson.as_ref()?;
+        let mut homework = open.student_work.clone();
         let mut text = String::new();
         // A lesson that no server hosts is included in the link, so that the submission can be graded.
-        if let Some(handout) = self.handout_for(open) {
+        if let Some(handout) = self.unhosted_lesson_source(open) {
             (homework.lesson, text) = (handout.name(), handout.to_link().replace('#', "&"));
         }
         let link = homework.to_link().map_err(|error| error.wording());
@@ -165,10 +168,10 @@ fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLe
     let step = asked.map(|(step, _)| step);
     let id = format!("{id}-{}", step.map_or(0, |step| step + 1));
     let question = match asked {
-        Some((_, text)) => view_unhighlighted(text.clone(), &open.locator),
+        Some((_, text)) => view_unhighlighted(text.clone(), &open.url_id),
         None => html! { <p>{tr!("proofs.explain")}</p> },
     };
-    let value = open.homework.explanations.get(&step);
+    let value = open.student_work.explanations.get(&step);
     let value = value.cloned().unwrap_or_default();
     let oninput =
         on_input(move |text| Message::Submission(FormMessage::SetExplanation(step, text)));
@@ -193,7 +196,7 @@ pub fn view_submission(open: &OpenLesson, state: &State) -> Html {
     };
     html! {
         <>
-            if !open.homework.is_empty() || is_over && requires_explanation(open) {
+            if !open.student_work.is_empty() || is_over && requires_explanation(open) {
                 <div class={wrapper}>
                     <p class={(!is_over).then_some("small")}>
                         {open.progress_text()}{" "}
@@ -229,12 +232,12 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
             dispatcher().emit(Message::Submission(FormMessage::CopyLink));
         }
     };
-    let missing = open.missing_parts();
+    let missing = open.missing_homework_parts();
     let stored = match load_local(&storage_key(&open.name)) {
         Some(_) => key!("proofs.stored"),
         None => key!("proofs.not-stored"),
     };
-    let clear_label = match (open.homework.is_empty(), &form.cleared_homework) {
+    let clear_label = match (open.student_work.is_empty(), &form.cleared_homework) {
         (false, _) => Some(tr!("proofs.forget")),
         (true, cleared) => cleared.as_ref().map(|_| tr!("proofs.bring-back")),
     };
@@ -245,7 +248,7 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
             if !requires_explanation(open) { {view_explanation_field("proof", None, open)} }
             <label for="proof-by">{tr!("proofs.by")}</label>
             <div class="row">
-                <input type="text" id="proof-by" autocomplete="name" maxlength="80" value={open.homework.by.clone()}
+                <input type="text" id="proof-by" autocomplete="name" maxlength="80" value={open.student_work.by.clone()}
                     oninput={on_input(|name| Message::Submission(FormMessage::SetName(name)))} {onkeydown} />
                 {button("btn primary", tr!("proofs.prove"), Message::Submission(FormMessage::CopyLink))}
             </div>
@@ -264,14 +267,17 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
 /// Renders one step in the submission checklist: whether it is done, and its explanation field. The questions of steps
 /// not yet reached are hidden, since they would give away too much.
 fn view_checklist_item(column: &Column, open: &OpenLesson) -> Html {
-    let is_explained = open.homework.explanation(Some(column.step)).is_some();
+    let is_explained = open.student_work.explanation(Some(column.step)).is_some();
     let is_done = if column.has_task {
-        open.homework.runs.contains_key(&column.step)
+        open.student_work.runs.contains_key(&column.step)
     } else {
         is_explained
     };
     let is_reached = column.step <= open.guide.step_index()
-        || open.homework.explanations.contains_key(&Some(column.step));
+        || open
+            .student_work
+            .explanations
+            .contains_key(&Some(column.step));
     html! {
         <li>
             <div class="goal" data-reached={is_done.to_string()}>

@@ -9,7 +9,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view_timeline(state: &State) -> Html {
-    let Some(open) = &state.open else {
+    let Some(open) = &state.open_lesson else {
         return Html::default();
     };
     let (timeline, current) = (&state.timeline, open.guide.step_index());

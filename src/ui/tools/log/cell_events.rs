@@ -12,7 +12,7 @@ use web_sys::{Element, EventTarget, HtmlElement};
 use yew::prelude::*;
 
 /// Returns the log entry of the cell that contains an event's target, or `None` if there is no cell or it is empty.
-fn entry_at(target: Option<EventTarget>) -> Option<HoveredEntry> {
+fn entry_at_event_target(target: Option<EventTarget>) -> Option<HoveredEntry> {
     let cell = target?.dyn_into::<Element>().ok()?;
     let cell = cell.closest(".cell").ok()??;
     if cell.get_attribute("data-state")? == "missing" {
@@ -22,7 +22,7 @@ fn entry_at(target: Option<EventTarget>) -> Option<HoveredEntry> {
     Some(HoveredEntry {
         index: Index(parse_attribute(&cell, "data-index")?),
         term: Term(parse_attribute(&cell, "data-term")?),
-        anchor: (rect.left() as i32, rect.bottom() as i32),
+        anchor_position: (rect.left() as i32, rect.bottom() as i32),
     })
 }
 
@@ -32,7 +32,7 @@ fn parse_attribute(element: &Element, name: &str) -> Option<u64> {
 
 /// Returns the message that opens the *Why?* explanation of the log entry in an event's target cell.
 fn explain_entry_message(target: Option<EventTarget>) -> Option<Navigation> {
-    let entry = entry_at(target)?;
+    let entry = entry_at_event_target(target)?;
     let topic = Topic::Entry(entry.index, entry.term);
     Some(Navigation::Explain(Some(topic)))
 }
@@ -44,11 +44,11 @@ pub fn on_click(event: MouseEvent) {
 }
 
 pub fn on_hover(event: MouseEvent) {
-    dispatcher().emit(Message::Hover(entry_at(event.target())));
+    dispatcher().emit(Message::Hover(entry_at_event_target(event.target())));
 }
 
 pub fn on_focus(event: FocusEvent) {
-    dispatcher().emit(Message::Hover(entry_at(event.target())));
+    dispatcher().emit(Message::Hover(entry_at_event_target(event.target())));
 }
 
 pub fn on_mouse_leave(_: MouseEvent) {

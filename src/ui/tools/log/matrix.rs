@@ -30,23 +30,23 @@ struct LogMatrixProps {
     /// The log indexes of the first and last columns.
     pub index_range: (Index, Index),
     /// The highest log index that the header marks as certain (can no longer be lost).
-    pub certain_index: Index,
+    pub last_certain_index: Index,
     pub rows: SharedList<LogRow>,
     /// The members in the order of `rows`, for the row headers.
     pub members: SharedList<MemberView>,
-    pub selected: NodeId,
+    pub selected_member: NodeId,
     /// The index of the log entry whose *Why?* explanation is open.
-    pub explained: Option<Index>,
-    /// The log entries that the lesson highlights. See [`LogRowProps::highlighted`].
-    pub highlighted: Vec<(Index, Option<Term>)>,
+    pub explained_index: Option<Index>,
+    /// The log entries that the lesson highlights. See [`LogRowProps::highlighted_entries`].
+    pub highlighted_entries: Vec<(Index, Option<Term>)>,
     /// Whether to use wide columns if at least five fit.
     pub prefers_wide: bool,
-    /// Whether each cell shows the value that its log entry writes. See [`render_values`].
+    /// Whether each cell shows the value that its log entry writes. See [`view_with_values`].
     #[prop_or_default]
     pub shows_values: bool,
     /// The cells, by member and log index, whose entry was just overwritten by a conflicting entry from the leader.
     #[prop_or_default]
-    pub overwritten: Vec<(NodeId, Index)>,
+    pub overwritten_cells: Vec<(NodeId, Index)>,
 }
 
 /// The half-open range of columns that are in the DOM, counted from the first column of the log matrix.
@@ -75,9 +75,9 @@ enum MatrixMessage {
 }
 
 struct LogMatrix {
-    scroller: NodeRef,
-    matrix: NodeRef,
-    visible: ColumnRange,
+    scroller_ref: NodeRef,
+    grid_ref: NodeRef,
+    rendered_columns: ColumnRange,
     column_width: u32,
     /// Whether the matrix scrolls automatically to keep the latest entries visible.
     follows_tail: bool,
@@ -91,43 +91,43 @@ struct LogMatrix {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MatrixStyle {
     Standard,
-    /// The variant for lessons, with wide columns if they fit. `marks_certain` marks entries that can no longer be
+    /// The variant for lessons, with wide columns if they fit. `marks_unlosable_entries` marks entries that can no longer be
     /// lost.
     Lesson {
-        marks_certain: bool,
+        marks_unlosable_entries: bool,
     },
 }
 
 /// Renders the log matrix: the Raft logs of all members, one row each.
 pub fn view(player: &Player, style: MatrixStyle) -> Html {
-    let (frame, wide) = (&player.panel_frame, style != MatrixStyle::Standard);
+    let (frame, wide) = (&player.side_panel_frame, style != MatrixStyle::Standard);
     let certain = match style {
         MatrixStyle::Lesson {
-            marks_certain: false,
+            marks_unlosable_entries: false,
         } => Index(0),
         _ => frame.certain_index,
     };
     html! {
-        <LogMatrix index_range={frame.log_range} certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected={player.selected_member}
-            explained={player.explained_entry()} highlighted={highlighted_entries(player)} prefers_wide={wide} />
+        <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member}
+            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide={wide} />
     }
 }
 
-/// Renders the playground's log matrix, whose larger cells show the values written to [`Player::playground_key`].
-pub fn render_values(player: &Player) -> Html {
+/// Renders the playground's log matrix, whose larger cells show the values written to [`Player::playground_etcd_key`].
+pub fn view_with_values(player: &Player) -> Html {
     let frame = &player.frame;
-    let overwritten = player.replication.overwritten.iter();
+    let overwritten = player.key_replication.overwritten.iter();
     let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
-        <LogMatrix index_range={frame.log_range} certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
-            selected={player.selected_member} explained={player.explained_entry()} highlighted={Vec::new()} prefers_wide=false shows_values=true {overwritten} />
+        <LogMatrix index_range={frame.log_range} last_certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
+            selected_member={player.selected_member} explained_index={player.explained_entry()} highlighted_entries={Vec::new()} prefers_wide=false shows_values=true overwritten_cells={overwritten} />
     }
 }
 
 /// Returns the index and term of each log entry that the lesson highlights. If the lesson also highlights exactly one
 /// member, the term comes from that member's log. Otherwise it is `None`, which matches any entry at the index.
 fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
-    let frame = &player.panel_frame;
+    let frame = &player.side_panel_frame;
     let members = frame.log_rows.iter().map(|row| row.member);
     let mut highlighted = members.filter(|member| player.highlights.has_member(*member));
     let owner = highlighted.next().filter(|_| highlighted.next().is_none());
@@ -147,9 +147,9 @@ impl Component for LogMatrix {
 
     fn create(_: &Context<Self>) -> Self {
         LogMatrix {
-            scroller: NodeRef::default(),
-            matrix: NodeRef::default(),
-            visible: ColumnRange::new(0.0, 1200.0, COLUMN_PX),
+            scroller_ref: NodeRef::default(),
+            grid_ref: NodeRef::default(),
+            rendered_columns: ColumnRange::new(0.0, 1200.0, COLUMN_PX),
             column_width: COLUMN_PX,
             follows_tail: true,
             scroll_width: 0,
@@ -159,7 +159,7 @@ impl Component for LogMatrix {
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: MatrixMessage) -> bool {
-        let Some(element) = self.scroller.cast::<Element>() else {
+        let Some(element) = self.scroller_ref.cast::<Element>() else {
             return false;
         };
         let available = element.client_width();
@@ -171,7 +171,7 @@ impl Component for LogMatrix {
                 self.auto_scroll(ctx.props(), &element);
             }
             // The scroll to a highlighted entry came from `auto_scroll`, not from the user.
-            MatrixMessage::Scrolled if !ctx.props().highlighted.is_empty() => {}
+            MatrixMessage::Scrolled if !ctx.props().highlighted_entries.is_empty() => {}
             // The browser scrolled because of a resize. `Resized` follows.
             MatrixMessage::Scrolled
                 if (element.scroll_width(), available)
@@ -192,13 +192,13 @@ impl Component for LogMatrix {
         };
         let left = f64::from(element.scroll_left());
         let view = ColumnRange::new(left, f64::from(available), column);
-        let changed = (view, column) != (self.visible, self.column_width);
-        (self.visible, self.column_width) = (view, column);
+        let changed = (view, column) != (self.rendered_columns, self.column_width);
+        (self.rendered_columns, self.column_width) = (view, column);
         changed
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &LogMatrixProps) -> bool {
-        if ctx.props().highlighted != before.highlighted {
+        if ctx.props().highlighted_entries != before.highlighted_entries {
             ctx.link().send_message(MatrixMessage::Resized);
         }
         true
@@ -214,13 +214,13 @@ impl Component for LogMatrix {
             let on_resize = move |_, _| link.send_message(MatrixMessage::Resized);
             Some(SizeObserver::new(node.cast::<Element>()?, on_resize))
         };
-        let observers = observe(&self.matrix).zip(observe(&self.scroller));
+        let observers = observe(&self.grid_ref).zip(observe(&self.scroller_ref));
         self.resize_observers = observers.map(<[SizeObserver; 2]>::from);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let (dense, selected) = (props.rows.len() > 6, props.selected);
+        let (dense, selected) = (props.rows.len() > 6, props.selected_member);
         let class = if props.shows_values {
             "value-log"
         } else {
@@ -231,11 +231,11 @@ impl Component for LogMatrix {
             <section class={classes!(class, dense.then_some("dense"))} id="sheet-log"
                 style={format!("--column:{}px", self.column_width)} aria-label={tr!("log.title")}>
                 if props.shows_values { {head} } else { <div class="sheet-head">{head}</div> }
-                <div class="scroller" ref={&self.scroller} tabindex="0" role="group"
+                <div class="scroller" ref={&self.scroller_ref} tabindex="0" role="group"
                     aria-label={tr!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
                     onclick={cell_events::on_click} onmouseover={cell_events::on_hover} onfocusin={cell_events::on_focus} onmouseleave={cell_events::on_mouse_leave}
                     onkeydown={move |event| cell_events::on_key_down(&event, selected)}>
-                    {self.render_grid(props)}
+                    {self.view_grid(props)}
                 </div>
             </section>
         }
@@ -246,7 +246,11 @@ impl LogMatrix {
     /// Scrolls to the first highlighted entry, or else to the latest entries if `follows_tail` is set.
     fn auto_scroll(&self, props: &LogMatrixProps, element: &Element) {
         let end = self.scroll_width - element.client_width();
-        let first = props.highlighted.iter().map(|(index, _)| index).min();
+        let first = props
+            .highlighted_entries
+            .iter()
+            .map(|(index, _)| index)
+            .min();
         let target = first.map(|entry| entry.0.saturating_sub(props.index_range.0.0) as i32);
         match target.map(|offset| offset * self.column_width as i32) {
             Some(left) => element.set_scroll_left(left.min(end)),
@@ -255,18 +259,21 @@ impl LogMatrix {
         }
     }
 
-    fn render_grid(&self, props: &LogMatrixProps) -> Html {
+    fn view_grid(&self, props: &LogMatrixProps) -> Html {
         let (first, last) = (props.index_range.0.0, props.index_range.1.0);
         let count = (last + 1).saturating_sub(first) as usize;
-        let (from, to) = (self.visible.from.min(count), self.visible.to.min(count));
+        let (from, to) = (
+            self.rendered_columns.from.min(count),
+            self.rendered_columns.to.min(count),
+        );
         let head = HeaderProps {
             first_index: first,
-            from,
-            to,
+            start_column: from,
+            end_column: to,
             column_count: count,
             column_width: self.column_width,
             // Clamped, so that a change beyond the last column doesn't re-render the header.
-            certain_index: props.certain_index.min(props.index_range.1),
+            last_certain_index: props.last_certain_index.min(props.index_range.1),
         };
         let rows = props.rows.iter().zip(props.members.iter());
         let rows = rows.map(|(row, member)| {
@@ -276,20 +283,20 @@ impl LogMatrix {
                 term: member.term,
                 role: member.role,
                 first_index: first,
-                visible: (from, to),
+                rendered_columns: (from, to),
                 column_width: self.column_width,
-                is_selected: props.selected == row.member,
-                explained: props.explained,
-                highlighted: props.highlighted.clone(),
+                is_selected: props.selected_member == row.member,
+                explained_index: props.explained_index,
+                highlighted_entries: props.highlighted_entries.clone(),
                 shows_values: props.shows_values,
-                overwritten: { props.overwritten.iter() }
+                overwritten_indexes: { props.overwritten_cells.iter() }
                     .filter_map(|(member, index)| (*member == row.member).then_some(*index))
                     .collect(),
             };
             keyed_memo(row.member.0, row_props)
         });
         html! {
-            <div class="matrix" ref={&self.matrix} role="grid" aria-label={tr!("log.title")}
+            <div class="matrix" ref={&self.grid_ref} role="grid" aria-label={tr!("log.title")}
                 aria-colcount={(count + 1).to_string()}>
                 {memo(head)}
                 {for rows}
@@ -302,18 +309,18 @@ impl LogMatrix {
 #[derive(PartialEq)]
 struct HeaderProps {
     first_index: u64,
-    from: usize,
-    to: usize,
+    start_column: usize,
+    end_column: usize,
     column_count: usize,
     column_width: u32,
-    certain_index: Index,
+    last_certain_index: Index,
 }
 
 impl Memo for HeaderProps {
     fn view(&self) -> Html {
-        let numbers = (self.from..self.to).map(|i| {
+        let numbers = (self.start_column..self.end_column).map(|i| {
             let index = self.first_index + i as u64;
-            let is_certain = index <= self.certain_index.0;
+            let is_certain = index <= self.last_certain_index.0;
             html! {
                 <span class="index" role="columnheader" key={index} data-certain={is_certain.then_some("true")}
                     title={is_certain.then(|| tr!("log.certain"))}>{index}</span>
@@ -325,7 +332,7 @@ impl Memo for HeaderProps {
                 if self.column_count == 0 {
                     <span class="empty" role="columnheader">{tr!("log.empty")}</span>
                 } else {
-                    <div class="cells" style={cells_style(self.from, self.column_count, self.column_width)}>{for numbers}</div>
+                    <div class="cells" style={cells_style(self.start_column, self.column_count, self.column_width)}>{for numbers}</div>
                 }
             </div>
         }

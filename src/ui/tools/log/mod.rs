@@ -11,8 +11,8 @@ use crate::raft::{Index, Term};
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::ui::scheduler::{Shared, memo};
 use crate::view::inspector::why::entry_history;
-pub use matrix::{MatrixStyle, render_values, view};
-pub use print_table::render_print_table;
+pub use matrix::{MatrixStyle, view, view_with_values};
+pub use print_table::view_print_table;
 use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub struct HoveredEntry {
     /// The entry's term, or 0 if the entry survives only in snapshots.
     pub term: Term,
     /// The bottom left corner of the entry's cell, in viewport pixels.
-    pub anchor: (i32, i32),
+    pub anchor_position: (i32, i32),
 }
 
 #[derive(Default)]
@@ -49,10 +49,10 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         let tooltip = self.hovered.map(|entry| EntryTooltipProps {
             history: entry_history(&player.session, entry.index, entry.term),
-            anchor: entry.anchor,
+            anchor_position: entry.anchor_position,
             names: player.frame.names.clone(),
         });
-        Shared::set_option(&mut self.tooltip, tooltip);
+        Shared::set_option_if_changed(&mut self.tooltip, tooltip);
     }
 
     fn reset(&mut self) {
@@ -61,7 +61,7 @@ impl Tool for State {
 }
 
 /// Renders the hovered log entry's tooltip. It overlaps other tools, so it is rendered outside the log matrix.
-pub fn render_tooltip(state: &State) -> Html {
+pub fn view_tooltip(state: &State) -> Html {
     state.tooltip.clone().map_or_else(Html::default, memo)
 }
 
@@ -81,7 +81,7 @@ mod tests {
         let hovered = HoveredEntry {
             index,
             term: node.term_at(index).unwrap(),
-            anchor: (10, 20),
+            anchor_position: (10, 20),
         };
         (player, hovered)
     }
@@ -96,7 +96,7 @@ mod tests {
         log.refresh(&player);
         let tooltip = log.tooltip.clone().unwrap();
         assert_eq!(tooltip.history.index, hovered.index);
-        assert_eq!(tooltip.anchor, hovered.anchor);
+        assert_eq!(tooltip.anchor_position, hovered.anchor_position);
         assert_eq!(tooltip.history.copies.len(), 3);
         player.session.advance(1_000);
         log.refresh(&player);

@@ -1,13 +1,13 @@
 //! The members' Raft logs as a static table for printing.
 
-use crate::ui::components::{cell_state_name, cell_text, term_style};
+use crate::ui::components::{cell_state_attribute, cell_text, term_style};
 use crate::ui::player::Player;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the members' logs as a printable table of at most `max_entries` log indexes. The table shows the latest
 /// entries, unless it must start earlier to include the first highlighted entry.
-pub fn render_print_table(player: &Player, max_entries: u64) -> Html {
+pub fn view_print_table(player: &Player, max_entries: u64) -> Html {
     let frame = &player.frame;
     let (first, last) = (frame.log_range.0.0, frame.log_range.1.0);
     if last < first.max(1) {
@@ -23,7 +23,7 @@ pub fn render_print_table(player: &Player, max_entries: u64) -> Html {
     let rows = frame.log_rows.iter().zip(frame.members.iter()).map(|(row, member)| {
         let cells = indexes.clone().filter_map(|index| row.cells.get((index - first) as usize));
         let cells = cells.map(|cell| {
-            html! { <td><span class="cell" style={term_style(cell.term)} data-state={cell_state_name(cell.state)}>{cell_text(cell)}</span></td> }
+            html! { <td><span class="cell" style={term_style(cell.term)} data-state={cell_state_attribute(cell.state)}>{cell_text(cell)}</span></td> }
         });
         html! { <tr><th scope="row">{member.name.clone()}</th>{for cells}</tr> }
     });

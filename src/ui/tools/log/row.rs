@@ -1,7 +1,9 @@
 //! One member's row of the log matrix.
 
 use crate::raft::{Index, Term};
-use crate::ui::components::{cell_aria_label, cell_state_name, cell_text, role_name, term_style};
+use crate::ui::components::{
+    cell_aria_label, cell_state_attribute, cell_text, role_attribute, term_style,
+};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::tr;
@@ -23,27 +25,30 @@ pub struct LogRowProps {
     /// The log index of the first column.
     pub first_index: u64,
     /// The half-open range of columns to render, counted from the first column.
-    pub visible: (usize, usize),
+    pub rendered_columns: (usize, usize),
     pub column_width: u32,
     pub is_selected: bool,
     /// The index of the log entry whose *Why?* explanation is open.
-    pub explained: Option<Index>,
+    pub explained_index: Option<Index>,
     /// The log entries that the lesson highlights, by index and term. A term of `None` matches any term.
-    pub highlighted: Vec<(Index, Option<Term>)>,
+    pub highlighted_entries: Vec<(Index, Option<Term>)>,
     /// Whether each cell's label is the value that a client wrote, which must be shown verbatim.
     pub shows_values: bool,
     /// The indexes of the entries that were just overwritten.
-    pub overwritten: Vec<Index>,
+    pub overwritten_indexes: Vec<Index>,
 }
 
 impl Memo for LogRowProps {
     fn view(&self) -> Html {
         let cells = &self.row.cells;
-        let (from, to) = (self.visible.0, self.visible.1.min(cells.len()));
-        let shown = (from..to).map(|i| self.render_cell(self.first_index + i as u64, &cells[i]));
+        let (from, to) = (
+            self.rendered_columns.0,
+            self.rendered_columns.1.min(cells.len()),
+        );
+        let shown = (from..to).map(|i| self.view_cell(self.first_index + i as u64, &cells[i]));
         let crashed = (self.role == RoleView::Crashed).then_some("crashed");
         html! {
-            <div class={classes!("logrow", crashed, self.is_selected.then_some("selected"))} role="row" data-role={role_name(self.role)} data-member={self.row.member.to_string()}>
+            <div class={classes!("logrow", crashed, self.is_selected.then_some("selected"))} role="row" data-role={role_attribute(self.role)} data-member={self.row.member.to_string()}>
                 <span class="rowname" role="rowheader">
                     <b>{self.name.clone()}</b>{" "}
                     <span class="term" style={term_style(self.term)}>{format!("T{}", self.term)}</span>
@@ -55,15 +60,16 @@ impl Memo for LogRowProps {
 }
 
 impl LogRowProps {
-    fn render_cell(&self, index: u64, cell: &LogCell) -> Html {
+    fn view_cell(&self, index: u64, cell: &LogCell) -> Html {
         // Highlight an entry only on the members that have persisted it.
         let is_persisted = !matches!(cell.state, CellState::Missing | CellState::Unsynced);
         let is_match = |(at, term): &(Index, Option<Term>)| {
             at.0 == index && term.is_none_or(|term| term == cell.term)
         };
-        let is_highlighted = is_persisted && self.highlighted.iter().any(is_match);
-        let emphasis = (is_highlighted || self.explained == Some(Index(index))).then_some("asked");
-        let is_overwritten = self.overwritten.contains(&Index(index));
+        let is_highlighted = is_persisted && self.highlighted_entries.iter().any(is_match);
+        let emphasis =
+            (is_highlighted || self.explained_index == Some(Index(index))).then_some("asked");
+        let is_overwritten = self.overwritten_indexes.contains(&Index(index));
         let label = if is_overwritten {
             tr!("value.overwritten", index = index, label = cell.label)
         } else {
@@ -84,7 +90,7 @@ impl LogRowProps {
         );
         html! {
             <span {class} role="gridcell" key={index} style={term_style(cell.term)}
-                tabindex="-1" data-index={index.to_string()} data-state={cell_state_name(cell.state)}
+                tabindex="-1" data-index={index.to_string()} data-state={cell_state_attribute(cell.state)}
                 data-term={cell.term.to_string()} aria-label={label}>{text}</span>
         }
     }

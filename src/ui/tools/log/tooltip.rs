@@ -15,13 +15,13 @@ const WIDTH_PX: i32 = 330;
 pub struct EntryTooltipProps {
     pub history: EntryHistory,
     /// The bottom left corner of the hovered cell, in viewport pixels.
-    pub anchor: (i32, i32),
+    pub anchor_position: (i32, i32),
     pub names: Shared<Names>,
 }
 
 impl Memo for Shared<EntryTooltipProps> {
     fn view(&self) -> Html {
-        let (history, (x, y)) = (&self.history, self.anchor);
+        let (history, (x, y)) = (&self.history, self.anchor_position);
         let (width, height) = window_size();
         let left = x.min(width - WIDTH_PX - 12).max(8);
         let vertical = if y > height / 2 {

@@ -31,19 +31,19 @@ pub enum Message {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct State {
-    members: usize,
+    member_count: usize,
     /// The selected member failure probability, as an index into [`FAILURE_RATES_PER_10K`].
     failure_rate_index: usize,
     /// The number of availability zones that the members are spread over.
-    zones: usize,
+    zone_count: usize,
 }
 
 impl Default for State {
     fn default() -> State {
         State {
-            members: 5,
+            member_count: 5,
             failure_rate_index: DEFAULT_RATE_INDEX,
-            zones: MAX_ZONES,
+            zone_count: MAX_ZONES,
         }
     }
 }
@@ -53,28 +53,28 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::SetMembers(members) => self.members = members.clamp(1, MAX_CLUSTER_SIZE),
+            Message::SetMembers(members) => self.member_count = members.clamp(1, MAX_CLUSTER_SIZE),
             Message::SetFailureRate(index) => {
                 self.failure_rate_index = index.min(FAILURE_RATES_PER_10K.len() - 1)
             }
             Message::SimulateSplit(sides) => {
                 let status = match sides[..] {
                     [all] => tr!("planner.started", n = all),
-                    _ => tr!("planner.tried", shape = format_sides(&sides, " | ")),
+                    _ => tr!("planner.tried", shape = format_side_sizes(&sides, " | ")),
                 };
                 open_session(partitioned_cluster(&sides).ok(), status, player);
             }
-            Message::SetZones(zones) => self.zones = zones.clamp(1, MAX_ZONES),
+            Message::SetZones(zones) => self.zone_count = zones.clamp(1, MAX_ZONES),
             Message::SimulateZoneLoss(zone) => {
                 let status = tr!("planner.lost", zone = zone.letter());
-                let session = cluster_with_lost_zone(self.members, self.zones, zone);
+                let session = cluster_with_lost_zone(self.member_count, self.zone_count, zone);
                 open_session(session, status, player);
             }
         }
     }
 
     fn view(&self, _: &Player) -> Html {
-        let (plan, members) = (*self, self.members);
+        let (plan, members) = (*self, self.member_count);
         let (quorum, may_fail) = (majority(members), fault_tolerance(members));
         let start = tr!("planner.start", n = members);
         html! {
@@ -87,7 +87,7 @@ impl Tool for State {
                 </div>
                 <p data-testid="planner-why">{explain_cluster_size(plan)}</p>
                 {button("btn primary", start, Message::SimulateSplit(vec![members]))}
-                {zones::view(members, plan.zones)}
+                {zones::view(members, plan.zone_count)}
                 {view_splits(members, 2, tr!("planner.two"))}
                 {view_splits(members, 3, tr!("planner.three"))}
                 {view_availability(plan)}
@@ -105,7 +105,7 @@ fn open_session(session: Option<Session>, status: String, player: &mut Player) {
 }
 
 /// Joins the sizes of a partition's sides with `separator`, as in `3 | 2`.
-fn format_sides(sides: &[usize], separator: &str) -> String {
+fn format_side_sizes(sides: &[usize], separator: &str) -> String {
     let sizes: Vec<String> = sides.iter().map(usize::to_string).collect();
     sizes.join(separator)
 }
@@ -132,7 +132,7 @@ fn view_number_picker(
 /// Returns a paragraph that compares the chosen cluster size with a neighboring size. Its point is that an even size,
 /// such as 4, tolerates no more failures than the odd size below it.
 fn explain_cluster_size(plan: State) -> String {
-    let members = plan.members;
+    let members = plan.member_count;
     let half = members / 2;
     let percent =
         |members| availability_percent(members, FAILURE_RATES_PER_10K[plan.failure_rate_index]);
@@ -164,7 +164,7 @@ fn view_splits(members: usize, sides: usize, title: &'static str) -> Html {
         return Html::default();
     }
     let rows = rows.into_iter().map(|Split { sides, ways, spare }| {
-        let (shape, short) = (format_sides(&sides, " | "), format_sides(&sides, "-"));
+        let (shape, short) = (format_side_sizes(&sides, " | "), format_side_sizes(&sides, "-"));
         let outcome = match spare {
             None => tr!("planner.none").to_owned(),
             Some(0) => tr!("planner.just", n = sides[0]),
@@ -224,7 +224,7 @@ fn view_availability(plan: State) -> Html {
             availability_percent(members, chance) + " %"
         };
         html! {
-            <tr aria-current={(members == plan.members).then_some("true")}>
+            <tr aria-current={(members == plan.member_count).then_some("true")}>
                 <th scope="row" class="num">{members}</th>
                 <td class="num">{majority(members)}</td>
                 <td class="num">{fault_tolerance(members)}</td>
@@ -242,7 +242,7 @@ fn view_availability(plan: State) -> Html {
                 <input id="planner-chance" type="range" min="0" max={(FAILURE_RATES_PER_10K.len() - 1).to_string()}
                     value={plan.failure_rate_index.to_string()} oninput={choose} aria-valuetext={value_text} />
             </div>
-            {view_nines_chart(plan.members, chance)}
+            {view_nines_chart(plan.member_count, chance)}
             <table class="availability" id="planner-table">
                 <caption class="visually-hidden">{tr!("planner.availability")}</caption>
                 <thead><tr>
@@ -333,12 +333,12 @@ mod tests {
         assert_eq!(session.options().members, 6);
         assert!(session.is_live());
         assert!(player.status.as_ref().unwrap().contains("3 | 3"));
-        assert_eq!(state.members, 6);
+        assert_eq!(state.member_count, 6);
         state.update(Message::SimulateSplit(vec![]), &mut player);
         assert!(player.effects.is_empty());
         state.update(Message::SetMembers(99), &mut player);
         state.update(Message::SetFailureRate(99), &mut player);
-        assert_eq!(state.members, MAX_CLUSTER_SIZE);
+        assert_eq!(state.member_count, MAX_CLUSTER_SIZE);
         assert_eq!(state.failure_rate_index, FAILURE_RATES_PER_10K.len() - 1);
     }
 
@@ -354,7 +354,7 @@ mod tests {
         assert_eq!(session.options().members, 5);
         assert!(player.status.is_some());
         state.update(Message::SetZones(99), &mut player);
-        assert_eq!(state.zones, MAX_ZONES);
+        assert_eq!(state.zone_count, MAX_ZONES);
         state.update(Message::SetZones(1), &mut player);
         state.update(Message::SimulateZoneLoss(Zone::A), &mut player);
         assert!(player.effects.is_empty());

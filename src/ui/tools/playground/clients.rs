@@ -2,7 +2,7 @@
 
 use super::{Message, State};
 use crate::raft::NodeId;
-use crate::ui::components::{on_click, on_input, selected_index, tone_name};
+use crate::ui::components::{on_click, on_input, selected_index, status_color_class};
 use crate::ui::player::{Permission, Player, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::RoleView;
@@ -11,7 +11,7 @@ use crate::view::replication::truncate;
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn render_client_cards(state: &State, player: &Player) -> Html {
+pub fn view_client_cards(state: &State, player: &Player) -> Html {
     let members = player.frame.members.iter();
     let members = members.map(|m| (m.id, m.name.clone(), m.role != RoleView::Crashed));
     let cards = state.client_cards.iter().map(|card| {
@@ -53,7 +53,7 @@ impl Memo for ClientCardProps {
         html! {
             <div class={classes!("pg-client", corner)} role="group" aria-label={name.clone()}>
                 <b>{name}</b>
-                {self.render_endpoint_select()}
+                {self.view_endpoint_select()}
                 <input type="text" value={card.value.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
                     aria-label={tr!("playground.value-label", client = letter)} disabled={!self.may_write}
                     oninput={on_input(move |text| Message::SetValue(id, text))} {onkeydown} />
@@ -62,14 +62,14 @@ impl Memo for ClientCardProps {
                     aria-label={tr!("playground.write-label", value = short, client = letter)}>
                     {tr!("playground.write")}{" "}<span class="pg-value">{short}</span>
                 </button>
-                <p class="pg-response" role="status" data-tone={tone.map(tone_name)}>{response.map(|r| r.text())}</p>
+                <p class="pg-response" role="status" data-tone={tone.map(status_color_class)}>{response.map(|r| r.text())}</p>
             </div>
         }
     }
 }
 
 impl ClientCardProps {
-    fn render_endpoint_select(&self) -> Html {
+    fn view_endpoint_select(&self) -> Html {
         let (card, id) = (&self.card, self.card.id);
         let ids: Vec<NodeId> = self.members.iter().map(|(id, ..)| *id).collect();
         let onchange = dispatcher()

@@ -3,7 +3,9 @@
 use super::{Message, State};
 use crate::raft::quorum::majority;
 use crate::sim::SimTime;
-use crate::ui::components::{input_value, on_click, selected_index, term_button, term_style};
+use crate::ui::components::{
+    glossary_term_button, input_value, on_click, selected_index, term_style,
+};
 use crate::ui::player::{Permission, Player, Speed, dispatcher};
 use crate::view::names::format_duration;
 use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourButton, TrackSegment};
@@ -17,7 +19,7 @@ const FIXED_SPEEDS: [usize; 5] = [2, 4, 6, 8, 9];
 const SLIDER_STEP_MS: u64 = 10;
 
 /// Renders a button that stays focusable and clickable while disabled, so that a click can show the reason.
-fn render_button(
+fn view_button(
     id: &'static str,
     class: Classes,
     is_disabled: bool,
@@ -31,14 +33,14 @@ fn render_button(
 }
 
 /// Renders *Crash the leader*, *Partition the network* and the play button.
-pub fn render_action_buttons(state: &State, player: &Player) -> Html {
+pub fn view_action_buttons(state: &State, player: &Player) -> Html {
     let class =
         |control| classes!((state.suggested_button() == Some(control)).then_some("suggested"));
     let crash = match state.crash_button {
         CrashButton::Restart(id) => tr!("value.restart", member = player.frame.names.member(id)),
         _ => tr!("playground.crash-leader").to_owned(),
     };
-    let network = if player.frame.groups.len() > 1 {
+    let network = if player.frame.partition_groups.len() > 1 {
         html! { {tr!("playground.heal")} }
     } else {
         html! {
@@ -52,17 +54,17 @@ pub fn render_action_buttons(state: &State, player: &Player) -> Html {
     html! {
         <div class="pg-actions">
             if player.permits(Permission::Crash) {
-                {render_button("crash", class(TourButton::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
+                {view_button("crash", class(TourButton::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
             }
             if player.permits(Permission::Partition) {
-                {render_button("network", class(TourButton::Partition), player.frame.member_ids.len() < 2, Message::PartitionOrHeal, network)}
+                {view_button("network", class(TourButton::Partition), player.frame.member_ids.len() < 2, Message::PartitionOrHeal, network)}
             }
-            {render_play_button(player)}
+            {view_play_button(player)}
         </div>
     }
 }
 
-fn render_play_button(player: &Player) -> Html {
+fn view_play_button(player: &Player) -> Html {
     let (name, shape) = if player.playback.appears_playing() {
         (tr!("play.pause"), "M2.5 1H6v12H2.5zM8 1h3.5v12H8z")
     } else {
@@ -77,19 +79,19 @@ fn render_play_button(player: &Player) -> Html {
 }
 
 /// Renders the rewind slider, the speed menu and *Reset*.
-pub fn render_playback_bar(state: &State, player: &Player) -> Html {
+pub fn view_playback_bar(state: &State, player: &Player) -> Html {
     html! {
         <div class="pg-transport">
             if player.permits(Permission::ControlPlayback) {
-                {render_rewind_slider(state, player)}
-                {render_speed_menu(player)}
+                {view_rewind_slider(state, player)}
+                {view_speed_menu(player)}
             }
-            {render_button("reset", classes!("ghost"), false, Message::Reset, html! { {tr!("playground.reset")} })}
+            {view_button("reset", classes!("ghost"), false, Message::Reset, html! { {tr!("playground.reset")} })}
         </div>
     }
 }
 
-fn render_rewind_slider(state: &State, player: &Player) -> Html {
+fn view_rewind_slider(state: &State, player: &Player) -> Html {
     let rewind = &state.rewind_track;
     let step_us = SLIDER_STEP_MS * 1_000;
     let steps = |time: SimTime| time.since(rewind.from).div_ceil(step_us).to_string();
@@ -128,12 +130,13 @@ fn render_rewind_slider(state: &State, player: &Player) -> Html {
 
 /// Renders the speed menu as a label combined with an invisible `<select>`. The label shows the actual playback speed,
 /// whereas a plain `<select>` could only show the chosen option, such as automatic speed.
-fn render_speed_menu(player: &Player) -> Html {
+fn view_speed_menu(player: &Player) -> Html {
     let playback = &player.playback;
     let fixed = (!playback.is_auto_speed()).then_some(playback.speed);
     // A URL can set a speed that the menu does not offer.
-    let all = (0..=Speed::MAX_STEP).map(Speed::from_step);
-    let offered = all.filter(|speed| FIXED_SPEEDS.contains(&speed.step()) || Some(*speed) == fixed);
+    let all = (0..=Speed::MAX_INDEX).map(Speed::from_index);
+    let offered =
+        all.filter(|speed| FIXED_SPEEDS.contains(&speed.index()) || Some(*speed) == fixed);
     let choices: Vec<Option<Speed>> = [None].into_iter().chain(offered.map(Some)).collect();
     let options = choices.iter().map(|choice| {
         let text = choice.map_or(tr!("playground.auto").to_owned(), Speed::long_label);
@@ -156,7 +159,7 @@ fn render_speed_menu(player: &Player) -> Html {
 }
 
 /// Renders the member count with its − and + buttons, the quorum and the fault tolerance.
-pub fn render_cluster_size(player: &Player) -> Html {
+pub fn view_cluster_size(player: &Player) -> Html {
     let members = player.frame.member_ids.len();
     let quorum = majority(members);
     let resize = |grows: bool| {
@@ -178,7 +181,7 @@ pub fn render_cluster_size(player: &Player) -> Html {
         <section class="pg-size" aria-label={tr!("playground.size")}>
             {resize(false)}<b role="status">{count}</b>{resize(true)}
             <p>
-                <span>{term_button(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
+                <span>{glossary_term_button(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
                 <span>{tr!("playground.tolerance")}{" "}<b>{members - quorum}</b></span>
             </p>
         </section>

@@ -7,17 +7,19 @@ mod status;
 mod tour;
 mod write_list;
 
-pub use clients::render_client_cards;
-pub use controls::{render_action_buttons, render_cluster_size, render_playback_bar};
-pub use status::render_status_line;
-pub use tour::{render_restart_tour_button, render_tour};
-pub use write_list::render_writes;
+pub use clients::view_client_cards;
+pub use controls::{view_action_buttons, view_cluster_size, view_playback_bar};
+pub use status::view_status_line;
+pub use tour::{view_restart_tour_button, view_tour};
+pub use write_list::view_writes;
 
 use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Session};
-use crate::ui::player::{Chunk, Effect, Player, RefreshPriority, Speed, Tool, ViewId, Wait};
+use crate::ui::player::{
+    Chunk, Effect, PlaybackHold, Player, RefreshFrequency, Speed, Tool, ViewId,
+};
 use crate::ui::scheduler::Shared;
 use crate::view::playground::{
     self, CLIENT_IDS, CLUSTER_SIZES, ClientCard, ClientSettings, CrashButton, KEY, Prompt,
@@ -57,16 +59,16 @@ pub enum Message {
 
 #[non_exhaustive]
 pub struct State {
-    clients: ClientSettings,
+    client_settings: ClientSettings,
     /// The guided tour, or `None` if it isn't shown.
     tour: Option<Tour>,
     /// Whether the user has finished the guided tour, in this visit or an earlier one.
     pub has_finished_tour: bool,
     /// A cache of the outcomes of client writes, with its key: the simulation run's number and the timeline branch.
-    outcomes: (Option<(u64, BranchId)>, WriteTracker),
+    write_outcome_cache: (Option<(u64, BranchId)>, WriteTracker),
     /// The simulation run's number and edit count when [`State::resume_after_action`] last ran. A change in either
     /// means that the user has acted.
-    seen_edits: (u64, u64),
+    last_generation_and_edits: (u64, u64),
     /// The time that the current error has been shown, in wall-clock microseconds.
     error_age_us: u64,
     status: StatusLine,
@@ -82,11 +84,11 @@ pub struct State {
 impl Default for State {
     fn default() -> State {
         State {
-            clients: ClientSettings::new(TOUR_CLUSTER_SIZE),
+            client_settings: ClientSettings::new(TOUR_CLUSTER_SIZE),
             tour: None,
             has_finished_tour: false,
-            outcomes: Default::default(),
-            seen_edits: (0, 0),
+            write_outcome_cache: Default::default(),
+            last_generation_and_edits: (0, 0),
             error_age_us: 0,
             status: StatusLine::default(),
             client_cards: Vec::new(),
@@ -102,7 +104,7 @@ impl Default for State {
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Playground;
-    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         (player.error, self.error_age_us) = (None, 0);
@@ -112,21 +114,21 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
-        if player.playground_key.is_none() {
+        if player.playground_etcd_key.is_none() {
             return;
         }
-        let (replication, session) = (&player.replication, &player.session);
-        let branch = Some((player.generation, session.current_branch()));
-        if self.outcomes.0 != branch {
-            self.outcomes = (branch, WriteTracker::default());
+        let (replication, session) = (&player.key_replication, &player.session);
+        let branch = Some((player.run_generation, session.current_branch()));
+        if self.write_outcome_cache.0 != branch {
+            self.write_outcome_cache = (branch, WriteTracker::default());
         }
-        let recent = self.outcomes.1.recent_writes(session);
+        let recent = self.write_outcome_cache.1.recent_writes(session);
         self.writes.set_if_changed(recent);
         if !session.is_live() {
-            self.clients.sync_endpoints(&self.writes);
+            self.client_settings.sync_endpoints(&self.writes);
         }
-        self.clients.fail_over(session.world());
-        let (clients, writes) = (&self.clients, &self.writes[..]);
+        self.client_settings.fail_over(session.world());
+        let (clients, writes) = (&self.client_settings, &self.writes[..]);
         self.client_cards = CLIENT_IDS
             .map(|client| clients.card(client, writes))
             .to_vec();
@@ -149,7 +151,7 @@ impl Tool for State {
 impl State {
     /// Continues the already loaded simulation run in the playground. Returns `false` and does nothing if the run uses
     /// features that the playground has no controls for.
-    pub(crate) fn resume_recording(&mut self, player: &mut Player) -> bool {
+    pub(crate) fn try_adopt_session(&mut self, player: &mut Player) -> bool {
         let can_continue = playground::supports_session(&player.session);
         if can_continue {
             self.initial_session = Some(Box::new(player.session.clone()));
@@ -161,11 +163,11 @@ impl State {
 
     /// Initializes the playground for the player's current session.
     pub fn start(&mut self, player: &mut Player, with_tour: bool) {
-        player.playground_key = Some(KEY);
-        self.clients = ClientSettings::from_session(&player.session);
+        player.playground_etcd_key = Some(KEY);
+        self.client_settings = ClientSettings::from_session(&player.session);
         self.tour = with_tour.then(Tour::default);
         self.status = StatusLine::for_new_cluster();
-        self.seen_edits = (player.generation, player.session.edits());
+        self.last_generation_and_edits = (player.run_generation, player.session.edits());
     }
 
     /// Advances the status line's timers by `wall_us` of playback. Returns whether the status line needs a refresh.
@@ -179,13 +181,17 @@ impl State {
     /// Resumes playback if the user has acted since the last call, and returns whether they have. Time still stands
     /// while the guided tour is waiting for the user to send a write.
     pub fn resume_after_action(&mut self, player: &mut Player) -> bool {
-        let edits = (player.generation, player.session.edits());
-        let has_acted = std::mem::replace(&mut self.seen_edits, edits) != edits;
+        let edits = (player.run_generation, player.session.edits());
+        let has_acted = std::mem::replace(&mut self.last_generation_and_edits, edits) != edits;
         if has_acted {
             let tour = self.tour.as_ref();
             let waits = tour.is_some_and(|tour| tour.awaits_write(&player.session));
             player.playback.is_playing = true;
-            player.playback.wait = if waits { Wait::ForUser } else { Wait::None };
+            player.playback.hold = if waits {
+                PlaybackHold::ForUser
+            } else {
+                PlaybackHold::None
+            };
         }
         has_acted
     }
@@ -200,8 +206,8 @@ impl State {
         let world = player.session.world();
         let action = match message {
             Message::Write(client) => {
-                let card = self.clients.card(client, &self.writes);
-                self.clients.write_action(&card, world)?
+                let card = self.client_settings.card(client, &self.writes);
+                self.client_settings.write_action(&card, world)?
             }
             Message::CrashOrRestart => match playground::crash_button(&player.session) {
                 CrashButton::Crash(member) => Action::Crash { member },
@@ -209,39 +215,47 @@ impl State {
                 _ => return Err(tr!("playground.no-leader").to_owned()),
             },
             Message::PartitionOrHeal if playground::is_partitioned(world) => Action::Heal,
-            Message::PartitionOrHeal => playground::partition_action(world, &mut self.clients)
-                .ok_or(tr!("playground.no-network"))?,
-            other => return self.handle_ui_message(other, player),
+            Message::PartitionOrHeal => {
+                playground::partition_action(world, &mut self.client_settings)
+                    .ok_or(tr!("playground.no-network"))?
+            }
+            other => return self.handle_non_action_message(other, player),
         };
         player.try_action(action, ViewId::Stage);
         Ok(())
     }
 
     /// Handles the messages that don't map to a simulation [`Action`].
-    fn handle_ui_message(&mut self, message: Message, player: &mut Player) -> Result<(), String> {
+    fn handle_non_action_message(
+        &mut self,
+        message: Message,
+        player: &mut Player,
+    ) -> Result<(), String> {
         let members = player.session.options().members;
         match message {
-            Message::SetValue(client, text) => self.clients.set_value(client, text),
-            Message::SetEndpoint(client, member) => self.clients.set_endpoint(client, member),
+            Message::SetValue(client, text) => self.client_settings.set_value(client, text),
+            Message::SetEndpoint(client, member) => {
+                self.client_settings.set_endpoint(client, member)
+            }
             Message::Reset => {
                 let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
-                self.restart_cluster(members, with_tour, player);
+                self.start_new_cluster(members, with_tour, player);
             }
             Message::ResizeCluster(grows) => {
                 let members = if grows { members + 1 } else { members - 1 };
                 if !CLUSTER_SIZES.contains(&members) {
                     return Err(tr!("playground.size-limit").to_owned());
                 }
-                self.restart_cluster(members, false, player);
+                self.start_new_cluster(members, false, player);
             }
             Message::RestartTour => {
-                self.restart_cluster(TOUR_CLUSTER_SIZE, true, player);
+                self.start_new_cluster(TOUR_CLUSTER_SIZE, true, player);
                 player.emit(Effect::Focus("[data-press=write-a]"));
             }
             Message::PlayOrPause => player.toggle_playback(),
             Message::Seek(time) | Message::PlayFrom(time) => {
                 player.seek_time(time);
-                player.playback.wait = Wait::None;
+                player.playback.hold = PlaybackHold::None;
                 player.playback.is_playing =
                     message == Message::PlayFrom(time) || player.session.is_live();
                 self.status = StatusLine::default();
@@ -253,7 +267,7 @@ impl State {
         Ok(())
     }
 
-    fn restart_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
+    fn start_new_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
         let initial = self.initial_session.as_deref();
         let initial = initial.filter(|s| s.options().members == members).cloned();
         let session = initial.unwrap_or_else(|| playground::new_cluster(members));

@@ -2,7 +2,7 @@
 
 use super::State;
 use crate::cluster::ClientId;
-use crate::ui::components::{button, tone_name, view_spans};
+use crate::ui::components::{button, status_color_class, view_spans};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::playground::{PlaygroundStatus, WriteTone};
@@ -72,15 +72,15 @@ impl StatusLine {
     }
 }
 
-pub fn render_status_line(state: &State, player: &Player) -> Html {
-    let error = player.error_for(ViewId::Stage);
+pub fn view_status_line(state: &State, player: &Player) -> Html {
+    let error = player.error_for_view(ViewId::Stage);
     let status = state.status.displayed.as_ref().filter(|_| error.is_none());
     let why = status.map(|s| Navigation::Explain(Some(s.why_topic.unwrap_or(Topic::Leader))));
     html! {
         <div class="pg-status">
             <p>
                 <span role="alert" class="pg-error">{error}</span>
-                <span role="status" data-testid="status" data-tone={status.map(|s| tone_name(s.tone))}>{status.map(|s| render_markup(&s.text, &player.frame.names))}</span>
+                <span role="status" data-testid="status" data-tone={status.map(|s| status_color_class(s.tone))}>{status.map(|s| view_markup(&s.text, &player.frame.names))}</span>
                 {" "}
                 {why.map(|why| button("say-why pg-why", tr!("why.page.ask"), why))}
             </p>
@@ -90,7 +90,7 @@ pub fn render_status_line(state: &State, player: &Player) -> Html {
 
 /// Renders text in which `**bold**` is emphasized and `[brackets]` link to the course. Markup is parsed only in
 /// [`TextSpan::Text`], so user-entered values, which are [`TextSpan::Code`], are shown verbatim.
-pub fn render_markup(spans: &[TextSpan], names: &Names) -> Html {
+pub fn view_markup(spans: &[TextSpan], names: &Names) -> Html {
     let rendered = spans.iter().map(|span| {
         let TextSpan::Text(text) = span else {
             return view_spans(std::slice::from_ref(span), names);

@@ -1,6 +1,6 @@
 //! The playground's guided tour: the *Try this* box and its restart button.
 
-use super::status::render_markup;
+use super::status::view_markup;
 use super::{Message, State};
 use crate::ui::components::button;
 use crate::ui::player::Player;
@@ -9,7 +9,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the button that starts the tour, unless the tour is in progress.
-pub fn render_restart_tour_button(state: &State) -> Html {
+pub fn view_restart_tour_button(state: &State) -> Html {
     html! {
         if state.tour_prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEP_COUNT) {
             <div class="pg-tour-again">{button("btn ghost", tr!("tour.again"), Message::RestartTour)}</div>
@@ -18,7 +18,7 @@ pub fn render_restart_tour_button(state: &State) -> Html {
 }
 
 /// Renders the current step of the guided tour, or nothing if the tour isn't shown.
-pub fn render_tour(state: &State, player: &Player) -> Html {
+pub fn view_tour(state: &State, player: &Player) -> Html {
     let Some(prompt) = &state.tour_prompt else {
         return Html::default();
     };
@@ -30,7 +30,7 @@ pub fn render_tour(state: &State, player: &Player) -> Html {
         <section class="pg-tour" aria-label={tr!("tour.title")} data-step={prompt.step.to_string()}>
             <h2>{tr!("tour.title")}</h2>
             <span class="pg-steps" role="img" aria-label={progress}>{for steps}</span>
-            <p role="status">{render_markup(&prompt.text, &player.frame.names)}</p>
+            <p role="status">{view_markup(&prompt.text, &player.frame.names)}</p>
         </section>
     }
 }

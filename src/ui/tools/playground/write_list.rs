@@ -1,7 +1,7 @@
 //! The playground's list of recent writes. A click on a row replays the write.
 
 use super::{Message, State};
-use crate::ui::components::{on_click, quorum_dots, term_style, tone_name};
+use crate::ui::components::{on_click, quorum_dots, status_color_class, term_style};
 use crate::ui::player::{Permission, Player};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
 use crate::view::Names;
@@ -9,7 +9,7 @@ use crate::view::playground::{KEY, WriteView};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn render_writes(state: &State, player: &Player) -> Html {
+pub fn view_writes(state: &State, player: &Player) -> Html {
     let rows = state.writes.iter().map(|write| {
         let row = WriteRowProps {
             write: write.clone(),
@@ -44,7 +44,7 @@ impl Memo for WriteRowProps {
         );
         html! {
             <li>
-                <button type="button" class="pg-write" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}
+                <button type="button" class="pg-write" data-tone={status_color_class(write.state.tone())} style={write.term.map(term_style)}
                     title={tr!("writes.replay")} disabled={!self.may_replay} onclick={on_click(Message::PlayFrom(write.sent_at))}>
                     <span>
                         <code title={write.value.clone()}>{KEY}{" = "}<bdi>{write.value.clone()}</bdi></code>{" "}

@@ -2,7 +2,7 @@
 
 use super::{Message, Verb};
 use crate::raft::NodeId;
-use crate::ui::components::{button, endpoint_select, error_alert, on_input, term_button};
+use crate::ui::components::{button, endpoint_select, error_alert, glossary_term_button, on_input};
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::Names;
@@ -49,7 +49,7 @@ impl Memo for RequestFormProps {
                             <input id="local" type="checkbox" checked={self.serializable} onchange={on_toggle} />
                             {tr!("write.local")}
                         </label>
-                        {term_button(key!("word.local"), "?")}
+                        {glossary_term_button(key!("word.local"), "?")}
                     </span>
                 </form>
             </>

@@ -39,7 +39,7 @@ pub struct State {
     pub responses: Shared<ResponseList>,
     write_states: Shared<WriteStates>,
     /// A cache of the outcomes of client writes, with its key: the simulation run's number and the timeline branch.
-    outcomes: (Option<(u64, BranchId)>, WriteTracker),
+    write_outcome_cache: (Option<(u64, BranchId)>, WriteTracker),
 }
 
 impl Default for State {
@@ -50,7 +50,7 @@ impl Default for State {
             serializable: false,
             responses: Shared::default(),
             write_states: Shared::default(),
-            outcomes: Default::default(),
+            write_outcome_cache: Default::default(),
         }
     }
 }
@@ -74,13 +74,13 @@ impl Tool for State {
         if !self.responses.is_up_to_date(operations) {
             self.responses = Shared::new(ResponseList::from_recent_operations(operations));
         }
-        let branch = Some((player.generation, player.session.current_branch()));
-        if self.outcomes.0 != branch {
-            self.outcomes = (branch, WriteTracker::default());
+        let branch = Some((player.run_generation, player.session.current_branch()));
+        if self.write_outcome_cache.0 != branch {
+            self.write_outcome_cache = (branch, WriteTracker::default());
         }
         // The playground tracks writes in its own list.
-        if player.playground_key.is_none() {
-            let states = WriteStates::new(&player.session, &mut self.outcomes.1);
+        if player.playground_etcd_key.is_none() {
+            let states = WriteStates::new(&player.session, &mut self.write_outcome_cache.1);
             self.write_states.set_if_changed(states);
         }
     }
@@ -142,19 +142,19 @@ pub fn view(state: &State, player: &Player, is_easy_to_follow: bool, shows_state
             {memo(ResponseListProps {
                 responses: state.responses.clone(),
                 write_states: shows_states.then(|| state.write_states.clone()),
-                is_easy_to_follow,
+                is_playback_slow: is_easy_to_follow,
                 is_playing: player.playback.appears_playing(),
                 now: state.coarse_time_if_pending(player.session.now()),
-                names: player.panel_frame.names.clone(),
+                names: player.side_panel_frame.names.clone(),
             })}
             {memo(RequestFormProps {
                 key: state.key.clone(),
                 value: state.value.clone(),
                 serializable: state.serializable,
-                member_ids: player.panel_frame.member_ids.clone(),
-                names: player.panel_frame.names.clone(),
+                member_ids: player.side_panel_frame.member_ids.clone(),
+                names: player.side_panel_frame.names.clone(),
                 endpoint: player.endpoint,
-                error: player.error_for(ViewId::Write),
+                error: player.error_for_view(ViewId::Write),
             })}
         </>
     }
@@ -217,11 +217,11 @@ mod tests {
         write.update(Message::SetKey(String::new()), &mut player);
         write.update(Message::Send(Verb::Get), &mut player);
         assert!(matches!(player.effects[..], [Effect::Focus("#key")]));
-        assert!(player.error_for(ViewId::Write).is_some());
+        assert!(player.error_for_view(ViewId::Write).is_some());
         assert!(player.session.operations().is_empty());
         write.update(Message::SetKey("name".to_owned()), &mut player);
         write.update(Message::Send(Verb::Get), &mut player);
-        assert_eq!(player.error_for(ViewId::Write), None);
+        assert_eq!(player.error_for_view(ViewId::Write), None);
     }
 
     #[test]

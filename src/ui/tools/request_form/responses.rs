@@ -4,7 +4,7 @@ use super::Message;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::components::{
-    autoscroll_list, button, quorum_dots, resume_button, term_style, tone_name,
+    autoscroll_list, button, quorum_dots, resume_button, status_color_class, term_style,
 };
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{Memo, MotionKind, Shared, keyed_memo, view_animated};
@@ -27,7 +27,7 @@ pub struct ResponseListProps {
     pub responses: Shared<ResponseList>,
     pub write_states: Option<Shared<WriteStates>>,
     /// Whether playback is slow enough for the user to read the responses.
-    pub is_easy_to_follow: bool,
+    pub is_playback_slow: bool,
     pub is_playing: bool,
     /// The playhead's time, rounded down to half a second, while a response is pending; otherwise 0.
     pub now: SimTime,
@@ -37,7 +37,7 @@ pub struct ResponseListProps {
 impl Memo for ResponseListProps {
     fn view(&self) -> Html {
         let responses = self.responses.iter();
-        let hidden = if self.is_easy_to_follow {
+        let hidden = if self.is_playback_slow {
             0
         } else {
             responses.len().saturating_sub(MAX_ROWS_WHEN_FAST)
@@ -102,8 +102,8 @@ impl Memo for ResponseRowProps {
                 {" "}<span class="command">{operation.command.clone()}</span>
                 <span class="who faint">{self.response.client.clone()}</span>
                 {" "}{button("why-more", tr!("why.page.ask"), why)}
-                <div class="outcome">{render_outcome(operation)}{self.render_wait_hint()}</div>
-                if let Some(write) = &self.write_state { {self.render_write_progress(write)} }
+                <div class="outcome">{view_outcome(operation)}{self.view_wait_hint()}</div>
+                if let Some(write) = &self.write_state { {self.view_write_progress(write)} }
             </li>
         }
     }
@@ -111,11 +111,11 @@ impl Memo for ResponseRowProps {
 
 impl ResponseRowProps {
     /// Renders a write's replication progress, with a dot per voter.
-    fn render_write_progress(&self, write: &WriteView) -> Html {
+    fn view_write_progress(&self, write: &WriteView) -> Html {
         // Without a term, the write's entry is in no log yet, or is too old for its replicas to be counted.
         let has_dots = write.term.is_some() && write.voter_count <= MAX_VOTER_DOTS;
         html! {
-            <div class="write-state" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}>
+            <div class="write-state" data-tone={status_color_class(write.state.tone())} style={write.term.map(term_style)}>
                 <b>{write.state_text()}</b>{" "}
                 if has_dots { {quorum_dots(write)} }
                 if let Some(leader) = self.retry_leader {
@@ -127,7 +127,7 @@ impl ResponseRowProps {
 
     /// Renders the button beside a pending request. The button resumes paused playback, or skips ahead to a slow
     /// response.
-    fn render_wait_hint(&self) -> Html {
+    fn view_wait_hint(&self) -> Html {
         let (text, button) = match self.wait_reason {
             Some(WaitReason::Paused) => (tr!("write.stands"), resume_button()),
             Some(WaitReason::SlowResponse) => {
@@ -141,7 +141,7 @@ impl ResponseRowProps {
     }
 }
 
-fn render_outcome(operation: &OperationView) -> Html {
+fn view_outcome(operation: &OperationView) -> Html {
     let line = |class: &'static str, sign: &str, text: &str, remark: &'static str| {
         html! { <span {class}>{format!("{sign}{text}")}<small>{remark}</small></span> }
     };

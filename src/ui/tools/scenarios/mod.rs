@@ -50,7 +50,7 @@ impl ActiveScenario {
     }
 
     /// Returns the scenario's steps: one per statement if the script is shown, otherwise one per comment.
-    fn timeline(&self) -> ScriptTimeline {
+    fn script_steps(&self) -> ScriptTimeline {
         let statements = script_timeline(self.scenario);
         if self.shows_script {
             statements
@@ -75,7 +75,7 @@ pub struct State {
     /// The scenario that the current simulation run belongs to.
     active: Option<ActiveScenario>,
     /// The scenario that becomes active once its run has replaced the current one.
-    pending: Option<ActiveScenario>,
+    pending_scenario: Option<ActiveScenario>,
     /// Whether the panel shows the scenario list even though a scenario is active.
     shows_list: bool,
 }
@@ -118,14 +118,15 @@ impl Tool for State {
 
     fn refresh(&mut self, player: &Player) {
         if let Some(active) = &mut self.active {
-            active.progress = script_progress(&active.timeline(), &player.session, active.branch);
+            active.progress =
+                script_progress(&active.script_steps(), &player.session, active.branch);
         }
     }
 
     /// Handles the replacement of the simulation run: the `pending` scenario becomes active, or none if none is
     /// pending.
     fn reset(&mut self) {
-        (self.active, self.shows_list) = (self.pending.take(), false);
+        (self.active, self.shows_list) = (self.pending_scenario.take(), false);
     }
 
     fn view(&self, _: &Player) -> Html {
@@ -144,7 +145,7 @@ impl State {
             Ok((session, _)) => session,
             Err(error) => return player.emit(Effect::ShowOpenError(error)),
         };
-        self.pending = Some(ActiveScenario::new(scenario, session.current_branch()));
+        self.pending_scenario = Some(ActiveScenario::new(scenario, session.current_branch()));
         let title = tr(scenario.title);
         player.status = Some(tr!("scenario.opened", title = title));
         player.emit(Effect::ReplaceSession(Box::new(session), true));
@@ -160,7 +161,7 @@ impl State {
         self.return_to_script(player);
         let current = player.session.position();
         let active = self.active.as_ref();
-        if let Some(position) = active.and_then(|active| find(&active.timeline(), current)) {
+        if let Some(position) = active.and_then(|active| find(&active.script_steps(), current)) {
             seek(player, position);
         }
     }
@@ -175,7 +176,7 @@ impl State {
     }
 
     /// Returns the active scenario's state for browser storage, or `None` if there is no active scenario.
-    pub fn save(&self, player: &Player) -> Option<SavedScenario> {
+    pub fn to_saved(&self, player: &Player) -> Option<SavedScenario> {
         let active = self.active.as_ref()?;
         let mut branches = player.session.branches();
         let branch = branches.position(|branch| branch.id == active.branch);

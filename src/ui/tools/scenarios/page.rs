@@ -2,7 +2,7 @@
 
 use super::{ActiveScenario, Message, State};
 use crate::script::Scenario;
-use crate::ui::browser::{scroll_to, site_root};
+use crate::ui::browser::{reveal_in_container, site_root};
 use crate::ui::components::{button, on_click};
 use crate::view::lesson::faq_url;
 use crate::view::names::format_seconds;
@@ -75,7 +75,7 @@ impl ActiveScenario {
     /// Renders the progress through the script, and the previous and next step buttons.
     fn view_footer(&self) -> Html {
         let progress = self.progress;
-        let total = self.timeline().steps.len();
+        let total = self.script_steps().steps.len();
         let state = match progress.is_own {
             true => Some(("own", tr!("scenario.own"))),
             false if progress.done == total => Some(("passed", tr!("scenario.passed"))),
@@ -110,7 +110,7 @@ impl ActiveScenario {
 
     /// Renders the scenario's captions, or its script line by line. Clicking a step seeks to it.
     fn view_script(&self) -> Html {
-        let steps = self.timeline().steps;
+        let steps = self.script_steps().steps;
         let lines = self.scenario.script.lines().zip(1..).map(|(text, line)| {
             let caption = text.strip_prefix("# ");
             let caption = caption.map(|english| translate_comment(self.scenario, line, english));
@@ -170,7 +170,7 @@ struct ScrollToLineProps {
 #[function_component]
 fn ScrollToCurrentLine(props: &ScrollToLineProps) -> Html {
     use_effect_with(*props, |_| {
-        scroll_to(".script [aria-current]", ".scenario-page");
+        reveal_in_container(".script [aria-current]", ".scenario-page");
     });
     Html::default()
 }

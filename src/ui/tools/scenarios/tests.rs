@@ -45,7 +45,7 @@ impl Fixture {
 
     /// Seeks to the script statement with the given 0-based index.
     fn seek_statement(&mut self, statement: usize) {
-        let position = self.active().timeline().steps[statement].from;
+        let position = self.active().script_steps().steps[statement].from;
         self.send(Message::Seek(position));
     }
 
@@ -62,7 +62,7 @@ impl Fixture {
 
     /// Simulates a page reload by saving the run and the scenario, and restoring them into a new fixture.
     fn reloaded(&self) -> Fixture {
-        let saved = self.state.save(&self.player);
+        let saved = self.state.to_saved(&self.player);
         let mut fresh = Fixture::new();
         fresh.load_session(self.player.session.save().replay().unwrap(), false);
         if let Some(saved) = saved {
@@ -98,7 +98,7 @@ fn scenario_plays_from_the_start() {
     while page.active().progress.ends.1 {
         page.send(Message::NextStep);
     }
-    let all = page.active().timeline().steps.len();
+    let all = page.active().script_steps().steps.len();
     assert_eq!(page.active().progress.done, all);
     page.send(Message::PreviousStep);
     assert_eq!(page.active().progress.done, all - 1);
@@ -120,7 +120,11 @@ fn acting_by_hand_is_undone_by_returning_to_the_scenario() {
     assert!(page.active().progress.done >= before);
     let other = Session::new(WorldOptions::with_members(5), 1).unwrap();
     page.load_session(other, true);
-    assert_eq!(page.state.save(&page.player), None, "no active scenario");
+    assert_eq!(
+        page.state.to_saved(&page.player),
+        None,
+        "no active scenario"
+    );
 }
 
 #[test]
@@ -155,12 +159,12 @@ fn reload_keeps_the_scenario_branch() {
 fn steps_are_grouped_by_comment_by_default() {
     let mut page = Fixture::new();
     page.open_with_script("leader-crash");
-    let statements = page.active().timeline().steps.len();
+    let statements = page.active().script_steps().steps.len();
     page.send(Message::ToggleScript);
     let active = page.active();
-    assert!(active.timeline().steps.len() < statements);
+    assert!(active.script_steps().steps.len() < statements);
     let lines: Vec<&str> = active.scenario.script.lines().collect();
-    let steps = active.timeline().steps;
+    let steps = active.script_steps().steps;
     let captions: Vec<&str> = steps.iter().map(|step| lines[step.line - 1]).collect();
     let are_comments = captions.iter().all(|line| line.starts_with("# "));
     assert!(are_comments, "{captions:?}");

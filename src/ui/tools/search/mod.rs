@@ -23,7 +23,7 @@ pub enum Message {
     /// Selects the kinds of faults to inject, by index into [`Profile::ALL`].
     SetProfile(usize),
     /// Disables the Raft rule at this index of [`Rule::ALL`]. An out-of-range index leaves all rules enabled.
-    DisableRule(usize),
+    SetDisabledRule(usize),
     /// Sets the text of the condition to search for. A simulation run fails when the condition holds.
     SetCondition(String),
     Start,
@@ -80,7 +80,7 @@ impl Tool for State {
             Message::SetProfile(index) => {
                 form.query.profile = Profile::ALL[index.min(Profile::ALL.len() - 1)];
             }
-            Message::DisableRule(index) => form.query.without = Rule::ALL.get(index).copied(),
+            Message::SetDisabledRule(index) => form.query.without = Rule::ALL.get(index).copied(),
             Message::SetCondition(condition) => {
                 (form.condition_text, form.error) = (condition, None)
             }
@@ -99,15 +99,15 @@ impl Tool for State {
             }
             Message::OpenCounterexample => self.open_counterexample(player),
         }
-        if !self.has_more() {
+        if !self.is_searching() {
             (self.workers, self.local_shard) = (None, None);
         }
     }
 
-    fn background_work(&self) -> Option<(Message, u32)> {
+    fn next_background_message(&self) -> Option<(Message, u32)> {
         let workers = self.workers.as_ref();
         let pause_ms = workers.map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
-        self.has_more().then_some((Message::Advance, pause_ms))
+        self.is_searching().then_some((Message::Advance, pause_ms))
     }
 
     fn view(&self, _: &Player) -> Html {
@@ -121,7 +121,7 @@ impl Tool for State {
 
 impl State {
     /// Returns whether a search is in progress.
-    fn has_more(&self) -> bool {
+    fn is_searching(&self) -> bool {
         self.search.as_ref().is_some_and(|search| search.has_more())
     }
 
@@ -180,7 +180,7 @@ impl State {
             }
         }
         if let Some(finder) = search.shrinking_thread() {
-            workers.terminate_others(finder);
+            workers.terminate_all_except(finder);
         }
         let tried = search.progress().tried.min(MAX_RUNS);
         let left = workers.elapsed_ms() / 1_000.0 * (MAX_RUNS - tried) as f64 / tried as f64;

@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub fn view(state: &State) -> Html {
     let search = state.search.as_ref();
     let progress = search.map(|search| search.progress()).unwrap_or_default();
-    let is_searching = state.has_more();
+    let is_searching = state.is_searching();
     html! {
         <div class="sect search" data-testid="search">
             <p>{tr!("search.about")}</p>
@@ -81,7 +81,7 @@ impl Form {
         html! {
             <>
                 {view_select("search-profile", key!("search.profile"), &profiles, profile.unwrap_or(0), Message::SetProfile)}
-                {view_select("search-rule", key!("search.rule"), &rules, off.unwrap_or(Rule::ALL.len()), Message::DisableRule)}
+                {view_select("search-rule", key!("search.rule"), &rules, off.unwrap_or(Rule::ALL.len()), Message::SetDisabledRule)}
                 {view_select("search-members", key!("planner.members"), &sizes, query.members - 1, |index| Message::SetMembers(index + 1))}
             </>
         }
@@ -136,7 +136,7 @@ impl State {
     fn progress_text(&self, progress: &SearchProgress) -> String {
         let counts: [(&str, &dyn Display); 2] =
             [("n", &progress.tried), ("steps", &progress.steps)];
-        let is_searching = self.has_more() && progress.found.is_none();
+        let is_searching = self.is_searching() && progress.found.is_none();
         let left = self.seconds_left.filter(|_| is_searching);
         let left = left.map(|left| match left {
             0..=90 => tr!("search.seconds-left", n = left),

@@ -7,7 +7,7 @@ use crate::timeline::{BranchId, Position};
 use crate::ui::components::chart::{
     Chart, ChartConfig, ChartProps, ChartViewport, Gesture, GestureResult, HIT_RADIUS_PX,
 };
-use crate::ui::player::{Effect, Navigation, Player, RefreshPriority, Tool, ViewId, dispatcher};
+use crate::ui::player::{Effect, Navigation, Player, RefreshFrequency, Tool, ViewId, dispatcher};
 use crate::ui::scheduler::Shared;
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
@@ -25,7 +25,7 @@ const CHART_CONFIG: &ChartConfig = &ChartConfig {
     test_id: "sequence",
     id_prefix: "sq",
     aria_label: key!("sequence.plot"),
-    omitted_text: key!("sequence.left-out"),
+    omitted_notice_key: key!("sequence.left-out"),
     can_export: true,
 };
 
@@ -40,27 +40,27 @@ pub type Message = Gesture;
 pub struct State {
     /// The laid-out sequence diagram, or `None` until the chart has been measured.
     pub diagram: Option<Shared<Diagram>>,
-    pub pane: ChartViewport,
+    pub viewport: ChartViewport,
     /// The cache key of `diagram`: the history branch, simulation step, member names and diagram options.
     cache_key: Option<(BranchId, u64, Names, DiagramOptions)>,
     /// The playhead time when `diagram` was computed.
-    drawn_at: SimTime,
+    drawn_at_playhead: SimTime,
 }
 
 impl Default for State {
     fn default() -> State {
         State {
             diagram: None,
-            pane: ChartViewport::new(TimeWindow::default(), 0),
+            viewport: ChartViewport::new(TimeWindow::default(), 0),
             cache_key: None,
-            drawn_at: SimTime::ZERO,
+            drawn_at_playhead: SimTime::ZERO,
         }
     }
 }
 
 impl Tool for State {
     type Message = Message;
-    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         // The chart may have scrolled since it was computed, so update its coordinates first.
@@ -69,7 +69,7 @@ impl Tool for State {
             Gesture::SaveSvg => return player.emit(save_svg_effect(self, player)),
             Gesture::ZoomToFit => {
                 if let Some(view) = player.scene().first_view() {
-                    (self.pane.window, self.pane.follows_playhead) = (view, false);
+                    (self.viewport.time_window, self.viewport.follows_playhead) = (view, false);
                 }
                 None
             }
@@ -77,13 +77,13 @@ impl Tool for State {
                 let current = selected_message(player).map(Selectable::Message);
                 let diagram = self.diagram.as_ref();
                 let next = diagram.and_then(|diagram| diagram.next_target(current, forward));
-                next.and_then(|hit| selection_target(hit.thing))
+                next.and_then(|hit| to_command_target(hit.thing))
             }
             gesture => {
                 let scene = player.scene();
                 let (now, end) = (scene.position().time, scene.end().time);
                 let diagram = self.diagram.as_deref();
-                match self.pane.handle_gesture(gesture, diagram, now, end) {
+                match self.viewport.handle_gesture(gesture, diagram, now, end) {
                     GestureResult::Clicked(at) => self.handle_click(at, player),
                     GestureResult::Unchanged | GestureResult::WindowChanged => None,
                 }
@@ -99,20 +99,20 @@ impl Tool for State {
             return;
         }
         let (scene, Position { step, time: now }) = (player.scene(), player.scene().position());
-        self.pane.max_span_us = scene.longest_view_us();
-        self.pane.follow_playhead(now);
+        self.viewport.max_span_us = scene.longest_view_us();
+        self.viewport.follow_playhead(now);
         let options = DiagramOptions {
-            view: self.pane.window,
-            size: self.pane.size,
+            view: self.viewport.time_window,
+            size: self.viewport.size,
             member: Some(player.selected_member),
             message: selected_message(player),
             entry: player.explained_entry(),
         };
         let branch = player.session.current_branch();
         let cache_key = Some((branch, step, scene.names(), options));
-        if self.pane.is_measured() && self.cache_key != cache_key {
+        if self.viewport.is_measured() && self.cache_key != cache_key {
             self.cache_key = cache_key;
-            self.drawn_at = now;
+            self.drawn_at_playhead = now;
             self.diagram = Some(Shared::new(match &player.incident {
                 Some(incident) => incident.messages(&options),
                 None => sequence(&player.session, &options),
@@ -122,7 +122,7 @@ impl Tool for State {
 
     fn reset(&mut self) {
         *self = State {
-            pane: self.pane.for_new_run(),
+            viewport: self.viewport.for_new_run(),
             ..State::default()
         };
     }
@@ -136,20 +136,20 @@ impl State {
     /// Handles a click on the diagram, and returns the clicked message for the caller to select. A click on the time
     /// axis, or on a message from a real cluster's logs, moves the playhead instead.
     fn handle_click(&mut self, at: Point, player: &mut Player) -> Option<CommandTarget> {
-        let plot = self.pane.plot();
+        let plot = self.viewport.plot_scale();
         if at.y < plot.vertical_extent().0 {
-            self.pane.follows_playhead = false;
+            self.viewport.follows_playhead = false;
             player.seek_time(plot.time_at(at.x));
             return None;
         }
         let hit = self.diagram.as_ref()?.hit_test(at, HIT_RADIUS_PX)?;
         if player.incident.is_some() {
             // An incident's messages have no details to inspect, only times.
-            self.pane.follows_playhead = false;
+            self.viewport.follows_playhead = false;
             player.seek_time(plot.time_at(hit.from.x));
             return None;
         }
-        selection_target(hit.thing)
+        to_command_target(hit.thing)
     }
 }
 
@@ -161,7 +161,7 @@ fn save_svg_effect(state: &State, player: &Player) -> Effect {
 
 /// Returns the visible time range of the sequence diagram as an SVG document.
 pub fn export_svg(state: &State, player: &Player) -> String {
-    let (view, session) = (state.pane.window, &player.session);
+    let (view, session) = (state.viewport.time_window, &player.session);
     let options = DiagramOptions {
         view,
         size: EXPORT_SIZE_PX,
@@ -191,7 +191,7 @@ fn selected_message(player: &Player) -> Option<FlightId> {
 }
 
 /// Converts a clicked diagram item to a selection. Returns `None` unless the item is a network message.
-fn selection_target(item: Selectable) -> Option<CommandTarget> {
+fn to_command_target(item: Selectable) -> Option<CommandTarget> {
     match item {
         Selectable::Message(flight) => Some(CommandTarget::Message(flight)),
         Selectable::Operation(_) | Selectable::Deed(_) => None,
@@ -206,8 +206,8 @@ pub fn view(state: &State, player: &Player) -> Html {
             CHART_CONFIG
         },
         diagram: state.diagram.clone(),
-        pane: state.pane.clone(),
-        rendered_at: state.drawn_at,
+        viewport: state.viewport.clone(),
+        playhead_at_render: state.drawn_at_playhead,
         selected: selected_message(player).map(Selectable::Message),
         can_zoom_to_fit: false,
         on_gesture: dispatcher(),

@@ -39,7 +39,7 @@ impl Fixture {
     }
 
     fn view(&self) -> TimeWindow {
-        self.state.pane.window
+        self.state.viewport.time_window
     }
 
     fn selected_message(&self) -> Option<FlightId> {
@@ -96,23 +96,26 @@ fn wheel_zooms_around_followed_playhead() {
     let span = app.view().span_us;
     app.send(Gesture::Wheel(Point::new(200.0, 100.0), 0.0, -1.0));
     assert_eq!(app.view().span_us, span * 8 / 10);
-    assert!(app.state.pane.follows_playhead);
-    let plot = app.state.pane.plot();
+    assert!(app.state.viewport.follows_playhead);
+    let plot = app.state.viewport.plot_scale();
     let share = plot.fraction_at(plot.x(app.player.session.now()));
     assert!((share - 0.85).abs() < 0.01);
     app.send(Gesture::Wheel(Point::new(200.0, 100.0), 40.0, 0.0));
-    assert!(!app.state.pane.follows_playhead, "a sideways wheel pans");
+    assert!(
+        !app.state.viewport.follows_playhead,
+        "a sideways wheel pans"
+    );
 }
 
 #[test]
 fn keyboard_zooms_around_visible_playhead() {
     let mut app = fixture();
     app.send(Gesture::Pan(50));
-    assert!(!app.state.pane.follows_playhead);
+    assert!(!app.state.viewport.follows_playhead);
     let now = app.player.session.now();
-    let before = app.state.pane.plot().x(now);
+    let before = app.state.viewport.plot_scale().x(now);
     app.send(Gesture::Zoom(500));
-    let after = app.state.pane.plot().x(now);
+    let after = app.state.viewport.plot_scale().x(now);
     assert!((before - after).abs() < 1.0, "{before} {after}");
 }
 
@@ -154,12 +157,15 @@ fn queried_message_is_highlighted_unless_another_is_selected() {
 #[test]
 fn click_on_axis_seeks() {
     let mut app = fixture();
-    let plot = app.state.pane.plot();
+    let plot = app.state.viewport.plot_scale();
     app.send(Gesture::PointerDown(1, Point::new(300.0, 6.0)));
     app.send(Gesture::PointerUp(1, Point::new(300.0, 6.0)));
     assert!(app.player.session.now() <= plot.time_at(300.0));
     assert!(app.player.session.now() < app.player.session.end().time);
-    assert!(!app.state.pane.follows_playhead, "the chart stays still");
+    assert!(
+        !app.state.viewport.follows_playhead,
+        "the chart stays still"
+    );
 }
 
 #[test]
@@ -189,6 +195,6 @@ fn new_run_keeps_zoom_level() {
     app.send(Gesture::Zoom(500));
     let span_us = app.view().span_us;
     app.state.reset();
-    assert!(app.state.diagram.is_none() && app.state.pane.is_measured());
+    assert!(app.state.diagram.is_none() && app.state.viewport.is_measured());
     assert_eq!(app.view().span_us, span_us);
 }

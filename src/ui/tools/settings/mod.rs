@@ -49,20 +49,20 @@ pub enum Message {
     /// Toggles running the Kubernetes demo on the cluster, and turns off kubeadm.
     ToggleKubernetesDemo,
     /// Spreads the members over regions and zones using a preset; `None` removes their locations.
-    SetArrangement(Option<Arrangement>),
+    SetTopologyPreset(Option<Arrangement>),
     /// Moves a member to another region or zone, or changes the round-trip time between two regions.
     ChangePlacement(PlacementChange),
     /// Raises the Raft timers to what etcd's tuning guide recommends for the latencies between members.
     UseAdvisedTimers,
     Start,
     /// Reruns the current simulation with the form's settings, and opens a comparison of the two runs.
-    Compare,
+    CompareWithCurrentRun,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct State {
-    members: NumberInput,
-    seed: NumberInput,
+    member_count_input: NumberInput,
+    seed_input: NumberInput,
     /// The preset that supplies the value of every option without an override.
     preset: Preset,
     /// The text of each option that the user has edited or that was loaded from the current run.
@@ -84,7 +84,7 @@ struct NumberInput {
 }
 
 impl NumberInput {
-    fn valid(number: impl ToString) -> NumberInput {
+    fn from_number(number: impl ToString) -> NumberInput {
         NumberInput {
             text: number.to_string(),
             error: None,
@@ -126,12 +126,12 @@ impl Tool for State {
                 if let (Ok(members), Some(plan)) = (parse_members(&text), &mut self.placement) {
                     plan.resize(members);
                 }
-                self.members.edit(text, parse_members);
+                self.member_count_input.edit(text, parse_members);
             }
-            Message::SetSeed(text) => self.seed.edit(text, parse_seed),
-            Message::SetRandomSeed(Some(seed)) => self.seed = NumberInput::valid(seed),
+            Message::SetSeed(text) => self.seed_input.edit(text, parse_seed),
+            Message::SetRandomSeed(Some(seed)) => self.seed_input = NumberInput::from_number(seed),
             Message::SetRandomSeed(None) => {
-                self.seed.error = Some(tr!("new.no-randomness").to_owned());
+                self.seed_input.error = Some(tr!("new.no-randomness").to_owned());
             }
             Message::SetPreset(preset) => {
                 self.preset = preset;
@@ -164,7 +164,7 @@ impl Tool for State {
                 self.has_kubernetes_demo = !self.has_kubernetes_demo;
                 self.uses_kubeadm = false;
             }
-            Message::SetArrangement(arrangement) => self.set_arrangement(arrangement),
+            Message::SetTopologyPreset(arrangement) => self.apply_topology_preset(arrangement),
             Message::ChangePlacement(change) => {
                 if let Some(plan) = &mut self.placement {
                     plan.change(change);
@@ -176,10 +176,10 @@ impl Tool for State {
                     self.start_cluster(options, seed, player);
                 }
             }
-            Message::Compare => {
+            Message::CompareWithCurrentRun => {
                 if let Some((options, seed)) = self.validate(player) {
-                    player.emit(Navigation::Close(ViewId::Settings));
-                    player.emit(Effect::CompareWith(Box::new(options), seed));
+                    player.emit(Navigation::CloseView(ViewId::Settings));
+                    player.emit(Effect::StartWhatIf(Box::new(options), seed));
                 }
             }
         }
@@ -199,8 +199,8 @@ impl State {
             typed.remove(&Field::ElectionMost);
         }
         *self = State {
-            members: NumberInput::valid(options.members),
-            seed: NumberInput::valid(player.session.seed()),
+            member_count_input: NumberInput::from_number(options.members),
+            seed_input: NumberInput::from_number(player.session.seed()),
             preset: preset.unwrap_or_default(),
             overrides: typed,
             rules: options.raft.rules,
@@ -212,10 +212,10 @@ impl State {
 
     /// Returns the options and the seed. If any input is invalid, shows the errors, focuses one, and returns `None`.
     fn validate(&mut self, player: &mut Player) -> Option<(WorldOptions, u64)> {
-        let members = parse_members(&self.members.text);
-        let seed = parse_seed(&self.seed.text);
+        let members = parse_members(&self.member_count_input.text);
+        let seed = parse_seed(&self.seed_input.text);
         let (options, errors) = self.parse_options();
-        let is_invalid = !errors.is_empty() || self.distances(&options).is_err();
+        let is_invalid = !errors.is_empty() || self.member_latencies(&options).is_err();
         if let (Ok(_), Ok(seed), false) = (&members, &seed, is_invalid) {
             return Some((options, *seed));
         }
@@ -224,8 +224,8 @@ impl State {
             (_, Err(_)) => "#seed",
             _ => ".new-cluster [aria-invalid=true]",
         };
-        self.members.error = members.err();
-        self.seed.error = seed.err();
+        self.member_count_input.error = members.err();
+        self.seed_input.error = seed.err();
         player.emit(Effect::Focus(focus));
         None
     }
@@ -267,7 +267,7 @@ impl State {
 
     /// Spreads the members over a preset's regions and zones, and sets link delays and timers to match. `None` removes
     /// the members' locations and resets the delays and timers.
-    fn set_arrangement(&mut self, arrangement: Option<Arrangement>) {
+    fn apply_topology_preset(&mut self, arrangement: Option<Arrangement>) {
         self.overrides
             .retain(|field, _| !TOPOLOGY_FIELDS.contains(field));
         let members = self.parse_options().0.members;
@@ -295,7 +295,7 @@ impl State {
     }
 
     /// Returns the one-way latencies between members. Fails if a typed round-trip time is invalid.
-    fn distances(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
+    fn member_latencies(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
         match &self.placement {
             Some(plan) if !self.uses_kubeadm => plan.member_latencies(options),
             _ => Ok(Latencies::uniform(options)),
@@ -306,7 +306,7 @@ impl State {
     /// and sets the request timeouts to match. Does nothing if both timers are already long enough.
     fn use_advised_timers(&mut self) {
         let (options, _) = self.parse_options();
-        let Ok(distances) = self.distances(&options) else {
+        let Ok(distances) = self.member_latencies(&options) else {
             return;
         };
         let (heartbeat, timeout) = advised_timers(&distances);
@@ -331,7 +331,7 @@ impl State {
 
     /// Returns the warnings for `options`, taking the latencies between regions into account.
     fn warnings(&self, options: &WorldOptions) -> Vec<String> {
-        let distances = self.distances(options);
+        let distances = self.member_latencies(options);
         let distances = distances.unwrap_or_else(|_| Latencies::uniform(options));
         let has_regions = self.placement.is_some() && !self.uses_kubeadm;
         let too_short = timer_advice(options, &distances).filter(|_| has_regions);
@@ -342,7 +342,7 @@ impl State {
     /// Parses the form into options and per-field errors. An invalid field keeps the preset's value.
     fn parse_options(&self) -> (WorldOptions, FieldErrors) {
         let mut options = self.preset.options();
-        options.members = parse_members(&self.members.text).unwrap_or(options.members);
+        options.members = parse_members(&self.member_count_input.text).unwrap_or(options.members);
         options.raft.rules = self.rules;
         let typed = self.overrides.iter();
         let errors = typed.filter_map(|(field, text)| {
@@ -368,7 +368,7 @@ impl State {
     }
 
     /// Returns whether any option in a section differs from the preset.
-    fn is_changed(&self, section: Section) -> bool {
+    fn is_section_changed(&self, section: Section) -> bool {
         let defaults = self.preset.options();
         let mut fields = section.fields().iter();
         fields.any(|field| {

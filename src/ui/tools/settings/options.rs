@@ -10,13 +10,13 @@ use yew::prelude::*;
 
 pub fn view_options(state: &State, errors: &FieldErrors) -> Html {
     let sections = Section::ALL.iter().map(|section| {
-        let changed = state.is_changed(*section);
+        let changed = state.is_section_changed(*section);
         let is_shown = |field: &&Field| **field != Field::ElectionMost || state.has_custom_election_range();
         let rows = section.fields().iter().filter(is_shown);
         let rows = rows.map(|field| view_field(state, *field, errors));
         html! {
             <details>
-                {view_summary(tr(section.title()), changed)}
+                {view_section_heading(tr(section.title()), changed)}
                 <div class="options">
                     {for rows}
                     if changed { {button("btn ghost", tr!("set.reset"), Message::ResetSection(*section))} }
@@ -32,7 +32,7 @@ pub fn view_options(state: &State, errors: &FieldErrors) -> Html {
     }
 }
 
-fn view_summary(title: &'static str, changed: bool) -> Html {
+fn view_section_heading(title: &'static str, changed: bool) -> Html {
     html! {
         <summary>
             {title}{" "}if changed { <span class="faint">{tr!("set.changed")}</span> }
@@ -82,7 +82,7 @@ fn view_rules(state: &State) -> Html {
     let all_on = state.rules.all_on();
     html! {
         <details>
-            {view_summary(tr!("set.rules"), !all_on)}
+            {view_section_heading(tr!("set.rules"), !all_on)}
             <div class="options rules">
                 <p class="faint">{tr!("set.rules-note")}</p>
                 if !all_on { {button("btn ghost", tr!("set.all-rules"), Message::EnableAllRules)} }

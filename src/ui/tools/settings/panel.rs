@@ -1,11 +1,11 @@
 //! Renders the new-cluster settings form.
 
 use super::options::view_options;
-use super::topology::{view_arrangement_select, view_placement};
+use super::topology::{view_member_locations, view_topology_preset_select};
 use super::{Message, NumberInput, State};
 use crate::ui::browser::random_seed;
 use crate::ui::components::{
-    button, error_alert, on_click, segment_button, term_button, validated_input,
+    button, error_alert, glossary_term_button, on_click, segment_button, validated_input,
 };
 use crate::ui::player::{Navigation, Player, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
@@ -19,7 +19,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         state: state.clone(),
         can_compare: state.placement == Placement::from_session(&player.session)
             && state.has_kubernetes_demo == player.kubernetes.is_some(),
-        start_error: player.error_for(ViewId::Settings),
+        start_error: player.error_for_view(ViewId::Settings),
     })
 }
 
@@ -42,7 +42,7 @@ impl Memo for PanelProps {
         });
         let fresh = dispatcher().reform(|_: MouseEvent| Message::SetRandomSeed(random_seed().ok()));
         let (options, errors) = state.parse_options();
-        let rtt_error = match state.distances(&options) {
+        let rtt_error = match state.member_latencies(&options) {
             Err(PlacementError::RoundTrip(pair, text)) => Some((pair, text)),
             _ => None,
         };
@@ -50,18 +50,18 @@ impl Memo for PanelProps {
             <form class="panel new-cluster" {onsubmit} novalidate=true aria-label={tr!("top.new-cluster")}>
                 <div class="field">
                     <label for="members">{tr!("new.members")}</label>
-                    {view_number_input("members", &state.members, Message::SetMembers)}
+                    {view_number_input("members", &state.member_count_input, Message::SetMembers)}
                 </div>
-                {error_alert("members-error", state.members.error.clone())}
+                {error_alert("members-error", state.member_count_input.error.clone())}
                 <div class="field">
                     <span>
                         <label for="seed">{tr!("new.seed")}</label>{" "}
-                        {term_button(key!("word.seed"), "?")}
+                        {glossary_term_button(key!("word.seed"), "?")}
                     </span>
-                    {view_number_input("seed", &state.seed, Message::SetSeed)}
+                    {view_number_input("seed", &state.seed_input, Message::SetSeed)}
                     <button type="button" class="btn" onclick={fresh}>{tr!("new.fresh-seed")}</button>
                 </div>
-                {error_alert("seed-error", state.seed.error.clone())}
+                {error_alert("seed-error", state.seed_input.error.clone())}
                 <div class="field">
                     <span id="preset">{tr!("set.preset")}</span>
                     {self.view_presets()}
@@ -75,8 +75,8 @@ impl Memo for PanelProps {
                     {tr!("set.kubeadm")}
                 </label>
                 if !state.uses_kubeadm {
-                    {view_arrangement_select(state)}
-                    if let Some(plan) = &state.placement { {view_placement(plan, rtt_error)} }
+                    {view_topology_preset_select(state)}
+                    if let Some(plan) = &state.placement { {view_member_locations(plan, rtt_error)} }
                 }
                 {view_warnings(&state.warnings(&options))}
                 {view_options(state, &errors)}
@@ -85,9 +85,9 @@ impl Memo for PanelProps {
                     <button type="submit" class="btn primary">{tr!("new.start")}</button>
                     if !state.uses_kubeadm && self.can_compare {
                         <button type="button" class="btn" title={tr!("what-if.about")}
-                            onclick={on_click(Message::Compare)}>{tr!("what-if.compare")}</button>
+                            onclick={on_click(Message::CompareWithCurrentRun)}>{tr!("what-if.compare")}</button>
                     }
-                    {button("btn", tr!("new.cancel"), Navigation::Close(ViewId::Settings))}
+                    {button("btn", tr!("new.cancel"), Navigation::CloseView(ViewId::Settings))}
                     <span class="faint">{tr!("new.note")}</span>
                 </div>
             </form>

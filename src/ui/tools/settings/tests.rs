@@ -56,15 +56,24 @@ fn options_are_edited_and_sections_reset() {
     page.send(Message::SetPreset(Preset::Lab));
     page.send(Message::SetField(Field::Latency, "55.5".to_owned()));
     page.send(Message::ToggleField(Field::PreVote));
-    assert!(page.state.is_changed(Section::Network) && page.state.is_changed(Section::Elections));
+    assert!(
+        page.state.is_section_changed(Section::Network)
+            && page.state.is_section_changed(Section::Elections)
+    );
     page.send(Message::ResetSection(Section::Elections));
-    assert!(page.state.is_changed(Section::Network) && !page.state.is_changed(Section::Elections));
+    assert!(
+        page.state.is_section_changed(Section::Network)
+            && !page.state.is_section_changed(Section::Elections)
+    );
     page.send(Message::Start);
     let options = page.options();
     assert_eq!((options.members, options.network.latency_us), (3, 55_500));
     assert!(options.raft.pre_vote);
-    assert!(page.state.is_changed(Section::Network), "read from the run");
-    assert!(!page.state.is_changed(Section::Elections));
+    assert!(
+        page.state.is_section_changed(Section::Network),
+        "read from the run"
+    );
+    assert!(!page.state.is_section_changed(Section::Elections));
 }
 
 #[test]
@@ -79,10 +88,10 @@ fn invalid_option_is_reported_and_blocks_start() {
     assert_eq!(page.player.session.seed(), 7);
     page.send(type_heartbeat("400"));
     page.send(Message::Start);
-    let notice = page.player.error_for(ViewId::Settings).unwrap();
+    let notice = page.player.error_for_view(ViewId::Settings).unwrap();
     assert!(notice.contains("heartbeat interval"), "{notice}");
     page.send(type_heartbeat("40"));
-    assert_eq!(page.player.error_for(ViewId::Settings), None);
+    assert_eq!(page.player.error_for_view(ViewId::Settings), None);
     page.send(Message::Start);
     assert_eq!(page.player.session.seed(), 99);
 }
@@ -92,14 +101,14 @@ fn members_and_seed_errors_show_from_start_until_fixed() {
     let mut page = Fixture::open(3);
     page.send(Message::SetMembers("many".to_owned()));
     page.send(Message::SetSeed(String::new()));
-    assert_eq!(page.state.members.error, None);
+    assert_eq!(page.state.member_count_input.error, None);
     assert_eq!(page.send(Message::Start), Some("#members"));
-    assert!(page.state.members.error.is_some() && page.state.seed.error.is_some());
+    assert!(page.state.member_count_input.error.is_some() && page.state.seed_input.error.is_some());
     page.send(Message::SetMembers("4".to_owned()));
-    assert_eq!(page.state.members.error, None);
+    assert_eq!(page.state.member_count_input.error, None);
     assert_eq!(page.send(Message::Start), Some("#seed"));
     page.send(Message::SetRandomSeed(None));
-    assert!(page.state.seed.error.is_some());
+    assert!(page.state.seed_input.error.is_some());
     page.send(Message::SetRandomSeed(Some(12)));
     page.send(Message::Start);
     assert_eq!(page.options().members, 4);
@@ -168,7 +177,7 @@ fn custom_election_range_is_kept_until_edited() {
 fn every_arrangement_is_applied_and_elects_a_leader() {
     for arrangement in Arrangement::ALL {
         let mut page = Fixture::open(3);
-        page.send(Message::SetArrangement(Some(arrangement)));
+        page.send(Message::SetTopologyPreset(Some(arrangement)));
         page.send(Message::SetMembers("5".to_owned()));
         let (options, _) = page.state.parse_options();
         let warnings = page.state.warnings(&options);
@@ -188,14 +197,14 @@ fn every_arrangement_is_applied_and_elects_a_leader() {
 #[test]
 fn advised_timers_clear_the_warning_for_three_continents() {
     let mut page = Fixture::open(3);
-    page.send(Message::SetArrangement(Some(Arrangement::World)));
+    page.send(Message::SetTopologyPreset(Some(Arrangement::World)));
     page.send(Message::SetPreset(Preset::DataCentre));
     let warnings = |page: &Fixture| page.state.warnings(&page.state.parse_options().0);
     let shown = warnings(&page);
     assert!(shown[0].contains("2370"), "{shown:?}");
     page.send(Message::UseAdvisedTimers);
     assert_eq!(warnings(&page), Vec::<String>::new());
-    page.send(Message::SetArrangement(None));
+    page.send(Message::SetTopologyPreset(None));
     let (options, _) = page.state.parse_options();
     let preset = Preset::DataCentre.options();
     assert_eq!(options.raft, preset.raft, "the preset is restored");
@@ -205,7 +214,7 @@ fn advised_timers_clear_the_warning_for_three_continents() {
 #[test]
 fn invalid_rtt_is_reported_and_blocks_start() {
     let mut page = Fixture::open(3);
-    page.send(Message::SetArrangement(Some(Arrangement::World)));
+    page.send(Message::SetTopologyPreset(Some(Arrangement::World)));
     let pair = page.state.placement.as_ref().unwrap().region_pairs()[0];
     let change =
         |text: &str| Message::ChangePlacement(PlacementChange::RoundTrip(pair, text.to_owned()));

@@ -10,7 +10,7 @@ use crate::view::topology::{Arrangement, Placement, PlacementChange, Region, Reg
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn view_arrangement_select(state: &State) -> Html {
+pub fn view_topology_preset_select(state: &State) -> Html {
     let current = state
         .placement
         .as_ref()
@@ -18,7 +18,7 @@ pub fn view_arrangement_select(state: &State) -> Html {
     let onchange = dispatcher().reform(|event: Event| {
         // The first option means no regions.
         let index = selected_index(&event).checked_sub(1);
-        Message::SetArrangement(index.and_then(|index| Arrangement::ALL.get(index).copied()))
+        Message::SetTopologyPreset(index.and_then(|index| Arrangement::ALL.get(index).copied()))
     });
     let options = Arrangement::ALL.map(|item| {
         html! { <option selected={current == Some(Some(item))}>{tr(item.name())}</option> }
@@ -37,7 +37,7 @@ pub fn view_arrangement_select(state: &State) -> Html {
 
 /// Renders each member's region and zone, and a round-trip time input for each pair of regions. `invalid` identifies an
 /// input with an invalid value, and gives its error message.
-pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -> Html {
+pub fn view_member_locations(plan: &Placement, invalid: Option<(RegionPair, String)>) -> Html {
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(index, (id, location))| {
         let name = names::default_member_name(id);

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// Renders the progress dialog while a run is opening, and the error dialog if opening failed.
 pub fn view_dialogs(state: &State) -> Html {
-    let opening = state.open_progress().map(view_progress_dialog);
+    let opening = state.replay_progress().map(view_progress_dialog);
     let error = state.error().map(|text| view_error_dialog(text, state));
     // Both slots are always rendered, so that Yew doesn't reuse one dialog for the other.
     html! { <>{opening.unwrap_or_default()}{error.unwrap_or_default()}</> }

@@ -12,7 +12,7 @@ mod tests;
 use crate::timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
 };
-use crate::ui::browser::read_file;
+use crate::ui::browser::read_text_file;
 use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
 use crate::view::Wording;
 use crate::view::embed::{EmbedContent, ShareableLesson};
@@ -108,7 +108,7 @@ impl Tool for State {
                     if let Err(error) = saved.check() {
                         self.set_error(error.wording());
                     }
-                    player.emit(save_effect("run", saved.to_file()));
+                    player.emit(download_run_effect("run", saved.to_file()));
                 }
             },
             Message::OpenRun(text) | Message::FileRead(Ok(text)) => {
@@ -134,11 +134,11 @@ impl Tool for State {
             }
             Message::SaveFailedRun => {
                 if let Some(text) = &self.failed_run {
-                    player.emit(save_effect("kept", text.to_string()));
+                    player.emit(download_run_effect("kept", text.to_string()));
                 }
             }
             Message::RestorePrevious => {
-                player.emit(Navigation::Close(ViewId::Share));
+                player.emit(Navigation::CloseView(ViewId::Share));
                 let (text, source) = match &self.last_visit_run {
                     Some(text) => (Some(text.clone()), RunSource::LastVisit),
                     None => (self.previous_run.clone(), RunSource::PreviousRun),
@@ -174,7 +174,7 @@ impl State {
 
     /// Returns the replay progress of the run that is being opened, if any. While it is `Some`, the caller must send
     /// [`Message::ContinueOpening`] on each animation frame.
-    pub fn open_progress(&self) -> Option<ReplayProgress> {
+    pub fn replay_progress(&self) -> Option<ReplayProgress> {
         let (replayer, _) = self.pending_replay.as_ref()?;
         Some(replayer.progress())
     }
@@ -235,7 +235,7 @@ impl State {
 
     /// Creates the share link when the panel opens. The link points to `lesson`, unless that is `None` or the student
     /// has left the lesson's script (`is_exploring`). In those cases it points to the simulation run.
-    pub fn on_open(
+    pub fn on_panel_open(
         &mut self,
         player: &Player,
         lesson: Option<ShareableLesson>,
@@ -337,7 +337,7 @@ impl State {
     }
 }
 
-fn save_effect(name: &str, text: String) -> Effect {
+fn download_run_effect(name: &str, text: String) -> Effect {
     Effect::Download(format!("{name}{FILE_ENDING}"), text)
 }
 
@@ -345,6 +345,6 @@ fn save_effect(name: &str, text: String) -> Effect {
 pub fn read_first_file(files: &[File]) {
     if let Some(file) = files.first() {
         let on_load = dispatcher().reform(Message::FileRead);
-        read_file(file, MAX_TEXT, &OpenError::TooLong.wording(), on_load);
+        read_text_file(file, MAX_TEXT, &OpenError::TooLong.wording(), on_load);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Message, State, read_first_file};
 use crate::base::escape_markup;
-use crate::ui::browser::{base_url, download_text, fetch_text, is_local, site_root};
+use crate::ui::browser::{base_url, download_text, fetch_text, is_localhost_or_file, site_root};
 use crate::ui::components::{
     self, CopyField, close_button, copy_status_text, file_button, on_click, segment_button,
 };
@@ -17,7 +17,7 @@ pub fn view_button(is_open: bool) -> Html {
     let name = tr!("recording.share");
     html! {
         <button type="button" class="btn" id="share" data-press="share" aria-expanded={is_open.to_string()}
-            onclick={on_click(Navigation::Toggle(ViewId::Share))} title={name}>
+            onclick={on_click(Navigation::ToggleView(ViewId::Share))} title={name}>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
                 <path d="M2 8v4.5h10V8M7 9.5V1.5M4 4l3-3 3 3" stroke="currentColor" stroke-width="1.5" fill="none" />
             </svg>
@@ -32,7 +32,7 @@ pub fn view_panel(state: &State, image_buttons: Html) -> Html {
         <section class="panel share" aria-label={tr!("recording.share")}>
             <div class="row between">
                 <h2>{tr!("recording.share")}</h2>
-                {close_button("close-share", Navigation::Close(ViewId::Share))}
+                {close_button("close-share", Navigation::CloseView(ViewId::Share))}
             </div>
             if let Some(lesson) = &state.lesson {
                 <div class="segments" role="group" aria-label={tr!("share.what")}>
@@ -42,7 +42,7 @@ pub fn view_panel(state: &State, image_buttons: Html) -> Html {
             }
             {view_link(state)}
             <div class="row">
-                {components::button("btn", tr!("embed.open"), Navigation::Open(ViewId::Embed))}
+                {components::button("btn", tr!("embed.open"), Navigation::OpenView(ViewId::Embed))}
                 {components::button("btn", tr!("recording.save"), Message::SaveFile)}
                 {view_save_page_button(state)}
                 {file_button(tr!("recording.open"), ".quorum,text/plain", false, read_first_file)}
@@ -123,7 +123,7 @@ fn view_link(state: &State) -> Html {
                         {components::button("btn primary", tr!("recording.copy"), Message::CopyLink)}
                     </div>
                     <p><span data-testid="link-length">{length}</span>{" "}<b role="status">{copy_status_text(state.link_copied)}</b></p>
-                    if is_local() { <p class="dim">{tr!("embed.home", address = home)}</p> }
+                    if is_localhost_or_file() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 </>
             }
         }

@@ -75,7 +75,7 @@ impl Harness {
     }
 
     fn finish_opening(&mut self) {
-        while self.state.open_progress().is_some() {
+        while self.state.replay_progress().is_some() {
             self.send(Message::ContinueOpening(500));
         }
     }
@@ -97,7 +97,7 @@ impl Harness {
     }
 
     fn link(&mut self) -> String {
-        self.state.on_open(&self.player, None, false);
+        self.state.on_panel_open(&self.player, None, false);
         match self.state.link.clone().unwrap().unwrap() {
             EmbedContent::Run(link) => link,
             other => panic!("expected a run link, got {other:?}"),
@@ -122,7 +122,7 @@ fn a_link_opens_the_same_run_paused() {
     assert_eq!(other.trace_hash(), page.trace_hash());
     assert!(!other.player.playback.is_playing);
     assert!(other.player.status.is_some());
-    assert_eq!(other.player.generation, 1, "it counts as a new run");
+    assert_eq!(other.player.run_generation, 1, "it counts as a new run");
 }
 
 #[test]
@@ -201,10 +201,10 @@ fn opening_can_be_cancelled() {
     long.player.session.advance(30_000_000);
     let mut page = Harness::new(3);
     page.send(Message::OpenRun(long.player.session.save().to_base64url()));
-    let progress = page.state.open_progress().expect("the run is long");
+    let progress = page.state.replay_progress().expect("the run is long");
     assert!(progress.done > 0 && progress.done < progress.total);
     page.send(Message::CancelOpening);
-    assert_eq!(page.state.open_progress(), None);
+    assert_eq!(page.state.replay_progress(), None);
     page.send(Message::ContinueOpening(100));
     assert_eq!(page.member_count(), 3);
 }
@@ -256,7 +256,7 @@ fn restoring_previous_run_can_be_cancelled_and_retried() {
     long.open(&Harness::new(3).player.session.save().to_base64url());
     for _ in 0..2 {
         long.send(Message::RestorePrevious);
-        assert!(long.state.open_progress().is_some());
+        assert!(long.state.replay_progress().is_some());
         long.send(Message::CancelOpening);
     }
     assert_eq!(long.member_count(), 3);
@@ -333,7 +333,7 @@ fn run_too_large_for_link_suggests_file() {
         request,
     };
     assert!(page.player.try_action(action, ViewId::Write));
-    page.state.on_open(&page.player, None, false);
+    page.state.on_panel_open(&page.player, None, false);
     let link = page.state.link.clone().unwrap();
     assert!(link.unwrap_err().contains("file"));
 }
@@ -344,7 +344,7 @@ fn run_over_time_limit_shows_error_when_shared() {
     // With its only member down, the cluster is idle, so advancing past the time limit is fast.
     page.crash(NodeId(1));
     page.player.session.advance(MAX_TIME.0 + 1);
-    page.state.on_open(&page.player, None, false);
+    page.state.on_panel_open(&page.player, None, false);
     let link = page.state.link.clone().unwrap();
     assert!(link.unwrap_err().contains("too long"));
     page.send(Message::SaveFile);

@@ -23,7 +23,7 @@ pub(crate) enum PageKind {
 
 impl PageKind {
     fn from_props(props: &StageProps) -> PageKind {
-        match (&props.client_links, props.in_lesson) {
+        match (&props.client_links, props.hides_controls) {
             (Some(_), _) => PageKind::Playground,
             (None, true) => PageKind::Lesson,
             (None, false) if props.is_embedded => PageKind::Embed,
@@ -71,7 +71,7 @@ pub struct LayoutInputs {
     zoom: f64,
     member_ids: Vec<NodeId>,
     page: PageKind,
-    worker_nodes: Option<usize>,
+    worker_node_count: Option<usize>,
     /// The groups of members that partition lines separate. At most one group if there is no partition.
     partition_sides: Vec<Vec<NodeId>>,
     /// The member that each client is connected to, on the playground page.
@@ -82,13 +82,14 @@ impl LayoutInputs {
     pub fn new(size: (f64, f64), zoom: f64, props: &StageProps) -> LayoutInputs {
         let frame = &props.frame;
         // If some links are cut one way only, just the fully isolated groups get a line.
-        let mut sides = partition_lines::isolated_groups(&frame.groups, &frame.links);
+        let mut sides =
+            partition_lines::isolated_groups(&frame.partition_groups, &frame.faulty_links);
         sides.retain(|side| !side.is_empty());
         let members = frame.member_ids.iter();
         let rest = members.filter(|id| sides.iter().all(|side| !side.contains(id)));
         sides.insert(0, rest.copied().collect());
-        if !props.replication.partition_sides.is_empty() {
-            sides = frame.groups.to_vec();
+        if !props.replication_status.partition_sides.is_empty() {
+            sides = frame.partition_groups.to_vec();
         }
         let client_links = props.client_links.iter().flatten();
         LayoutInputs {
@@ -96,7 +97,7 @@ impl LayoutInputs {
             zoom,
             member_ids: frame.member_ids.to_vec(),
             page: PageKind::from_props(props),
-            worker_nodes: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
+            worker_node_count: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
             partition_sides: sides,
             client_endpoints: client_links.map(|link| link.member).collect(),
         }
@@ -107,17 +108,17 @@ pub struct BaseLayout {
     pub inputs: LayoutInputs,
     /// The layout of the Kubernetes demo, if shown. The demo is drawn above the etcd members, at negative y.
     pub kubernetes: Option<KubernetesLayout>,
-    pub layout: StageLayout,
+    pub member_layout: StageLayout,
     /// The areas in the stage's upper corners that controls or cards cover.
     pub covered_corners: Vec<Rect>,
-    pub partition: PartitionLayout,
+    pub partition_layout: PartitionLayout,
 }
 
 impl BaseLayout {
     pub fn new(inputs: LayoutInputs) -> BaseLayout {
         let (ids, size, page) = (&inputs.member_ids, inputs.size, inputs.page);
         let in_lesson = page == PageKind::Lesson;
-        let workers = inputs.worker_nodes;
+        let workers = inputs.worker_node_count;
         let kubernetes = workers.map(|count| KubernetesLayout::new(count, size, in_lesson));
         let (corners, size) = match &kubernetes {
             Some(demo) => (demo.cards.to_vec(), (size.0, size.1 - demo.height)),
@@ -131,9 +132,9 @@ impl BaseLayout {
         BaseLayout {
             inputs,
             kubernetes,
-            layout,
+            member_layout: layout,
             covered_corners: corners,
-            partition,
+            partition_layout: partition,
         }
     }
 }

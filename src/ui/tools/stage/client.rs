@@ -21,8 +21,10 @@ pub struct ClientProps {
 impl Memo for ClientProps {
     fn view(&self) -> Html {
         let (client, (width, height)) = (&self.client, CLIENT_CARD_SIZE);
-        let from = self.positions.circle_of(Address::Client(client.id));
-        let to = self.positions.circle_of(Address::Member(client.member));
+        let from = self.positions.centre_and_radius(Address::Client(client.id));
+        let to = self
+            .positions
+            .centre_and_radius(Address::Member(client.member));
         let Some(((at, _), (member, radius))) = from.zip(to) else {
             return Html::default();
         };
@@ -45,7 +47,7 @@ impl Memo for ClientProps {
                 </g>
                 <g class="card-text" aria-hidden="true" transform={translate(at)}>
                     <text class="name" y="-4">{client.name.clone()}</text>
-                    {render_activity(client)}
+                    {view_activity(client)}
                 </g>
             </g>
         }
@@ -77,7 +79,7 @@ fn aria_label(client: &ClientView, names: &Names) -> String {
 }
 
 /// Renders the second line of a client's card: *paused*, its pending operation, its request rate or its last response.
-fn render_activity(client: &ClientView) -> Html {
+fn view_activity(client: &ClientView) -> Html {
     let operation = client.operation.as_ref();
     match operation.filter(|operation| operation.outcome == OutcomeView::Pending) {
         Some(operation) if !client.paused => {
@@ -100,14 +102,14 @@ fn render_activity(client: &ClientView) -> Html {
             let text = match client.load {
                 _ if client.paused => tr!("client.paused").to_owned(),
                 Some(rate) => tr!("client.rate", rate = rate),
-                None => return render_last_response(client),
+                None => return view_last_response(client),
             };
             html! { <text class="operation" y="11">{text}</text> }
         }
     }
 }
 
-fn render_last_response(client: &ClientView) -> Html {
+fn view_last_response(client: &ClientView) -> Html {
     let Some(last) = &client.last else {
         return html! { <text class="operation" y="11">{tr!("client.idle")}</text> };
     };

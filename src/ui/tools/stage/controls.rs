@@ -5,8 +5,8 @@ use super::positions::Positions;
 use super::{Message, StageProps, State};
 use crate::ui::browser::media_matches;
 use crate::ui::components::{
-    button, close_button, error_alert, is_in_action_bar, member_view_button, on_click, target_name,
-    view_action_bar,
+    button, close_button, error_alert, is_action_bar_command, member_view_button, on_click,
+    target_name, view_action_bar,
 };
 use crate::ui::player::{Navigation, Permission, Player, Selection, SharedFrame, ViewId};
 use crate::view::commands::CommandTarget;
@@ -15,7 +15,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the buttons in the cluster diagram's corner: inspect the network, partition it, start a member, and heal.
-pub fn render_corner_buttons(props: &StageProps) -> Html {
+pub fn view_corner_buttons(props: &StageProps) -> Html {
     let has_network = props.frame.member_ids.len() > 1 && props.can_cut;
     html! {
         <div class="stagebar">
@@ -23,22 +23,22 @@ pub fn render_corner_buttons(props: &StageProps) -> Html {
                 <button type="button" class="btn" id="network"
                     onclick={on_click(Navigation::Select(CommandTarget::Network, true))}>{tr!("network.button")}</button>
             }
-            if has_network { {render_cut_button(props.is_cut_panel_open)} }
-            {render_join_button(&props.frame)}
-            if has_cut_link(&props.frame) && props.can_cut { {render_heal_button()} }
+            if has_network { {view_cut_button(props.is_cut_panel_open)} }
+            {view_start_member_button(&props.frame)}
+            if has_cut_link(&props.frame) && props.can_cut { {view_heal_button()} }
         </div>
     }
 }
 
 fn has_cut_link(frame: &SharedFrame) -> bool {
-    frame.links.iter().any(|link| link.cut)
+    frame.faulty_links.iter().any(|link| link.cut)
 }
 
 /// Renders the button that toggles the partition panel.
-fn render_cut_button(is_open: bool) -> Html {
+fn view_cut_button(is_open: bool) -> Html {
     html! {
         <button type="button" class="btn" id="cut" aria-expanded={is_open.to_string()}
-            onclick={on_click(Navigation::Toggle(ViewId::Cut))}>
+            onclick={on_click(Navigation::ToggleView(ViewId::Cut))}>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
                 <path d="M9 1 5 13M1 7h3M10 7h3" stroke="currentColor" stroke-width="1.5" fill="none" />
             </svg>
@@ -47,13 +47,13 @@ fn render_cut_button(is_open: bool) -> Html {
     }
 }
 
-fn render_heal_button() -> Html {
+fn view_heal_button() -> Html {
     button("btn", tr!("stage.heal"), Message::Heal(ViewId::Stage))
 }
 
 /// Renders the button that starts a member that was added but hasn't started, or nothing if there is no such member.
-fn render_join_button(frame: &SharedFrame) -> Html {
-    let Some((member, name)) = frame.unstarted.first() else {
+fn view_start_member_button(frame: &SharedFrame) -> Html {
+    let Some((member, name)) = frame.unstarted_members.first() else {
         return Html::default();
     };
     let text = tr!("stage.join", member = name);
@@ -62,23 +62,23 @@ fn render_join_button(frame: &SharedFrame) -> Html {
 
 /// Returns whether the action bar is open and has at least one button for the selection.
 fn shows_action_bar(is_open: bool, selection: &Selection) -> bool {
-    is_open && selection.commands.iter().any(is_in_action_bar)
+    is_open && selection.commands.iter().any(is_action_bar_command)
 }
 
-pub(crate) fn has_action_bar(state: &State, player: &Player) -> bool {
-    shows_action_bar(state.is_bar_open, &player.selection)
+pub(crate) fn is_action_bar_visible(state: &State, player: &Player) -> bool {
+    shows_action_bar(state.is_action_bar_open, &player.selection)
 }
 
 /// Renders the toolbar next to a lesson's cluster diagram, or returns `None` if it would be empty. `cuts` is whether
 /// the toolbar may include the button that opens the partition panel.
-pub fn render_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Option<Html> {
+pub fn view_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Option<Html> {
     let frame = &player.frame;
     // While the lesson focuses on a highlight or the student plays a member, only the action bar is offered.
     let is_free = !player.highlights.dims_others && player.highlights.student_member.is_none();
     let may_cut = is_free && player.permits(Permission::Partition);
-    let has_bar = shows_action_bar(state.is_bar_open, &player.selection);
+    let has_bar = shows_action_bar(state.is_action_bar_open, &player.selection);
     let (cuts, heals) = (may_cut && cuts, may_cut && has_cut_link(frame));
-    let joins = is_free && !frame.unstarted.is_empty();
+    let joins = is_free && !frame.unstarted_members.is_empty();
     (has_bar || cuts || heals || joins).then(|| {
         html! {
             <>
@@ -89,50 +89,52 @@ pub fn render_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Opti
                         {close_button("close-bar", Message::CloseActionBar)}
                     </div>
                 }
-                if joins { {render_join_button(frame)} }
-                if heals { {render_heal_button()} }
-                if cuts { {render_cut_button(player.open_views.contains(&ViewId::Cut))} }
+                if joins { {view_start_member_button(frame)} }
+                if heals { {view_heal_button()} }
+                if cuts { {view_cut_button(player.open_views.contains(&ViewId::Cut))} }
             </>
         }
     })
 }
 
 /// Renders the error from the user's last failed action on the cluster diagram. Lessons show it outside the diagram.
-pub fn render_error(player: &Player) -> Html {
-    error_alert("stage-error", player.error_for(ViewId::Stage))
+pub fn view_error(player: &Player) -> Html {
+    error_alert("stage-error", player.error_for_view(ViewId::Stage))
 }
 
 /// Renders the action bar next to the selected item. `zoom` is the stage's scale factor.
-pub fn render_action_bar(props: &StageProps, positions: &Positions, zoom: f64) -> Html {
+pub fn view_selection_bar(props: &StageProps, positions: &Positions, zoom: f64) -> Html {
     let selection = &props.selection;
-    let anchor = positions.target_circle(selection.target, &props.frame.flights);
-    let Some(anchor) = anchor.filter(|_| shows_action_bar(props.is_bar_open, selection)) else {
+    let anchor =
+        positions.selection_anchor_circle(selection.target, &props.frame.messages_in_flight);
+    let Some(anchor) = anchor.filter(|_| shows_action_bar(props.is_action_bar_open, selection))
+    else {
         return Html::default();
     };
     let commands = selection.commands.iter();
-    let buttons = commands.filter(|view| is_in_action_bar(view)).count();
+    let buttons = commands.filter(|view| is_action_bar_command(view)).count();
     let has_view_button =
-        props.offers_member_view && matches!(selection.target, CommandTarget::Member(_));
+        props.offers_member_perspective && matches!(selection.target, CommandTarget::Member(_));
     let size = action_bar_size(selection.target, buttons, has_view_button);
     // A worker node's bar lies on the API server band and shows the node's name, so that it isn't taken for a member's.
     let kubernetes = positions.kubernetes.as_ref();
     let kubernetes = kubernetes.filter(|_| selection.target.is_worker_node());
-    let (layout, half_width) = (&positions.layout, size.0 / 2.0);
+    let (layout, half_width) = (&positions.member_layout, size.0 / 2.0);
     let at = match kubernetes {
         Some(kubernetes) => {
             let x = anchor.0.x.min(layout.width - half_width).max(half_width);
             Point::new(x, size.1 / 2.0 / zoom - kubernetes.border)
         }
-        None => layout.place_box_avoiding(anchor, size, &positions.occupied),
+        None => layout.place_box_avoiding(anchor, size, &positions.occupied_areas),
     };
     let left = format_coord(at.x * zoom);
-    let top = format_coord((at.y + positions.top_offset()) * zoom);
+    let top = format_coord((at.y + positions.kubernetes_height()) * zoom);
     let width = format_coord(size.0);
     html! {
         <div class="action-bar" style={format!("left:{left}px;top:{top}px;max-width:{width}px")}>
             if kubernetes.is_some() { <b aria-hidden="true">{target_name(selection.target, &props.frame.names)}</b> }
             {view_action_bar(selection, &props.frame.names, ViewId::Stage)}
-            <button type="button" class="btn inspect" onclick={on_click(Navigation::Open(ViewId::Selected))}>
+            <button type="button" class="btn inspect" onclick={on_click(Navigation::OpenView(ViewId::Selected))}>
                 {tr!("command.more")}
             </button>
             if has_view_button { {member_view_button()} }

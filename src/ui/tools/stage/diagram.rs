@@ -2,18 +2,18 @@
 //! layers.
 
 use super::base_layout::LayoutInputs;
-use super::controls::{render_action_bar, render_corner_buttons};
+use super::controls::{view_corner_buttons, view_selection_bar};
 use super::gesture::{Gesture, hit_radius};
 use super::member::MemberProps;
 use super::member_value::KeyValueProps;
 use super::message_labels::MessageLabels;
 use super::messages::{LostMessageProps, MessageProps};
-use super::network::{LinksProps, member_side_letter, render_line, render_partition_lines};
+use super::network::{LinksProps, member_side_letter, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
-use super::quorum_meter::{QuorumMeterProps, RegionMeters};
+use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
 use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
 use crate::cluster::Address;
-use crate::ui::browser::{SizeObserver, initial_size, media_matches};
+use crate::ui::browser::{SizeObserver, initial_element_size, media_matches};
 use crate::ui::components::error_alert;
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Shared, keyed_memo, memo};
@@ -41,13 +41,13 @@ pub(crate) fn zoom_factor((width, height): (f64, f64), has_kubernetes: bool) -> 
         .clamp(1.0, 2.0)
 }
 
-pub enum StageEvent {
+pub enum DiagramMessage {
     /// The stage's container has a new width and height, in pixels.
     Resized(f64, f64),
     /// `pointerdown` on the background or on a member. The user may be starting to draw a partition line.
     PointerDown(PointerEvent),
     /// `pointerdown` on the partition line with the given index, which may start a drag.
-    GrabCut(usize, PointerEvent),
+    GrabPartitionLine(usize, PointerEvent),
     PointerMove(PointerEvent),
     /// `pointerup` on the background, which completes the gesture.
     PointerUp(PointerEvent),
@@ -57,26 +57,26 @@ pub enum StageEvent {
 
 #[derive(Default)]
 pub struct StageDiagram {
-    container: NodeRef,
-    background: NodeRef,
+    container_ref: NodeRef,
+    background_ref: NodeRef,
     size: (f64, f64),
     has_kubernetes: bool,
     positions: Option<Shared<Positions>>,
-    labels: MessageLabels,
-    meters: RegionMeters,
+    message_labels: MessageLabels,
+    quorum_meters: MetersByPartitionSide,
     gesture: Option<Gesture>,
     hovered_link: Option<CommandTarget>,
     resize_observer: Option<SizeObserver>,
 }
 
 impl Component for StageDiagram {
-    type Message = StageEvent;
+    type Message = DiagramMessage;
     type Properties = StageProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut stage = StageDiagram {
-            size: ctx.props().fixed_size.unwrap_or_else(initial_size),
-            labels: MessageLabels::new(media_matches("(prefers-reduced-motion: reduce)")),
+            size: ctx.props().fixed_size.unwrap_or_else(initial_element_size),
+            message_labels: MessageLabels::new(media_matches("(prefers-reduced-motion: reduce)")),
             ..StageDiagram::default()
         };
         stage.update_layout(ctx.props());
@@ -85,9 +85,10 @@ impl Component for StageDiagram {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         let should_observe = first && ctx.props().fixed_size.is_none();
-        if should_observe && let Some(element) = self.container.cast::<Element>() {
+        if should_observe && let Some(element) = self.container_ref.cast::<Element>() {
             let link = ctx.link().clone();
-            let report = move |width, height| link.send_message(StageEvent::Resized(width, height));
+            let report =
+                move |width, height| link.send_message(DiagramMessage::Resized(width, height));
             self.resize_observer = Some(SizeObserver::new(element, report));
         }
     }
@@ -97,32 +98,32 @@ impl Component for StageDiagram {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, event: StageEvent) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, event: DiagramMessage) -> bool {
         match event {
-            StageEvent::Resized(width, height) => {
+            DiagramMessage::Resized(width, height) => {
                 self.size = (width, height);
                 self.update_layout(ctx.props());
             }
-            StageEvent::PointerDown(event) => {
+            DiagramMessage::PointerDown(event) => {
                 self.start_gesture(&event, |at| Gesture::DrawLine(vec![at]));
                 // On a member this may be a click, so capture the pointer only once it moves.
                 if self.is_on_background(&event) {
                     self.capture_pointer(&event);
                 }
             }
-            StageEvent::GrabCut(cut, event) => {
-                self.start_gesture(&event, |at| Gesture::DragCut(cut, at, at));
+            DiagramMessage::GrabPartitionLine(cut, event) => {
+                self.start_gesture(&event, |at| Gesture::DragPartitionLine(cut, at, at));
                 self.capture_pointer(&event);
             }
-            StageEvent::PointerMove(event) => return self.on_pointer_move(&event),
-            StageEvent::PointerUp(event) => {
+            DiagramMessage::PointerMove(event) => return self.on_pointer_move(&event),
+            DiagramMessage::PointerUp(event) => {
                 if let Some((gesture, positions)) = self.gesture.take().zip(self.positions.as_ref())
                     && let Some(message) = gesture.finish(positions, hit_radius(&event))
                 {
                     dispatcher().emit(message);
                 }
             }
-            StageEvent::CancelGesture => {
+            DiagramMessage::CancelGesture => {
                 self.gesture = None;
                 self.hovered_link = None;
             }
@@ -135,7 +136,10 @@ impl Component for StageDiagram {
         // Use pixels: with percentages, every animated element would make the browser lay out the whole SVG again.
         let (width, height) = (format_coord(self.size.0), format_coord(self.size.1));
         let zoom = self.zoom();
-        let top = self.positions.as_ref().map_or(0.0, |p| p.top_offset());
+        let top = self
+            .positions
+            .as_ref()
+            .map_or(0.0, |p| p.kubernetes_height());
         let is_transformed = zoom > 1.0 || top > 0.0;
         let view_box = is_transformed.then(|| {
             let width = format_coord(self.size.0 / zoom);
@@ -147,18 +151,18 @@ impl Component for StageDiagram {
         });
         html! {
             // Cancel `selectstart`, or drawing a line in Safari would select the members' names.
-            <div class={classes!("stage", props.is_bar_open.then_some("with-bar"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container} data-alone={props.highlights.dims_others.to_string()}
+            <div class={classes!("stage", props.is_action_bar_open.then_some("with-bar"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref} data-alone={props.highlights.dims_others.to_string()}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
-                    aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.sides)}>
-                    if let Some(positions) = &self.positions { {self.render_svg_layers(ctx, positions)} }
+                    aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.partition_sides)}>
+                    if let Some(positions) = &self.positions { {self.view_svg_layers(ctx, positions)} }
                 </svg>
                 <div class="flights" style={scaled}>
-                    if let Some(positions) = &self.positions { {self.render_messages(props, positions)} }
+                    if let Some(positions) = &self.positions { {self.view_messages(props, positions)} }
                 </div>
-                if !props.in_lesson {
-                    if let Some(positions) = &self.positions { {render_action_bar(props, positions, zoom)} }
-                    {render_corner_buttons(props)}
+                if !props.hides_controls {
+                    if let Some(positions) = &self.positions { {view_selection_bar(props, positions, zoom)} }
+                    {view_corner_buttons(props)}
                     <div class="stage-notice">{error_alert("stage-error", props.error.clone())}</div>
                 }
             </div>
@@ -189,20 +193,23 @@ impl StageDiagram {
         };
         // Even a finished meter shows the quorum, which may be a quiz answer. One-member lessons don't teach quorum
         // yet.
-        if props.hides_spoilers || props.in_lesson && props.frame.member_ids.len() == 1 {
-            self.meters = RegionMeters::default();
+        if props.hides_spoilers || props.hides_controls && props.frame.member_ids.len() == 1 {
+            self.quorum_meters = MetersByPartitionSide::default();
         } else {
-            self.meters
-                .refresh(&props.replication.quorum_meters, &positions.partition);
+            self.quorum_meters.refresh(
+                &props.replication_status.quorum_meters,
+                &positions.partition_layout,
+            );
         }
         if !positions.is_playground {
-            self.labels.refresh(positions, &props.frame.flights);
+            self.message_labels
+                .refresh(positions, &props.frame.messages_in_flight);
         }
     }
 
     /// Returns the pointer's position in stage coordinates.
     fn pointer_position(&self, event: &PointerEvent) -> Option<Point> {
-        let background = self.background.cast::<Element>()?;
+        let background = self.background_ref.cast::<Element>()?;
         let (area, zoom) = (background.get_bounding_client_rect(), self.zoom());
         let x = (f64::from(event.client_x()) - area.left()) / zoom;
         let y = (f64::from(event.client_y()) - area.top()) / zoom;
@@ -217,12 +224,12 @@ impl StageDiagram {
     }
 
     fn is_on_background(&self, event: &PointerEvent) -> bool {
-        event.target() == self.background.get().map(Into::into)
+        event.target() == self.background_ref.get().map(Into::into)
     }
 
     /// Captures the pointer on the background element, if a gesture is in progress.
     fn capture_pointer(&self, event: &PointerEvent) {
-        if let (Some(_), Some(element)) = (&self.gesture, self.background.cast::<Element>()) {
+        if let (Some(_), Some(element)) = (&self.gesture, self.background_ref.cast::<Element>()) {
             // Capturing fails if the pointer is already gone, which only cuts the gesture short.
             let _ = element.set_pointer_capture(event.pointer_id());
         }
@@ -249,52 +256,52 @@ impl StageDiagram {
     }
 
     /// Renders all layers of the stage except the in-flight messages, from back to front.
-    fn render_svg_layers(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
+    fn view_svg_layers(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
         let (props, link) = (ctx.props(), ctx.link());
-        let heartbeat_links = props.replication.heartbeat_links.clone();
+        let heartbeat_links = props.replication_status.heartbeat_links.clone();
         let links = LinksProps {
             positions: positions.clone(),
-            selected: props.is_bar_open.then_some(props.selection.target),
+            selected: props.is_action_bar_open.then_some(props.selection.target),
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hovered: self.hovered_link.filter(|_| self.gesture.is_none()),
-            heartbeats: (heartbeat_links, props.has_fast_heartbeats),
+            heartbeat_links_and_glow: (heartbeat_links, props.has_fast_heartbeats),
         };
         let sides = tinted_sides(props);
-        let grab = link.callback(|(cut, event)| StageEvent::GrabCut(cut, event));
+        let grab = link.callback(|(cut, event)| DiagramMessage::GrabPartitionLine(cut, event));
         html! {
             <>
-                {fault_badges::render_hatch_pattern()}
-                {partition_sides::render_tints(positions, sides)}
-                {self.render_background(ctx)}
+                {fault_badges::view_hatch_pattern()}
+                {partition_sides::view_tints(positions, sides)}
+                {self.view_background(ctx)}
                 {kubernetes::view(props, positions)}
                 {memo(links)}
                 // A client's card may have to overlap a partition line, and must not hide it.
-                <g>{render_clients(props, positions)}</g>
-                {render_partition_lines(positions, &props.frame.names, props.can_cut.then_some(&grab))}
-                {partition_sides::render_labels(positions, sides)}
-                {render_key_caption(&props.replication.key, positions)}
+                <g>{view_clients(props, positions)}</g>
+                {view_partition_lines(positions, &props.frame.names, props.can_cut.then_some(&grab))}
+                {partition_sides::view_labels(positions, sides)}
+                {view_etcd_key_caption(&props.replication_status.key, positions)}
                 <g>{for self.meter_props(props, positions).map(|(region, card)| keyed_memo(region as u64, card))}</g>
-                <g onpointerdown={link.callback(StageEvent::PointerDown)} onpointermove={link.callback(StageEvent::PointerMove)}
-                    onpointerup={link.callback(|_| StageEvent::CancelGesture)}>{render_members(props, positions)}</g>
-                <g>{render_lost_messages(props, positions, self.meter_areas(props, positions))}</g>
+                <g onpointerdown={link.callback(DiagramMessage::PointerDown)} onpointermove={link.callback(DiagramMessage::PointerMove)}
+                    onpointerup={link.callback(|_| DiagramMessage::CancelGesture)}>{view_members(props, positions)}</g>
+                <g>{view_lost_messages(props, positions, self.meter_areas(props, positions))}</g>
                 if let Some(gesture) = &self.gesture { {gesture.view(positions)} }
             </>
         }
     }
 
     /// Renders the background rectangle, which receives the pointer events for drawing lines and clicking links.
-    fn render_background(&self, ctx: &Context<Self>) -> Html {
+    fn view_background(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let class = match self.hovered_link {
             Some(_) => "ground link-here",
             None => "ground",
         };
         html! {
-            <rect ref={&self.background} {class} width="100%" height="100%"
-                onpointerdown={link.callback(StageEvent::PointerDown)} onpointermove={link.callback(StageEvent::PointerMove)}
-                onpointerup={link.callback(StageEvent::PointerUp)}
-                onpointercancel={link.callback(|_| StageEvent::CancelGesture)} />
+            <rect ref={&self.background_ref} {class} width="100%" height="100%"
+                onpointerdown={link.callback(DiagramMessage::PointerDown)} onpointermove={link.callback(DiagramMessage::PointerMove)}
+                onpointerup={link.callback(DiagramMessage::PointerUp)}
+                onpointercancel={link.callback(|_| DiagramMessage::CancelGesture)} />
         }
     }
 
@@ -305,20 +312,24 @@ impl StageDiagram {
         props: &StageProps,
         positions: &Positions,
     ) -> impl Iterator<Item = (usize, QuorumMeterProps)> {
-        self.meters.iter().filter_map(|(region, meter, is_shown)| {
-            let card = QuorumMeterProps {
-                meter: meter.clone(),
-                is_shown,
-                position: positions
-                    .partition
-                    .side_areas
-                    .get(region)?
-                    .quorum_meter_centre?,
-                size: positions.layout.quorum_meter_size(meter.tallies.len()),
-                names: props.frame.names.clone(),
-            };
-            Some((region, card))
-        })
+        self.quorum_meters
+            .iter()
+            .filter_map(|(region, meter, is_shown)| {
+                let card = QuorumMeterProps {
+                    meter: meter.clone(),
+                    is_shown,
+                    position: positions
+                        .partition_layout
+                        .side_areas
+                        .get(region)?
+                        .quorum_meter_centre?,
+                    size: positions
+                        .member_layout
+                        .quorum_meter_size(meter.tallies.len()),
+                    names: props.frame.names.clone(),
+                };
+                Some((region, card))
+            })
     }
 
     /// Returns the bounding boxes of the visible quorum meters (cards that count votes or acknowledgements).
@@ -330,7 +341,7 @@ impl StageDiagram {
     }
 
     /// Renders the in-flight messages, in a layer above the SVG.
-    fn render_messages(&self, props: &StageProps, positions: &Positions) -> Html {
+    fn view_messages(&self, props: &StageProps, positions: &Positions) -> Html {
         let meters = self.meter_areas(props, positions);
         let is_drawn = |flight: &&Shared<FlightView>| {
             // During a pause on a commit, messages sent at that instant would pile up on their sender.
@@ -339,19 +350,23 @@ impl StageDiagram {
             !(is_at_sender || flight.label.is_empty() && props.has_fast_heartbeats)
         };
         let is_request = |flight: &Shared<FlightView>| flight.shape == MessageShape::Request;
-        let flights = props.frame.flights.iter().filter(is_drawn);
+        let flights = props.frame.messages_in_flight.iter().filter(is_drawn);
         let messages = flights.filter_map(|flight| {
             let is_selected = props.selection.target == CommandTarget::Message(flight.id);
             let path = positions.message_path(flight)?;
             // A label may pass over a quorum meter, but must not cover it during a pause.
-            let rests_on_meter =
-                |now| flight.stopped.is_none() && self.labels.overlaps(flight.id, now, &meters);
+            let rests_on_meter = |now| {
+                flight.stopped.is_none()
+                    && self
+                        .message_labels
+                        .label_overlaps_areas(flight.id, now, &meters)
+            };
             let label_path = if is_selected || positions.is_playground {
                 Some(path)
             } else if props.paused_at.is_some_and(rests_on_meter) {
                 None
             } else {
-                self.labels.label_path(flight.id, &path)
+                self.message_labels.label_path(flight.id, &path)
             };
             let highlighted = props.highlights.message_highlight(flight.from, flight.to);
             let message = MessageProps {
@@ -361,8 +376,8 @@ impl StageDiagram {
                 // A lesson that highlights messages means the requests, not the replies.
                 highlight: highlighted.filter(|is_self| !is_self || is_request(flight)),
                 label_path,
-                metrics: positions.layout.member_metrics(),
-                scale: positions.layout.decoration_scale(),
+                size_metrics: positions.member_layout.member_metrics(),
+                unlabelled_scale: positions.member_layout.decoration_scale(),
             };
             Some(keyed_memo(flight.id.0, message))
         });
@@ -375,19 +390,19 @@ fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     if props.hides_spoilers {
         &[]
     } else {
-        &props.replication.partition_sides
+        &props.replication_status.partition_sides
     }
 }
 
 /// Renders a caption naming the etcd key whose value each member shows, if the key doesn't fit in the members' circles.
-fn render_key_caption(key: &str, positions: &Positions) -> Html {
-    let shows_values = !key.is_empty() && positions.layout.fits_values();
-    let Some(at) = positions.key_caption.filter(|_| shows_values) else {
+fn view_etcd_key_caption(key: &str, positions: &Positions) -> Html {
+    let shows_values = !key.is_empty() && positions.member_layout.fits_values();
+    let Some(at) = positions.key_caption_position.filter(|_| shows_values) else {
         return Html::default();
     };
     // A long key is wider than `CAPTION_SIZE`, so the text is aligned to the nearer edge of the stage.
     let half = CAPTION_SIZE.0 / 2.0 - 5.0;
-    let (x, anchor) = if at.x > positions.layout.width / 2.0 {
+    let (x, anchor) = if at.x > positions.member_layout.width / 2.0 {
         (at.x + half, "end")
     } else {
         (at.x - half, "start")
@@ -399,8 +414,8 @@ fn render_key_caption(key: &str, positions: &Positions) -> Html {
     }
 }
 
-fn render_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    let (members, replication) = (&props.frame.members, &props.replication);
+fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
+    let (members, replication) = (&props.frame.members, &props.replication_status);
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
     let members = members.iter().zip(names::monograms(&names));
     let members = members.map(|(member, short_name)| {
@@ -413,12 +428,12 @@ fn render_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             is_selected: props.selected_member == member.id
                 && !props.selection.target.is_worker_node(),
             is_highlighted: is_student || props.highlights.has_member(member.id),
-            is_student,
-            side_letter: member_side_letter(&props.frame.sides, member.id),
+            is_played_by_student: is_student,
+            side_letter: member_side_letter(&props.frame.partition_sides, member.id),
             side_has_quorum: { tinted_sides(props).iter() }
                 .find(|side| side.members.contains(&member.id))
                 .map(|side| side.has_quorum),
-            value: replication
+            key_value: replication
                 .member_value(member.id)
                 .map(|value| KeyValueProps {
                     key: replication.key.clone(),
@@ -433,17 +448,17 @@ fn render_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
     members.collect()
 }
 
-fn render_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
+fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
     if let Some(links) = &props.client_links {
         let lines = links.iter().filter_map(|link| {
-            let (from, _) = positions.circle_of(Address::Client(link.client))?;
-            let (to, _) = positions.circle_of(Address::Member(link.member))?;
+            let (from, _) = positions.centre_and_radius(Address::Client(link.client))?;
+            let (to, _) = positions.centre_and_radius(Address::Member(link.member))?;
             let class = if link.is_waiting {
                 "client-wire active"
             } else {
                 "client-wire"
             };
-            Some(render_line(class, from, to))
+            Some(view_line(class, from, to))
         });
         return lines.collect();
     }
@@ -460,17 +475,19 @@ fn render_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
 
 /// Renders a cross for each lost message. Its label is omitted if it would overlap another item in the diagram or one
 /// of `meters`, the bounding boxes of the vote and acknowledgement counters.
-fn render_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rect>) -> Html {
-    if props.frame.losses.is_empty() {
+fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rect>) -> Html {
+    if props.frame.lost_messages.is_empty() {
         return Html::default();
     }
-    let losses = props.frame.losses.iter().filter_map(|loss| {
+    let losses = props.frame.lost_messages.iter().filter_map(|loss| {
         let path = positions.message_path(&loss.flight)?;
-        Some((loss, LostMessageProps::marker(loss, &path)))
+        Some((loss, LostMessageProps::marker_placement(loss, &path)))
     });
     let (losses, markers): (Vec<_>, Vec<_>) = losses.unzip();
-    let occupied = [positions.occupied.clone(), meters].concat();
-    let sides = positions.layout.label_sides_avoiding(&markers, occupied);
+    let occupied = [positions.occupied_areas.clone(), meters].concat();
+    let sides = positions
+        .member_layout
+        .label_sides_avoiding(&markers, occupied);
     let losses = losses.into_iter().zip(markers.iter().zip(sides));
     let losses = losses.map(|(loss, (marker, label_side))| {
         let cross = LostMessageProps {

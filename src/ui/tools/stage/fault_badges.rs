@@ -6,7 +6,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the SVG hatch pattern that fills paused members.
-pub fn render_hatch_pattern() -> Html {
+pub fn view_hatch_pattern() -> Html {
     html! {
         <defs>
             <pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -17,7 +17,7 @@ pub fn render_hatch_pattern() -> Html {
 }
 
 /// Renders a member's fault badges. A healthy member has none.
-pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
+pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     let offset = radius * 0.78 + 4.0 * scale;
     // Shrink the badges on a small member, which they would otherwise hide.
     let size = format_coord(scale.max(0.7));
@@ -25,11 +25,11 @@ pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     let at = |x: f64, y: f64| transform(x * offset, y * offset);
     html! {
         <>
-            {render_disk_badge(machine, at(1.0, 1.0))}
-            {render_clock_badge(machine, at(-1.0, 1.0))}
-            {render_process_badge(machine, at(-1.0, -1.0))}
+            {view_disk_badge(machine, at(1.0, 1.0))}
+            {view_clock_badge(machine, at(-1.0, 1.0))}
+            {view_process_badge(machine, at(-1.0, -1.0))}
             if machine.expired {
-                {render_expired_cert_badge(transform(offset + if machine.failure.is_some() { 22.0 } else { 0.0 }, -offset))}
+                {view_expired_cert_badge(transform(offset + if machine.failure.is_some() { 22.0 } else { 0.0 }, -offset))}
             }
             if machine.failure.is_some() {
                 <g class="badge refused" transform={at(1.0, -1.0)}>
@@ -42,7 +42,7 @@ pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
 
 /// Renders a member's disk badge: an outline with a gap for unsynced writes, two bars for a stalled disk, and a wave
 /// for a slow disk. The gap and the wave match the symbols for unsynced log entries and slow links.
-fn render_disk_badge(machine: &MachineView, at: String) -> Html {
+fn view_disk_badge(machine: &MachineView, at: String) -> Html {
     if machine.unsynced == 0 && !machine.disk_stalled && !machine.disk_slow {
         return Html::default();
     }
@@ -65,7 +65,7 @@ fn render_disk_badge(machine: &MachineView, at: String) -> Html {
 }
 
 /// Renders the open padlock that marks expired TLS certificates.
-fn render_expired_cert_badge(at: String) -> Html {
+fn view_expired_cert_badge(at: String) -> Html {
     html! {
         <g class="badge expired" transform={at} data-badge="certificate">
             <title>{tr!("state.expired")}</title>
@@ -76,7 +76,7 @@ fn render_expired_cert_badge(at: String) -> Html {
 }
 
 /// Renders the clock drift badge with the clock's rate, such as `1.10×`.
-fn render_clock_badge(machine: &MachineView, at: String) -> Html {
+fn view_clock_badge(machine: &MachineView, at: String) -> Html {
     if machine.clock_rate_ppm == 0 {
         return Html::default();
     }
@@ -92,7 +92,7 @@ fn render_clock_badge(machine: &MachineView, at: String) -> Html {
 }
 
 /// Renders the badge of a slow or paused member: its number of queued messages and its processing delay.
-fn render_process_badge(machine: &MachineView, at: String) -> Html {
+fn view_process_badge(machine: &MachineView, at: String) -> Html {
     if machine.delay_us == 0 && machine.inbox == 0 {
         return Html::default();
     }

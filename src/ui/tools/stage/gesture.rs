@@ -12,19 +12,19 @@ use yew::prelude::*;
 /// The maximum pointer movement that still counts as a click, in CSS pixels.
 const MAX_CLICK_DISTANCE_PX: f64 = 8.0;
 /// The maximum distance from a link at which a click selects it, as `(mouse or pen, touch)`.
-const HIT_RADII_PX: (f64, f64) = (10.0, 22.0);
+const MOUSE_TOUCH_HIT_RADII_PX: (f64, f64) = (10.0, 22.0);
 
 /// A pointer gesture in progress on the stage.
 pub enum Gesture {
     /// Drawing a freehand line through the given points, to partition the network.
     DrawLine(Vec<Point>),
     /// Dragging an existing partition line: its index, the start of the drag and the current pointer position.
-    DragCut(usize, Point, Point),
+    DragPartitionLine(usize, Point, Point),
 }
 
 /// Returns the members on each side of a line that the user drew, larger group first. `None` if the line is too short.
 fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
-    let (near, far) = partition_lines::split_by_stroke(&positions.layout, stroke)?;
+    let (near, far) = partition_lines::split_by_stroke(&positions.member_layout, stroke)?;
     Some(if far.len() <= near.len() {
         (near, far)
     } else {
@@ -35,8 +35,8 @@ fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>
 /// Returns the maximum distance at which the event's pointer hits a link, in pixels. It is larger for touch.
 pub fn hit_radius(event: &PointerEvent) -> f64 {
     match event.pointer_type().as_str() {
-        "mouse" | "pen" => HIT_RADII_PX.0,
-        _ => HIT_RADII_PX.1,
+        "mouse" | "pen" => MOUSE_TOUCH_HIT_RADII_PX.0,
+        _ => MOUSE_TOUCH_HIT_RADII_PX.1,
     }
 }
 
@@ -51,7 +51,7 @@ impl Gesture {
                 }
                 far
             }
-            Gesture::DragCut(_, _, to) => {
+            Gesture::DragPartitionLine(_, _, to) => {
                 *to = at;
                 true
             }
@@ -68,13 +68,15 @@ impl Gesture {
     }
 
     /// Returns the points of the line that previews the gesture.
-    fn points(&self, positions: &Positions) -> Vec<Point> {
+    fn preview_line_points(&self, positions: &Positions) -> Vec<Point> {
         match self {
             Gesture::DrawLine(stroke) => stroke.clone(),
-            Gesture::DragCut(index, from, to) => match positions.partition_lines().get(*index) {
-                Some(cut) => partition_lines::points_after_drag(&cut.points, *from, *to),
-                None => Vec::new(),
-            },
+            Gesture::DragPartitionLine(index, from, to) => {
+                match positions.partition_lines().get(*index) {
+                    Some(cut) => partition_lines::points_after_drag(&cut.points, *from, *to),
+                    None => Vec::new(),
+                }
+            }
         }
     }
 
@@ -85,7 +87,7 @@ impl Gesture {
         from_members: &[NodeId],
         line: &[Point],
     ) -> Option<Vec<NodeId>> {
-        let (near, far) = partition_lines::split_by_stroke(&positions.layout, line)?;
+        let (near, far) = partition_lines::split_by_stroke(&positions.member_layout, line)?;
         let kept = |side: &[NodeId]| from_members.iter().filter(|id| side.contains(id)).count();
         let (a, b) = (kept(&near), kept(&far));
         let smaller = if near.len() < far.len() { &near } else { &far };
@@ -114,34 +116,41 @@ impl Gesture {
                 dispatcher().emit(Navigation::Select(link, false));
                 None
             }
-            Gesture::DragCut(index, from, to) => {
+            Gesture::DragPartitionLine(index, from, to) => {
                 let members = positions.partition_lines().get(*index)?.behind.clone();
                 let to = if from.distance(*to) < MAX_CLICK_DISTANCE_PX {
                     Vec::new()
                 } else {
-                    Gesture::enclosed_members(positions, &members, &self.points(positions))?
+                    Gesture::enclosed_members(
+                        positions,
+                        &members,
+                        &self.preview_line_points(positions),
+                    )?
                 };
-                (to != members).then_some(Message::MoveCut { from: members, to })
+                (to != members).then_some(Message::MovePartitionLine { from: members, to })
             }
         }
     }
 
     /// Renders the gesture's preview line, labelled with the number of members on each side.
     pub fn view(&self, positions: &Positions) -> Html {
-        let (line, cuts) = (self.points(positions), positions.partition_lines());
+        let (line, cuts) = (
+            self.preview_line_points(positions),
+            positions.partition_lines(),
+        );
         let sizes = match self {
             Gesture::DrawLine(_) => {
                 split_members(positions, &line).map(|(a, b)| (a.len(), b.len()))
             }
-            Gesture::DragCut(index, ..) => cuts.get(*index).and_then(|cut| {
+            Gesture::DragPartitionLine(index, ..) => cuts.get(*index).and_then(|cut| {
                 let enclosed = Gesture::enclosed_members(positions, &cut.behind, &line)?.len();
-                Some((positions.layout.members.len() - enclosed, enclosed))
+                Some((positions.member_layout.members.len() - enclosed, enclosed))
             }),
         };
         let (Some((larger, smaller)), Some(end)) = (sizes, line.last()) else {
             return html! { <g class="stroke"></g> };
         };
-        let layout = &positions.layout;
+        let layout = &positions.member_layout;
         let x = (end.x + 12.0).clamp(10.0, (layout.width - 50.0).max(10.0));
         let y = (end.y - 8.0).clamp(16.0, (layout.height - 10.0).max(16.0));
         html! {

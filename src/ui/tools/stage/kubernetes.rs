@@ -31,8 +31,8 @@ pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
             index,
             positions: positions.clone(),
             is_selected: props.selection.target == CommandTarget::Client(worker.client),
-            is_highlighted: highlights.has_part(UiPart::Worker(worker.client)),
-            labels_first_pod: highlights.has_part(UiPart::Pods) && first_pod == Some(index),
+            is_highlighted: highlights.has_ui_part(UiPart::Worker(worker.client)),
+            labels_first_pod: highlights.has_ui_part(UiPart::Pods) && first_pod == Some(index),
         };
         keyed_memo(worker.client.0.into(), node)
     });
@@ -42,7 +42,8 @@ pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
         kubernetes: demo.clone(),
         positions: positions.clone(),
         members_running: running.collect(),
-        highlighted: [UiPart::ApiServer, UiPart::Controllers].map(|part| highlights.has_part(part)),
+        api_and_controllers_highlighted: [UiPart::ApiServer, UiPart::Controllers]
+            .map(|part| highlights.has_ui_part(part)),
     };
     let style = format!("font-size:{}px", format_coord(layout.letters));
     html! {
@@ -61,12 +62,12 @@ struct ControlPlaneProps {
     /// Whether each etcd member is running.
     members_running: Vec<bool>,
     /// Whether the lesson highlights the API server (index 0) and the controllers (index 1).
-    highlighted: [bool; 2],
+    api_and_controllers_highlighted: [bool; 2],
 }
 
 impl Memo for ControlPlaneProps {
     fn view(&self) -> Html {
-        let (demo, ring) = (&self.kubernetes, &self.positions.layout);
+        let (demo, ring) = (&self.kubernetes, &self.positions.member_layout);
         let Some(layout) = &self.positions.kubernetes else {
             return Html::default();
         };
@@ -95,24 +96,24 @@ impl Memo for ControlPlaneProps {
         let at = Point::new(ring.width / 2.0, baseline);
         html! {
             <>
-                {render_rect("shop-sky", &full_width(-layout.height, 0.0), 0.0)}
+                {view_rect("shop-sky", &full_width(-layout.height, 0.0), 0.0)}
                 <g>{for workers}{for members}{for cards}</g>
-                <g class="api-server" data-tone={demo.api_server.tone.name()} data-spoken={self.highlighted[0].to_string()}>
-                    {render_rect("shop-border", &full_width(-layout.border, 0.0), 0.0)}
-                    {render_name(&demo.api_server.text, at, layout, self.highlighted[0])}
+                <g class="api-server" data-tone={demo.api_server.tone.name()} data-spoken={self.api_and_controllers_highlighted[0].to_string()}>
+                    {view_rect("shop-border", &full_width(-layout.border, 0.0), 0.0)}
+                    {view_name(&demo.api_server.text, at, layout, self.api_and_controllers_highlighted[0])}
                 </g>
-                {render_card(ClientId::KUBECTL, &demo.kubectl, &layout.cards[0], false)}
-                {render_card(ClientId::CONTROLLERS, &demo.controllers, &layout.cards[1], self.highlighted[1])}
+                {view_card(ClientId::KUBECTL, &demo.kubectl, &layout.cards[0], false)}
+                {view_card(ClientId::CONTROLLERS, &demo.controllers, &layout.cards[1], self.api_and_controllers_highlighted[1])}
             </>
         }
     }
 }
 
-fn render_card(client: ClientId, status: &ComponentStatus, area: &Rect, highlighted: bool) -> Html {
+fn view_card(client: ClientId, status: &ComponentStatus, area: &Rect, highlighted: bool) -> Html {
     let x = format_coord((area.left + area.right) / 2.0);
     html! {
         <g class="shop-card" data-of={client.to_string()} data-tone={status.tone.name()} data-spoken={highlighted.to_string()}>
-            {render_rect("", area, 8.0)}
+            {view_rect("", area, 8.0)}
             <text class="shop-name" x={x.clone()} y={format_coord(area.top + 17.5)}>{client_name(client)}</text>
             <text class="shop-note" {x} y={format_coord(area.bottom - 7.5)}>{status.text.clone()}</text>
         </g>
@@ -171,11 +172,11 @@ impl Memo for WorkerNodeProps {
         let first = |p: &Pod| self.labels_first_pod && Some(p) == worker.pods.first();
         let is_dead = Pod::is_dead_endpoint;
         let label = above(&first)
-            .map(|at| render_name(tr!("shop.pod"), at, layout, true))
+            .map(|at| view_name(tr!("shop.pod"), at, layout, true))
             .or_else(|| note("shop-note lost", tr!("shop.no-answer"), &is_dead))
             .or_else(|| note("shop-note fresh", tr!("shop.new"), &|p| p.is_new));
         let mut title = client_name(worker.client);
-        if !worker.runs && layout.slabs.len() * 150 <= self.positions.layout.width as usize {
+        if !worker.runs && layout.slabs.len() * 150 <= self.positions.member_layout.width as usize {
             title = format!("{title} · {}", tr!("state.crashed"));
         }
         // The text is outside the button, whose accessible name already describes the node.
@@ -184,13 +185,13 @@ impl Memo for WorkerNodeProps {
                 data-spoken={self.is_highlighted.to_string()}>
                 <g role="button" tabindex="0" aria-label={describe_worker(worker)} aria-pressed={self.is_selected.to_string()}
                     onclick={on_click(select)} {onkeydown}>
-                    {render_rect("worker-frame", &layout.worker_area(slab), 8.0)}
+                    {view_rect("worker-frame", &layout.worker_area(slab), 8.0)}
                     {for pods}
-                    {render_rect("slab", slab, (slab.bottom - slab.top) / 2.0)}
+                    {view_rect("slab", slab, (slab.bottom - slab.top) / 2.0)}
                 </g>
                 <g class="card-text" aria-hidden="true">
                     {label}
-                    {render_name(&title, layout.name_position(slab), layout, self.is_highlighted)}
+                    {view_name(&title, layout.name_position(slab), layout, self.is_highlighted)}
                 </g>
             </g>
         }
@@ -198,19 +199,19 @@ impl Memo for WorkerNodeProps {
 }
 
 /// Renders a name in the Kubernetes demo, on a pill-shaped background if `highlighted`.
-fn render_name(text: &str, at: Point, layout: &KubernetesLayout, highlighted: bool) -> Html {
+fn view_name(text: &str, at: Point, layout: &KubernetesLayout, highlighted: bool) -> Html {
     let font = layout.letters;
     let width = (text.chars().count() as f64 * 0.6 + 1.4) * font;
     let tag = Rect::around(at.moved(0.0, -0.35 * font), width, 1.5 * font);
     html! {
         <>
-            if highlighted { {render_rect("tag", &tag, 0.75 * font)} }
+            if highlighted { {view_rect("tag", &tag, 0.75 * font)} }
             <text class="shop-name" x={format_coord(at.x)} y={format_coord(at.y)}>{text.to_owned()}</text>
         </>
     }
 }
 
-fn render_rect(class: &'static str, area: &Rect, corner: f64) -> Html {
+fn view_rect(class: &'static str, area: &Rect, corner: f64) -> Html {
     let (width, height) = (area.right - area.left, area.bottom - area.top);
     html! { <rect {class} x={format_coord(area.left)} y={format_coord(area.top)} width={format_coord(width)} height={format_coord(height)} rx={format_coord(corner)} /> }
 }

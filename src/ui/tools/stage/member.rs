@@ -1,9 +1,11 @@
 //! A member on the stage: a circle styled by role and coloured by term, with an arc for its election timer.
 
 use super::fault_badges;
-use super::member_value::{KeyValueProps, render_power_icon};
+use super::member_value::{KeyValueProps, view_power_icon};
 use super::positions::Positions;
-use crate::ui::components::{election_timer_arc, leader_crown, on_click, role_name, term_style};
+use crate::ui::components::{
+    election_timer_arc, leader_crown, on_click, role_attribute, term_style,
+};
 use crate::ui::player::{Dispatch, Navigation, PlayerMessage, dispatcher};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::{Command, CommandTarget};
@@ -27,13 +29,13 @@ pub struct MemberProps {
     /// Whether the lesson highlights the member.
     pub is_highlighted: bool,
     /// Whether the student is playing the role of this member.
-    pub is_student: bool,
+    pub is_played_by_student: bool,
     /// The letter of the member's side of the partition, or `None` if there is no partition.
     pub side_letter: Option<char>,
     /// Whether the member's side of the partition has a quorum. `None` if there is no partition, or a quiz hides this.
     pub side_has_quorum: Option<bool>,
     /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
-    pub value: Option<KeyValueProps>,
+    pub key_value: Option<KeyValueProps>,
     pub hides_spoilers: bool,
     /// Whether heartbeats reset the member's election timer too often to animate it.
     pub has_fast_heartbeats: bool,
@@ -41,7 +43,7 @@ pub struct MemberProps {
 
 impl Memo for MemberProps {
     fn view(&self) -> Html {
-        let (member, layout) = (&self.member, &self.positions.layout);
+        let (member, layout) = (&self.member, &self.positions.member_layout);
         let Some(pos) = layout.member(member.id) else {
             return Html::default();
         };
@@ -58,7 +60,7 @@ impl Memo for MemberProps {
             click_and_key_handlers(select, self.is_selected)
         };
         let (at, hue) = (translate(pos.at), color_style(member));
-        let role = role_name(member.role);
+        let role = role_attribute(member.role);
         let paused = member.machine.paused.to_string();
         let highlighted = self.is_highlighted.to_string();
         // The text is outside the button, whose accessible name words and orders it differently.
@@ -70,9 +72,9 @@ impl Memo for MemberProps {
                     aria-pressed={(!is_playground).then(|| self.is_selected.to_string())}
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
                     if is_playground { <title>{self.click_action_label()}</title> }
-                    {render_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
+                    {view_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
                     if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
-                    if self.is_selected { {render_selection_brackets(arc + 2.0 * scale, scale)} }
+                    if self.is_selected { {view_selection_brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
                         <g data-steady={self.has_fast_heartbeats.to_string()}>
                             <title>{tr!("word.election-timer")}</title>
@@ -80,19 +82,19 @@ impl Memo for MemberProps {
                         </g>
                     }
                     if member.role == RoleView::Leader { {leader_crown(radius - 3.0 * decoration, decoration)} }
-                    {render_shape(member.learner, "disc", radius)}
-                    if member.machine.paused { {render_shape(member.learner, "hatching", radius)} }
+                    {view_shape(member.learner, "disc", radius)}
+                    if member.machine.paused { {view_shape(member.learner, "hatching", radius)} }
                     if member.role == RoleView::Crashed && self.shown_value().is_none() {
                         <path class="cross" d={cross_path(radius * 0.62)} />
                     }
-                    if is_playground && pos.label == LabelPlace::Below { {render_power_icon(radius)} }
+                    if is_playground && pos.label == LabelPlace::Below { {view_power_icon(radius)} }
                 </g>
                 <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
                     data-role={role} data-paused={paused} data-spoken={highlighted} {onclick}>
-                    {self.render_inner_text(pos, layout)}
-                    {self.render_label(pos, layout)}
-                    if let Some(value) = &self.value { {value.render_badges(pos, layout, self.hides_spoilers)} }
-                    if !is_playground { {fault_badges::render_badges(&member.machine, radius, scale)} }
+                    {self.view_inner_text(pos, layout)}
+                    {self.view_label(pos, layout)}
+                    if let Some(value) = &self.key_value { {value.view_badges(pos, layout, self.hides_spoilers)} }
+                    if !is_playground { {fault_badges::view_badges(&member.machine, radius, scale)} }
                 </g>
             </>
         }
@@ -107,7 +109,7 @@ fn color_style(member: &MemberView) -> &'static str {
 }
 
 /// Renders a member's outline: a circle for a voter, or a square for a learner.
-fn render_shape(learner: bool, class: &'static str, radius: f64) -> Html {
+fn view_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     if !learner {
         return html! { <circle {class} r={format_coord(radius)} /> };
     }
@@ -139,13 +141,17 @@ fn cross_path(extent: f64) -> String {
 
 impl MemberProps {
     fn is_stale_leader(&self) -> bool {
-        !self.hides_spoilers && self.value.as_ref().is_some_and(|v| v.value.is_stale_leader)
+        !self.hides_spoilers
+            && self
+                .key_value
+                .as_ref()
+                .is_some_and(|v| v.value.is_stale_leader)
     }
 
     /// Returns the key and value to show in the member's circle. `None` if there is no key or the circle is too small.
     fn shown_value(&self) -> Option<&KeyValueProps> {
-        let value = self.value.as_ref().filter(|v| !v.key.is_empty());
-        value.filter(|_| self.positions.layout.fits_values())
+        let value = self.key_value.as_ref().filter(|v| !v.key.is_empty());
+        value.filter(|_| self.positions.member_layout.fits_values())
     }
 
     /// Returns the label for clicking the member on the playground page: "restart" if it has crashed, else "crash".
@@ -157,7 +163,7 @@ impl MemberProps {
     }
 
     fn accessible_name(&self) -> String {
-        let value = self.value.as_ref().filter(|v| !v.key.is_empty());
+        let value = self.key_value.as_ref().filter(|v| !v.key.is_empty());
         let value = value.map(|v| truncate(&v.value.description(&v.key), 200));
         match (value, &self.member) {
             (Some(value), member) if self.positions.is_playground => {
@@ -171,7 +177,7 @@ impl MemberProps {
 
     /// Renders the text in a member's circle: its value or short name, under an optional heading (key, short name or
     /// term).
-    fn render_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+    fn view_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
         let font = (radius * 0.28).clamp(10.0, 12.0);
         let heading = match value {
@@ -194,7 +200,7 @@ impl MemberProps {
                     <text {class} y={format_coord((-radius * 0.28).min(-4.0))} font-size={format_coord(font)}>{text}</text>
                 }
                 if let Some(value) = value {
-                    {value.render_applied_value(layout, drop)}
+                    {value.view_applied_value(layout, drop)}
                 } else {
                     <text class="number" font-size={format_coord(number)} y={format_coord(number * 0.35 + drop)}>{self.short_name.clone()}</text>
                 }
@@ -203,15 +209,18 @@ impl MemberProps {
     }
 
     /// Renders a member's label: its name, with its role and term below.
-    fn render_label(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+    fn view_label(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, sizes) = (&self.member, layout.member_metrics());
-        let name = match self.is_student {
+        let name = match self.is_played_by_student {
             true => tr!("know.you").to_owned(),
             // The student's own member is labelled even when the other labels are hidden.
             false if pos.label == LabelPlace::Hidden => return Html::default(),
             false => member.name.clone(),
         };
-        let is_stale_leader = self.value.as_ref().is_some_and(|v| v.value.is_stale_leader);
+        let is_stale_leader = self
+            .key_value
+            .as_ref()
+            .is_some_and(|v| v.value.is_stale_leader);
         let role = match member.role {
             _ if member.machine.paused => html! { {member.note} },
             RoleView::Leader if self.is_stale_leader() => html! {
@@ -233,7 +242,7 @@ impl MemberProps {
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
             <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font_size)}>
-                if self.is_highlighted { {render_name_highlight(&name, baseline, sizes.name_font_size)} }
+                if self.is_highlighted { {view_name_highlight(&name, baseline, sizes.name_font_size)} }
                 <text class="name" y={format_coord(baseline)}>{name}</text>
                 if pos.label == LabelPlace::Below {
                     <text class="note" y={format_coord(sizes.role_baseline + lower)}>
@@ -250,7 +259,7 @@ impl MemberProps {
 }
 
 /// Renders the frame around the name of a member that a lesson highlights.
-fn render_name_highlight(name: &str, baseline: f64, font: f64) -> Html {
+fn view_name_highlight(name: &str, baseline: f64, font: f64) -> Html {
     let (width, height) = (name.chars().count() as f64 * font * 0.52 + 14.0, font + 5.0);
     html! {
         <rect class="tag" x={format_coord(-width / 2.0)} y={format_coord(baseline - font * 0.35 - height / 2.0)} width={format_coord(width)}
@@ -259,7 +268,7 @@ fn render_name_highlight(name: &str, baseline: f64, font: f64) -> Html {
 }
 
 /// Renders the four corner brackets around the selected member.
-fn render_selection_brackets(extent: f64, scale: f64) -> Html {
+fn view_selection_brackets(extent: f64, scale: f64) -> Html {
     let (r, s) = (format_coord(extent), format_coord(extent - 9.0 * scale));
     let d = format!("M-{r} -{s}V-{r}H-{s}M{s} -{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}");
     html! { <path class="brackets" {d} /> }

@@ -10,9 +10,9 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The maximum width, in character columns, of a not yet applied value in the small tag beside a member.
-const MAX_CHIP_COLUMNS: usize = 5;
+const MAX_CHIP_CHARS: usize = 5;
 /// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
-const MAX_TOOLTIP_COLUMNS: usize = 2_000;
+const MAX_TOOLTIP_CHARS: usize = 2_000;
 
 /// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
@@ -25,7 +25,7 @@ pub struct KeyValueProps {
 impl KeyValueProps {
     /// Renders a member's badges: a tag with the value of a logged but unapplied write, and *stale* if the member is
     /// out of date. `hides_spoilers` omits *stale*, which could give away a quiz answer.
-    pub fn render_badges(
+    pub fn view_badges(
         &self,
         pos: &MemberPlace,
         layout: &StageLayout,
@@ -33,19 +33,19 @@ impl KeyValueProps {
     ) -> Html {
         html! {
             <>
-                if layout.fits_unapplied_badges() { {self.render_unapplied_chip(pos, layout)} }
-                if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.render_stale_badge(pos, layout)} }
+                if layout.fits_unapplied_badges() { {self.view_unapplied_chip(pos, layout)} }
+                if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.view_stale_badge(pos, layout)} }
             </>
         }
     }
 
     /// Renders the applied value, centred `dy` pixels below the centre of the member's circle.
-    pub fn render_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
+    pub fn view_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
         let sizes = layout.member_metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
         let shown = truncate(full, sizes.max_value_columns());
         let font = sizes.value_font_size(display_width(&shown));
-        let full = truncate(full, MAX_TOOLTIP_COLUMNS);
+        let full = truncate(full, MAX_TOOLTIP_CHARS);
         // A new Yew key recreates the element, which restarts the CSS animation that slides it in from the chip.
         let value = html! {
             <text key={&full[..]} class={classes!("applied", self.value.is_just_applied.then_some("merging"))}
@@ -57,21 +57,21 @@ impl KeyValueProps {
         html! { <g>{for [value]}</g> }
     }
 
-    fn render_unapplied_chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+    fn view_unapplied_chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let Some(write) = &self.value.unapplied else {
             return Html::default();
         };
         let sizes = layout.member_metrics();
-        let text = format!("+{}", truncate(&write.value, MAX_CHIP_COLUMNS));
+        let text = format!("+{}", truncate(&write.value, MAX_CHIP_CHARS));
         let size = sizes.badge_size(display_width(&text));
-        let full = truncate(&write.value, MAX_TOOLTIP_COLUMNS);
+        let full = truncate(&write.value, MAX_TOOLTIP_CHARS);
         let title = tr!("value.unapplied", value = full);
         let at = sizes.unapplied_badge_centre(size.0, layout.width - pos.at.x);
         html! {
             <g class="unapplied" transform={translate(at)} style={term_style(write.term)}
                 data-discarded={write.is_discarded.to_string()}>
                 <title>{title}</title>
-                {render_centred_rect(size, 5.0)}
+                {view_centred_rect(size, 5.0)}
                 <text dy="0.34em" font-size={format_coord(sizes.badge_font_size)}>{text}</text>
             </g>
         }
@@ -79,7 +79,7 @@ impl KeyValueProps {
 
     /// Renders the *stale* badge on a member that has an outdated value or is a deposed leader. A deposed leader gets
     /// no badge if it has a label below its circle, because that label already says "stale".
-    fn render_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+    fn view_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (is_shown, title) = if self.value.is_stale_leader {
             (pos.label != LabelPlace::Below, tr!("word.stale-leader"))
         } else {
@@ -97,7 +97,7 @@ impl KeyValueProps {
             if is_shown {
                 <g class="stale" {transform}>
                     <title>{title}</title>
-                    {render_centred_rect((width, 16.0), 8.0)}
+                    {view_centred_rect((width, 16.0), 8.0)}
                     <text dy="0.34em">{text}</text>
                 </g>
             }
@@ -106,7 +106,7 @@ impl KeyValueProps {
 }
 
 /// Renders the power symbol at the upper left of a member. It shows that a click on the member crashes or restarts it.
-pub fn render_power_icon(radius: f64) -> Html {
+pub fn view_power_icon(radius: f64) -> Html {
     html! {
         <g class="power" transform={translate(Point::new(-radius * 0.86, -radius * 0.72))}>
             <circle r="12" /><path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" />
@@ -114,7 +114,7 @@ pub fn render_power_icon(radius: f64) -> Html {
     }
 }
 
-fn render_centred_rect((width, height): (f64, f64), corner: f64) -> Html {
+fn view_centred_rect((width, height): (f64, f64), corner: f64) -> Html {
     html! {
         <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)} height={format_coord(height)}
             rx={format_coord(corner)} />

@@ -15,22 +15,22 @@ const AREA_PER_LABEL_PX2: f64 = 19_000.0;
 pub struct MessageLabels {
     /// Whether the user prefers reduced motion, in which case messages stay at the midpoint of their path.
     reduced_motion: bool,
-    schedule: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
+    label_intervals: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
 }
 
 impl MessageLabels {
     pub fn new(reduced_motion: bool) -> MessageLabels {
         MessageLabels {
             reduced_motion,
-            schedule: Vec::new(),
+            label_intervals: Vec::new(),
         }
     }
 
     /// Schedules the labels of `flights`. A message keeps its earlier interval unless its trajectory has changed.
     pub fn refresh(&mut self, positions: &Positions, flights: &[Shared<FlightView>]) {
-        let (layout, occupied) = (&positions.layout, &positions.occupied);
-        let max_labels = (positions.area() / AREA_PER_LABEL_PX2).max(6.0) as usize;
-        let before = std::mem::take(&mut self.schedule);
+        let (layout, occupied) = (&positions.member_layout, &positions.occupied_areas);
+        let max_labels = (positions.area_px2() / AREA_PER_LABEL_PX2).max(6.0) as usize;
+        let before = std::mem::take(&mut self.label_intervals);
         let course = |flight: &Shared<FlightView>| {
             let card = layout
                 .member_metrics()
@@ -62,12 +62,15 @@ impl MessageLabels {
         }
         let known = courses.into_iter().zip(decided);
         let known = known.map(|((id, course, _), shown)| (id, course, shown.flatten()));
-        self.schedule = known.collect();
+        self.label_intervals = known.collect();
     }
 
     /// Returns whether the label of message `id` overlaps any of `areas` at time `now`.
-    pub fn overlaps(&self, id: FlightId, now: SimTime, areas: &[Rect]) -> bool {
-        let mut known = self.schedule.iter().filter(|(known, ..)| *known == id);
+    pub fn label_overlaps_areas(&self, id: FlightId, now: SimTime, areas: &[Rect]) -> bool {
+        let mut known = self
+            .label_intervals
+            .iter()
+            .filter(|(known, ..)| *known == id);
         known.any(|(_, course, _)| {
             let (width, height) = course.card;
             let label = course.at(now.0).map(|at| Rect::around(at, width, height));
@@ -77,31 +80,34 @@ impl MessageLabels {
 
     /// Returns the part of a message's path along which its label is shown, or `None` if it is never shown.
     pub fn label_path(&self, id: FlightId, path: &MessagePath) -> Option<MessagePath> {
-        let (_, course, shown) = self.schedule.iter().find(|(known, ..)| *known == id)?;
+        let (_, course, shown) = self
+            .label_intervals
+            .iter()
+            .find(|(known, ..)| *known == id)?;
         // A held message always shows its label, so that the user can identify it.
-        if path.stopped_at.is_some() {
+        if path.held_at.is_some() {
             return Some(*path);
         }
         let (from, until) = (*shown)?;
         Some(MessagePath {
             sent_at: SimTime(from),
             arrives_at: SimTime(until),
-            stopped_at: None,
-            start: course.at(from)?,
-            end: course.at(until)?,
+            held_at: None,
+            start_point: course.at(from)?,
+            end_point: course.at(until)?,
             max_progress: 1.0,
         })
     }
 }
 
 fn to_trajectory(path: &MessagePath, card: (f64, f64), is_static: bool) -> Trajectory {
-    let stops = path.start.lerp(path.end, path.max_progress);
+    let stops = path.start_point.lerp(path.end_point, path.max_progress);
     let total_us = path.arrives_at.since(path.sent_at) as f64;
     let ends = path.sent_at.0 + (total_us * path.max_progress) as u64;
     let (start, end) = if is_static {
-        [path.start.lerp(stops, 0.5); 2].into()
+        [path.start_point.lerp(stops, 0.5); 2].into()
     } else {
-        (path.start, stops)
+        (path.start_point, stops)
     };
     Trajectory {
         from: (start, path.sent_at.0),

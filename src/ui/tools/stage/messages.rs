@@ -24,9 +24,9 @@ pub struct MessageProps {
     pub highlight: Option<bool>,
     /// The part of the path along which the label is shown, or `None` if it is never shown.
     pub label_path: Option<MessagePath>,
-    pub metrics: MemberMetrics,
+    pub size_metrics: MemberMetrics,
     /// The scale factor, at most 1, at which the message is drawn when it has no label.
-    pub scale: f64,
+    pub unlabelled_scale: f64,
 }
 
 /// The width and height of a message card without a label, in pixels.
@@ -46,16 +46,19 @@ impl Memo for MessageProps {
         let flight = &self.message;
         let onclick = on_click(Navigation::Select(CommandTarget::Message(flight.id), false));
         if flight.label.is_empty() {
-            let dot = html! { <circle r={format_coord(2.0 + 2.0 * self.scale)} /> };
+            let dot = html! { <circle r={format_coord(2.0 + 2.0 * self.unlabelled_scale)} /> };
             return html! {
                 <div class="flight dot" style={color_style(flight)} aria-hidden="true" data-flight={flight.id.0.to_string()} {onclick}>
                     {view_animated("svg", "", MotionKind::Message(self.path), dot)}
                 </div>
             };
         }
-        let card = self.metrics.badge_size(display_width(&flight.label));
+        let card = self.size_metrics.badge_size(display_width(&flight.label));
         let (width, height) = UNLABELLED_SIZE;
-        let unlabelled = (width * self.scale, height * self.scale);
+        let unlabelled = (
+            width * self.unlabelled_scale,
+            height * self.unlabelled_scale,
+        );
         let (shape, corner) = match flight.shape {
             MessageShape::Request => ("request", 0.2),
             MessageShape::Granted | MessageShape::Refused => ("reply", 0.5),
@@ -81,7 +84,7 @@ impl Memo for MessageProps {
         };
         let label = self.label_path.map(|path| {
             let text = html! {
-                <>{shape(card)}<g font-size={format_coord(self.metrics.badge_font_size)}><text dy="0.34em">{flight.label.clone()}</text></g></>
+                <>{shape(card)}<g font-size={format_coord(self.size_metrics.badge_font_size)}><text dy="0.34em">{flight.label.clone()}</text></g></>
             };
             view_animated("svg", "label", MotionKind::Message(path), text)
         });
@@ -108,13 +111,13 @@ pub struct LostMessageProps {
 impl LostMessageProps {
     /// Returns the marker for a lost message: the position of its cross, the width of its label, and the label's
     /// preferred side (left or right, towards the sender).
-    pub fn marker(loss: &LossView, path: &MessagePath) -> StageMarker {
+    pub fn marker_placement(loss: &LossView, path: &MessagePath) -> StageMarker {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);
         StageMarker {
-            at: path.start.lerp(path.end, fraction),
+            at: path.start_point.lerp(path.end_point, fraction),
             name: label_width(&loss.flight.label),
-            side: if path.start.x <= path.end.x {
+            side: if path.start_point.x <= path.end_point.x {
                 LabelSide::Left
             } else {
                 LabelSide::Right

@@ -30,7 +30,7 @@ use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::player::{
-    Chunk, Highlights, Navigation, Permission, Player, RefreshPriority, Selection, SharedFrame,
+    Chunk, Highlights, Navigation, Permission, Player, RefreshFrequency, Selection, SharedFrame,
     Tool, ViewId,
 };
 use crate::ui::scheduler::{FrozenAt, Shared};
@@ -39,12 +39,12 @@ use crate::view::kubernetes::KubernetesView;
 use crate::view::replication::ReplicationView;
 use crate::view::stage::CutDraft;
 pub(crate) use base_layout::{PageKind, layout_members};
-pub(crate) use controls::has_action_bar;
-pub use controls::{render_error, render_lesson_toolbar};
+pub(crate) use controls::is_action_bar_visible;
+pub use controls::{view_error, view_lesson_toolbar};
 use diagram::StageDiagram;
 pub(crate) use diagram::zoom_factor;
 pub use partition::GroupLinkFault;
-pub use partition_panel::render_partition_panel;
+pub use partition_panel::view_partition_panel;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -55,18 +55,18 @@ pub enum Message {
     SelectNextLink,
     /// Cuts the links between the given members and all others.
     Isolate(Vec<NodeId>),
-    MoveCut {
+    MovePartitionLine {
         /// The members that the partition line encloses now.
         from: Vec<NodeId>,
         /// The members that the partition line will enclose. An empty list heals the partition.
         to: Vec<NodeId>,
     },
     /// Moves a member to the next group in the partition panel, without changing the network yet.
-    CycleGroup(NodeId),
+    CycleMemberGroup(NodeId),
     /// Sets the number of groups into which the partition panel divides the members.
     SetGroupCount(usize),
     /// Sets which traffic the partition panel affects: from its first group of members, to that group, or both.
-    SetDirection(Direction),
+    SetCutDirection(Direction),
     /// Partitions the network into the groups of members chosen in the partition panel.
     ApplyPartition,
     /// Applies a fault to the links between the groups of members chosen in the partition panel.
@@ -81,17 +81,17 @@ pub enum Message {
 #[derive(Default)]
 pub struct State {
     /// Whether the action bar next to the selected item is open.
-    pub is_bar_open: bool,
+    pub is_action_bar_open: bool,
     /// The partition that the user is setting up in the partition panel.
-    pub draft: Shared<CutDraft>,
+    pub partition_draft: Shared<CutDraft>,
     /// The traffic that the partition panel affects: from its first group of members, to that group, or both.
-    pub direction: Direction,
+    pub cut_direction: Direction,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Core;
-    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         let mut next = None;
@@ -101,21 +101,35 @@ impl Tool for State {
             Message::SelectNextMessage => next = shortcuts::next_message(player),
             Message::SelectNextLink => next = shortcuts::next_link(player),
             Message::Isolate(members) => partition::isolate_members(&members, player),
-            Message::MoveCut { from, to } => partition::move_cut(&from, &to, player),
-            Message::CycleGroup(member) => self.edit_draft(player, |cut| cut.cycle_group(member)),
+            Message::MovePartitionLine { from, to } => {
+                partition::move_partition_line(&from, &to, player)
+            }
+            Message::CycleMemberGroup(member) => {
+                self.edit_draft(player, |cut| cut.cycle_group(member))
+            }
             Message::SetGroupCount(groups) => {
                 self.edit_draft(player, |cut| cut.set_group_count(groups))
             }
-            Message::SetDirection(direction) => self.direction = direction,
+            Message::SetCutDirection(direction) => self.cut_direction = direction,
             Message::ApplyLinkFault(fault) => {
-                is_done = partition::apply_link_fault(&self.draft, self.direction, fault, player)
+                is_done = partition::apply_link_fault(
+                    &self.partition_draft,
+                    self.cut_direction,
+                    fault,
+                    player,
+                )
             }
-            Message::ApplyPartition if self.direction == Direction::Both => {
-                is_done = partition::apply_partition(self.draft.sides(), player);
+            Message::ApplyPartition if self.cut_direction == Direction::Both => {
+                is_done = partition::apply_partition(self.partition_draft.sides(), player);
             }
             Message::ApplyPartition => {
                 let fault = GroupLinkFault::Cut;
-                is_done = partition::apply_link_fault(&self.draft, self.direction, fault, player);
+                is_done = partition::apply_link_fault(
+                    &self.partition_draft,
+                    self.cut_direction,
+                    fault,
+                    player,
+                );
             }
             Message::Heal(view) => {
                 is_done = player.try_action(Action::Heal, view) && view == ViewId::Cut;
@@ -123,21 +137,25 @@ impl Tool for State {
             Message::StartMember(member) => {
                 player.try_action(Action::Join { member }, ViewId::Stage);
             }
-            Message::CloseActionBar => self.is_bar_open = false,
+            Message::CloseActionBar => self.is_action_bar_open = false,
         }
         if let Some(target) = next {
             player.emit(Navigation::Select(target, true));
         }
         if is_done {
-            player.emit(Navigation::Close(ViewId::Cut));
+            player.emit(Navigation::CloseView(ViewId::Cut));
         }
     }
 
     /// Resets the groups in the open partition panel if the cluster's membership has changed.
     fn refresh(&mut self, player: &Player) {
         let is_panel_open = player.open_views.contains(&ViewId::Cut);
-        if is_panel_open && !self.draft.has_same_members(&player.frame.member_ids) {
-            self.propose_partition(player);
+        if is_panel_open
+            && !self
+                .partition_draft
+                .has_same_members(&player.frame.member_ids)
+        {
+            self.init_partition_draft(player);
         }
     }
 
@@ -150,27 +168,31 @@ impl State {
     /// Opens the bar of action buttons for the newly selected `target`, or closes it if `target` is the whole network.
     /// Must be called whenever the user selects something, even outside the cluster diagram.
     pub fn on_select(&mut self, target: CommandTarget) {
-        self.is_bar_open = target != CommandTarget::Network;
+        self.is_action_bar_open = target != CommandTarget::Network;
     }
 
     /// Closes the action bar. Returns `false` if it was not open.
     pub fn close_action_bar(&mut self) -> bool {
-        std::mem::take(&mut self.is_bar_open)
+        std::mem::take(&mut self.is_action_bar_open)
     }
 
     /// Fills the partition panel with the current partition, or else a suggested one. Called when the panel opens.
-    pub fn propose_partition(&mut self, player: &Player) {
+    pub fn init_partition_draft(&mut self, player: &Player) {
         let learners = player.frame.members.iter().filter(|member| member.learner);
         let learners: Vec<NodeId> = learners.map(|member| member.id).collect();
-        let proposed = CutDraft::initial(&player.frame.member_ids, &learners, &player.frame.sides);
-        self.draft.set_if_changed(proposed);
-        self.direction = Direction::Both;
+        let proposed = CutDraft::initial(
+            &player.frame.member_ids,
+            &learners,
+            &player.frame.partition_sides,
+        );
+        self.partition_draft.set_if_changed(proposed);
+        self.cut_direction = Direction::Both;
     }
 
     fn edit_draft(&mut self, player: &mut Player, change: impl FnOnce(&mut CutDraft)) {
-        let mut cut = (*self.draft).clone();
+        let mut cut = (*self.partition_draft).clone();
         change(&mut cut);
-        self.draft.set_if_changed(cut);
+        self.partition_draft.set_if_changed(cut);
         player.error = None;
     }
 }
@@ -184,20 +206,20 @@ pub struct StageProps {
     pub selected_member: NodeId,
     pub selection: Shared<Selection>,
     pub highlights: Shared<Highlights>,
-    pub is_bar_open: bool,
+    pub is_action_bar_open: bool,
     /// Whether the user may partition the network.
     pub can_cut: bool,
     /// Whether a member's action bar has the *Be this member* button, which shows what that member knows.
-    pub offers_member_view: bool,
+    pub offers_member_perspective: bool,
     /// Whether the diagram is in a lesson or the playground. Those pages supply the buttons, so the diagram has none.
-    pub in_lesson: bool,
+    pub hides_controls: bool,
     pub is_cut_panel_open: bool,
     /// An error to show over the stage.
     pub error: Option<String>,
     /// The stage's width and height in pixels, or `None` to fill its container.
     pub fixed_size: Option<(f64, f64)>,
     pub(crate) is_embedded: bool,
-    pub(crate) replication: Shared<ReplicationView>,
+    pub(crate) replication_status: Shared<ReplicationView>,
     /// Whether to hide clues to a quiz answer: vote and acknowledgement counts, quorum colours and *stale* badges.
     pub(crate) hides_spoilers: bool,
     /// Whether heartbeats are too frequent to draw individually, so that their links glow instead.
@@ -222,14 +244,14 @@ pub(crate) struct ClientLink {
 
 /// Renders the cluster diagram for the playground page, where clicking a member crashes or restarts it. The upper
 /// corners are left free for the page's two clients. If `size` is `None`, the diagram fills its container.
-pub(crate) fn render_for_playground(
+pub(crate) fn view_for_playground(
     player: &Player,
     client_links: Vec<ClientLink>,
     size: Option<(f64, f64)>,
 ) -> Html {
     let props = StageProps {
         selected_member: NodeId(0),
-        in_lesson: true,
+        hides_controls: true,
         fixed_size: size,
         client_links: Some(client_links),
         ..base_props(&State::default(), player)
@@ -237,17 +259,17 @@ pub(crate) fn render_for_playground(
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage (cluster diagram) with its controls overlaid. See [`StageProps::offers_member_view`].
+/// Renders the stage (cluster diagram) with its controls overlaid. See [`StageProps::offers_member_perspective`].
 pub fn view(state: &State, player: &Player, offers_member_view: bool) -> Html {
     let props = StageProps {
-        offers_member_view,
+        offers_member_perspective: offers_member_view,
         ..props_with_controls(state, player)
     };
     html! { <StageDiagram ..props /> }
 }
 
 /// Renders the cluster diagram with a reduced set of controls, for embedding in another site.
-pub(crate) fn render_for_embed(state: &State, player: &Player) -> Html {
+pub(crate) fn view_for_embed(state: &State, player: &Player) -> Html {
     let props = StageProps {
         is_embedded: true,
         ..props_with_controls(state, player)
@@ -255,32 +277,32 @@ pub(crate) fn render_for_embed(state: &State, player: &Player) -> Html {
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders a lesson's stage without controls; see [`render_lesson_toolbar`], [`render_partition_panel`] and
-/// [`render_error`] for those. `has_question` hides details that would give away a quiz answer.
-pub fn render_for_lesson(state: &State, player: &Player, has_question: bool) -> Html {
+/// Renders a lesson's stage without controls; see [`view_lesson_toolbar`], [`view_partition_panel`] and
+/// [`view_error`] for those. `has_question` hides details that would give away a quiz answer.
+pub fn view_for_lesson(state: &State, player: &Player, has_question: bool) -> Html {
     let props = StageProps {
         hides_spoilers: has_question,
-        in_lesson: true,
+        hides_controls: true,
         ..base_props(state, player)
     };
     html! { <StageDiagram ..props /> }
 }
 
 /// Renders the stage as a still image of the given size, without animation or selection.
-pub fn render_static(player: &Player, size: (f64, f64)) -> Html {
-    render_static_step(player, size, false)
+pub fn view_static(player: &Player, size: (f64, f64)) -> Html {
+    view_static_step(player, size, false)
 }
 
 /// Renders a still image of the stage for a lesson step. `has_question` hides details that would give away a quiz
 /// answer.
-pub(crate) fn render_static_step(player: &Player, size: (f64, f64), has_question: bool) -> Html {
+pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: bool) -> Html {
     let props = StageProps {
         hides_spoilers: has_question,
         has_fast_heartbeats: false,
         paused_at: Some(player.frame.time),
         selected_member: NodeId(0),
         can_cut: false,
-        in_lesson: true,
+        hides_controls: true,
         fixed_size: Some(size),
         ..base_props(&State::default(), player)
     };
@@ -297,7 +319,7 @@ pub(crate) fn render_static_step(player: &Player, size: (f64, f64), has_question
 fn props_with_controls(state: &State, player: &Player) -> StageProps {
     StageProps {
         is_cut_panel_open: player.open_views.contains(&ViewId::Cut),
-        error: player.error_for(ViewId::Stage),
+        error: player.error_for_view(ViewId::Stage),
         ..base_props(state, player)
     }
 }
@@ -318,19 +340,19 @@ fn base_props(state: &State, player: &Player) -> StageProps {
         selected_member: player.selected_member,
         selection: player.selection.clone(),
         highlights: player.highlights.clone(),
-        is_bar_open: state.is_bar_open,
+        is_action_bar_open: state.is_action_bar_open,
         can_cut: player.permits(Permission::Partition),
-        offers_member_view: false,
-        in_lesson: false,
+        offers_member_perspective: false,
+        hides_controls: false,
         is_cut_panel_open: false,
         error: None,
         fixed_size: None,
         is_embedded: false,
-        replication: player.replication.clone(),
+        replication_status: player.key_replication.clone(),
         hides_spoilers: false,
         has_fast_heartbeats: shown_rate > MAX_HEARTBEAT_DRAW_RATE && player.incident.is_none(),
         paused_at: (rate == 0.0).then(|| player.scene().position().time),
-        is_auto_paused: playback.is_auto_speed() && playback.is_waiting(),
+        is_auto_paused: playback.is_auto_speed() && playback.is_on_hold(),
         client_links: None,
     }
 }

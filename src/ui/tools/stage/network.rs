@@ -43,25 +43,25 @@ pub struct LinksProps {
     pub hovered: Option<CommandTarget>,
     /// `(links, glow)`: the pairs of members that exchange heartbeats, and whether their links glow because the
     /// heartbeats are too frequent to draw individually.
-    pub heartbeats: (Vec<(NodeId, NodeId)>, bool),
+    pub heartbeat_links_and_glow: (Vec<(NodeId, NodeId)>, bool),
 }
 
 impl Memo for LinksProps {
     fn view(&self) -> Html {
         let positions = &self.positions;
-        let members = &positions.layout.members;
+        let members = &positions.member_layout.members;
         let lines = members.iter().enumerate().flat_map(|(i, a)| {
             members[i + 1..].iter().map(move |b| {
                 let cut =
                     partition_lines::is_pair_separated(&positions.isolated_groups, a.id, b.id);
-                let (links, glow) = &self.heartbeats;
+                let (links, glow) = &self.heartbeat_links_and_glow;
                 let class = match links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
                     true if *glow => "link heartbeats glow",
                     true => "link heartbeats",
                     false if cut => "link cut",
                     false => "link",
                 };
-                render_line(class, a.at, b.at)
+                view_line(class, a.at, b.at)
             })
         });
         let is_on_partition = |link: &&LinkView| match (link.from, link.to) {
@@ -78,20 +78,20 @@ impl Memo for LinksProps {
                 {for lines}
                 {for self.highlights.links().filter_map(|(from, to)| {
                     let ends = (Address::Member(from), Address::Member(to));
-                    self.render_highlight("link spoken", Some(CommandTarget::Link(ends.0, ends.1)))
+                    self.view_highlight("link spoken", Some(CommandTarget::Link(ends.0, ends.1)))
                 })}
-                {self.render_highlight("link hover", self.hovered)}
-                {self.render_highlight("link selected", self.selected)}
+                {self.view_highlight("link hover", self.hovered)}
+                {self.view_highlight("link selected", self.selected)}
                 {for faulty.iter().filter_map(|link| match is_cut_both_ways(link, &faulty) {
-                    true => render_cut_link(positions, link, &self.names),
-                    false => render_link_faults(positions, link, has_labels && !has_duplicate_label(positions, link, &faulty), &self.names),
+                    true => view_cut_link(positions, link, &self.names),
+                    false => view_link_faults(positions, link, has_labels && !should_omit_duplicate_label(positions, link, &faulty), &self.names),
                 })}
             </g>
         }
     }
 }
 
-pub fn render_line(class: &'static str, from: Point, to: Point) -> Html {
+pub fn view_line(class: &'static str, from: Point, to: Point) -> Html {
     html! {
         <line {class} x1={format_coord(from.x)} y1={format_coord(from.y)} x2={format_coord(to.x)} y2={format_coord(to.y)} />
     }
@@ -99,12 +99,16 @@ pub fn render_line(class: &'static str, from: Point, to: Point) -> Html {
 
 impl LinksProps {
     /// Renders a highlight line along `target`, or returns `None` if `target` isn't a link.
-    fn render_highlight(&self, class: &'static str, target: Option<CommandTarget>) -> Option<Html> {
+    fn view_highlight(&self, class: &'static str, target: Option<CommandTarget>) -> Option<Html> {
         let Some(CommandTarget::Link(from, to)) = target else {
             return None;
         };
-        let from = self.positions.circle_of(from)?.0;
-        Some(render_line(class, from, self.positions.circle_of(to)?.0))
+        let from = self.positions.centre_and_radius(from)?.0;
+        Some(view_line(
+            class,
+            from,
+            self.positions.centre_and_radius(to)?.0,
+        ))
     }
 }
 
@@ -118,12 +122,12 @@ fn is_cut_both_ways(link: &LinkView, faulty: &[&LinkView]) -> bool {
 
 /// Renders a link that is cut both ways as one line with a cross. Both directions are passed in turn, so this returns
 /// `None` if `link.to < link.from` to avoid drawing the line twice.
-fn render_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Option<Html> {
+fn view_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Option<Html> {
     if link.to < link.from {
         return None;
     }
-    let (a, a_radius) = positions.circle_of(link.from)?;
-    let (b, b_radius) = positions.circle_of(link.to)?;
+    let (a, a_radius) = positions.centre_and_radius(link.from)?;
+    let (b, b_radius) = positions.centre_and_radius(link.to)?;
     let length = a.distance(b).max(1.0);
     let start = a.lerp(b, a_radius / length);
     let end = b.lerp(a, b_radius / length);
@@ -131,23 +135,23 @@ fn render_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Opt
     Some(html! {
         <g class="trouble cut" role="img" aria-label={format!("{from} ↔ {to}: {}", link.label)} data-link={format!("{from}-{to}")}>
             <path class="lane" d={polyline(&[start, end])} />
-            {render_cross(start.lerp(end, DEFAULT_CUT_FRACTION))}
+            {view_cross(start.lerp(end, DEFAULT_CUT_FRACTION))}
         </g>
     })
 }
 
-fn render_cross(at: Point) -> Html {
+fn view_cross(at: Point) -> Html {
     html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
 }
 
 /// Returns whether to omit a link's label because the reverse link has the same one. Of the two labels, the one nearer
 /// the diagram's centre is omitted, since the vote and acknowledgement counter is drawn there.
-fn has_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]) -> bool {
+fn should_omit_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]) -> bool {
     let is_twin = |other: &&LinkView| {
         (other.to, other.from, &other.label) == (link.from, link.to, &link.label)
     };
     let is_inner = |(start, end): (Point, Point)| {
-        let centre = positions.layout.centre;
+        let centre = positions.member_layout.centre;
         (end.x - start.x) * (centre.y - start.y) > (end.y - start.y) * (centre.x - start.x) + 1.0
     };
     let segment = || positions.link_segment(link.from, link.to, (0.0, 0.0));
@@ -156,7 +160,7 @@ fn has_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]
 
 /// Renders a directed link's faults along its path: dashes and a cross if it is cut, a wave for delay, dots for loss, a
 /// double line for duplication, and bars at the end if messages are held.
-fn render_link_faults(
+fn view_link_faults(
     positions: &Positions,
     link: &LinkView,
     has_label: bool,
@@ -201,7 +205,7 @@ fn render_link_faults(
                 <path class="lane" d={path} transform={translate(Point::new(-y * 4.0, x * 4.0))} />
             }
             if link.held { <path d={held(3.0)} /><path d={held(8.0)} /> }
-            if is_cut { {render_cross(middle)} }
+            if is_cut { {view_cross(middle)} }
             if has_label && needs_label {
                 <text x={format_coord(middle.x - y * 12.0)} y={format_coord(middle.y + x * 12.0 + 3.0)}>{link.label.clone()}</text>
             }
@@ -211,7 +215,7 @@ fn render_link_faults(
 
 /// Renders the partition lines. With `on_grab`, each line can be dragged, or clicked to heal it, and `on_grab` receives
 /// the line's index on `pointerdown`. Without it, the lines are read-only.
-pub fn render_partition_lines(
+pub fn view_partition_lines(
     positions: &Positions,
     names: &Names,
     on_grab: Option<&Callback<(usize, PointerEvent)>>,
@@ -234,7 +238,7 @@ pub fn render_partition_lines(
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
                 let (from, to) = (members.clone(), Vec::new());
-                dispatcher().emit(Message::MoveCut { from, to });
+                dispatcher().emit(Message::MovePartitionLine { from, to });
             }
         };
         let on_grab = on_grab.reform(move |event: PointerEvent| (i, event));

@@ -59,9 +59,9 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     if members.is_empty() || !has_others {
         return player.set_error(&ActionError::OneSided, ViewId::Stage);
     }
-    let groups = partition_lines::split_groups(&frame.sides, members);
-    let is_new = groups.len() > frame.sides.len();
-    if !is_new && !partition_lines::has_partial_cuts(&frame.groups, &frame.links) {
+    let groups = partition_lines::split_groups(&frame.partition_sides, members);
+    let is_new = groups.len() > frame.partition_sides.len();
+    if !is_new && !partition_lines::has_partial_cuts(&frame.partition_groups, &frame.faulty_links) {
         return player.set_error(&ActionError::AlreadyCut, ViewId::Stage);
     }
     repartition(groups, player);
@@ -69,16 +69,19 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
 
 /// Updates the partition after the user drags a partition line. The line enclosed the members in `around`, and now
 /// encloses those in `to`. If `to` is empty, the line is removed and its links are healed.
-pub fn move_cut(around: &[NodeId], to: &[NodeId], player: &mut Player) {
+pub fn move_partition_line(around: &[NodeId], to: &[NodeId], player: &mut Player) {
     repartition(
-        partition_lines::groups_after_drag(&player.frame.sides, around, to),
+        partition_lines::groups_after_drag(&player.frame.partition_sides, around, to),
         player,
     );
 }
 
 /// Cuts and heals links to partition the network into `groups`. Individually cut links stay cut.
 fn repartition(groups: Vec<Vec<NodeId>>, player: &mut Player) {
-    if !partition_lines::has_partial_cuts(&player.frame.groups, &player.frame.links) {
+    if !partition_lines::has_partial_cuts(
+        &player.frame.partition_groups,
+        &player.frame.faulty_links,
+    ) {
         let action = match groups.len() {
             0 | 1 => Action::Heal,
             _ => Action::Partition { groups },
@@ -110,7 +113,9 @@ fn links_to_heal_and_cut(groups: &[Vec<NodeId>], player: &Player) -> (Vec<Link>,
             let connected = player.session.world().connected(from, to);
             match apart(groups, from, to) {
                 true if connected => cut.push(link),
-                false if !connected && apart(&player.frame.groups, from, to) => heal.push(link),
+                false if !connected && apart(&player.frame.partition_groups, from, to) => {
+                    heal.push(link)
+                }
                 _ => {}
             }
         }

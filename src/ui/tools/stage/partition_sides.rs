@@ -7,16 +7,16 @@ use crate::view::stage::partition_areas::PartitionArea;
 use crate::view::stage::partition_lines::polyline;
 use yew::prelude::*;
 
-fn zip_with_regions<'a>(
+fn zip_with_areas<'a>(
     positions: &'a Positions,
     sides: &'a [PartitionSide],
 ) -> impl Iterator<Item = (&'a PartitionSide, &'a PartitionArea)> {
-    sides.iter().zip(&positions.partition.side_areas)
+    sides.iter().zip(&positions.partition_layout.side_areas)
 }
 
 /// Renders the background tint of each side of a partition, coloured by whether the side has a quorum.
-pub fn render_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
-    let tints = zip_with_regions(positions, sides).map(|(side, region)| {
+pub fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
+    let tints = zip_with_areas(positions, sides).map(|(side, region)| {
         let polygons = region.polygons.iter();
         let d: String = polygons.map(|points| polyline(points) + "Z").collect();
         html! { <path class="side-tint" data-quorum={side.has_quorum.to_string()} {d} /> }
@@ -24,8 +24,8 @@ pub fn render_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
     html! { <g>{for tints}</g> }
 }
 
-pub fn render_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
-    let labels = zip_with_regions(positions, sides).filter_map(|(side, region)| {
+pub fn view_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
+    let labels = zip_with_areas(positions, sides).filter_map(|(side, region)| {
         let (at, is_full) = region.label_placement?;
         let (class, title, detail) = if is_full {
             let detail = side.can_commit_text().to_owned();

@@ -29,21 +29,21 @@ pub const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
 /// The complete layout of the stage: the cached [`BaseLayout`] plus the positions of the clients.
 pub struct Positions {
     base: Rc<BaseLayout>,
-    groups: Shared<Vec<Vec<NodeId>>>,
+    partition_groups: Shared<Vec<Vec<NodeId>>>,
     pub faulty_links: Shared<Vec<LinkView>>,
     client_endpoints: Vec<(Address, NodeId)>,
     /// The leaders and candidates that show a vote or acknowledgement counter. Empty unless there is a partition.
-    meter_members: Vec<NodeId>,
+    members_with_quorum_meter: Vec<NodeId>,
     /// For each group in the frame's `groups`: its members if all its links to other groups are cut both ways, and
     /// otherwise an empty list. The first group is the main cluster, so its list is always empty.
     pub isolated_groups: Vec<Vec<NodeId>>,
     /// The positions of the clients' cards.
-    pub clients: Vec<Point>,
+    pub client_positions: Vec<Point>,
     /// The position of a caption naming the etcd key whose value each member shows. `None` if the key fits in the
     /// members' circles, or there is no room for the caption.
-    pub key_caption: Option<Point>,
+    pub key_caption_position: Option<Point>,
     /// The areas that labels and buttons must not cover: members, clients and controls.
-    pub occupied: Vec<Rect>,
+    pub occupied_areas: Vec<Rect>,
     pub is_playground: bool,
 }
 
@@ -66,9 +66,9 @@ fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId
 
 /// Returns the members whose quorum meters (vote or acknowledgement counters) need space in the layout. Empty without a
 /// partition, since only a partition can move a meter to where a client is drawn.
-fn meter_members(props: &StageProps) -> impl Iterator<Item = NodeId> {
-    let is_partitioned = props.frame.groups.len() > 1;
-    let meters = props.replication.quorum_meters.iter();
+fn members_with_quorum_meter(props: &StageProps) -> impl Iterator<Item = NodeId> {
+    let is_partitioned = props.frame.partition_groups.len() > 1;
+    let meters = props.replication_status.quorum_meters.iter();
     meters
         .filter(move |_| is_partitioned)
         .map(|m| m.leader_or_candidate)
@@ -81,10 +81,14 @@ impl Positions {
             Some(previous) => previous.base.clone(),
             None => Rc::new(BaseLayout::new(inputs)),
         };
-        let (layout, partition, corners) = (&base.layout, &base.partition, &base.covered_corners);
+        let (layout, partition, corners) = (
+            &base.member_layout,
+            &base.partition_layout,
+            &base.covered_corners,
+        );
         let endpoints: Vec<_> = client_endpoints(props).collect();
         let members: Vec<NodeId> = endpoints.iter().map(|(_, member)| *member).collect();
-        let metered: Vec<NodeId> = meter_members(props).collect();
+        let metered: Vec<NodeId> = members_with_quorum_meter(props).collect();
         let is_playground = props.client_links.is_some();
         let clients = if is_playground {
             corners
@@ -99,19 +103,19 @@ impl Positions {
         let cards: Vec<Rect> = cards.collect();
         let needs_caption = !is_playground && !layout.fits_key_name();
         Positions {
-            groups: props.frame.groups.clone(),
-            faulty_links: props.frame.links.clone(),
+            partition_groups: props.frame.partition_groups.clone(),
+            faulty_links: props.frame.faulty_links.clone(),
             client_endpoints: endpoints,
-            meter_members: metered,
+            members_with_quorum_meter: metered,
             isolated_groups: partition_lines::isolated_groups(
-                &props.frame.groups,
-                &props.frame.links,
+                &props.frame.partition_groups,
+                &props.frame.faulty_links,
             ),
-            clients,
-            key_caption: needs_caption
+            client_positions: clients,
+            key_caption_position: needs_caption
                 .then(|| partition.place_caption(layout, CAPTION_SIZE, &cards))
                 .flatten(),
-            occupied: [layout.large_member_areas(), corners.clone(), cards].concat(),
+            occupied_areas: [layout.large_member_areas(), corners.clone(), cards].concat(),
             is_playground,
             base,
         }
@@ -119,20 +123,23 @@ impl Positions {
 
     pub fn is_up_to_date(&self, inputs: &LayoutInputs, props: &StageProps) -> bool {
         self.inputs == *inputs
-            && self.groups == props.frame.groups
-            && self.faulty_links == props.frame.links
+            && self.partition_groups == props.frame.partition_groups
+            && self.faulty_links == props.frame.faulty_links
             && client_endpoints(props).eq(self.client_endpoints.iter().copied())
-            && meter_members(props).eq(self.meter_members.iter().copied())
+            && members_with_quorum_meter(props).eq(self.members_with_quorum_meter.iter().copied())
     }
 
     pub fn partition_lines(&self) -> &[Cut] {
-        &self.partition.cuts
+        &self.partition_layout.cuts
     }
 
     /// Returns the centre of a member or client, and the radius at which its messages start and end.
-    pub fn circle_of(&self, actor: Address) -> Option<(Point, f64)> {
+    pub fn centre_and_radius(&self, actor: Address) -> Option<(Point, f64)> {
         match actor {
-            Address::Member(id) => Some((self.layout.member(id)?.at, self.layout.outer_radius())),
+            Address::Member(id) => Some((
+                self.member_layout.member(id)?.at,
+                self.member_layout.outer_radius(),
+            )),
             Address::Client(_) => {
                 let mut clients = self.client_endpoints.iter();
                 let index = clients.position(|(id, _)| *id == actor)?;
@@ -142,7 +149,7 @@ impl Positions {
                 } else {
                     CLIENT_RADIUS_PX
                 };
-                Some((*self.clients.get(index)?, radius))
+                Some((*self.client_positions.get(index)?, radius))
             }
         }
     }
@@ -157,26 +164,26 @@ impl Positions {
         // Only the API server talks to etcd, so Kubernetes requests start on its band, directly above the member.
         let end = |near: Address, other: Address| match near {
             Address::Client(id) if id.is_kubernetes_client() => {
-                Some((Point::new(self.circle_of(other)?.0.x, 0.0), 0.0))
+                Some((Point::new(self.centre_and_radius(other)?.0.x, 0.0), 0.0))
             }
-            _ => self.circle_of(near),
+            _ => self.centre_and_radius(near),
         };
         Some(message_path(end(from, to)?, end(to, from)?, card))
     }
 
     /// Returns the height of the Kubernetes demo, which is drawn above y = 0. Returns 0 if the demo isn't shown.
-    pub fn top_offset(&self) -> f64 {
+    pub fn kubernetes_height(&self) -> f64 {
         self.kubernetes.as_ref().map_or(0.0, |demo| demo.height)
     }
 
     /// Returns the area of the stage in square pixels.
-    pub fn area(&self) -> f64 {
-        self.layout.width * self.layout.height
+    pub fn area_px2(&self) -> f64 {
+        self.member_layout.width * self.member_layout.height
     }
 
     /// Returns the path of a message from the edge of its sender to the edge of its receiver.
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
-        let layout = &self.layout;
+        let layout = &self.member_layout;
         // Only the playground shows a label along the whole path.
         let card = if self.is_playground {
             layout
@@ -203,23 +210,23 @@ impl Positions {
         Some(MessagePath {
             sent_at: flight.sent,
             arrives_at: flight.arrives,
-            stopped_at: flight.stopped,
-            start,
-            end,
+            held_at: flight.stopped,
+            start_point: start,
+            end_point: end,
             max_progress: stop,
         })
     }
 
     /// Returns the link nearest to `point`, if it is less than `reach` pixels away.
     pub fn link_at(&self, point: Point, reach: f64) -> Option<CommandTarget> {
-        let members = &self.layout.members;
+        let members = &self.member_layout.members;
         let pairs = members.iter().enumerate().flat_map(|(i, a)| {
             let others = members[i + 1..].iter();
             others.map(|b| (Address::Member(a.id), Address::Member(b.id), a.at, b.at))
         });
-        let wires = self.client_endpoints.iter().zip(&self.clients);
+        let wires = self.client_endpoints.iter().zip(&self.client_positions);
         let wires = wires.filter_map(|((client, member), at)| {
-            let end = self.layout.member(*member)?.at;
+            let end = self.member_layout.member(*member)?.at;
             Some((*client, Address::Member(*member), *at, end))
         });
         let mut best = (reach, None);
@@ -233,7 +240,7 @@ impl Positions {
     }
 
     /// Returns the centre and radius of a selectable item, or `None` if it has no position on the stage.
-    pub fn target_circle(
+    pub fn selection_anchor_circle(
         &self,
         target: CommandTarget,
         flights: &[Shared<FlightView>],
@@ -246,18 +253,18 @@ impl Positions {
                     let slab = slabs.get(usize::from(number) - 1)?;
                     Some((Point::new((slab.left + slab.right) / 2.0, 0.0), 0.0))
                 }
-                None => self.circle_of(Address::Client(id)),
+                None => self.centre_and_radius(Address::Client(id)),
             },
-            CommandTarget::Member(id) => self.circle_of(Address::Member(id)),
+            CommandTarget::Member(id) => self.centre_and_radius(Address::Member(id)),
             CommandTarget::Link(from, to) => {
-                let (from, _) = self.circle_of(from)?;
-                let (to, _) = self.circle_of(to)?;
+                let (from, _) = self.centre_and_radius(from)?;
+                let (to, _) = self.centre_and_radius(to)?;
                 Some((from.lerp(to, 0.5), 14.0))
             }
             CommandTarget::Message(id) => {
                 let flight = flights.iter().find(|flight| flight.id == id)?;
                 let path = self.message_path(flight)?;
-                Some((path.start.lerp(path.end, 0.5), 20.0))
+                Some((path.start_point.lerp(path.end_point, 0.5), 20.0))
             }
         }
     }

@@ -10,16 +10,16 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The maximum width, in character columns, of the written value in the heading of a write's acknowledgement counter.
-const MAX_VALUE_COLUMNS: usize = 6;
+const MAX_VALUE_CHARS: usize = 6;
 /// The minimum pixel diameter at which a voter's circle in the quorum meter is labelled with the member's number.
 const MIN_NUMBERED_SLOT_PX: f64 = 12.0;
 
 /// The quorum meter (vote or acknowledgement counter) for each side of a partition, or for the whole diagram if there
 /// is no partition. The `bool` is whether the meter is visible; a hidden meter is kept so that it can fade out.
 #[derive(Default)]
-pub struct RegionMeters(Vec<Option<(QuorumMeter, bool)>>);
+pub struct MetersByPartitionSide(Vec<Option<(QuorumMeter, bool)>>);
 
-impl RegionMeters {
+impl MetersByPartitionSide {
     pub fn refresh(&mut self, meters: &[QuorumMeter], partition: &PartitionLayout) {
         let regions = partition.side_areas.len();
         if self.0.len() != regions {
@@ -68,9 +68,9 @@ impl Memo for QuorumMeterProps {
         };
         let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
             let y = top + heading + size.slot_diameter / 2.0 + row as f64 * row_height;
-            render_slots(tally, size, y)
+            view_voter_slots(tally, size, y)
         });
-        let title = meter.title(|value| truncate(value, MAX_VALUE_COLUMNS));
+        let title = meter.title(|value| truncate(value, MAX_VALUE_CHARS));
         let label = format!("{} {}", self.names.plain_text(&title), meter.caption(true));
         let title = title.iter().map(|span| match span {
             TextSpan::Text(text) => html! { {text.clone()} },
@@ -94,7 +94,7 @@ impl Memo for QuorumMeterProps {
 
 /// Renders a row of the quorum meter: a slot per voter, filled from the left with the ids of the members counted so
 /// far.
-fn render_slots(tally: &Tally, size: QuorumMeterSize, y: f64) -> Html {
+fn view_voter_slots(tally: &Tally, size: QuorumMeterSize, y: f64) -> Html {
     let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
     let left = -(tally.voter_count as f64 * pitch - size.gap + tick) / 2.0;
     let slots = (0..tally.voter_count).map(|i| {

@@ -9,7 +9,7 @@ use crate::view::commands::CommandTarget;
 /// Returns the in-flight message sent after the selected message, wrapping around to the first.
 pub fn next_message(player: &Player) -> Option<CommandTarget> {
     let now = player.session.now();
-    let flights = player.frame.flights.iter();
+    let flights = player.frame.messages_in_flight.iter();
     let sent = flights.filter(|flight| flight.sent <= now);
     let mut ids: Vec<FlightId> = sent.map(|flight| flight.id).collect();
     ids.shared_sort();

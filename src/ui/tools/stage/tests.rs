@@ -20,7 +20,7 @@ fn new_fixture(members: usize) -> Fixture {
         state: State::default(),
     };
     stage.player.open_views.push(ViewId::Cut);
-    stage.state.propose_partition(&stage.player);
+    stage.state.init_partition_draft(&stage.player);
     stage
 }
 
@@ -42,7 +42,7 @@ impl Fixture {
     }
 
     fn send_to_player(&mut self, control: PlayerMessage) {
-        self.player.message(control);
+        self.player.handle_message(control);
         self.player.refresh(0);
         self.state.refresh(&self.player);
     }
@@ -58,7 +58,7 @@ impl Fixture {
     }
 
     fn groups(&self) -> Vec<Vec<NodeId>> {
-        (*self.player.frame.groups).clone()
+        (*self.player.frame.partition_groups).clone()
     }
 }
 
@@ -72,23 +72,30 @@ fn link(from: u64, to: u64) -> CommandTarget {
 
 fn heal_message<const N: usize>(members: [u64; N]) -> Message {
     let (from, to) = (ids(members), Vec::new());
-    Message::MoveCut { from, to }
+    Message::MovePartitionLine { from, to }
 }
 
 fn closes_panel(effects: &[Effect]) -> bool {
-    matches!(effects, [Effect::Navigate(Navigation::Close(ViewId::Cut))])
+    matches!(
+        effects,
+        [Effect::Navigate(Navigation::CloseView(ViewId::Cut))]
+    )
 }
 
 #[test]
 fn applying_the_draft_partitions_the_network_and_closes_the_panel() {
     let mut stage = new_fixture(5);
-    stage.send(Message::CycleGroup(NodeId(1)));
-    stage.send(Message::CycleGroup(NodeId(5)));
+    stage.send(Message::CycleMemberGroup(NodeId(1)));
+    stage.send(Message::CycleMemberGroup(NodeId(5)));
     assert!(closes_panel(&stage.send(Message::ApplyPartition)));
     assert_eq!(stage.groups(), [ids([1, 3, 4]), ids([2, 5])]);
     stage.send(Message::SetGroupCount(3));
-    stage.state.propose_partition(&stage.player);
-    assert_eq!(stage.state.draft.voter_counts(), [3, 2], "current sides");
+    stage.state.init_partition_draft(&stage.player);
+    assert_eq!(
+        stage.state.partition_draft.voter_counts(),
+        [3, 2],
+        "current sides"
+    );
     assert!(stage.send(Message::Heal(ViewId::Stage)).is_empty());
     assert_eq!(stage.groups().len(), 1);
 }
@@ -97,13 +104,13 @@ fn applying_the_draft_partitions_the_network_and_closes_the_panel() {
 fn group_link_faults_follow_the_direction_and_undo_in_one_step() {
     let mut stage = new_fixture(3);
     // infra1 is alone in the second group.
-    stage.send(Message::SetDirection(Direction::There));
+    stage.send(Message::SetCutDirection(Direction::There));
     assert!(closes_panel(&stage.send(Message::ApplyPartition)));
     assert!(!stage.is_connected(2, 1) && !stage.is_connected(3, 1));
     assert!(stage.is_connected(1, 2) && stage.is_connected(1, 3) && stage.is_connected(2, 3));
     assert!(stage.player.session.undo());
     assert!(stage.is_connected(2, 1) && stage.is_connected(3, 1));
-    stage.send(Message::SetDirection(Direction::Both));
+    stage.send(Message::SetCutDirection(Direction::Both));
     for fault in [GroupLinkFault::Slow, GroupLinkFault::Lossy] {
         stage.send(Message::ApplyLinkFault(fault));
         let links = stage.player.session.world().links();
@@ -111,19 +118,19 @@ fn group_link_faults_follow_the_direction_and_undo_in_one_step() {
         assert_eq!(changed.count(), 4);
         assert!(stage.player.session.undo());
     }
-    stage.send(Message::CycleGroup(NodeId(1)));
+    stage.send(Message::CycleMemberGroup(NodeId(1)));
     let effects = stage.send(Message::ApplyLinkFault(GroupLinkFault::Slow));
     assert!(effects.is_empty());
-    assert!(stage.player.error_for(ViewId::Cut).is_some());
+    assert!(stage.player.error_for_view(ViewId::Cut).is_some());
 }
 
 #[test]
 fn one_sided_partition_is_rejected_and_the_panel_stays_open() {
     let mut stage = new_fixture(3);
-    stage.send(Message::CycleGroup(NodeId(1)));
+    stage.send(Message::CycleMemberGroup(NodeId(1)));
     assert!(stage.send(Message::ApplyPartition).is_empty());
-    assert!(stage.player.error_for(ViewId::Cut).is_some());
-    stage.send(Message::CycleGroup(NodeId(1)));
+    assert!(stage.player.error_for_view(ViewId::Cut).is_some());
+    stage.send(Message::CycleMemberGroup(NodeId(1)));
     assert_eq!(stage.player.error, None);
 }
 
@@ -133,10 +140,14 @@ fn draft_is_replaced_when_the_members_change() {
     let mut player = new_fixture(3).player;
     player.open_views.clear();
     state.refresh(&player);
-    assert_eq!(state.draft.voter_counts(), [3, 2], "the panel is closed");
+    assert_eq!(
+        state.partition_draft.voter_counts(),
+        [3, 2],
+        "the panel is closed"
+    );
     player.open_views.push(ViewId::Cut);
     state.refresh(&player);
-    assert_eq!(state.draft.voter_counts(), [2, 1]);
+    assert_eq!(state.partition_draft.voter_counts(), [2, 1]);
 }
 
 #[test]
@@ -146,14 +157,14 @@ fn second_cut_splits_further_and_each_cut_heals_separately() {
     stage.send(Message::Isolate(ids([5, 1])));
     assert_eq!(stage.groups().len(), 4);
     stage.send(Message::Isolate(ids([5, 1])));
-    let error = stage.player.error_for(ViewId::Stage);
+    let error = stage.player.error_for_view(ViewId::Stage);
     assert!(error.is_some(), "already isolated");
     stage.send(heal_message([4]));
     assert_eq!(stage.groups().len(), 3);
     stage.send(Message::Heal(ViewId::Stage));
     stage.send(Message::Isolate(ids([4, 5])));
     let (from, to) = (ids([4, 5]), ids([5]));
-    stage.send(Message::MoveCut { from, to });
+    stage.send(Message::MovePartitionLine { from, to });
     assert_eq!(stage.groups(), [ids([1, 2, 3, 4]), ids([5])]);
     stage.send(heal_message([5]));
     assert_eq!(stage.groups().len(), 1);
@@ -165,7 +176,7 @@ fn isolating_no_members_or_all_members_is_rejected() {
     for members in [ids([]), ids([1, 2, 3])] {
         stage.player.error = None;
         stage.send(Message::Isolate(members));
-        assert!(stage.player.error_for(ViewId::Stage).is_some());
+        assert!(stage.player.error_for_view(ViewId::Stage).is_some());
     }
     assert_eq!(stage.groups().len(), 1);
 }
@@ -206,14 +217,14 @@ fn shortcut_cycles_through_messages_in_flight() {
     let mut stage = new_fixture(3);
     let effects = stage.send(Message::SelectNextMessage);
     assert!(effects.is_empty(), "no message is in flight yet");
-    while stage.player.frame.flights.len() < 2 {
+    while stage.player.frame.messages_in_flight.len() < 2 {
         stage.player.session.advance(1_000);
         stage.player.refresh(0);
     }
     let mut seen = Vec::new();
-    for _ in 0..=stage.player.frame.flights.len() {
+    for _ in 0..=stage.player.frame.messages_in_flight.len() {
         stage.send(Message::SelectNextMessage);
-        assert!(stage.state.is_bar_open && stage.player.selected_message.is_some());
+        assert!(stage.state.is_action_bar_open && stage.player.selected_message.is_some());
         seen.push(stage.player.selection.target);
     }
     assert_ne!(seen[0], seen[1]);
@@ -236,9 +247,9 @@ fn shortcut_cycles_through_the_selected_members_links() {
 fn action_bar_opens_for_a_member_but_not_for_the_network() {
     let mut stage = new_fixture(3);
     stage.select(CommandTarget::Member(NodeId(3)));
-    assert!(stage.state.is_bar_open);
+    assert!(stage.state.is_action_bar_open);
     stage.send(Message::CloseActionBar);
     assert!(!stage.state.close_action_bar());
     stage.select(CommandTarget::Network);
-    assert!(!stage.state.is_bar_open);
+    assert!(!stage.state.is_action_bar_open);
 }

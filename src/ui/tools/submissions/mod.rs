@@ -8,7 +8,7 @@ mod table;
 pub use page::view;
 
 use crate::timeline::MAX_TEXT;
-use crate::ui::browser::read_file;
+use crate::ui::browser::read_text_file;
 use crate::ui::player::{Effect, Player, Tool, dispatcher};
 use crate::view::lesson::source_urls;
 use crate::view::submissions::{GradeTable, Gradebook, build_grade_tables, has_submissions};
@@ -18,7 +18,7 @@ use web_sys::File;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Sets the pasted or typed text that contains the submission links.
-    Paste(String),
+    SetInput(String),
     /// Grades the next few submissions by replaying their simulation runs.
     GradeBatch,
     /// Delivers the URL of a requested lesson, and its source text or the fetch error.
@@ -34,7 +34,7 @@ pub enum Message {
 /// The indices that identify a cell in the grade tables.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct CellPosition {
-    table: usize,
+    table_index: usize,
     row: usize,
     column: usize,
 }
@@ -48,14 +48,14 @@ pub struct State {
     file_error: Option<String>,
     table_copied: Option<(usize, bool)>,
     /// The cell whose simulation run was played last. Its button regains focus when the playback dialog closes.
-    last_played: Option<CellPosition>,
+    last_played_cell: Option<CellPosition>,
     is_playback_open: bool,
 }
 
 pub fn read_files(files: &[File]) {
     for file in files {
         let on_load = dispatcher().reform(Message::FileRead);
-        read_file(file, MAX_TEXT, tr!("proofs.too-long"), on_load);
+        read_text_file(file, MAX_TEXT, tr!("proofs.too-long"), on_load);
     }
 }
 
@@ -64,7 +64,7 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Paste(text) => self.set_input(text, player),
+            Message::SetInput(text) => self.set_input(text, player),
             Message::GradeBatch => self.gradebook.grade_batch(),
             Message::LessonLoaded(url, text) => self.on_lesson_loaded(&url, text.ok(), player),
             Message::FileRead(Ok(text)) => self.open_file(&text, player),
@@ -76,7 +76,7 @@ impl Tool for State {
                 self.is_playback_open = false;
                 player.emit(Effect::Focus("#played"));
             }
-            Message::PlayRun(cell) => (self.last_played, self.is_playback_open) = (cell, true),
+            Message::PlayRun(cell) => (self.last_played_cell, self.is_playback_open) = (cell, true),
         }
         self.tables = build_grade_tables(&self.gradebook);
     }
@@ -85,7 +85,7 @@ impl Tool for State {
         self.tables = build_grade_tables(&self.gradebook);
     }
 
-    fn background_work(&self) -> Option<(Message, u32)> {
+    fn next_background_message(&self) -> Option<(Message, u32)> {
         let has_work = self.gradebook.has_gradable_submissions();
         has_work.then_some((Message::GradeBatch, 0))
     }
@@ -98,7 +98,7 @@ impl State {
             player.emit(Effect::fetch(url, Message::LessonLoaded));
         }
         self.input = text;
-        (self.table_copied, self.file_error, self.last_played) = (None, None, None);
+        (self.table_copied, self.file_error, self.last_played_cell) = (None, None, None);
     }
 
     /// Adds a fetched lesson to the grade book. If the fetch failed (`text` is `None`) or the lesson is invalid,

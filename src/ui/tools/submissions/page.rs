@@ -12,7 +12,7 @@ pub fn view(state: &State) -> Html {
     let tables = state.tables.iter().enumerate().map(|(index, table)| {
         let copied = state.table_copied.filter(|(which, _)| *which == index);
         let copied = copied.map(|(_, copied)| copied);
-        view_table(index, table, copied, state.last_played)
+        view_table(index, table, copied, state.last_played_cell)
     });
     html! {
         <main class="proofs" data-empty={is_empty.to_string()}>
@@ -20,7 +20,7 @@ pub fn view(state: &State) -> Html {
                 <h1>{tr!("proofs.title")}</h1>
                 <p id="proofs-about" class="proofs-about">{tr!("proofs.about")}</p>
                 <textarea aria-labelledby="proofs-about" wrap="off" spellcheck="false" value={state.input.clone()}
-                    oninput={on_input(Message::Paste)} />
+                    oninput={on_input(Message::SetInput)} />
                 <p class="small row between">
                     {tr!("proofs.local")}
                     {file_button(tr!("proofs.file"), ".csv,.tsv,.txt,text/csv,text/plain", false, read_files)}
@@ -37,7 +37,7 @@ pub fn view(state: &State) -> Html {
                 if is_empty && !state.input.trim().is_empty() { <p role="status">{tr!("proofs.none")}</p> }
                 {for tables}
             </section>
-            {state.last_played.filter(|_| state.is_playback_open).and_then(|cell| view_playback(&state.tables, cell)).unwrap_or_default()}
+            {state.last_played_cell.filter(|_| state.is_playback_open).and_then(|cell| view_playback(&state.tables, cell)).unwrap_or_default()}
         </main>
     }
 }

@@ -10,7 +10,7 @@ use crate::words::{language, tr};
 use yew::prelude::*;
 
 pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Html> {
-    let table = tables.get(position.table)?;
+    let table = tables.get(position.table_index)?;
     let row = table.rows.get(position.row)?;
     let column = table.columns.get(position.column)?;
     let cell = row.cells.get(position.column)?;

@@ -33,10 +33,10 @@ pub fn view_table(
     });
     let rows = table.rows.iter().enumerate().map(|(index, row)| {
         let cells = table.columns.iter().zip(&row.cells).enumerate();
-        let cells = cells.map(|(at, (column, cell))| view_cell(CellPosition { table: number, row: index, column: at }, played, row, column, cell));
+        let cells = cells.map(|(at, (column, cell))| view_cell(CellPosition { table_index: number, row: index, column: at }, played, row, column, cell));
         html! {
             <tr>
-                {view_student(row)}
+                {view_student_header(row)}
                 {for cells}
                 if has_other { <td data-title={tr!("proofs.other")}>{for row.other.iter().map(|text| view_explanation(text))}</td> }
             </tr>
@@ -66,7 +66,7 @@ pub fn view_table(
     }
 }
 
-fn view_student(row: &StudentRow) -> Html {
+fn view_student_header(row: &StudentRow) -> Html {
     html! {
         <th scope="row">
             <b>{row.name.clone()}</b>

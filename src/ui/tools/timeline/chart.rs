@@ -2,7 +2,7 @@
 
 use super::layout::VerticalLayout;
 use super::message::Message;
-use super::request_marks::{render_latency_axis, render_legend};
+use super::request_marks::{view_latency_axis, view_legend};
 use super::svg::TimelineSvgProps;
 use crate::sim::SimTime;
 use crate::ui::components::chart::use_gestures;
@@ -20,7 +20,7 @@ const MAX_BRANCHES_SHOWN: usize = 4;
 pub struct TimelineChartProps {
     pub timeline: Shared<TimelineView>,
     /// The plotted points of the failed request attempts that a client retried.
-    pub retried: Shared<Vec<RequestMark>>,
+    pub retried_marks: Shared<Vec<RequestMark>>,
     /// The height of the plot area (request marks and member lanes), in pixels.
     pub height: u32,
     /// The tooltip's x position in pixels, and its text.
@@ -28,16 +28,16 @@ pub struct TimelineChartProps {
     /// Whether the pointer is over a request's mark.
     pub is_over_request: bool,
     /// The mark of the selected request.
-    pub selected: Option<RequestMark>,
+    pub selected_mark: Option<RequestMark>,
     /// The status message about the user's last operation, such as stepping or undoing.
-    pub status: Option<String>,
+    pub status_message: Option<String>,
     /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
     /// A description of the playhead's position. Empty during playback.
     pub playhead_text: String,
     /// The slider's `(aria-valuenow, aria-valuemax)`. While paused, these are the playhead's time and the run's end
     /// time. During playback, they are zero and the end of the visible range.
-    pub aria_times: (SimTime, SimTime),
+    pub aria_now_and_max: (SimTime, SimTime),
     /// Extra content drawn on top of the lanes.
     pub overlay: Html,
     /// Extra content between the lanes and the time axis.
@@ -61,20 +61,20 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     };
     let layout = VerticalLayout::new(props.height, timeline);
     // While a request is hovered, keep the status to one line, or the chart would shift under the pointer.
-    let status = props.status.as_ref();
+    let status = props.status_message.as_ref();
     let is_long = !props.is_over_request && status.is_some_and(|status| status.contains(". "));
     html! {
         <section class={classes!("timeline", timeline.has_marks.then_some("with-marks"), layout.is_compact().then_some("low"))}
             aria-label={tr!("time.label")} dir="ltr">
             <div class="tl-bar">
-                <p class={classes!("tl-told", is_long.then_some("long"))} role="status" data-testid="time-told">{props.status.clone()}</p>
-                if props.status.is_none() {
+                <p class={classes!("tl-told", is_long.then_some("long"))} role="status" data-testid="time-told">{props.status_message.clone()}</p>
+                if props.status_message.is_none() {
                     <div class="tl-facts">
                         if let Some(text) = &props.outage_summary {
                             <p class="tl-outages" data-testid="outages">{text.clone()}</p>
                         }
                         if timeline.has_marks {
-                            {render_legend(timeline, &props.retried)}
+                            {view_legend(timeline, &props.retried_marks)}
                         } else {
                             <p class="tl-told faint">{props.playhead_text.clone()}</p>
                         }
@@ -84,14 +84,14 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                 {zoom(2, tr!("time.zoom-in"), "+")}
                 {zoom(-99, tr!("time.zoom-all"), "↔")}
             </div>
-            if timeline.has_marks { {render_latency_axis(layout)} }
+            if timeline.has_marks { {view_latency_axis(layout)} }
             <div class={classes!("tl-area", props.is_over_request.then_some("points"))} ref={&area} role="slider" tabindex="0"
                 aria-label={tr!("time.playhead-label")} aria-valuemin="0"
-                aria-valuemax={milliseconds(props.aria_times.1)} aria-valuenow={milliseconds(props.aria_times.0)}
+                aria-valuemax={milliseconds(props.aria_now_and_max.1)} aria-valuenow={milliseconds(props.aria_now_and_max.0)}
                 aria-valuetext={props.playhead_text.clone()}>
-                {memo(TimelineSvgProps { timeline: props.timeline.clone(), retried: props.retried.clone(), height: props.height })}
-                {for timeline.outages.iter().filter(|outage| !outage.label.is_empty()).map(render_outage_label)}
-                if let Some(mark) = props.selected {
+                {memo(TimelineSvgProps { timeline: props.timeline.clone(), retried_marks: props.retried_marks.clone(), height: props.height })}
+                {for timeline.outages.iter().filter(|outage| !outage.label.is_empty()).map(view_outage_label)}
+                if let Some(mark) = props.selected_mark {
                     <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, layout.latency_to_y(mark.height))} />
                 }
                 {view_animated("div", "tl-rest", MotionKind::BranchEnd(window, width), Html::default())}
@@ -106,7 +106,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
             <div class="tl-axis" aria-hidden="true">{for timeline.axis.iter().map(label)}</div>
             if !timeline.branches.is_empty() {
                 <div class="tl-branches">
-                    {for visible_branches(&timeline.branches).map(|b| render_branch(b, timeline))}
+                    {for visible_branches(&timeline.branches).map(|b| view_branch(b, timeline))}
                 </div>
             }
         </section>
@@ -114,7 +114,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
 }
 
 /// Renders the label of a write outage at the start of its band.
-fn render_outage_label(outage: &OutageView) -> Html {
+fn view_outage_label(outage: &OutageView) -> Html {
     html! {
         <span class="tl-outage-for" data-testid="outage" style={format!("left:{}px", outage.from)}>
             {outage.label.clone()}
@@ -138,7 +138,7 @@ fn visible_branches(branches: &[BranchView]) -> impl Iterator<Item = &BranchView
     early.iter().filter(|branch| branch.current).chain(late)
 }
 
-fn render_branch(branch: &BranchView, timeline: &TimelineView) -> Html {
+fn view_branch(branch: &BranchView, timeline: &TimelineView) -> Html {
     // The current branch keeps growing, so its bar spans the chart and `tl-rest` masks the part that is in the future.
     let to = if branch.current {
         timeline.width

@@ -1,13 +1,13 @@
 //! The timeline's clock: the playhead's time, the live indicator and the button that opens the branches panel.
 
 use super::message::Message;
-use crate::ui::components::{on_click, with_definition};
+use crate::ui::components::{on_click, with_glossary_tooltip};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{MotionKind, view_animated};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-pub fn render_clock(player: &Player, branches_open: bool) -> Html {
+pub fn view_clock(player: &Player, branches_open: bool) -> Html {
     let branches = match player.session.branches().count() {
         1 => tr!("time.branches").to_owned(),
         count => format!("{} ({count})", tr!("time.branches")),
@@ -21,15 +21,15 @@ pub fn render_clock(player: &Player, branches_open: bool) -> Html {
         }
     };
     html! {
-        <div class="clock" data-step={player.panel_frame.step.to_string()} data-seed={player.session.seed().to_string()}>
+        <div class="clock" data-step={player.side_panel_frame.event_count.to_string()} data-seed={player.session.seed().to_string()}>
             <b class="time" data-testid="clock" role="timer" aria-label={tr!("play.time")}>
                 {view_animated("span", "", MotionKind::ClockText, Html::default())}
             </b>
             <span class="where">
                 {live}
-                {with_definition(key!("word.branch"), html! {
+                {with_glossary_tooltip(key!("word.branch"), html! {
                     <button type="button" class="btn ghost" id="branches" aria-expanded={branches_open.to_string()}
-                        onclick={on_click(Navigation::Toggle(ViewId::Branches))}>{branches}</button>
+                        onclick={on_click(Navigation::ToggleView(ViewId::Branches))}>{branches}</button>
                 })}
             </span>
         </div>

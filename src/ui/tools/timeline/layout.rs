@@ -17,9 +17,9 @@ const MARGIN_PX: u32 = 6;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct VerticalLayout {
     /// The y coordinates of the highest and lowest latency, or `None` if the chart has no request marks.
-    pub marks_y: Option<(u32, u32)>,
+    pub marks_y_range: Option<(u32, u32)>,
     /// The y coordinates of the top and bottom of the lane area.
-    pub lanes_y: (u32, u32),
+    pub lanes_y_range: (u32, u32),
 }
 
 impl VerticalLayout {
@@ -27,8 +27,8 @@ impl VerticalLayout {
     pub fn new(height: u32, timeline: &TimelineView) -> VerticalLayout {
         if !timeline.has_marks {
             return VerticalLayout {
-                marks_y: None,
-                lanes_y: (0, height),
+                marks_y_range: None,
+                lanes_y_range: (0, height),
             };
         }
         let (top, edge) = if height < COMPACT_BELOW_PX {
@@ -39,31 +39,31 @@ impl VerticalLayout {
             (OUTAGE_LABEL_HEIGHT_PX, height - lanes)
         };
         VerticalLayout {
-            marks_y: Some((top, edge.saturating_sub(MARGIN_PX).max(top))),
-            lanes_y: (edge, height),
+            marks_y_range: Some((top, edge.saturating_sub(MARGIN_PX).max(top))),
+            lanes_y_range: (edge, height),
         }
     }
 
     /// Returns whether the chart is so short that its request marks get only a narrow strip.
     pub fn is_compact(&self) -> bool {
-        self.marks_y.is_some() && self.lanes_y.1 < COMPACT_BELOW_PX
+        self.marks_y_range.is_some() && self.lanes_y_range.1 < COMPACT_BELOW_PX
     }
 
     /// Returns the y coordinate of a request mark in the given latency bucket.
     pub fn latency_to_y(&self, height: LatencyBucket) -> u32 {
-        let (top, bottom) = self.marks_y.unwrap_or_default();
+        let (top, bottom) = self.marks_y_range.unwrap_or_default();
         bottom - (bottom - top) * u32::from(height.0) / u32::from(LatencyBucket::MAX.0)
     }
 
     /// Converts a pointer position and hit radius (`y` and `pixels`) to units of latency buckets, as
     /// `(bucket, radius)`. Returns `None` if `y` is below the latency plot, or the chart has no such plot.
     pub fn y_to_latency(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
-        let (top, bottom) = self.marks_y?;
+        let (top, bottom) = self.marks_y_range?;
         let scale = f64::from(LatencyBucket::MAX.0) / f64::from(bottom.saturating_sub(top).max(1));
         // Round up below, because `latency_to_y` rounds down.
         let height = (f64::from(bottom) - y) * scale;
         let reach = f64::from(pixels) * scale;
-        (y < f64::from(self.lanes_y.0)).then_some((height.ceil() as i32, reach.ceil() as u32))
+        (y < f64::from(self.lanes_y_range.0)).then_some((height.ceil() as i32, reach.ceil() as u32))
     }
 }
 
@@ -91,7 +91,7 @@ mod tests {
             (0, 5, 0),
         ] {
             let layout = VerticalLayout::new(height, &timeline(true, members));
-            assert_eq!(layout.lanes_y, (lanes, height));
+            assert_eq!(layout.lanes_y_range, (lanes, height));
             let highest = layout.latency_to_y(LatencyBucket::MAX);
             let lowest = layout.latency_to_y(LatencyBucket(0));
             if height > 0 {
@@ -107,6 +107,6 @@ mod tests {
             assert_eq!(layout.y_to_latency(y, 0), Some((height.into(), 0)));
         }
         let without_marks = VerticalLayout::new(76, &timeline(false, 5));
-        assert_eq!(without_marks.lanes_y, (0, 76));
+        assert_eq!(without_marks.lanes_y_range, (0, 76));
     }
 }

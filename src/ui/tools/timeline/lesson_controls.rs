@@ -2,23 +2,25 @@
 
 use super::message::Message;
 use crate::timeline::StepFilter;
-use crate::ui::components::{STEP_BACK_ICON, STEP_FORWARD_ICON, button, play_button, svg_button};
+use crate::ui::components::{
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, play_button, svg_button,
+};
 use crate::ui::player::{Permission, Player};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-pub fn render_lesson_controls(player: &Player) -> Html {
+pub fn view_lesson_controls(player: &Player) -> Html {
     let play = play_button(player.playback.appears_playing(), Message::TogglePlay);
     if !player.permits(Permission::ControlPlayback) {
         return html! { <div class="small-controls">{play}</div> };
     }
-    let (speed, title) = player.speed_labels();
+    let (speed, title) = player.speed_label_and_description();
     let step = |forward| Message::Step(StepFilter::Message, forward);
     html! {
         <div class="small-controls">
-            {svg_button("btn ghost icon step-message", key!("time.before"), STEP_BACK_ICON, step(false))}
+            {svg_button("btn ghost icon step-message", key!("time.before"), STEP_BACK_ICON_PATH, step(false))}
             {play}
-            {svg_button("btn ghost icon step-message", key!("time.next"), STEP_FORWARD_ICON, step(true))}
+            {svg_button("btn ghost icon step-message", key!("time.next"), STEP_FORWARD_ICON_PATH, step(true))}
             <span class="pace" role="group" aria-label={tr!("play.speed")}>
                 {button("btn ghost icon", "−", Message::Slower)}
                 <output data-testid="speed" title={title}>{speed}</output>

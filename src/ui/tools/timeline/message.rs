@@ -22,7 +22,7 @@ pub enum Message {
     SeekToStart,
     SeekToEnd,
     /// Moves the playhead forward (`true`) or back (`false`) by a tenth of the visible time range.
-    SeekByPage(bool),
+    SeekByTenthOfWindow(bool),
     /// Moves the playhead to just before the user's last action.
     Undo,
     /// Moves the playhead to just after the user's next action.

@@ -15,10 +15,10 @@ mod svg;
 #[cfg(test)]
 mod tests;
 
-pub use clock::render_clock;
-pub use lesson_controls::render_lesson_controls;
+pub use clock::view_clock;
+pub use lesson_controls::view_lesson_controls;
 pub use message::Message;
-pub use playback_controls::render_playback_controls;
+pub use playback_controls::view_playback_controls;
 pub use state::State;
 
 use crate::sim::SimTime;
@@ -40,8 +40,8 @@ pub fn view_with_slots(state: &State, player: &Player, [overlay, below]: [Html; 
         (player.scene().position().time, player.scene().end().time)
     };
     html! {
-        <TimelineChart timeline={state.timeline.clone()} retried={state.retried.clone()} height={state.height} tooltip={state.tooltip.clone()}
-            is_over_request={state.hovered_request.is_some()} selected={state.selected_mark} status={player.status.clone()} outage_summary={state.outage_summary.clone()}
-            playhead_text={state.playhead_text.clone()} {aria_times} {overlay} footer={below} />
+        <TimelineChart timeline={state.timeline.clone()} retried_marks={state.retried_marks.clone()} height={state.height} tooltip={state.tooltip.clone()}
+            is_over_request={state.hovered_request.is_some()} selected_mark={state.selected_mark} status_message={player.status.clone()} outage_summary={state.outage_summary.clone()}
+            playhead_text={state.playhead_text.clone()} aria_now_and_max={aria_times} {overlay} footer={below} />
     }
 }

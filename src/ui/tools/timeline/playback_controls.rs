@@ -4,8 +4,8 @@ use super::message::Message;
 use super::state::State;
 use crate::timeline::StepFilter;
 use crate::ui::components::{
-    STEP_BACK_ICON, STEP_FORWARD_ICON, dropdown, input_value, play_button, svg_button,
-    with_definition,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, dropdown, input_value, play_button, svg_button,
+    with_glossary_tooltip,
 };
 use crate::ui::player::{Player, Speed, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 /// Renders the playback controls and appends `panel_buttons`, the buttons that open panels on small screens. If
 /// `has_lesson` is set, the speed menu has no automatic option, since the lesson sets the speed.
-pub fn render_playback_controls(
+pub fn view_playback_controls(
     state: &State,
     player: &Player,
     panel_buttons: Html,
@@ -72,33 +72,33 @@ impl Memo for ControlsProps {
                 <div class="buttons">
                     {svg_button("btn icon", key!("time.undo"), UNDO_ICON, Message::Undo)}
                     {svg_button("btn icon", key!("time.redo"), REDO_ICON, Message::Redo)}
-                    {svg_button("btn icon", before, STEP_BACK_ICON, Message::Step(by, false))}
+                    {svg_button("btn icon", before, STEP_BACK_ICON_PATH, Message::Step(by, false))}
                     {play_button(self.is_playing, Message::TogglePlay)}
-                    {svg_button("btn icon", next, STEP_FORWARD_ICON, Message::Step(by, true))}
-                    {self.render_step_filter()}
+                    {svg_button("btn icon", next, STEP_FORWARD_ICON_PATH, Message::Step(by, true))}
+                    {self.view_step_filter()}
                 </div>
-                {self.render_speed_select()}
+                {self.view_speed_select()}
             </>
         }
     }
 }
 
 impl ControlsProps {
-    fn render_step_filter(&self) -> Html {
+    fn view_step_filter(&self) -> Html {
         let choices = STEP_FILTERS.map(|(filter, name)| (tr(name), filter == self.step_filter));
         let step_by = |chosen: usize| Message::SetStepFilter(STEP_FILTERS[chosen].0);
         let select = dropdown(tr!("time.by"), choices, step_by);
-        with_definition(key!("word.step-by"), select)
+        with_glossary_tooltip(key!("word.step-by"), select)
     }
 
-    fn render_speed_select(&self) -> Html {
+    fn view_speed_select(&self) -> Html {
         let onchange = dispatcher().reform(|event: Event| {
             let step = input_value(&event).parse();
             step.map_or(Message::SetAutoSpeed, Message::SetSpeed)
         });
-        let fixed = (0..=Speed::MAX_STEP).map(Speed::from_step).map(|speed| {
+        let fixed = (0..=Speed::MAX_INDEX).map(Speed::from_index).map(|speed| {
             // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the option.
-            let (step, selected) = (speed.step().to_string(), Some(speed) == self.fixed_speed);
+            let (step, selected) = (speed.index().to_string(), Some(speed) == self.fixed_speed);
             html! { <option key={format!("{step}{selected}")} value={step.clone()} {selected}>{speed.long_label()}</option> }
         });
         html! {

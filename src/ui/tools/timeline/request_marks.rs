@@ -1,6 +1,6 @@
 //! The timeline's request marks (a scatter plot of latency over time), with their legend and latency axis.
 
-use self::Symbol::{Class, Retried};
+use self::Symbol::{OfRequestClass, Retried};
 use super::layout::VerticalLayout;
 use crate::timeline::LatencyBucket;
 use crate::timeline::RequestClass::{self, Failed, Read, Unknown, Waiting, Write};
@@ -12,19 +12,31 @@ use yew::prelude::*;
 /// The symbol with which a request is plotted on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Symbol {
-    Class(RequestClass),
+    OfRequestClass(RequestClass),
     /// A failed attempt that the client retried.
     Retried,
 }
 
 /// Each symbol with its CSS class and legend text, in drawing order: the most important is last, so it is on top.
 const SYMBOLS: [(Symbol, &str, Key); 6] = [
-    (Class(Read), "tl-read", key!("time.legend.read")),
-    (Class(Write), "tl-write", key!("time.legend.write")),
+    (OfRequestClass(Read), "tl-read", key!("time.legend.read")),
+    (OfRequestClass(Write), "tl-write", key!("time.legend.write")),
     (Retried, "tl-retried", key!("time.legend.retried")),
-    (Class(Waiting), "tl-waiting", key!("time.legend.waiting")),
-    (Class(Unknown), "tl-unknown", key!("time.legend.unknown")),
-    (Class(Failed), "tl-failed", key!("time.legend.failed")),
+    (
+        OfRequestClass(Waiting),
+        "tl-waiting",
+        key!("time.legend.waiting"),
+    ),
+    (
+        OfRequestClass(Unknown),
+        "tl-unknown",
+        key!("time.legend.unknown"),
+    ),
+    (
+        OfRequestClass(Failed),
+        "tl-failed",
+        key!("time.legend.failed"),
+    ),
 ];
 
 /// Appends a symbol centred on `(x, y)` to SVG path data.
@@ -32,11 +44,11 @@ fn push_symbol(path: &mut String, symbol: Symbol, x: u32, y: u32) {
     // Writing to a string cannot fail.
     let _ = match symbol {
         // The style sheet draws this zero-length line as a dot.
-        Class(Write) => write!(path, "M{x} {y}h0"),
-        Class(Read) => write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0"),
-        Class(Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
-        Class(Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
-        Class(Waiting) => write!(path, "M{x} {y}m0-3v6"),
+        OfRequestClass(Write) => write!(path, "M{x} {y}h0"),
+        OfRequestClass(Read) => write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0"),
+        OfRequestClass(Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
+        OfRequestClass(Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
+        OfRequestClass(Waiting) => write!(path, "M{x} {y}m0-3v6"),
         Retried => write!(path, "M{x} {y}m-2-3l4 3-4 3"),
     };
 }
@@ -50,12 +62,12 @@ fn marks_with_symbols(
     let marks = timeline.requests.iter();
     marks.map(move |mark| match retried.next_if_eq(&mark) {
         Some(_) => (*mark, Retried),
-        None => (*mark, Class(mark.sign)),
+        None => (*mark, OfRequestClass(mark.sign)),
     })
 }
 
 /// Renders the marks of all requests, as one SVG path per symbol.
-pub fn render_marks(
+pub fn view_marks(
     timeline: &TimelineView,
     retried: &[RequestMark],
     layout: VerticalLayout,
@@ -71,7 +83,7 @@ pub fn render_marks(
 }
 
 /// Renders the legend for the request symbols that occur in the visible time range.
-pub fn render_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
+pub fn view_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
     let is_visible = |symbol| marks_with_symbols(timeline, retried).any(|(_, s)| s == symbol);
     let visible = SYMBOLS.into_iter().filter(|(s, ..)| is_visible(*s));
     let names = visible.map(|(symbol, class, name)| {
@@ -90,7 +102,7 @@ pub fn render_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
 }
 
 /// Renders the labels of the logarithmic latency axis, from 10 ms to 10 s.
-pub fn render_latency_axis(layout: VerticalLayout) -> Html {
+pub fn view_latency_axis(layout: VerticalLayout) -> Html {
     let labels = [
         ("10 s", 10_000_000),
         ("1 s", 1_000_000),

@@ -5,7 +5,7 @@ use super::message::Message;
 use crate::cluster::OperationId;
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, StepFilter};
-use crate::ui::components::Viewport;
+use crate::ui::components::TimelineViewport;
 use crate::ui::components::chart::Gesture;
 use crate::ui::player::{Chunk, Effect, Navigation, Permission, Player, Speed, Tool, ViewId};
 use crate::ui::scheduler::Shared;
@@ -23,7 +23,7 @@ const REDRAW_INTERVAL_US: u64 = 100_000;
 pub struct State {
     pub timeline: Shared<TimelineView>,
     /// The plotted points of the failed request attempts that a client retried.
-    pub retried: Shared<Vec<RequestMark>>,
+    pub retried_marks: Shared<Vec<RequestMark>>,
     /// The tooltip's x position in pixels, and its text.
     pub tooltip: Option<(u32, String)>,
     /// The height of the plot area (request marks and member lanes), in pixels.
@@ -39,14 +39,14 @@ pub struct State {
     /// The kind of event that the step buttons jump to.
     pub step_filter: StepFilter,
     /// The chart's width, zoom and pointer state.
-    pub viewport: Viewport,
+    pub viewport: TimelineViewport,
     /// The playhead's position after the last undo. Playing or stepping forward from there forks a new branch.
-    undo_position: Option<Position>,
+    playhead_after_undo: Option<Position>,
     /// The playhead's position at the last refresh. When it changes, a zoomed chart scrolls to keep the playhead
     /// visible.
     last_playhead: Position,
     /// The last known position of the pointer.
-    pointer: Point,
+    pointer_position: Point,
     /// The request whose mark is being pressed. Cleared if the press turns into a drag.
     pressed_request: Option<OperationId>,
     cache_key: Option<CacheKey>,
@@ -57,12 +57,12 @@ pub struct State {
 struct CacheKey {
     branch: BranchId,
     /// A counter that increases whenever the `RunSummary` (the data that the timeline plots) changes.
-    change_count: u64,
+    summary_version: u64,
     /// A counter that increases with each user action, and when a history branch is created, renamed or deleted.
     edit_count: u64,
     /// The run's end time, divided by `REDRAW_INTERVAL_US` during playback to limit recomputation. `None` if the chart
     /// doesn't change as time passes.
-    end: Option<u64>,
+    rounded_end_time: Option<u64>,
     window: Window,
     width: u32,
 }
@@ -86,7 +86,7 @@ impl Tool for State {
                 self.fork_after_undo(player);
                 player.toggle_playback();
             }
-            Message::SetSpeed(step) => player.playback.set_speed(Speed::from_step(step)),
+            Message::SetSpeed(step) => player.playback.set_speed(Speed::from_index(step)),
             Message::SetAutoSpeed => player.playback.enable_auto_speed(),
             Message::Slower => player.playback.set_speed(player.playback.speed.slower()),
             Message::Faster => player.playback.set_speed(player.playback.speed.faster()),
@@ -107,7 +107,7 @@ impl Tool for State {
                 player.scene_mut().seek_position(end);
                 player.status = None;
             }
-            Message::SeekByPage(forward) => {
+            Message::SeekByTenthOfWindow(forward) => {
                 let by = self.window(player).span_us / 10;
                 let now = player.scene().position().time;
                 let target = if forward {
@@ -154,16 +154,17 @@ impl Tool for State {
         let every_us = if is_playing { REDRAW_INTERVAL_US } else { 1 };
         let inputs = CacheKey {
             branch: player.session.current_branch(),
-            change_count: scene.outline().change_count(),
+            summary_version: scene.outline().change_count(),
             edit_count: player.session.edits(),
-            end: timeline::changes_with_time(scene.outline(), end).then_some(end.0 / every_us),
+            rounded_end_time: timeline::changes_with_time(scene.outline(), end)
+                .then_some(end.0 / every_us),
             window,
             width,
         };
         if self.cache_key != Some(inputs) {
             self.cache_key = Some(inputs);
             let timeline = scene.timeline(window, width);
-            self.retried
+            self.retried_marks
                 .set_if_changed(timeline.retried_marks(scene.outline()));
             // Many events don't change the chart. Keep the old `Shared` then, so that it isn't re-rendered.
             if *self.timeline != timeline {
@@ -219,7 +220,7 @@ impl State {
     fn request_at(&self, x: u32, player: &Player) -> Option<OperationId> {
         let timeline = &self.timeline;
         let layout = VerticalLayout::new(self.height, timeline);
-        let (height, reach) = layout.y_to_latency(self.pointer.y, HIT_RADIUS_PX)?;
+        let (height, reach) = layout.y_to_latency(self.pointer_position.y, HIT_RADIUS_PX)?;
         let mark = timeline.nearest_request_mark(x, height, (HIT_RADIUS_PX, reach))?;
         timeline.request_for_mark(player.scene().outline(), mark)
     }
@@ -229,12 +230,12 @@ impl State {
         match gesture {
             Gesture::Resize(_, height) => self.height = height as u32,
             Gesture::PointerDown(_, at) => {
-                self.pointer = at;
+                self.pointer_position = at;
                 let is_second_finger = self.viewport.is_scrubbing();
                 let x = at.x.max(0.0) as u32;
                 self.pressed_request = self.request_at(x, player).filter(|_| !is_second_finger);
             }
-            Gesture::PointerMove(_, at) => self.pointer = at,
+            Gesture::PointerMove(_, at) => self.pointer_position = at,
             Gesture::PointerUp(..) => {
                 if let Some(id) = self.pressed_request.take() {
                     select_request(id, player);
@@ -296,7 +297,7 @@ impl State {
     /// Forks a new branch if the playhead is still where the last undo left it, so that the undone action isn't
     /// replayed.
     fn fork_after_undo(&mut self, player: &mut Player) {
-        let undone = self.undo_position.take();
+        let undone = self.playhead_after_undo.take();
         if undone == Some(player.session.position()) && !player.session.is_live() {
             let before = player.session.current_branch();
             player.session.fork();
@@ -317,7 +318,7 @@ impl State {
         player.status = Some(match player.scene_mut().undo() {
             Some(action) => {
                 player.playback.is_playing = false;
-                self.undo_position = Some(player.scene().position());
+                self.playhead_after_undo = Some(player.scene().position());
                 tr!("time.undone", what = action)
             }
             None => tr!("time.nothing-to-undo").to_owned(),
@@ -325,7 +326,7 @@ impl State {
     }
 
     fn redo(&mut self, player: &mut Player) {
-        self.undo_position = None;
+        self.playhead_after_undo = None;
         player.status = Some(match player.scene_mut().redo() {
             Some(action) => tr!("time.redone", what = action),
             None => tr!("time.nothing-to-redo").to_owned(),

@@ -2,7 +2,7 @@
 //! `<path>`, so there are only about thirty elements however long the run is.
 
 use super::layout::VerticalLayout;
-use super::request_marks::{grid_lines_path, render_marks};
+use super::request_marks::{grid_lines_path, view_marks};
 use crate::timeline::MemberStatus;
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub struct TimelineSvgProps {
     pub timeline: Shared<TimelineView>,
     /// The marks of failed request attempts that the client retried.
-    pub retried: Shared<Vec<RequestMark>>,
+    pub retried_marks: Shared<Vec<RequestMark>>,
     /// The height of the SVG in pixels.
     pub height: u32,
 }
@@ -30,13 +30,13 @@ impl Memo for TimelineSvgProps {
         }
         let mut lanes = LanePainter {
             timeline,
-            y_range: layout.lanes_y,
+            y_range: layout.lanes_y_range,
             paths: styled,
         };
         lanes.draw_status_bars();
         lanes.draw_inferred_ranges();
         lanes.draw_partitions();
-        lanes.draw_ticks();
+        lanes.draw_event_markers();
         let paths = lanes.paths.into_iter().map(|p| {
             html! { <path class={p.class} style={p.style} d={p.path} /> }
         });
@@ -46,7 +46,7 @@ impl Memo for TimelineSvgProps {
                 {for paths}
                 if timeline.has_marks {
                     <path class="tl-lines" d={grid_lines_path(layout, timeline.width)} />
-                    {render_marks(timeline, &self.retried, layout)}
+                    {view_marks(timeline, &self.retried_marks, layout)}
                 }
             </svg>
         }
@@ -95,7 +95,7 @@ impl LanePainter<'_> {
     }
 
     /// Returns the top and the height of a lane, in pixels.
-    fn lane_bounds(&self, index: usize) -> (u32, u32) {
+    fn lane_top_and_height(&self, index: usize) -> (u32, u32) {
         let (top, bottom) = self.y_range;
         // With one or two lanes, keep the height that three would have.
         let count = self.timeline.lanes.len().max(3) as u32;
@@ -106,7 +106,7 @@ impl LanePainter<'_> {
 
     fn draw_status_bars(&mut self) {
         for (index, lane) in self.timeline.lanes.iter().enumerate() {
-            let (top, pitch) = self.lane_bounds(index);
+            let (top, pitch) = self.lane_top_and_height(index);
             for bar in &lane.bars {
                 let (class, share) = match bar.standing {
                     MemberStatus::Leader => ("tl-leader", 84),
@@ -133,7 +133,7 @@ impl LanePainter<'_> {
         for (member, from, to) in &self.timeline.concluded {
             let mut lanes = self.timeline.lanes.iter();
             if let Some(index) = lanes.position(|lane| lane.member == *member) {
-                let (top, pitch) = self.lane_bounds(index);
+                let (top, pitch) = self.lane_top_and_height(index);
                 let path = self.path_for_class("tl-concluded");
                 push_rect(path, *from, top + pitch / 10, to - from, pitch * 8 / 10);
             }
@@ -149,11 +149,11 @@ impl LanePainter<'_> {
         }
     }
 
-    fn draw_ticks(&mut self) {
+    fn draw_event_markers(&mut self) {
         let (top, bottom) = self.y_range;
         for tick in &self.timeline.ticks {
             let x = tick.x.saturating_sub(1);
-            let lane = tick.lane.map(|lane| self.lane_bounds(lane));
+            let lane = tick.lane.map(|lane| self.lane_top_and_height(lane));
             let (top, height) = lane.unwrap_or((top, bottom - top));
             let middle = top + height / 2;
             match tick.kind {

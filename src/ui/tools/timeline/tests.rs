@@ -170,9 +170,9 @@ fn the_window_follows_the_playhead() {
 fn paging_seeks_by_a_tenth_of_the_window() {
     let mut page = Fixture::new();
     let (now, tenth) = (page.now(), page.window().span_us / 10);
-    page.send(Message::SeekByPage(false));
+    page.send(Message::SeekByTenthOfWindow(false));
     assert_eq!(now.since(page.now()), tenth);
-    page.send(Message::SeekByPage(true));
+    page.send(Message::SeekByTenthOfWindow(true));
     assert_eq!(page.now(), now);
 }
 
@@ -202,10 +202,10 @@ fn faster_and_slower_change_the_speed_by_one_step() {
     let mut page = Fixture::new();
     page.send(Message::SetSpeed(3));
     page.send(Message::Faster);
-    assert_eq!(page.player.playback.speed, Speed::from_step(4));
+    assert_eq!(page.player.playback.speed, Speed::from_index(4));
     page.send(Message::Slower);
     page.send(Message::Slower);
-    assert_eq!(page.player.playback.speed, Speed::from_step(2));
+    assert_eq!(page.player.playback.speed, Speed::from_index(2));
 }
 
 #[test]

@@ -6,7 +6,7 @@ mod side_by_side;
 use crate::cluster::WorldOptions;
 use crate::timeline::Session;
 use crate::ui::browser::WorkerPool;
-use crate::ui::player::{Effect, Navigation, Permissions, Player, RefreshPriority, Tool, ViewId};
+use crate::ui::player::{Effect, Navigation, Permissions, Player, RefreshFrequency, Tool, ViewId};
 use crate::view::what_if::{MAX_SEEDS, ViolationMoment, WhatIf};
 use crate::view::worker_tasks;
 use crate::words::tr;
@@ -42,13 +42,13 @@ pub enum Message {
 
 #[derive(Default)]
 pub struct State {
-    what_if: Option<Box<WhatIf>>,
+    comparison: Option<Box<WhatIf>>,
     /// The error that prevented the comparison from starting.
     error: Option<String>,
     /// The share link to the comparison, or the error from creating it. `None` until the user requests one.
     link: Option<Result<String, String>>,
     /// Whether copying the share link succeeded. `None` until the browser reports the result.
-    is_link_copied: Option<bool>,
+    link_copy_succeeded: Option<bool>,
     /// The Web Workers that repeat the comparison with additional seeds. The first seed runs on the main thread.
     workers: Option<WorkerPool>,
     /// Whether Web Workers are unavailable, so that the main thread simulates every seed.
@@ -66,14 +66,14 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         if let Message::OpenEncoded(code) = message {
             self.set_comparison(WhatIf::decode(&player.session, &code), player);
-            return player.emit(Navigation::Open(ViewId::WhatIf));
+            return player.emit(Navigation::OpenView(ViewId::WhatIf));
         }
-        let Some(what_if) = &mut self.what_if else {
+        let Some(what_if) = &mut self.comparison else {
             return;
         };
         match message {
@@ -105,14 +105,14 @@ impl Tool for State {
             }
             Message::ShowSideBySide => {
                 self.load_variant(player);
-                player.emit(Navigation::Open(ViewId::SideBySide));
+                player.emit(Navigation::OpenView(ViewId::SideBySide));
             }
             Message::CreateLink => {
-                (self.link, self.is_link_copied) = (Some(what_if.share_link()), None)
+                (self.link, self.link_copy_succeeded) = (Some(what_if.share_link()), None)
             }
-            Message::LinkCopied(copied) => self.is_link_copied = Some(copied),
+            Message::LinkCopied(copied) => self.link_copy_succeeded = Some(copied),
         }
-        if !self.has_more() {
+        if !self.is_comparing() {
             self.workers = None;
         }
     }
@@ -138,10 +138,10 @@ impl Tool for State {
         }
     }
 
-    fn background_work(&self) -> Option<(Message, u32)> {
+    fn next_background_message(&self) -> Option<(Message, u32)> {
         let workers = self.workers.as_ref();
         let pause_ms = workers.map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
-        self.has_more().then_some((Message::Advance, pause_ms))
+        self.is_comparing().then_some((Message::Advance, pause_ms))
     }
 
     fn view(&self, _: &Player) -> Html {
@@ -149,20 +149,20 @@ impl Tool for State {
     }
 
     fn has_content(&self) -> bool {
-        self.what_if.is_some() || self.error.is_some()
+        self.comparison.is_some() || self.error.is_some()
     }
 }
 
 impl State {
     /// Returns whether a comparison is in progress.
-    fn has_more(&self) -> bool {
-        self.what_if
+    fn is_comparing(&self) -> bool {
+        self.comparison
             .as_deref()
             .is_some_and(WhatIf::has_remaining_seeds)
     }
 
     fn is_first_seed_done(&self) -> bool {
-        let what_if = self.what_if.as_deref();
+        let what_if = self.comparison.as_deref();
         what_if.is_some_and(WhatIf::is_first_seed_done)
     }
 
@@ -195,14 +195,14 @@ impl State {
 
     fn set_comparison(&mut self, what_if: Result<WhatIf, String>, player: &Player) {
         self.error = what_if.as_ref().err().cloned();
-        self.what_if = what_if.ok().map(Box::new);
+        self.comparison = what_if.ok().map(Box::new);
         self.edits_at_comparison = player.session.edits();
         (self.link, self.workers, self.original) = (None, None, None);
     }
 
     /// Advances the comparison. The main thread simulates the first seed, and Web Workers the rest if available.
     fn advance(&mut self) {
-        let Some(what_if) = &mut self.what_if else {
+        let Some(what_if) = &mut self.comparison else {
             return;
         };
         if self.workers.as_ref().is_some_and(WorkerPool::has_failed) {
@@ -225,7 +225,7 @@ impl State {
     }
 
     fn load_variant(&mut self, player: &Player) {
-        let what_if = self.what_if.as_ref();
+        let what_if = self.comparison.as_ref();
         let session = what_if.and_then(|what_if| what_if.variant_session(&player.session));
         self.variant = session.map(|session| {
             let mut other = Player::new(session);
@@ -249,12 +249,12 @@ impl State {
             other.session.seek(now)
         }
         other.selected_member = player.selected_member;
-        let shown = (other.frame.time, other.frame.step);
+        let shown = (other.frame.time, other.frame.event_count);
         let current = (other.session.now(), other.session.steps());
         if shown != current || other.look_ahead_us != player.look_ahead_us {
             other.refresh(player.look_ahead_us);
         }
-        let what_if = self.what_if.as_ref();
+        let what_if = self.comparison.as_ref();
         let what_if = what_if.filter(|_| self.edits_at_comparison != player.session.edits());
         if let Some(rebuilt) = what_if.and_then(|what_if| what_if.rebuild_for(&player.session)) {
             self.set_comparison(Ok(rebuilt), player);

@@ -9,9 +9,9 @@ use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {
-    let what_if = state.what_if.as_ref();
+    let what_if = state.comparison.as_ref();
     let report = what_if.map(|what_if| what_if.report()).unwrap_or_default();
-    let is_running = state.has_more();
+    let is_running = state.is_comparing();
     let (done, total) = report.runs;
     let changes = report.changes.iter();
     let changes = changes.map(|change| html! { <li>{change.clone()}</li> });
@@ -73,9 +73,9 @@ fn view_link(state: &State) -> Html {
         Some(Err(message)) => html! { <p class="error" role="alert">{message.clone()}</p> },
         Some(Ok(link)) => html! {
             <div class="row">
-                <CopyField id="compare-link" aria_label={tr!("what-if.link")} text={base_url() + link} copied={state.is_link_copied}
+                <CopyField id="compare-link" aria_label={tr!("what-if.link")} text={base_url() + link} copied={state.link_copy_succeeded}
                     on_copy={dispatcher().reform(Message::LinkCopied)} />
-                <b role="status">{copy_status_text(state.is_link_copied)}</b>
+                <b role="status">{copy_status_text(state.link_copy_succeeded)}</b>
             </div>
         },
     }

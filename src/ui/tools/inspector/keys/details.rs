@@ -19,7 +19,7 @@ pub fn view_details(page: &KeyDetails, names: &Names) -> Html {
             {view_metadata(&page.row.here)}
             {for page.value.as_ref().map(view_value)}
             <h2>{tr!("keys.at-members")}</h2>
-            {view_other_members(page, names)}
+            {view_differing_replicas(page, names)}
             <h2>{tr!("keys.history")}</h2>
             {view_history(page)}
         </div>
@@ -64,7 +64,7 @@ fn view_value(value: &FormattedValue) -> Html {
 }
 
 /// Lists the members on which the key differs from the selected member's copy.
-fn view_other_members(page: &KeyDetails, names: &Names) -> Html {
+fn view_differing_replicas(page: &KeyDetails, names: &Names) -> Html {
     if page.row.elsewhere.is_empty() {
         return html! { <p class="faint">{tr!("keys.as-here")}</p> };
     }

@@ -33,17 +33,17 @@ impl ScrollRequest {
 
 #[derive(Properties, PartialEq)]
 pub struct KeyListProps {
-    pub view: Shared<KeysView>,
-    pub names: Shared<Names>,
-    pub scroll: ScrollRequest,
+    pub view_model: Shared<KeysView>,
+    pub member_names: Shared<Names>,
+    pub scroll_request: ScrollRequest,
 }
 
 #[function_component]
 pub fn KeyList(props: &KeyListProps) -> Html {
-    let (view, names) = (&props.view, &props.names);
+    let (view, names) = (&props.view_model, &props.member_names);
     let node = use_node_ref();
     let list = node.clone();
-    use_effect_with(props.scroll, move |scroll| {
+    use_effect_with(props.scroll_request, move |scroll| {
         if let Some(list) = list.cast::<Element>() {
             let top = scroll.row as i32 * ROW_HEIGHT_PX;
             browser::scroll_range_into_view(&list, top, ROW_HEIGHT_PX);

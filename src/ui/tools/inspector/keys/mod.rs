@@ -38,13 +38,13 @@ pub struct State {
     /// The index of the first rendered row, and the number of rendered rows.
     row_window: (usize, usize),
     selected_key: Option<Bytes>,
-    scroll: ScrollRequest,
+    scroll_request: ScrollRequest,
     /// All keys that match `query`, sorted.
     listed_keys: Vec<Bytes>,
     /// The branch, step count and query that `listed_keys` was computed for.
     cache_key: Option<(BranchId, u64, KeyQuery)>,
     /// The view model of the keys tab, or `None` while the tab is hidden.
-    pub(super) view: Option<Shared<KeysView>>,
+    pub(super) view_model: Option<Shared<KeysView>>,
 }
 
 impl Default for State {
@@ -57,10 +57,10 @@ impl Default for State {
             },
             row_window: (0, 40),
             selected_key: None,
-            scroll: ScrollRequest::default(),
+            scroll_request: ScrollRequest::default(),
             listed_keys: Vec::new(),
             cache_key: None,
-            view: None,
+            view_model: None,
         }
     }
 }
@@ -88,18 +88,18 @@ impl State {
     }
 
     /// Handles a message. If it selects a key, also shows that key on the stage (cluster diagram).
-    pub(super) fn update_and_highlight(&mut self, message: Message, player: &mut Player) {
+    pub(super) fn update_and_highlight_key(&mut self, message: Message, player: &mut Player) {
         let selects = matches!(message, Message::Select(_) | Message::MoveSelection(_));
         self.update(message);
         let open = self.selected_key.as_ref().filter(|_| selects);
         if let Some(key) = open.and_then(|key| std::str::from_utf8(key).ok()) {
-            player.shown_key.select(key);
+            player.displayed_etcd_key.select(key);
         }
     }
 
     fn scroll_to_top(&mut self) {
         self.row_window.0 = 0;
-        self.scroll.scroll_to(0);
+        self.scroll_request.scroll_to(0);
     }
 
     /// Moves the selection by `rows` and scrolls the newly selected key into view.
@@ -114,7 +114,7 @@ impl State {
         };
         if let Some(key) = self.listed_keys.get(next) {
             self.selected_key = Some(key.clone());
-            self.scroll.scroll_to(next);
+            self.scroll_request.scroll_to(next);
         }
     }
 
@@ -129,13 +129,13 @@ impl State {
         }
         let keys = &self.listed_keys;
         let view = keys_view(session.world(), query, keys, self.row_window, open);
-        Shared::set_option(&mut self.view, Some(view));
+        Shared::set_option_if_changed(&mut self.view_model, Some(view));
         self.cache_key = Some(cache_key);
     }
 
     /// Drops the view model while the keys tab is hidden. The list reopens scrolled to the top.
-    pub fn hide(&mut self) {
-        (self.view, self.cache_key) = (None, None);
-        (self.row_window.0, self.scroll) = (0, ScrollRequest::default());
+    pub fn drop_view_model(&mut self) {
+        (self.view_model, self.cache_key) = (None, None);
+        (self.row_window.0, self.scroll_request) = (0, ScrollRequest::default());
     }
 }

@@ -18,14 +18,14 @@ const FILTERS: [(Filter, Key); 3] = [
 ];
 
 pub fn view_panel(state: &State, names: &Shared<Names>) -> Html {
-    let Some(view) = &state.view else {
+    let Some(view) = &state.view_model else {
         return Html::default();
     };
     html! {
         <div class="keys-tab" data-testid="keys-tab">
             <div class="sect">
                 {view_filters(state)}
-                {view_revisions(view, names)}
+                {view_member_revisions(view, names)}
             </div>
             if view.running {
                 {view_list(view, state, names)}
@@ -63,13 +63,13 @@ fn view_list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> H
             <p class="keys-head"><span>{tr!("keys.count", n = view.total)}</span>
                 <span>{tr!("vital.revision")}</span></p>
             if view.total == 0 { <p class="faint">{empty}</p> }
-            <KeyList view={view.clone()} names={names.clone()} scroll={state.scroll} />
+            <KeyList view_model={view.clone()} member_names={names.clone()} scroll_request={state.scroll_request} />
         </div>
     }
 }
 
 /// Renders each member's store revision, or a single line if all members are at the same revision.
-fn view_revisions(view: &KeysView, names: &Names) -> Html {
+fn view_member_revisions(view: &KeysView, names: &Names) -> Html {
     let chip = |store: &StoreView| {
         let text = match store.revision {
             None => tr!("keys.store-down").to_owned(),

@@ -9,7 +9,7 @@ use crate::view::commands::CommandTarget;
 fn send(state: &mut State, message: Message, player: &Player) -> Shared<KeysView> {
     state.update(message);
     state.refresh(player);
-    state.view.clone().unwrap()
+    state.view_model.clone().unwrap()
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn keyboard_moves_selection_through_list() {
         let view = send(&mut state, Message::MoveSelection(rows), &player);
         let open = view.open.as_ref().unwrap();
         assert_eq!(open.row.name, name);
-        assert_eq!(open.place, Some(state.scroll.row));
+        assert_eq!(open.place, Some(state.scroll_request.row));
     }
     let view = send(&mut state, Message::Select(None), &player);
     assert!(view.open.is_none());
@@ -58,11 +58,11 @@ fn list_shows_selected_members_keys_at_playhead() {
     let follower = NodeId(player.selected_member.0 % 3 + 1);
     player.select(CommandTarget::Member(follower));
     state.refresh(&player);
-    assert_eq!(state.view.as_ref().unwrap().member, follower);
+    assert_eq!(state.view_model.as_ref().unwrap().member, follower);
     player.seek_time(SimTime(1_000_000));
     advance(&mut player, 0);
     state.refresh(&player);
-    assert_eq!(state.view.as_ref().unwrap().total, 0);
+    assert_eq!(state.view_model.as_ref().unwrap().total, 0);
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn reopened_list_starts_at_top() {
     let player = player_with_keys(120);
     let mut state = State::default();
     assert!(send(&mut state, Message::Scrolled(60, 10), &player).first > 0);
-    state.hide();
+    state.drop_view_model();
     state.refresh(&player);
-    assert_eq!(state.view.as_ref().unwrap().first, 0);
+    assert_eq!(state.view_model.as_ref().unwrap().first, 0);
 }

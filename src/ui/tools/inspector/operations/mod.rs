@@ -21,7 +21,7 @@ use crate::view::stage::geometry::Point;
 pub use panel::view_panel;
 
 /// The chart's time window while there are no operations.
-const INITIAL_VIEW: TimeWindow = TimeWindow {
+const INITIAL_TIME_WINDOW: TimeWindow = TimeWindow {
     from: 0,
     span_us: 1_000_000,
 };
@@ -32,7 +32,7 @@ const MAX_SPAN_US: u64 = 3_600_000_000;
 pub enum Message {
     /// Filters the operations by key prefix.
     SetPrefix(String),
-    Chart(Gesture),
+    ChartGesture(Gesture),
     CloseDetails,
     /// Moves the playhead without scrolling the chart.
     Seek(SimTime),
@@ -40,11 +40,11 @@ pub enum Message {
 
 pub struct State {
     prefix: String,
-    pane: ChartViewport,
+    viewport: ChartViewport,
     /// Whether the chart zooms automatically to fit all operations.
-    auto_fits: bool,
+    auto_zooms_to_fit: bool,
     /// Whether the chart has zoomed to fit since it became visible or the prefix changed.
-    has_fitted: bool,
+    has_zoomed_to_fit: bool,
     selected: Option<OperationId>,
     details: Option<OperationDetails>,
     /// The chart's geometry, or `None` while the operations tab is hidden.
@@ -59,9 +59,9 @@ impl Default for State {
     fn default() -> State {
         State {
             prefix: String::new(),
-            pane: ChartViewport::new(INITIAL_VIEW, MAX_SPAN_US),
-            auto_fits: true,
-            has_fitted: false,
+            viewport: ChartViewport::new(INITIAL_TIME_WINDOW, MAX_SPAN_US),
+            auto_zooms_to_fit: true,
+            has_zoomed_to_fit: false,
             selected: None,
             details: None,
             diagram: None,
@@ -74,10 +74,10 @@ impl Default for State {
 impl State {
     /// Returns the initial state for a new simulation run, keeping only the chart's size.
     pub fn for_new_run(&self) -> State {
-        let mut pane = self.pane.for_new_run();
-        pane.window = INITIAL_VIEW;
+        let mut pane = self.viewport.for_new_run();
+        pane.time_window = INITIAL_TIME_WINDOW;
         State {
-            pane,
+            viewport: pane,
             ..State::default()
         }
     }
@@ -86,9 +86,9 @@ impl State {
         match message {
             Message::SetPrefix(prefix) => {
                 self.prefix = prefix;
-                self.has_fitted = false;
+                self.has_zoomed_to_fit = false;
             }
-            Message::Chart(gesture) => self.handle_gesture(gesture, player),
+            Message::ChartGesture(gesture) => self.handle_gesture(gesture, player),
             Message::CloseDetails => (self.selected, self.details) = (None, None),
             Message::Seek(time) => self.seek(time, player),
         }
@@ -102,13 +102,13 @@ impl State {
                     self.select_and_seek(id, player);
                 }
             }
-            Gesture::ZoomToFit => (self.auto_fits, self.has_fitted) = (true, false),
+            Gesture::ZoomToFit => (self.auto_zooms_to_fit, self.has_zoomed_to_fit) = (true, false),
             gesture => {
                 let (now, end) = (player.session.now(), player.session.end().time);
                 let diagram = self.diagram.as_deref();
-                match self.pane.handle_gesture(gesture, diagram, now, end) {
+                match self.viewport.handle_gesture(gesture, diagram, now, end) {
                     GestureResult::Unchanged => {}
-                    GestureResult::WindowChanged => self.auto_fits = false,
+                    GestureResult::WindowChanged => self.auto_zooms_to_fit = false,
                     GestureResult::Clicked(at) => self.handle_click(at, player),
                 }
             }
@@ -139,8 +139,8 @@ impl State {
         match hit.map(|hit| hit.thing) {
             Some(Selectable::Operation(id)) => self.select_and_seek(id, player),
             Some(Selectable::Deed(position)) => self.seek(position.time, player),
-            _ if at.y < self.pane.plot().vertical_extent().0 => {
-                self.seek(self.pane.plot().time_at(at.x), player);
+            _ if at.y < self.viewport.plot_scale().vertical_extent().0 => {
+                self.seek(self.viewport.plot_scale().time_at(at.x), player);
             }
             _ => {}
         }
@@ -161,13 +161,13 @@ impl State {
 
     /// Moves the playhead without scrolling the chart.
     fn seek(&mut self, time: SimTime, player: &mut Player) {
-        self.freeze_view();
+        self.freeze_viewport();
         player.seek_time(time);
     }
 
     /// Stops the chart from zooming to fit and from following the playhead.
-    fn freeze_view(&mut self) {
-        (self.auto_fits, self.pane.follows_playhead) = (false, false);
+    fn freeze_viewport(&mut self) {
+        (self.auto_zooms_to_fit, self.viewport.follows_playhead) = (false, false);
     }
 
     /// Selects an operation, clears the prefix filter, and centers the chart on the operation if it is out of view.
@@ -177,9 +177,9 @@ impl State {
             return;
         };
         let called = page.called;
-        self.freeze_view();
+        self.freeze_viewport();
         self.prefix.clear();
-        let window = &mut self.pane.window;
+        let window = &mut self.viewport.time_window;
         if called < window.start() || window.to() < called {
             let middle = i64::try_from(called.0).unwrap_or(i64::MAX);
             window.from = middle - i64::try_from(window.span_us / 2).unwrap_or(0);
@@ -187,22 +187,22 @@ impl State {
     }
 
     /// Returns whether the playhead has moved by more than a quarter of the time window since the chart was computed.
-    pub fn is_stale(&self, player: &Player) -> bool {
+    pub fn has_playhead_drifted(&self, player: &Player) -> bool {
         let since = player.session.now().0.abs_diff(self.drawn_at.0);
-        self.diagram.is_some() && since > self.pane.window.span_us / 4
+        self.diagram.is_some() && since > self.viewport.time_window.span_us / 4
     }
 
     /// Recomputes the chart and the selected operation's details if their inputs have changed.
     pub fn refresh(&mut self, player: &Player) {
         let session = &player.session;
         self.fit_to_operations(player);
-        self.pane.follow_playhead(session.now());
-        if !self.pane.is_measured() {
+        self.viewport.follow_playhead(session.now());
+        if !self.viewport.is_measured() {
             return;
         }
         let options = OperationChartOptions {
-            view: self.pane.window,
-            size: self.pane.size,
+            view: self.viewport.time_window,
+            size: self.viewport.size,
             prefix: self.prefix.clone(),
             chosen: self.selected,
         };
@@ -222,34 +222,34 @@ impl State {
     /// Zooms to fit all operations unless they already fit. During playback the chart therefore stays still, and zooms
     /// out only when the playhead reaches its edge.
     fn fit_to_operations(&mut self, player: &Player) {
-        if !self.auto_fits {
+        if !self.auto_zooms_to_fit {
             return;
         }
         let now = player.session.now();
         let span = active_range(&player.session, &self.prefix);
         let (from, to) = span.unwrap_or((now, now));
-        let window = self.pane.window;
-        if self.has_fitted && window.start() <= from && to <= window.to() {
+        let window = self.viewport.time_window;
+        if self.has_zoomed_to_fit && window.start() <= from && to <= window.to() {
             return;
         }
-        self.has_fitted = span.is_some();
-        self.pane.follows_playhead = !self.has_fitted;
-        self.pane.window = if self.has_fitted {
+        self.has_zoomed_to_fit = span.is_some();
+        self.viewport.follows_playhead = !self.has_zoomed_to_fit;
+        self.viewport.time_window = if self.has_zoomed_to_fit {
             TimeWindow::covering(from, to, MIN_SPAN_US)
         } else {
-            INITIAL_VIEW
+            INITIAL_TIME_WINDOW
         };
     }
 
     /// Drops the chart's geometry while the operations tab is hidden.
-    pub fn hide(&mut self) {
+    pub fn drop_diagram(&mut self) {
         (self.diagram, self.cache_key) = (None, None);
-        self.has_fitted = false;
+        self.has_zoomed_to_fit = false;
     }
 
     /// Invalidates the cached chart and its tooltip, which contain translated text.
     pub fn language_changed(&mut self) {
         self.cache_key = None;
-        self.pane.tooltip = None;
+        self.viewport.tooltip = None;
     }
 }

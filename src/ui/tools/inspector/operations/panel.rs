@@ -17,7 +17,7 @@ static CHART_CONFIG: ChartConfig = ChartConfig {
     test_id: "clients",
     id_prefix: "cl",
     aria_label: key!("clients.plot"),
-    omitted_text: key!("clients.left-out"),
+    omitted_notice_key: key!("clients.left-out"),
     can_export: false,
 };
 
@@ -28,11 +28,11 @@ pub fn view_panel(state: &State) -> Html {
     let chart = ChartProps {
         config: &CHART_CONFIG,
         diagram: state.diagram.clone(),
-        pane: state.pane.clone(),
-        rendered_at: state.drawn_at,
+        viewport: state.viewport.clone(),
+        playhead_at_render: state.drawn_at,
         selected: state.selected.map(Selectable::Operation),
-        can_zoom_to_fit: !state.auto_fits,
-        on_gesture: dispatcher().reform(Message::Chart),
+        can_zoom_to_fit: !state.auto_zooms_to_fit,
+        on_gesture: dispatcher().reform(Message::ChartGesture),
         focus_on_select: true,
     };
     html! {
@@ -44,8 +44,8 @@ pub fn view_panel(state: &State) -> Html {
             if empty {
                 <div class="clients-empty">
                     <p class="faint">{empty_state_text(state)}</p>
-                    if state.auto_fits && state.prefix.is_empty() {
-                        {button("btn", tr!("clients.start-load"), super::super::Message::NewClient)}
+                    if state.auto_zooms_to_fit && state.prefix.is_empty() {
+                        {button("btn", tr!("clients.start-load"), super::super::Message::SelectUnusedClient)}
                     }
                 </div>
             }
@@ -57,7 +57,7 @@ pub fn view_panel(state: &State) -> Html {
 
 /// Returns the message that explains why the operations chart is empty.
 fn empty_state_text(state: &State) -> &'static str {
-    match (state.auto_fits, state.prefix.is_empty()) {
+    match (state.auto_zooms_to_fit, state.prefix.is_empty()) {
         (true, true) => tr!("clients.empty"),
         (true, false) => tr!("clients.empty-prefix"),
         (false, _) => tr!("clients.elsewhere"),
@@ -120,7 +120,7 @@ fn view_details(page: &OperationDetails) -> Html {
                 {button("btn", tr!("why.page.ask"), why)}
                 if page.against.is_some() {
                     <span class="error">{format!("✕ {}", tr!("clients.contradicts"))}</span>
-                    {button("btn", tr!("clients.evidence"), Navigation::Open(ViewId::Checks))}
+                    {button("btn", tr!("clients.evidence"), Navigation::OpenView(ViewId::Checks))}
                 }
             </p>
         </section>

@@ -2,7 +2,7 @@
 
 use super::super::test_support::{advance, player_with_keys, put};
 use super::*;
-use crate::ui::components::chart::ChartScroll;
+use crate::ui::components::chart::ChartScrollAnimation;
 
 /// Sends a message and refreshes the operations tab.
 fn send(state: &mut State, message: Message, player: &mut Player) {
@@ -11,7 +11,7 @@ fn send(state: &mut State, message: Message, player: &mut Player) {
 }
 
 fn send_gesture(state: &mut State, gesture: Gesture, player: &mut Player) {
-    send(state, Message::Chart(gesture), player);
+    send(state, Message::ChartGesture(gesture), player);
 }
 
 fn chart_with_two_operations() -> (State, Player) {
@@ -31,7 +31,7 @@ fn operation_point(state: &State, id: u64) -> Point {
 /// Returns whether an operation lies entirely within the chart's time window.
 fn is_visible(state: &State, player: &Player, id: u64) -> bool {
     let page = operation_details(&player.session, OperationId(id)).unwrap();
-    let view = state.pane.window;
+    let view = state.viewport.time_window;
     view.start() <= page.called && page.returned.is_some_and(|at| at <= view.to())
 }
 
@@ -60,15 +60,18 @@ fn click_selects_operation_and_seeks_to_its_end() {
     let (mut state, mut player) = chart_with_two_operations();
     let at = operation_point(&state, 1);
     send_gesture(&mut state, Gesture::PointerMove(1, at), &mut player);
-    let (_, text) = state.pane.tooltip.clone().unwrap();
+    let (_, text) = state.viewport.tooltip.clone().unwrap();
     assert!(text.contains("put key0000 v"));
-    let view = state.pane.window;
+    let view = state.viewport.time_window;
     send_gesture(&mut state, Gesture::PointerDown(1, at), &mut player);
     send_gesture(&mut state, Gesture::PointerUp(1, at), &mut player);
     let page = state.details.clone().unwrap();
     assert_eq!(Some(player.session.now()), page.returned);
     assert!(page.effect.is_some() && page.effect <= page.returned);
-    assert_eq!(state.pane.window, view, "the chart must not scroll");
+    assert_eq!(
+        state.viewport.time_window, view,
+        "the chart must not scroll"
+    );
     operation_point(&state, 2);
 }
 
@@ -91,7 +94,7 @@ fn keyboard_selects_operations() {
 fn revealed_operation_is_scrolled_into_view() {
     let (mut state, mut player) = chart_with_two_operations();
     advance(&mut player, 20_000_000);
-    state.hide();
+    state.drop_diagram();
     state.select_and_reveal(OperationId(1), &player);
     state.refresh(&player);
     operation_point(&state, 1);
@@ -119,28 +122,33 @@ fn auto_fit_keeps_old_operations_visible() {
 #[test]
 fn fitted_chart_stays_still_until_playhead_reaches_edge() {
     let (mut state, mut player) = chart_with_two_operations();
-    let view = state.pane.window;
-    assert!(!ChartScroll::new(&state.pane, player.session.now()).is_scrolling);
+    let view = state.viewport.time_window;
+    assert!(
+        !ChartScrollAnimation::new(&state.viewport, player.session.now()).scrolls_under_playhead
+    );
     advance(&mut player, 10_000);
     state.refresh(&player);
-    assert_eq!(state.pane.window, view);
+    assert_eq!(state.viewport.time_window, view);
     while player.session.now() <= view.to() {
         advance(&mut player, 10_000);
         state.refresh(&player);
     }
-    assert_ne!(state.pane.window, view);
-    assert!(player.session.now() <= state.pane.window.to());
+    assert_ne!(state.viewport.time_window, view);
+    assert!(player.session.now() <= state.viewport.time_window.to());
     assert!(is_visible(&state, &player, 1));
 }
 
 #[test]
 fn chart_is_stale_when_playhead_moves_far() {
     let (mut state, mut player) = chart_with_two_operations();
-    assert!(!state.is_stale(&player));
-    player.session.advance(state.pane.window.span_us);
-    assert!(state.is_stale(&player));
-    state.hide();
-    assert!(!state.is_stale(&player), "a hidden chart is never stale");
+    assert!(!state.has_playhead_drifted(&player));
+    player.session.advance(state.viewport.time_window.span_us);
+    assert!(state.has_playhead_drifted(&player));
+    state.drop_diagram();
+    assert!(
+        !state.has_playhead_drifted(&player),
+        "a hidden chart is never stale"
+    );
 }
 
 #[test]
@@ -151,14 +159,14 @@ fn manual_zoom_or_pan_persists_until_fit() {
         Gesture::FollowPlayhead,
     ] {
         let (mut state, mut player) = chart_with_two_operations();
-        let fitted = state.pane.window;
+        let fitted = state.viewport.time_window;
         send_gesture(&mut state, gesture, &mut player);
-        let view = state.pane.window;
+        let view = state.viewport.time_window;
         assert_ne!(view, fitted, "{gesture:?}");
         state.refresh(&player);
-        assert_eq!(state.pane.window, view, "{gesture:?}");
+        assert_eq!(state.viewport.time_window, view, "{gesture:?}");
         send_gesture(&mut state, Gesture::ZoomToFit, &mut player);
-        assert_eq!(state.pane.window, fitted, "{gesture:?}");
+        assert_eq!(state.viewport.time_window, fitted, "{gesture:?}");
     }
 }
 
@@ -169,11 +177,11 @@ fn long_run_fits_in_chart() {
     put(&mut player, "later");
     advance(&mut player, 200_000);
     state.refresh(&player);
-    let view = state.pane.window;
+    let view = state.viewport.time_window;
     assert!(view.span_us > 120_000_000);
     assert!(is_visible(&state, &player, 1) && is_visible(&state, &player, 3));
     send_gesture(&mut state, Gesture::Zoom(1_500), &mut player);
-    assert!(state.pane.window.span_us > view.span_us);
+    assert!(state.viewport.time_window.span_us > view.span_us);
 }
 
 #[test]

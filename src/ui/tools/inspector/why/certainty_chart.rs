@@ -26,7 +26,7 @@ const TOP_MARGIN: f64 = 18.0;
 /// The space below the rows, for the labels of the time markers.
 const BOTTOM_MARGIN: f64 = 38.0;
 /// The height of the area plot that replaces the rows when there are too many failure scenarios to list.
-const AREA_HEIGHT: f64 = 96.0;
+const AREA_PLOT_HEIGHT: f64 = 96.0;
 /// The minimum distance between the centers of two marker labels.
 const LABEL_SPACING: f64 = 48.0;
 const CHAR_WIDTH: f64 = 6.1;
@@ -84,7 +84,7 @@ fn x_at(axis: &LogScaleTimeAxis, us: u64) -> f64 {
 pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
     let axis = &certainty.axis;
     let rows = match certainty.futures.len() {
-        0 => AREA_HEIGHT,
+        0 => AREA_PLOT_HEIGHT,
         rows => rows as f64 * ROW_HEIGHT,
     };
     let (end, height) = (TOP_MARGIN + rows, TOP_MARGIN + rows + BOTTOM_MARGIN);
@@ -95,12 +95,12 @@ pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
     let scenarios = certainty.futures.iter().enumerate();
     let scenarios = scenarios.map(|(index, scenario)| {
         let y = TOP_MARGIN + index as f64 * ROW_HEIGHT;
-        view_scenario(scenario, axis, y, certain_x, default_time)
+        view_scenario_row(scenario, axis, y, certain_x, default_time)
     });
     html! {
         <svg class="futures" viewBox={format!("0 0 {CHART_WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
             <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { tr!("certain.without") }}</text>
-            {for view_scenario_counts(&certainty.shares, axis)}
+            {for view_survival_counts(&certainty.shares, axis)}
             {for scenarios}
             if certainty.futures.is_empty() {
                 <path class="stays" d={area_path(&certainty.shares, axis, end)} />
@@ -113,7 +113,7 @@ pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
 
 /// Renders a label at each time when the number of failure scenarios that the write survives changes. Labels are placed
 /// from right to left, so that the latest count, which matters most, always fits.
-fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Vec<Html> {
+fn view_survival_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Vec<Html> {
     let mut max_x = CHART_WIDTH;
     let mut labels = Vec::new();
     let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH;
@@ -144,7 +144,7 @@ fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Ve
 /// changes style at `certain_x`, the x coordinate from which the write can no longer be lost.
 ///
 /// A click on the row simulates a power failure at the clicked time. Keyboard activation uses `default_time`.
-fn view_scenario(
+fn view_scenario_row(
     scenario: &FailureScenario,
     axis: &LogScaleTimeAxis,
     y: f64,
@@ -174,7 +174,7 @@ fn view_scenario(
         }
     });
     let (axis, group) = (*axis, scenario.without.clone());
-    let play = move |at| dispatcher().emit(Message::PlayScenario(at, group.clone()));
+    let play = move |at| dispatcher().emit(Message::PlayFailureScenario(at, group.clone()));
     let onclick = {
         let play = play.clone();
         move |event: MouseEvent| play(time_at_pointer(&event, &axis).unwrap_or(default_time))
@@ -211,7 +211,7 @@ fn time_at_pointer(event: &MouseEvent, axis: &LogScaleTimeAxis) -> Option<SimTim
 fn area_path(shares: &[SurvivalCount], axis: &LogScaleTimeAxis, end: f64) -> String {
     let mut path = format!("M{PLOT_LEFT} {end}");
     for share in shares {
-        let y = end - AREA_HEIGHT * share.kept as f64 / share.all.max(1) as f64;
+        let y = end - AREA_PLOT_HEIGHT * share.kept as f64 / share.all.max(1) as f64;
         path += &format!("H{:.1}V{y:.1}", x_at(axis, share.from_us));
     }
     path + &format!("H{CHART_WIDTH}V{end}Z")

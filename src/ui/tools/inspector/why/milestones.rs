@@ -9,14 +9,14 @@ use yew::prelude::*;
 
 /// Renders the events of the latest write, grouped into before and after it became certain (impossible to lose).
 pub fn view_milestones(state: &State, names: &Names) -> Html {
-    let content = match &state.latest_write.certainty {
-        Some(certainty) => view_periods(certainty, names),
+    let content = match &state.latest_write_certainty.certainty {
+        Some(certainty) => view_before_and_after_certain(certainty, names),
         None => html! { <p class="faint">{tr!("certain.no-write")}</p> },
     };
     html! { <div class="milestones">{content}</div> }
 }
 
-fn view_periods(certainty: &CertaintyDiagram, names: &Names) -> Html {
+fn view_before_and_after_certain(certainty: &CertaintyDiagram, names: &Names) -> Html {
     let certain = certainty.marks.iter().find(|mark| mark.is_certain);
     let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
     let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);

@@ -21,7 +21,7 @@ use crate::view::inspector::why::{
 };
 use crate::words::tr;
 pub use milestones::view_milestones;
-pub use panel::{view_panel, view_scenarios};
+pub use panel::{view_latest_write_chart, view_panel};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
@@ -33,7 +33,7 @@ pub enum Message {
     /// back to the original timeline branch.
     ReturnToQueryTime,
     /// Plays a failure scenario: all members lose power at the given time, and the listed members never restart.
-    PlayScenario(SimTime, Vec<NodeId>),
+    PlayFailureScenario(SimTime, Vec<NodeId>),
 }
 
 /// The cached analysis of which failure scenarios a log entry survives.
@@ -69,18 +69,18 @@ pub struct State {
     /// Whether the open query is about a log entry (rather than a client request, for example).
     is_about_entry: bool,
     /// The failure scenario analysis of the log entry that the open query is about.
-    queried_entry: CachedCertainty,
+    queried_entry_certainty: CachedCertainty,
     /// The failure scenario analysis of the latest write, refreshed only while a lesson displays it.
-    latest_write: CachedCertainty,
+    latest_write_certainty: CachedCertainty,
     /// The topic and timeline branch of the *Why?* explanation, set once the explanation can no longer change. A
     /// refresh can then skip rescanning the trace.
-    finalized_query: Option<(Topic, BranchId)>,
+    final_explanation_key: Option<(Topic, BranchId)>,
     /// The playhead position that the *Why?* explanation was computed for.
     asked_at: Position,
     pub(super) playhead: Position,
     /// The timeline branch on which the user clicked a timestamp in the *Why?* explanation. The explanation is not
     /// recomputed while the playhead is on that branch and before `asked_at`.
-    frozen_branch: Option<BranchId>,
+    explanation_frozen_on_branch: Option<BranchId>,
     /// The branch and position to return to after playing a failure scenario.
     return_position: Option<(BranchId, Position)>,
 }
@@ -89,27 +89,27 @@ impl State {
     /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
     pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
         player.why_topic = topic;
-        (self.frozen_branch, self.return_position) = (None, None);
+        (self.explanation_frozen_on_branch, self.return_position) = (None, None);
         self.refresh(player);
     }
 
     pub fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::SeekPosition(position) => {
-                self.frozen_branch = Some(player.session.current_branch());
+                self.explanation_frozen_on_branch = Some(player.session.current_branch());
                 player.seek(position);
             }
             Message::SeekTime(time) => {
-                self.frozen_branch = Some(player.session.current_branch());
+                self.explanation_frozen_on_branch = Some(player.session.current_branch());
                 player.seek_time(time);
             }
-            Message::PlayScenario(time, without) => {
+            Message::PlayFailureScenario(time, without) => {
                 let origin = (player.session.current_branch(), self.asked_at);
                 self.return_position.get_or_insert(origin);
-                play_scenario(time, &without, player);
+                play_failure_scenario(time, &without, player);
             }
             Message::ReturnToQueryTime => {
-                self.frozen_branch = None;
+                self.explanation_frozen_on_branch = None;
                 // The user may have deleted the original branch.
                 let origin = self.return_position.take();
                 let origin = origin.filter(|(id, _)| player.session.switch_branch(*id).is_ok());
@@ -126,13 +126,14 @@ impl State {
         let branch = session.current_branch();
         self.playhead = session.position();
         self.return_position.take_if(|(home, _)| *home == branch);
-        let is_frozen = self.playhead < self.asked_at && self.frozen_branch == Some(branch);
+        let is_frozen =
+            self.playhead < self.asked_at && self.explanation_frozen_on_branch == Some(branch);
         if is_frozen {
             return;
         }
         let query = topic.map(|topic| (topic, branch));
-        let is_fresh = self.finalized_query == query && self.asked_at <= self.playhead;
-        self.frozen_branch = None;
+        let is_fresh = self.final_explanation_key == query && self.asked_at <= self.playhead;
+        self.explanation_frozen_on_branch = None;
         self.asked_at = self.playhead;
         if is_fresh && topic.is_some() {
             return;
@@ -148,13 +149,14 @@ impl State {
             Some(Topic::Operation(id)) => session.summary().entry_for_write(id),
             _ => None,
         };
-        self.queried_entry.refresh(entry, session);
-        self.finalized_query = query.filter(|&(topic, _)| self.is_final(topic, session));
+        self.queried_entry_certainty.refresh(entry, session);
+        self.final_explanation_key =
+            query.filter(|&(topic, _)| self.is_explanation_final(topic, session));
     }
 
     /// Returns whether the explanation for `topic` can no longer change as the simulation continues.
-    fn is_final(&self, topic: Topic, session: &Session) -> bool {
-        let certainty = self.queried_entry.certainty.as_ref();
+    fn is_explanation_final(&self, topic: Topic, session: &Session) -> bool {
+        let certainty = self.queried_entry_certainty.certainty.as_ref();
         let is_over = certainty.is_some_and(|certainty| certainty.is_over);
         let tone = self.explanation.as_ref().map(|why| why.tone);
         match topic {
@@ -170,15 +172,19 @@ impl State {
     }
 
     /// Recomputes which failure scenarios the latest write survives.
-    pub fn refresh_latest_write(&mut self, player: &Player) {
+    pub fn refresh_latest_write_certainty(&mut self, player: &Player) {
         let session = &player.session;
-        self.latest_write
+        self.latest_write_certainty
             .refresh(latest_write_entry(session), session);
     }
 
     /// Invalidates the cached results, which contain translated text.
     pub fn language_changed(&mut self) {
-        (self.queried_entry, self.latest_write, self.finalized_query) = Default::default();
+        (
+            self.queried_entry_certainty,
+            self.latest_write_certainty,
+            self.final_explanation_key,
+        ) = Default::default();
     }
 }
 
@@ -191,7 +197,7 @@ fn is_being_retried(id: OperationId, session: &Session) -> bool {
 }
 
 /// Plays a failure scenario on a new branch: all members lose power at `time`, and those in `without` never restart.
-fn play_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
+fn play_failure_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
     let mut actions = scenario_actions(player.session.world(), without).into_iter();
     if let Some(forbidden) = actions.find(|action| !player.permissions.permits_action(action)) {
         // Trying the action shows the user why it is not allowed.
@@ -225,7 +231,7 @@ fn play_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
 
 /// Returns the *Why?* topic for the log entry at `index`: the leader's entry, or else the one with the highest term.
 /// Returns `None` if no such entry exists yet.
-pub fn topic_for_index(index: Index, player: &Player) -> Option<Topic> {
+pub fn topic_for_log_index(index: Index, player: &Player) -> Option<Topic> {
     let world = player.session.world();
     let leader = world.leader().map(|member| member.id());
     let terms = world.members().filter_map(|member| {

@@ -19,8 +19,8 @@ pub fn view_panel(state: &State, names: &Names) -> Html {
 }
 
 /// Renders the chart of the failure scenarios that the latest write survives, for use in a lesson.
-pub fn view_scenarios(state: &State) -> Html {
-    let content = match &state.latest_write.certainty {
+pub fn view_latest_write_chart(state: &State) -> Html {
+    let content = match &state.latest_write_certainty.certainty {
         Some(certainty) => html! {
             <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{certainty_chart::view_chart(certainty)}</>
         },
@@ -54,7 +54,7 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
     };
     let reasons = why.chain.iter();
     let reasons = reasons.map(|reason| view_reason(reason, state.playhead, names));
-    let certainty = state.queried_entry.certainty.as_ref();
+    let certainty = state.queried_entry_certainty.certainty.as_ref();
     let question = html! {
         <h2 class="why-question" data-testid="why-question">{view_spans(&why.question, names)}</h2>
     };

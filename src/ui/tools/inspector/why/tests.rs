@@ -70,18 +70,18 @@ fn index_resolves_to_leaders_entry_or_none() {
     let Topic::Entry(index, _) = topic else {
         unreachable!();
     };
-    assert_eq!(topic_for_index(index, &player), Some(topic));
-    assert_eq!(topic_for_index(Index(99), &player), None);
+    assert_eq!(topic_for_log_index(index, &player), Some(topic));
+    assert_eq!(topic_for_log_index(Index(99), &player), None);
 }
 
 #[test]
 fn scenario_forks_branch_with_power_failure_and_lost_members() {
     let (mut state, mut player, _) = query_latest_entry();
-    let certainty = state.queried_entry.certainty.clone().unwrap();
+    let certainty = state.queried_entry_certainty.certainty.clone().unwrap();
     // The leader alone has the entry on its disk, and never returns.
     let leader = player.session.world().leader().unwrap().id();
     let (main, at) = (player.session.current_branch(), certainty.told[1].at);
-    let scenario = Message::PlayScenario(at, vec![leader]);
+    let scenario = Message::PlayFailureScenario(at, vec![leader]);
     send(&mut state, scenario, &mut player);
     assert_ne!(player.session.current_branch(), main);
     let members = player.session.world().members();
@@ -93,11 +93,11 @@ fn scenario_forks_branch_with_power_failure_and_lost_members() {
     assert!(status.contains(&format!("and infra{leader} will never come back.")));
     advance(&mut player, 2_000_000);
     state.refresh(&player);
-    let lost = state.queried_entry.certainty.clone().unwrap();
+    let lost = state.queried_entry_certainty.certainty.clone().unwrap();
     assert_eq!(lost.verdict, crate::view::certainty::CertaintyStatus::Gone);
     send(&mut state, Message::ReturnToQueryTime, &mut player);
     assert_eq!(player.session.current_branch(), main);
-    let restored = state.queried_entry.certainty;
+    let restored = state.queried_entry_certainty.certainty;
     assert_eq!(restored, Some(certainty), "the original chart is back");
 }
 
@@ -106,7 +106,7 @@ fn scenario_is_rejected_when_faults_are_not_allowed() {
     let (mut state, mut player, _) = query_latest_entry();
     player.permissions = Permissions::only(vec![Permission::ControlPlayback]);
     let position = player.session.position();
-    let scenario = Message::PlayScenario(SimTime::ZERO, vec![NodeId(1)]);
+    let scenario = Message::PlayFailureScenario(SimTime::ZERO, vec![NodeId(1)]);
     send(&mut state, scenario, &mut player);
     assert_eq!(player.session.position(), position);
     assert_eq!(player.status, None);
@@ -134,9 +134,15 @@ fn scenario_preserves_original_branch_and_queries_the_write() {
     for is_early in [true, false] {
         let (mut state, mut player, _) = query_latest_entry();
         let (main, end) = (player.session.current_branch(), player.session.end());
-        let sent = state.queried_entry.certainty.as_ref().unwrap().axis.begin;
+        let sent = state
+            .queried_entry_certainty
+            .certainty
+            .as_ref()
+            .unwrap()
+            .axis
+            .begin;
         let at = if is_early { sent } else { end.time };
-        let scenario = Message::PlayScenario(at, vec![NodeId(1)]);
+        let scenario = Message::PlayFailureScenario(at, vec![NodeId(1)]);
         send(&mut state, scenario, &mut player);
         assert_ne!(player.session.current_branch(), main);
         assert_eq!(player.why_topic, Some(Topic::Operation(OperationId(1))));

@@ -4,27 +4,27 @@ use super::decision::view_outcome;
 use super::editor::{DRAFT_NAME, view_editor};
 use super::feedback::Feedback;
 use super::footer::view_student_run_link;
+use super::glossary_terms::view_key_terms;
 use super::puzzle::{view_puzzle_controls, view_puzzle_feedback};
 use super::rich_text::{
     plain_text, view_spans, view_text, view_unhighlighted, view_unlinked_span, view_with_code,
 };
 use super::submission::{view_step_explanation, view_submission};
-use super::terms::view_key_terms;
 use super::{Message, OpenLesson, State};
 use crate::lessons::{StepPhase, StyledSpan};
 use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, site_root};
-use crate::ui::components::{button, close_definition, on_click, view_symbols};
+use crate::ui::components::{button, close_glossary_tooltip, on_click, view_symbols};
 use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, PageText, glossary_url, visible_script};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the lesson text, the editor, a loading notice or a load error. `tools` holds the controls that a task needs.
-pub fn view_reader(state: &State, tools: Html) -> Html {
+pub fn view_text_pane(state: &State, tools: Html) -> Html {
     if state.is_editing {
         return view_editor(state);
     }
-    let content = match (&state.error, &state.page, &state.open) {
+    let content = match (&state.error, &state.step_view_model, &state.open_lesson) {
         (Some(error), ..) => html! {
             <div class="lesson-text" role="alert">
                 <h1>{tr!("lesson.trouble")}</h1>
@@ -46,7 +46,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     if page.phase == StepPhase::Finished {
         return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, view_submission(open, state))}</div></div> };
     }
-    let name = if state.shows_script {
+    let name = if state.shows_step_script {
         tr!("lesson.hide-script")
     } else {
         tr!("lesson.script")
@@ -56,11 +56,11 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     // make space for the feedback.
     let is_deciding = decision.is_some() && page.answer.is_none();
     let has_decided = decision.is_some() && page.answer.is_some();
-    let full = EmbedContent::Lesson(open.locator.clone(), number).url("", &[]);
+    let full = EmbedContent::Lesson(open.url_id.clone(), number).url("", &[]);
     let text = html! {
         // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
         <div class="lesson-text" data-asks={question_css_state(page)}
-            onwheel={|_| _ = close_definition()} onpointercancel={|_| _ = close_definition()}>
+            onwheel={|_| _ = close_glossary_tooltip()} onpointercancel={|_| _ = close_glossary_tooltip()}>
             <div class="lesson-at">
                 <span data-testid="lesson-step">{tr!("lesson.step", n = number, all = all)}</span>
                 if can_fullscreen() {
@@ -71,12 +71,12 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
                 }
                 if open.name == DRAFT_NAME { {button("quiet", tr!("lesson.write"), Message::ToggleEditor)} }
                 if !is_deciding {
-                    <button type="button" class="quiet" aria-expanded={state.shows_script.to_string()}
-                        onclick={on_click(Message::ToggleScript)}>{name}</button>
+                    <button type="button" class="quiet" aria-expanded={state.shows_step_script.to_string()}
+                        onclick={on_click(Message::ToggleStepScript)}>{name}</button>
                 }
             </div>
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
-            if state.shows_script && !is_deciding {
+            if state.shows_step_script && !is_deciding {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
                     visible_script(&open.source, &open.guide)
                 }</code></pre>
@@ -85,9 +85,9 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
                 <div class="goes-on">{view_epilogue(open, tr!("lesson.goes-on"))}</div>
             } else {
                 {view_student_run_link(page)}
-                if !has_decided { {view_text(&page.text, &open.locator)} }
-                if !state.symbols.introduced.is_empty() {
-                    <section class="new-marks" aria-label={tr!("marks.new")}>{view_symbols(&state.symbols.introduced)}</section>
+                if !has_decided { {view_text(&page.text, &open.url_id)} }
+                if !state.known_symbols.new_in_this_step.is_empty() {
+                    <section class="new-marks" aria-label={tr!("marks.new")}>{view_symbols(&state.known_symbols.new_in_this_step)}</section>
                 }
                 {view_question(page, open, state.is_lms_graded)}
                 {view_outcome(open)}
@@ -108,9 +108,9 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
 
 /// Renders the text that follows the lesson step's script, or `otherwise` if the step has none.
 fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
-    let epilogue = open.epilogues.get(open.guide.step_index());
+    let epilogue = open.step_epilogues.get(open.guide.step_index());
     match epilogue.filter(|text| !text.blocks.is_empty()) {
-        Some(text) => view_unhighlighted(text.clone(), &open.locator),
+        Some(text) => view_unhighlighted(text.clone(), &open.url_id),
         None if otherwise.is_empty() => Html::default(),
         None => html! { <p>{otherwise}</p> },
     }
@@ -136,7 +136,7 @@ fn view_question(page: &LessonPage, open: &OpenLesson, is_graded: bool) -> Html 
     let choices = choices.map(|(index, choice)| view_choice(page, open, index, choice));
     html! {
         <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain_text(&question.text)}>
-            {view_text(question, &open.locator)}
+            {view_text(question, &open.url_id)}
             <div class="choices">{for choices}</div>
             if is_graded && page.phase == StepPhase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
         </div>
@@ -179,7 +179,7 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
             <span class="letter">{sign}</span>
             <span><span class="guess">{name}</span>{text}</span>
             if let Some((reply, _)) = &page.reply {
-                <div class="choice-reply" data-testid="reply">{view_text(reply, &open.locator)}</div>
+                <div class="choice-reply" data-testid="reply">{view_text(reply, &open.url_id)}</div>
             }
         </div>
     }
@@ -198,7 +198,7 @@ fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
             <li class="goal" data-reached={is_reached.to_string()}>
                 <i aria-hidden="true">{sign}</i>
                 <span>
-                    if goal.is_empty() { {tr!("lesson.goal")} } else { {view_spans(goal, &nothing, &open.locator)} }
+                    if goal.is_empty() { {tr!("lesson.goal")} } else { {view_spans(goal, &nothing, &open.url_id)} }
                     if is_reached { <span class="visually-hidden">{tr!("lesson.reached")}</span> }
                 </span>
             </li>
@@ -230,7 +230,7 @@ fn view_hints(page: &LessonPage, open: &OpenLesson, offers: bool) -> Html {
     let offer = offers.then(|| tr!("lesson.show-me"));
     let text = hints.iter().map(|hint| plain_text(&hint.text));
     let text: String = text.chain(offer.map(str::to_owned)).collect();
-    let hints = hints.iter().map(|hint| view_text(hint, &open.locator));
+    let hints = hints.iter().map(|hint| view_text(hint, &open.url_id));
     html! {
         <Feedback {text}>
             <div class="lesson-hint" data-testid="hint">

@@ -15,8 +15,8 @@ use serde_json::{Value, json};
 use yew::html;
 
 /// Renders the snapshots of the app that are shown while the Wasm module loads. Returns JSON files, keyed by site path.
-pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, String> {
-    let course = Shared::new(lesson_list(content));
+pub(super) async fn render_snapshot_files(content: &SiteContent) -> Result<Files, String> {
+    let course = Shared::new(course_listing(content));
     let mut files = Files::new();
     for language in Language::ALL {
         set_language(language);
@@ -26,7 +26,7 @@ pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, Stri
             .questions()
             .map(|question| (&question.document.folder, &question.document));
         for (name, document) in lessons.chain(questions) {
-            let preview = lesson_preview(name, document, course.clone(), &mut files).await?;
+            let preview = lesson_step_snapshots(name, document, course.clone(), &mut files).await?;
             files.insert(path(&document.folder), preview.to_string());
         }
         let routes: [&dyn Route; 3] = [&WorkbenchRoute, &SubmissionsRoute, &IncidentRoute];
@@ -34,14 +34,14 @@ pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, Stri
             let mut page = Page::default_workbench();
             page.set_route(route);
             let mut parts = HtmlInterner::default();
-            let preview = json!({ "steps": [render_snapshot(&page, &mut parts, &mut files).await], "parts": parts });
+            let preview = json!({ "steps": [render_page_snapshot(&page, &mut parts, &mut files).await], "parts": parts });
             files.insert(path(route.name()), preview.to_string());
         }
     }
     Ok(files)
 }
 
-fn lesson_list(content: &SiteContent) -> Vec<ListedLesson> {
+fn course_listing(content: &SiteContent) -> Vec<ListedLesson> {
     let lessons = content.lessons().zip(1..).map(|(lesson, number)| {
         let titles = Language::ALL.map(|language| {
             set_language(language);
@@ -58,7 +58,7 @@ fn lesson_list(content: &SiteContent) -> Vec<ListedLesson> {
 
 /// Renders an HTML snapshot of each step of a lesson and of its end screen, and returns the snapshots as JSON. The
 /// lesson is opened as `?lesson=NAME&step=N` would open it. Adds the snapshots' layout files to `files`.
-async fn lesson_preview(
+async fn lesson_step_snapshots(
     name: &str,
     document: &LessonDocument,
     course: Shared<Vec<ListedLesson>>,
@@ -78,12 +78,12 @@ async fn lesson_preview(
         return Err(format!("{source}.md does not play: {error}"));
     }
     let mut parts = HtmlInterner::default();
-    let legend = page.tools.lesson.symbols.clone();
-    let mut steps = vec![render_snapshot(&page, &mut parts, files).await];
+    let legend = page.tools.lesson.known_symbols.clone();
+    let mut steps = vec![render_page_snapshot(&page, &mut parts, files).await];
     for step in 1..=translation.lesson.steps.len() {
-        page.tools.lesson.symbols = legend.clone();
+        page.tools.lesson.known_symbols = legend.clone();
         page.update(lesson::Message::GoToStep(step).into());
-        steps.push(render_snapshot(&page, &mut parts, files).await);
+        steps.push(render_page_snapshot(&page, &mut parts, files).await);
     }
     Ok(json!({ "source": source, "steps": steps, "parts": parts }))
 }
@@ -92,7 +92,7 @@ async fn lesson_preview(
 ///
 /// The stage (cluster diagram) has no size at build time, so a placeholder replaces it. Adds a file to `files` that
 /// gives the placeholder's geometry for a range of sizes.
-async fn render_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
+async fn render_page_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
     let html = render_to_string(page.view()).await;
     let html = html.replace(&base_url(), "./");
     // Ids would be duplicated while the app takes over, so remove them and the attributes that refer to them.

@@ -1,6 +1,6 @@
 //! Renders glossary terms in a lesson: tooltips in the text, and the list of key terms.
 
-use crate::ui::components::inline_term;
+use crate::ui::components::inline_glossary_term;
 use crate::words::glossary::{Term, find_mentions, lookup};
 use crate::words::tr;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
     if is_bold && let Some(term) = lookup(text) {
         seen.push(term.key);
-        return inline_term(term.name_and_definition, text);
+        return inline_glossary_term(term.name_and_definition, text);
     }
     let (mut parts, mut end) = (Vec::new(), 0);
     for (range, term) in find_mentions(text) {
@@ -17,7 +17,7 @@ pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str
             seen.push(term.key);
             parts.push(html! { {text[end..range.start].to_owned()} });
             end = range.end;
-            parts.push(inline_term(term.name_and_definition, &text[range]));
+            parts.push(inline_glossary_term(term.name_and_definition, &text[range]));
         }
     }
     parts.push(html! { {text[end..].to_owned()} });

@@ -59,8 +59,8 @@ macro_rules! register_tools {
 
         #[derive(Default)]
         pub struct Tools {
-            $(pub $tool_mod: Cached<$tool_mod::State>,)*
-            $(pub $module: Cached<$module::State>,)*
+            $(pub $tool_mod: CachedTool<$tool_mod::State>,)*
+            $(pub $module: CachedTool<$module::State>,)*
         }
 
         impl Message {
@@ -95,10 +95,10 @@ macro_rules! register_tools {
             /// Returns the message that continues a tool's background work, and the delay before sending it in
             /// milliseconds.
             pub fn background_work<const C: u8>(&self) -> Option<(Message, u32)> {
-                $(if is_in_chunk!($tool_mod, C) && let Some((message, ms)) = self.$tool_mod.background_work() {
+                $(if is_in_chunk!($tool_mod, C) && let Some((message, ms)) = self.$tool_mod.next_background_message() {
                     return Some((message.into(), ms));
                 })*
-                $(if is_in_chunk!($module, C) && let Some((message, ms)) = self.$module.background_work() {
+                $(if is_in_chunk!($module, C) && let Some((message, ms)) = self.$module.next_background_message() {
                     return Some((message.into(), ms));
                 })*
                 None

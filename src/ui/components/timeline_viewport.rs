@@ -18,7 +18,7 @@ struct Pointer {
 
 /// A timeline's visible time range and pointer state.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Viewport {
+pub struct TimelineViewport {
     /// The visible time range. `None` shows the whole timeline.
     pub zoom_window: Option<Window>,
     /// The width of the timeline, in pixels.
@@ -33,9 +33,9 @@ pub struct Viewport {
     pinch_start: Option<(u32, Window)>,
 }
 
-impl Default for Viewport {
-    fn default() -> Viewport {
-        Viewport {
+impl Default for TimelineViewport {
+    fn default() -> TimelineViewport {
+        TimelineViewport {
             zoom_window: None,
             width: 1000,
             hover_x: None,
@@ -46,18 +46,18 @@ impl Default for Viewport {
     }
 }
 
-impl Viewport {
+impl TimelineViewport {
     /// Returns a default viewport that keeps only this one's width.
-    pub fn for_new_timeline(&self) -> Viewport {
-        Viewport {
+    pub fn for_new_timeline(&self) -> TimelineViewport {
+        TimelineViewport {
             width: self.width,
-            ..Viewport::default()
+            ..TimelineViewport::default()
         }
     }
 
     /// Clears the pointer state. Call it when the element is unmounted, since no `pointerup` event will follow.
     pub fn release_pointers(&mut self) {
-        *self = Viewport {
+        *self = TimelineViewport {
             zoom_window: self.zoom_window,
             ..self.for_new_timeline()
         };

@@ -36,20 +36,20 @@ fn set_tooltip(tooltip: Option<(&'static str, (i32, i32))>) -> bool {
 }
 
 /// Closes the definition tooltip. Returns `false` if none was open.
-pub fn close_definition() -> bool {
+pub fn close_glossary_tooltip() -> bool {
     set_tooltip(None)
 }
 
 /// Renders a glossary term as a button that shows its definition. `definition` is a translation key like `word.quorum`.
-pub fn term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
+pub fn glossary_term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
     let onclick = move |event: MouseEvent| show_definition(tr(definition), event.target());
     let button = html! { <button type="button" class="define" {onclick}>{text.into()}</button> };
-    with_definition(definition, button)
+    with_glossary_tooltip(definition, button)
 }
 
-/// Renders a glossary term with a definition tooltip, for use inside a paragraph. Unlike a [`term_button`], the term
+/// Renders a glossary term with a definition tooltip, for use inside a paragraph. Unlike a [`glossary_term_button`], the term
 /// can wrap across lines and doesn't change the line height.
-pub(crate) fn inline_term(definition: &'static str, text: &str) -> Html {
+pub(crate) fn inline_glossary_term(definition: &'static str, text: &str) -> Html {
     // Not `mouseover`, which also fires when new text appears under a resting pointer.
     let on_pointer =
         Callback::from(move |event: MouseEvent| show_definition(definition, event.target()));
@@ -62,7 +62,7 @@ pub(crate) fn inline_term(definition: &'static str, text: &str) -> Html {
 }
 
 /// Wraps `content` so that it shows a definition tooltip on hover and on focus.
-pub fn with_definition(definition: Key, content: Html) -> Html {
+pub fn with_glossary_tooltip(definition: Key, content: Html) -> Html {
     let over = move |event: MouseEvent| show_definition(tr(definition), event.target());
     let focus = move |event: FocusEvent| show_definition(tr(definition), event.target());
     html! {
