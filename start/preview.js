@@ -1,4 +1,4 @@
-// Shows the prerendered markup of a page until the app has loaded. src/ui/prerender/preview.rs writes the files.
+// Shows the prerendered markup of a page until the app has loaded. src/ui/prerender/loading_previews.rs writes the files.
 
 import { courseLink, element } from './dom.js';
 

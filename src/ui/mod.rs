@@ -2,13 +2,13 @@
 //!
 //! | in Yew's terms | here |
 //! |---|---|
-//! | the root component | [`app::App`], which owns all state in a [`pages::Page`] |
+//! | the root component | [`app::App`], which keeps the app's state in a [`pages::Page`] |
 //! | routes | the implementations of [`pages::Route`] |
 //! | panels, with `Message`, `update` and `view` | [`tools`]. `Page` owns their state, so that it outlives a closed panel |
 //! | shared state | [`player::Player`]: the session, playback and selection |
 //! | `link.callback` | [`player::dispatcher`], which reaches the root from anywhere, without callbacks in props |
-//! | function components with `PartialEq` props | the implementations of [`scheduler::Memo`] |
-//! | reusable markup | [`components`] |
+//! | stateless components | props structs that implement [`scheduler::Memo`]. Stateful ones are ordinary Yew components |
+//! | reusable markup | [`components`], and the `view_*` functions |
 //!
 //! A user's message re-renders the app as usual. Playback doesn't: [`scheduler`] explains why. `Page` queues effects
 //! for `App` instead of calling browser APIs, so most UI tests run natively.

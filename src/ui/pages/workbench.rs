@@ -94,7 +94,7 @@ impl Route for WorkbenchRoute {
 
 impl Page {
     /// Renders the workbench's central area. It shows the cluster diagram, the sequence diagram, two runs side by side,
-    /// or the editor for exporting a storyboard (a series of snapshots).
+    /// or the editor for exporting a storyboard (a series of stills).
     pub(super) fn view_stage_area(&self) -> Html {
         let shown = self.layout.stage_view;
         if shown == ViewId::Storyboard {
@@ -120,7 +120,7 @@ impl Page {
         }
     }
 
-    /// Renders the timeline. While the user edits a storyboard (a series of snapshots to export), adds drag handles
+    /// Renders the timeline. While the user edits a storyboard (a series of stills to export), adds drag handles
     /// that set the storyboard's time range.
     fn view_timeline(&self) -> Html {
         let state = &self.tools.timeline;

@@ -10,7 +10,7 @@ mod first_frame;
 mod glossary;
 mod home;
 mod lesson_page;
-mod loading_snapshots;
+mod loading_previews;
 mod markup;
 mod stage_placeholder;
 mod static_page;
@@ -44,7 +44,7 @@ struct Output {
     /// The SVG for the home page's link preview.
     home_picture: String,
     pages: Vec<StaticPage>,
-    /// The JSON files with snapshots of the app, which are shown while the Wasm module loads. Keyed by site path.
+    /// The JSON files with previews of the app, which are shown while the Wasm module loads. Keyed by site path.
     previews: Files,
 }
 
@@ -89,7 +89,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
         home: home::fill_template(&template, &content).await?,
         home_picture: render_to_string(faq::draw_plain_cluster(TOUR_CLUSTER_SIZE)).await,
         pages,
-        previews: loading_snapshots::render_snapshot_files(&content).await?,
+        previews: loading_previews::render_preview_files(&content).await?,
     })
 }
 

@@ -1,5 +1,8 @@
 //! Memoized views, like React's `memo`. A [`Memo`] is a props struct with a `view` method. [`memo()`] wraps it in a Yew
 //! component, which re-renders only when the props change.
+//!
+//! All memos share that one component type to keep the download small: a function component for each made the first Wasm
+//! chunk 50 kB (2.5 %) larger, before compression. Write an ordinary component if you need hooks or local state.
 
 use std::any::Any;
 use std::rc::Rc;

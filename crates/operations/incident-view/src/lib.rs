@@ -48,7 +48,7 @@ pub struct IncidentViewModel {
 }
 
 /// The released name of [`IncidentViewModel`].
-#[deprecated(note = "now `view::incident::DrawnIncident`")]
+#[deprecated(note = "now `view::incident::IncidentViewModel`")]
 pub type Night = IncidentViewModel;
 
 /// Returns the `NodeId` that the views use for the member at `index` in [`Incident::members`].

@@ -64,8 +64,8 @@ pub mod scenario {
     pub use crate::scenarios::*;
 }
 
-/// Now [`view::stage::cut`](super::stage::cut).
-#[deprecated(note = "now `view::stage::cut`")]
+/// Now [`view::stage::partition_lines`](super::stage::cut).
+#[deprecated(note = "now `view::stage::partition_lines`")]
 pub mod wall {
     use crate::frame::LinkView;
     use crate::stage::geometry::{Point, StageLayout};

@@ -7,7 +7,7 @@ use super::{
 use std::fmt::Display;
 
 /// Now [`translation`](super::translation).
-#[deprecated(note = "now `words::translation`")]
+#[deprecated(note = "now `words::translation_or_english`")]
 pub fn other(key: &str, english: &'static str) -> &'static str {
     let own = catalogue_entries(language().file()).find(|(own, _)| *own == key);
     own.map_or(english, |(_, text)| text)

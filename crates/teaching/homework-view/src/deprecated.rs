@@ -1,6 +1,8 @@
 //! The table of an earlier release, with a row for each link. Programs that use it compile and work as before. The project
 //! itself uses [`Class`](super::Class) and [`tables`](super::tables), which have a row for each student.
-#![deprecated(note = "now `view::submissions::Gradebook` and `view::submissions::tables`")]
+#![deprecated(
+    note = "now `view::submissions::Gradebook` and `view::submissions::build_grade_tables`"
+)]
 
 use quorum_lessons::{Grade, Lesson, Submission, escape_spreadsheet_cell};
 use quorum_view::wording::Wording;

@@ -46,8 +46,8 @@ named! {
     member = member(id: NodeId) -> String
 }
 
-/// Now [`Names::members`].
-#[deprecated(note = "now `view::Names::members`")]
+/// Now [`Names::comma_separated`].
+#[deprecated(note = "now `view::Names::comma_separated`")]
 pub fn names(ids: &[NodeId]) -> String {
     known().comma_separated(ids)
 }

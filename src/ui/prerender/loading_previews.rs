@@ -14,8 +14,8 @@ use crate::words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
 
-/// Renders the snapshots of the app that are shown while the Wasm module loads. Returns JSON files, keyed by site path.
-pub(super) async fn render_snapshot_files(content: &SiteContent) -> Result<Files, String> {
+/// Renders the previews of the app that are shown while the Wasm module loads. Returns JSON files, keyed by site path.
+pub(super) async fn render_preview_files(content: &SiteContent) -> Result<Files, String> {
     let course = Shared::new(course_listing(content));
     let mut files = Files::new();
     for language in Language::ALL {
@@ -26,7 +26,7 @@ pub(super) async fn render_snapshot_files(content: &SiteContent) -> Result<Files
             .questions()
             .map(|question| (&question.document.folder, &question.document));
         for (name, document) in lessons.chain(questions) {
-            let preview = lesson_step_snapshots(name, document, course.clone(), &mut files).await?;
+            let preview = lesson_step_previews(name, document, course.clone(), &mut files).await?;
             files.insert(path(&document.folder), preview.to_string());
         }
         let routes: [&dyn Route; 3] = [&WorkbenchRoute, &SubmissionsRoute, &IncidentRoute];
@@ -34,7 +34,7 @@ pub(super) async fn render_snapshot_files(content: &SiteContent) -> Result<Files
             let mut page = Page::default_workbench();
             page.set_route(route);
             let mut parts = HtmlInterner::default();
-            let preview = json!({ "steps": [render_page_snapshot(&page, &mut parts, &mut files).await], "parts": parts });
+            let preview = json!({ "steps": [render_page_preview(&page, &mut parts, &mut files).await], "parts": parts });
             files.insert(path(route.name()), preview.to_string());
         }
     }
@@ -56,9 +56,9 @@ fn course_listing(content: &SiteContent) -> Vec<ListedLesson> {
     lessons.collect()
 }
 
-/// Renders an HTML snapshot of each step of a lesson and of its end screen, and returns the snapshots as JSON. The
-/// lesson is opened as `?lesson=NAME&step=N` would open it. Adds the snapshots' layout files to `files`.
-async fn lesson_step_snapshots(
+/// Renders an HTML preview of each step of a lesson and of its end screen, and returns the previews as JSON. The
+/// lesson is opened as `?lesson=NAME&step=N` would open it. Adds the previews' layout files to `files`.
+async fn lesson_step_previews(
     name: &str,
     document: &LessonDocument,
     course: Shared<Vec<ListedLesson>>,
@@ -79,20 +79,20 @@ async fn lesson_step_snapshots(
     }
     let mut parts = HtmlInterner::default();
     let legend = page.tools.lesson.known_symbols.clone();
-    let mut steps = vec![render_page_snapshot(&page, &mut parts, files).await];
+    let mut steps = vec![render_page_preview(&page, &mut parts, files).await];
     for step in 1..=translation.lesson.steps.len() {
         page.tools.lesson.known_symbols = legend.clone();
         page.update(lesson::Message::GoToStep(step).into());
-        steps.push(render_page_snapshot(&page, &mut parts, files).await);
+        steps.push(render_page_preview(&page, &mut parts, files).await);
     }
     Ok(json!({ "source": source, "steps": steps, "parts": parts }))
 }
 
-/// Renders a static snapshot of `page` as JSON, storing its HTML fragments in `parts`.
+/// Renders a static preview of `page` as JSON, storing its HTML fragments in `parts`.
 ///
 /// The stage (cluster diagram) has no size at build time, so a placeholder replaces it. Adds a file to `files` that
 /// gives the placeholder's geometry for a range of sizes.
-async fn render_page_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
+async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
     let html = render_to_string(page.view()).await;
     let html = html.replace(&base_url(), "./");
     // Ids would be duplicated while the app takes over, so remove them and the attributes that refer to them.
@@ -109,21 +109,21 @@ async fn render_page_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut
     );
     // The Content Security Policy allows inline styles only if they are set through the DOM.
     let html = map_tags(&html, |tag| tag.replace(" style=\"", " data-style=\""));
-    let mut snapshot = json!({ "title": page.document_title(), "html": parts.split_and_intern(&disable_controls(&html)) });
+    let mut preview = json!({ "title": page.document_title(), "html": parts.split_and_intern(&disable_controls(&html)) });
     let members = page.player.frame.members.iter();
     let members: Vec<_> = members.map(|member| (**member).clone()).collect();
     if page.player.kubernetes.is_some() || members.len() > stage_placeholder::MAX_MEMBERS {
         let note = html! { <p class="stage-loading">{tr!("playground.loading")}</p> };
-        snapshot["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();
+        preview["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();
     } else if page.route.shows_run() {
         let table = format!("previews/ring-{}-{}.json", page.route.name(), members.len());
         let svg =
             render_to_string(stage_placeholder::draw_placeholder(&role_letters(&members))).await;
-        (snapshot["placeholder"], snapshot["layout"]) =
+        (preview["placeholder"], preview["layout"]) =
             (parts.split_and_intern(&svg).into(), json!(table));
         files.entry(table).or_insert_with(|| {
             stage_placeholder::layout_samples_json(members.len(), page.route.is_lesson())
         });
     }
-    snapshot
+    preview
 }
