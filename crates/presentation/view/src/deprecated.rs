@@ -1,5 +1,4 @@
-//! Names of the first release that have been replaced. Programs that use them compile and work as before, and each name
-//! says what its successor is. The project itself uses none of them.
+//! Deprecated aliases of released names. The project itself uses none of them.
 #![deprecated(note = "each item in this module names its replacement")]
 
 /// Now [`cluster::Address`](quorum_cluster::Address).
