@@ -58,7 +58,6 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
     clients
 }
 
-/// Converts a client operation to its view model.
 pub fn operation_view(operation: &Operation) -> OperationView {
     OperationView {
         id: operation.id,

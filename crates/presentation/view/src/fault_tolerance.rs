@@ -60,7 +60,8 @@ fn tolerated_failures(sets: &[VoterMask], quorum: usize) -> Option<usize> {
     Some(fewer.unwrap_or(most))
 }
 
-/// Returns whether quorum can be lost if `more` voters fail in addition to `failed`. Voters in `kept` never fail.
+/// Returns whether `more` further failures can break quorum, given that the voters in `failed` are already down.
+/// `sets[i]` holds the voters that voter `i` reaches. Voters in `kept` are assumed never to fail.
 fn can_break_quorum(
     sets: &[VoterMask],
     quorum: usize,

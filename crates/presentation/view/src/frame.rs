@@ -59,8 +59,8 @@ pub struct Vitals {
     /// The number of voters that form a majority.
     pub quorum: usize,
     pub voters: usize,
-    /// The effective number of connected voters: `quorum` plus the number of further failures that the cluster is sure
-    /// to survive. If quorum is lost, the largest number of voters that any one member can reach, counting itself.
+    /// The quorum size plus the number of further failures that the cluster is sure to survive: 5 for five healthy
+    /// voters. If quorum is lost, the largest number of voters that any one voter can reach, counting itself.
     pub reachable: usize,
     /// The highest revision of any member's store.
     pub revision: u64,
@@ -247,7 +247,7 @@ pub struct FlightView {
     pub id: FlightId,
     pub from: Address,
     pub to: Address,
-    /// The send time. If the user suspended the message's delivery, it is moved later by the length of the suspension.
+    /// The send time, plus any time for which the user suspended the message's delivery.
     pub sent: SimTime,
     /// The time at which the message will arrive, unless it is lost.
     pub arrives: SimTime,

@@ -242,8 +242,8 @@ fn describe_outcome(
     }
 }
 
-/// Describes how long after the entry became impossible to lose the leader and client learned of it, as in
-/// `infra1 knew it 10 ms later, client B 15 ms later.` Otherwise, says that the entry was lost or still could be.
+/// Describes how soon the leader and client learned that an entry was safe from loss, as in
+/// `infra1 knew it 10 ms later, client B 15 ms later.` If the entry was lost or still could be, says that instead.
 fn describe_commit_awareness(
     marks: &[Milestone],
     status: CertaintyStatus,

@@ -19,7 +19,7 @@ use std::fmt::Write;
 pub(super) struct FaultTranslator<'a> {
     members: &'a [MemberSpec],
     export_target: ExportTarget,
-    /// The desired settings of each link, by sender and receiver. Timed faults are kept apart so they can be undone.
+    /// The desired settings of each link, by sender and receiver. Each timed fault is a separate, removable layer.
     links: BTreeMap<(NodeId, NodeId), Layered<LinkSettings, LinkChange>>,
     /// The link settings that the commands so far have applied: `tc` options on the sender, `iptables` on the receiver.
     applied_links: BTreeMap<(NodeId, NodeId), LinkSettings>,
@@ -180,7 +180,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         self.members.iter().find(|server| server.id == member)
     }
 
-    /// Returns the commands for a fault of a member's process or disk, or `None` if there is no equivalent.
+    /// Returns the commands for a process or disk fault, if any exist. `until` is the fault's ID if it is temporary.
     fn apply_member_fault(
         &mut self,
         member: NodeId,
@@ -249,8 +249,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         })
     }
 
-    /// Returns the commands for a network fault. Returns `None` unless the export target is Docker Compose, because on
-    /// the other targets all members share one IP address.
+    /// Returns the commands for a network fault; `fault` is its ID if it is temporary. Returns `None` if there is no
+    /// equivalent. Only Docker Compose supports network faults, because elsewhere all members share one IP address.
     fn apply_network_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
         if self.export_target != ExportTarget::Compose {
             return None;

@@ -123,8 +123,8 @@ fn is_added_later(world: &World, id: NodeId) -> bool {
     world.options().member_ids().all(|first| first != id)
 }
 
-/// Returns whether an action crashes a member, changes its data or launches it at time zero. Such actions only set up
-/// the cluster, by restarting members with custom flags.
+/// Returns whether an action happens at time zero and is a member's crash, data change or launch. Such actions only set
+/// up the cluster, by restarting members with custom flags.
 fn is_setup_action(recorded: &RecordedAction) -> bool {
     let starts = matches!(
         recorded.action,

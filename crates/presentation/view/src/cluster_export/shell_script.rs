@@ -284,7 +284,7 @@ fn sanitize_typed_command(
     (!text.contains(char::is_control)).then_some(text)
 }
 
-/// Removes the flags with certificate files, which only exist in the simulation.
+/// Removes `--cacert`, `--cert` and `--key` with their values, because those files exist only in the simulation.
 fn remove_certificate_flags(words: &mut Vec<String>) {
     let mut is_value = false;
     words.retain(|word| {

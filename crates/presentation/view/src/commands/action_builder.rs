@@ -9,7 +9,7 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use quorum_sim::{DiskOptions, FlightId};
 
-/// The inputs for building a command's `Action`: the target and the parameter values that the user entered.
+/// The inputs for turning a UI command into an `Action`: the selected object, such as a member, and the entered values.
 pub(super) struct ActionBuilder<'a> {
     pub world: &'a World,
     pub target: CommandTarget,
@@ -78,7 +78,7 @@ impl ActionBuilder<'_> {
         }
     }
 
-    /// Returns the action that sends `signal` if the target is a client, and otherwise the one that injects `fault`.
+    /// Returns an action that sends `signal` to the selected client, or injects `fault` into the selected member.
     pub fn member_fault_or_signal(&self, fault: MemberFault, signal: Signal) -> Action {
         match self.target {
             CommandTarget::Client(_) => self.signal_client(signal),

@@ -1,4 +1,4 @@
-//! The table of commands, and the rules for which ones are offered for each target.
+//! The table of UI commands, such as crash and restart, and the rules for which to offer for the selected object.
 
 use super::Parameter::{self, *};
 use super::Section::{self, *};

@@ -39,7 +39,7 @@ impl Unit {
 /// The label, unit, default and range of a numeric input.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NumberSpec {
-    /// The catalogue key of the input's label.
+    /// The translation key of the input's label.
     pub name: Key,
     pub unit: Unit,
     /// The default value: in microseconds for a time, and in parts per million for a percentage.

@@ -92,8 +92,8 @@ fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
     })
 }
 
-/// Returns a caption for an exported image: the status line's text after each recent user action, and then its current
-/// text. The current text alone would mention only the last of several actions made while paused.
+/// Returns a caption for an exported image, by joining the status line's recent texts: one per recent user action, then
+/// the current one. The current text alone would mention only the last of several actions made while paused.
 pub fn caption(session: &Session) -> String {
     let now = session.position();
     let fresh = action_positions(session)
@@ -155,8 +155,8 @@ pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
     [from, second, third, to]
 }
 
-/// Returns the time at which the winner of the election at `elected` became a candidate. Returns `elected` itself if no
-/// election was won at that time.
+/// Given the time at which a leader was `elected`, returns the time at which it became a candidate. Returns `elected`
+/// unchanged if no election was won at that time.
 fn campaign_start_time(session: &Session, elected: SimTime) -> SimTime {
     let lanes = session.summary().member_timelines().iter();
     let mut pairs = lanes.flat_map(|lane| lane.stretches.windows(2));
@@ -165,8 +165,8 @@ fn campaign_start_time(session: &Session, elected: SimTime) -> SimTime {
     won.map_or(elected, |pair| pair[0].from.time)
 }
 
-/// Returns a time shortly after `at`, when the messages sent at `at` are mid-flight. At `at` itself, the diagram draws
-/// them hidden behind their sender. The delay is capped so that the status line still describes the same event.
+/// Advances the time `at` until the messages sent at that time are mid-flight, because the diagram hides a just-sent
+/// message behind its sender. The advance is capped so that the status line still describes the same event.
 fn advance_to_mid_flight(session: &Session, at: SimTime) -> SimTime {
     let mut then = session.clone();
     then.seek(at);

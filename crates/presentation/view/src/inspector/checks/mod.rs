@@ -52,8 +52,8 @@ pub enum CheckStatus {
     Unknown {
         /// The step limit of a linearizability search.
         budget: u64,
-        /// The number of abandoned checks. Linearizability is checked once per group of keys that are accessed
-        /// together.
+        /// The number of linearizability checks that ended without a result. There is one check per group of keys that
+        /// are accessed together.
         groups: u64,
     },
 }

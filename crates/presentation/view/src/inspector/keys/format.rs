@@ -5,7 +5,6 @@ use std::fmt::Write;
 
 /// The maximum number of bytes of an etcd value to display. For pretty-printed JSON, the limit is twice this.
 pub const MAX_VALUE_BYTES_SHOWN: usize = 16_384;
-/// The number of bytes per line of a hex dump.
 const HEX_BYTES_PER_LINE: usize = 8;
 
 /// The detected format of an etcd value.

@@ -113,7 +113,7 @@ pub enum KeyState {
         /// The ID of the lease that the key is attached to, if any.
         lease: Option<String>,
     },
-    /// The key was deleted in this revision.
+    /// The key was deleted. Contains the revision of the deletion.
     Deleted(u64),
     /// The store has no version of the key.
     Absent,
