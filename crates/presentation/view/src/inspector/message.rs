@@ -37,8 +37,8 @@ pub enum MessageState {
     /// In flight, and due to arrive at this time.
     #[doc(alias = "InFlight")]
     Flying(SimTime),
-    /// Delivery has been suspended since this time. The flag is `true` if the user suspended this one message, and
-    /// `false` if all deliveries on its network link are suspended.
+    /// Delivery is suspended. Contains the time at which the suspension began, and whether the user suspended only this
+    /// message (`true`) or its whole network link (`false`).
     Held(SimTime, bool),
     /// Delivered at this time.
     Arrived(SimTime),

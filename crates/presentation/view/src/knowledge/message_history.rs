@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 /// The age beyond which messages are ignored, so that a long trace never has to be read in full.
 pub(super) const LOOKBACK_US: u64 = 10_000_000;
-/// The maximum rewind, in microseconds, that a `MessageHistory` can handle from its checkpoint without being rebuilt.
+/// The age, in microseconds, of the older copy that a new `MessageHistory` saves to make short rewinds cheap.
 const CHECKPOINT_AGE_US: u64 = 300_000;
 
-/// A summary of the messages that one member has received up to the playhead. It is valid for one timeline branch.
+/// A summary of the messages that one member has received up to the playhead. Invalid once the run's past is rewritten.
 #[derive(Clone, Debug)]
 pub struct MessageHistory {
     pub(super) member: NodeId,
@@ -68,8 +68,8 @@ impl MessageHistory {
         }
     }
 
-    /// Updates the history after the playhead has moved. The timeline branch must not have changed. Short moves are
-    /// cheap.
+    /// Updates the history after the playhead has moved; short moves are cheap. Build a new history instead if the
+    /// timeline has branched, as it does when the user rewinds and then acts.
     pub fn sync_to_playhead(&mut self, session: &Session) {
         let is_shortly_before = |history: &MessageHistory| {
             let last = session

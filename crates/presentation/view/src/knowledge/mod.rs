@@ -87,7 +87,7 @@ pub struct OwnStateRow {
     pub has_voted: Option<bool>,
 }
 
-/// Returns what the member that `history` belongs to knows at the playhead, or `None` if it doesn't exist at that time.
+/// Returns the cluster as `history.member` knows it at the playhead, or `None` if that member doesn't exist then.
 /// `arrival` is an optional extra message delivery, which is shown as received although the member hasn't processed it.
 pub fn knowledge(
     session: &Session,

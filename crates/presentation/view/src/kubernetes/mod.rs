@@ -165,7 +165,7 @@ pub(crate) fn has_user_request(session: &Session) -> bool {
     pending_or_recent_operations(session).any(|operation| !operation.client.is_kubernetes_client())
 }
 
-/// Returns the full length, in microseconds, of the Kubernetes controllers' current wait for a crashed worker node to
+/// Returns how long the Kubernetes controllers will wait in total, in microseconds, for a crashed worker node to
 /// return. Returns `None` if they aren't waiting, if etcd can't commit writes, or if a client request or an `etcdctl`
 /// command is in progress.
 pub fn controller_wait_us(world: &World) -> Option<u64> {

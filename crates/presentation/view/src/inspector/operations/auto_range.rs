@@ -8,8 +8,8 @@ use quorum_timeline::Session;
 const MAX_OPERATIONS_IN_RANGE: usize = 60;
 /// The shortest time range that the operation chart shows, in microseconds.
 pub const MIN_SPAN_US: u64 = 100_000;
-/// The chart extends to the playhead only if the idle time since the last operation is at most this many times the time
-/// span of the operations shown.
+/// The maximum ratio of trailing idle time to the time span of the charted operations. With more idle time, the chart
+/// ends at the last operation instead of at the playhead.
 const MAX_IDLE_RATIO: u64 = 4;
 
 /// Returns a time range that covers the latest client operations up to the playhead, or `None` if there are none. Only

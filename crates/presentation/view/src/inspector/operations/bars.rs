@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 
 /// The approximate width of a label character, in pixels.
 const CHAR_WIDTH_PX: f64 = 6.1;
-/// The longest expected delay between a write's invocation and its apply, in microseconds. Limits trace searches.
+/// The longest expected time from invoking a write to applying it, in microseconds. Limits trace searches.
 const MAX_APPLY_DELAY_US: u64 = 2_000_000;
 
 /// Draws client operations as bars in the operation chart.
@@ -86,8 +86,8 @@ impl<'a> BarPainter<'a> {
         }
     }
 
-    /// Returns when a member first applied a write. Returns `None` for a read, for a write not applied by the end of
-    /// the visible time range, and for a write invoked more than `MAX_APPLY_DELAY_US` before that range.
+    /// Returns the time at which a member first applied a write. Returns `None` for a read, for a write not applied by
+    /// the end of the visible time range, and for a write invoked more than `MAX_APPLY_DELAY_US` before that range.
     fn applied_at(&self, operation: &Operation) -> Option<SimTime> {
         let at = *self.apply_times.get(&operation.id)?;
         let known =
@@ -233,8 +233,8 @@ fn fit_label(label: &str, left: f64, right: f64, max_x: f64) -> Option<(f64, Str
     })
 }
 
-/// Returns the label of an operation's bar, such as `A put joe` (client A wrote `joe`). A leading `!` is added if the
-/// operation `conflicts` with others, and `#n` for its `order` in a linearization.
+/// Returns the label of an operation's bar, such as `A put joe` (client A wrote `joe`). If `conflicts` is true, the
+/// label starts with `!`. `order` is the operation's index in a linearization, and is shown as `#1`, `#2` and so on.
 fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> String {
     let client = client_letter(operation.client);
     let sign = match &operation.returned {

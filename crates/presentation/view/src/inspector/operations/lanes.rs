@@ -173,8 +173,8 @@ fn count_invoked_until(session: &Session, time: SimTime) -> usize {
 }
 
 impl Lane {
-    /// Assigns the lane's operations to rows so that their bars don't overlap, and returns the number of rows. A write
-    /// with an unknown outcome reserves space only until it failed, so the next bar may cut its bar short.
+    /// Assigns the lane's operations to rows so that their bars don't overlap, and returns the number of rows. The
+    /// open-ended bar of a write with an unknown outcome reserves space only up to the time of the error response.
     pub fn assign_rows(&mut self, plot: &Plot) -> usize {
         let mut ends: Vec<(f64, usize)> = Vec::new();
         for index in 0..self.bars.len() {

@@ -26,7 +26,7 @@ pub(super) const MAX_SCAN_EVENTS: usize = 50_000;
 /// The maximum number of network partitions examined when looking for the cause of a cut link.
 const MAX_SCAN_PARTITIONS: usize = 100;
 
-/// The span of simulated time, in microseconds, that a backward trace search covers if it starts from a past moment.
+/// The maximum distance, in simulated microseconds, that a trace search goes back from `Context::scan_end`, if set.
 const LOOKBACK_US: u64 = 30_000_000;
 
 /// Read access to a simulation run up to the playhead, for building *Why?* explanations.
@@ -50,8 +50,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns a context whose trace searches start at `at` and go back at most `LOOKBACK_US`. This avoids a slow scan
-    /// of the whole trace when the time of an event is already known.
+    /// Returns a context whose trace searches cover only the `LOOKBACK_US` microseconds up to position `at`. This
+    /// avoids a slow scan of the whole trace when the time of an event is already known.
     pub fn with_scan_end(&self, at: Position) -> Context<'a> {
         Context {
             scan_end: Some(at.time),
@@ -60,8 +60,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns a context whose backward trace searches start at the time of the response to `request`. The start is
-    /// unchanged unless the request succeeded and took less than `LOOKBACK_US`.
+    /// Returns a context whose trace searches go backward from the response to `request`. Keeps the current search
+    /// range instead if the request is `None`, has not succeeded, or took `LOOKBACK_US` or longer.
     pub fn until_response_to(&self, request: Option<&Operation>) -> Context<'a> {
         let answered = request.and_then(|request| match request.returned.as_ref()? {
             (at, Outcome::Answered(_)) if at.since(request.called) < LOOKBACK_US => Some(*at),
@@ -111,8 +111,8 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Finds the first partition during `span` that separates `from` from some of `others`. Returns its start and the
-    /// separated members.
+    /// Finds the first network partition during `span` that cuts member `from` off from any of `others`. Returns the
+    /// partition's start and the members of `others` that became unreachable.
     pub fn find_partition(
         &self,
         from: NodeId,

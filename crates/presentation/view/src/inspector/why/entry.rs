@@ -261,8 +261,8 @@ impl Explanation {
     }
 }
 
-/// Returns the voters in `leader`'s configuration just before simulation step `step`. Skips the trace search if the
-/// current voters are the initial members: IDs are never reused, so none of them can have left and rejoined.
+/// Returns the voters in `leader`'s configuration just before simulation step `step`. If the cluster's voters are still
+/// its initial members, returns them without searching the trace, because a removed ID can never rejoin.
 pub(super) fn voters_at_step(ctx: &Context, leader: NodeId, step: u64) -> Vec<NodeId> {
     let first: Vec<NodeId> = ctx.world.options().member_ids().collect();
     if members::voters(ctx.world) == first {

@@ -187,13 +187,13 @@ impl EntryHistory {
 /// Fills in an [`EntryHistory`] by scanning the trace backward. If an event repeats, its earliest occurrence wins.
 struct TraceScanner<'a> {
     history: &'a mut EntryHistory,
-    /// The members that didn't hold this entry at the point that the backward scan has reached. Their earlier events
-    /// for the same log index concern a different entry.
+    /// The members that lacked the entry at the time of the trace event being scanned. Their earlier events for the
+    /// same log index concern a different entry.
     other_entry_members: Vec<NodeId>,
-    /// The members that lost unsynced writes in a crash. Before crashing, they may have had another entry at this
-    /// index.
+    /// The members that lost unsynced writes in a crash. Before crashing, they may have had a different entry at the
+    /// log index being examined.
     lost_write_members: Vec<NodeId>,
-    /// Candidates for the entry's proposal: each leader that appended at this log index, with the earliest time found.
+    /// The appends that may be the entry's proposal: for each leader, its earliest append found at the entry's index.
     leader_appends: Vec<(NodeId, Position)>,
 }
 

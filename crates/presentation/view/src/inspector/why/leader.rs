@@ -33,7 +33,6 @@ pub(super) fn question_only_explanation(ctx: &Context) -> Explanation {
     }
 }
 
-/// Explains how the leader was elected.
 fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     let (id, term) = (leader.id(), leader.term());
     let mut why = question_only_explanation(ctx);

@@ -21,7 +21,7 @@ use quorum_raft::{Event, NodeId};
 use quorum_timeline::{EntryOutcome, Position};
 use quorum_words::key;
 
-/// The write latency from which a disk counts as slow, in microseconds.
+/// The minimum write latency, in microseconds, for a disk to count as slow.
 const SLOW_DISK_US: u64 = 10_000;
 /// The number of preceding client operations that `is_known_stale` checks to decide whether a read is stale.
 const MAX_SCAN_OPERATIONS: usize = 200;
@@ -55,7 +55,7 @@ pub(super) fn question_only_explanation(ctx: &Context, id: OperationId) -> Expla
     }
 }
 
-/// Returns whether `operation` is a read that returned an older revision than a client had seen before it was invoked.
+/// Returns whether `operation` is a stale read: some client had already seen a newer revision when the read began.
 fn is_known_stale(ctx: &Context, operation: &Operation) -> bool {
     let revision = |operation: &Operation| match &operation.returned {
         Some((at, Outcome::Answered(response))) => Some((*at, response.revision())),
@@ -260,7 +260,7 @@ impl Explanation {
         }
     }
 
-    /// Adds that the client's endpoint forwarded the write to the leader, if it did.
+    /// If the client's endpoint forwarded the write to the leader, adds a sentence that says so.
     fn explain_forwarding(&mut self, ctx: &Context, proposed: MessageFate) {
         let found = proposed.send_event.and_then(|sent| {
             let (_, packet) = packet_of(&sent.fact)?;
@@ -311,7 +311,7 @@ impl Explanation {
         }
     }
 
-    /// Explains the loss of an acknowledged write, if it is lost.
+    /// If another entry was committed in place of an acknowledged write, explains how the write was lost.
     fn explain_lost_write(&mut self, ctx: &Context, operation: &Operation, history: &EntryHistory) {
         let Some(member) = overwriting_member(ctx, operation, history) else {
             return;
@@ -428,7 +428,6 @@ fn entry_history_for_write(ctx: &Context, write: OperationId) -> Option<EntryHis
     history.proposed.is_some().then_some(history)
 }
 
-/// The reasons why a read returned a stale value.
 struct StaleReadReasons {
     /// The reasons that describe what happened before the read was invoked.
     before_read: Vec<Reason>,
@@ -437,8 +436,8 @@ struct StaleReadReasons {
     rule: Option<Rule>,
 }
 
-/// Explains a stale read. Returns `None` unless `operation` is a read that returned an older revision than some member
-/// had applied before it was invoked.
+/// Explains a stale read. Returns `None` unless `operation` is a read that missed a revision which some member had
+/// applied before the read began.
 fn explain_stale_read(
     ctx: &Context,
     operation: &Operation,
@@ -502,7 +501,7 @@ fn explain_stale_read(
     })
 }
 
-/// Finds the last time before `step` that a member applied an entry with a revision greater than `than`. Returns
+/// Finds the last trace event before `step` in which a member applied an entry newer than revision `than`. Returns
 /// `(position on the timeline, member, revision)`.
 fn find_newer_revision(
     ctx: &Context,

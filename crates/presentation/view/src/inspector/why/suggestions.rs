@@ -56,8 +56,8 @@ fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
     why.question
 }
 
-/// Returns the topic to explain when the user opens *Why?* without selecting anything: a safety violation or failed
-/// start, else a pending or just committed log entry, else the leader. The status line has similar priorities.
+/// Returns the topic to explain when the user opens *Why?* without selecting anything. In order of preference: a safety
+/// violation, a member that failed to start, a pending or just committed log entry, and the leader.
 pub fn default_topic(session: &Session) -> Topic {
     let ctx = Context::new(session);
     let failed = |member: &Member| member.failure().map(|_| Topic::Start(member.id()));
@@ -117,7 +117,7 @@ fn entry_topic(ctx: &Context) -> Option<Topic> {
     (index > Index(0)).then_some(Topic::Entry(index, term))
 }
 
-/// Returns topics for the latest operations that are pending, failed, or reads (which may be stale).
+/// Returns a topic for each recent client operation that is pending, has failed, or is a read (which may be stale).
 fn operation_topics(session: &Session) -> Vec<Topic> {
     let latest = session
         .operations()

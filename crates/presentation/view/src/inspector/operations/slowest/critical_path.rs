@@ -47,8 +47,8 @@ struct CriticalPath<'a> {
 }
 
 impl CriticalPath<'_> {
-    /// Attributes the time that the request and its retries spent in transit or waiting. Returns when the request first
-    /// reached a member.
+    /// Attributes to causes the time that the request and its retries spent in transit or waiting. Returns the time at
+    /// which the request first reached a member, if it ever did.
     fn attribute_attempts(&mut self) -> Option<SimTime> {
         let (id, endpoint) = (self.operation.id, self.operation.member);
         let mut arrived = None;
@@ -107,7 +107,7 @@ impl CriticalPath<'_> {
         matches!(&**packet, Packet::Response { operation, .. } if *operation == self.operation.id)
     }
 
-    /// Follows the chain of messages and disk writes that led to the response sent at `events[index]`, backward.
+    /// Walks backward from the response sent in `events[index]`, through the messages and disk writes that led to it.
     /// Charges each interval to the network, a disk or a slow process.
     fn attribute_response(&mut self, mut index: usize) {
         let mut member = self.operation.member;
@@ -170,7 +170,7 @@ impl CriticalPath<'_> {
         events.iter().rposition(|event| pred(&event.fact))
     }
 
-    /// Returns when message `id` was queued at a paused or busy process, if it was.
+    /// Searches `events[..before]` for the time at which message `id` was queued at a paused or busy process.
     fn queued_at(&self, before: usize, id: FlightId) -> Option<SimTime> {
         let at = self.last_event_index_before(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { flight, reason: WaitReason::Paused | WaitReason::Busy, .. }
@@ -197,8 +197,8 @@ impl CriticalPath<'_> {
         Some((self.events[at].time, until))
     }
 
-    /// Returns the time ranges of up to two disk writes on `member`: the one in progress at `at`, and the next one.
-    /// Data received at `at` must wait for both, because it is batched into the next write.
+    /// Returns the time ranges of the disk writes that data must wait for if it reaches `member` at time `at`. There
+    /// are at most two: the write in progress, and the next write, which includes the data.
     fn blocking_disk_writes(
         &self,
         session: &Session,
@@ -258,7 +258,7 @@ impl CriticalPath<'_> {
     }
 }
 
-/// Returns the election time and ID of the leader at `from` and of each leader elected between `from` and `until`.
+/// Returns `(election time, leader)` for the last election up to time `from`, and for each later one before `until`.
 fn leaders_between(session: &Session, from: SimTime, until: SimTime) -> Vec<(SimTime, NodeId)> {
     let mut leaders = Vec::new();
     let markers = session.summary().markers().iter();

@@ -16,7 +16,7 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 
 const MAX_LISTED: usize = 8;
-/// A cause is omitted if it accounts for less than `1 / MIN_SHARE_DIVISOR` of a request's latency.
+/// A cause is omitted if it accounts for less than `1 / NEGLIGIBLE_LATENCY_DIVISOR` of a request's latency.
 const NEGLIGIBLE_LATENCY_DIVISOR: u64 = 40;
 
 /// What a request waited for.
