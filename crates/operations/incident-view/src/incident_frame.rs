@@ -197,7 +197,7 @@ fn link_views(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
     cut.iter().map(view).collect()
 }
 
-/// Returns the vote messages that are in flight at time `at`, and those that were lost just before.
+/// Returns the vote messages in flight at time `at`, and the recently lost vote messages that are still displayed.
 fn flights_and_losses(
     drawn: &IncidentViewModel,
     at: Timestamp,

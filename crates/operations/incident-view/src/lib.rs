@@ -41,7 +41,7 @@ use quorum_view::timeline::{TimelineView, Window, lay_out, outage_labels};
 #[derive(Debug, Default)]
 pub struct IncidentViewModel {
     pub incident: Incident,
-    /// The incident's member states, markers, partitions and outages, in the format of a simulation run.
+    /// The data that the timeline draws (member states, events, partitions, outages), in a simulation run's format.
     #[doc(alias = "summary")]
     pub chronicle: RunSummary,
     midnight: Timestamp,
@@ -198,8 +198,8 @@ impl IncidentViewModel {
     }
 }
 
-/// Returns the timeline position for `time`. A position needs a simulation step number, which real logs don't have, so
-/// the time in microseconds is used as the step number.
+/// Converts `time` to a `Position`, which pairs a time with a simulation step number. Real logs have no steps, so the
+/// time in microseconds also serves as the step number.
 fn timeline_position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }

@@ -124,8 +124,8 @@ impl Scene for IncidentScene {
         120_000_000
     }
 
-    /// Returns the time window to show initially. It covers the finding (diagnosed problem) nearest to the playhead, up
-    /// to the resulting leader change or else the finding's end.
+    /// Returns the initial time window, which shows the finding (diagnosed problem) nearest to the playhead. The window
+    /// extends to the leader change that the problem caused or, if there was none, to the problem's end.
     fn first_view(&self) -> Option<TimeWindow> {
         const MARGIN_US: Timestamp = 500_000;
         let now = self.drawn.timestamp(self.now);
@@ -141,7 +141,7 @@ impl Scene for IncidentScene {
         })
     }
 
-    /// Describes a timeline marker. A `Crashed` marker reads "went down", because it also covers a clean shutdown.
+    /// Describes a timeline event. `Crashed` reads "went down", because incidents use it for clean shutdowns too.
     fn happening_words(&self, kind: MarkerKind) -> String {
         match kind {
             MarkerKind::Crashed(member) => {

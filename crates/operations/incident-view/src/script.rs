@@ -20,11 +20,11 @@ const MAX_FINDING_DISTANCE_US: i64 = 90 * SECOND;
 const LEAD_IN_US: i64 = 2 * SECOND;
 /// The time that the script runs on after the last fault has ended.
 const LEAD_OUT_US: i64 = 5 * SECOND;
-/// The maximum duration of a simulated fault. Longer faults are shortened, because all effects appear within this time.
+/// The maximum duration of a simulated fault. Longer faults are shortened, as the extra time would show nothing new.
 const MAX_FAULT_US: i64 = 60 * SECOND;
 
-/// Returns the findings (diagnosed problems) to simulate, in time order. Of those that can be simulated, it picks the
-/// most severe one and all that start within `MAX_FINDING_DISTANCE_US` of it.
+/// Returns the findings (diagnosed problems) to simulate, in time order: the most severe one, and all that start within
+/// `MAX_FINDING_DISTANCE_US` of its start. Findings that can't be simulated are ignored.
 fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
     let mut all: Vec<&Finding> = incident.findings.iter().collect();
     all.retain(|finding| fault_statement(finding, incident.members.len()).is_some());
@@ -169,7 +169,7 @@ pub fn replay(drawn: &IncidentViewModel, per_second: u64) -> Option<(Session, St
     Some((session, differences))
 }
 
-/// Describes how a finished simulation run differs from the real incident, which begins at `start` in the run.
+/// Describes how the replay in `session` differs from the real `incident`. The simulation before `start` is ignored.
 fn describe_differences(
     incident: &Incident,
     session: &Session,

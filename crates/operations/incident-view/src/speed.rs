@@ -7,9 +7,9 @@ use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
 /// The reference duration for logarithmic playback. The gap between two logged events plays for
-/// `PLAYBACK_UNIT_MS * log10(1 + gap / BASE_GAP_US)` milliseconds of real time.
+/// `PLAYBACK_MS_PER_TENFOLD_GAP * log10(1 + gap / LOG_SCALE_BASE_GAP_US)` milliseconds of real time.
 const LOG_SCALE_BASE_GAP_US: f64 = 100.0;
-/// The scale of logarithmic playback: if a gap between two events is ten times longer, it plays for this much longer.
+/// The playback time that is added for each tenfold increase in the gap between two logged events.
 const PLAYBACK_MS_PER_TENFOLD_GAP: f64 = 260.0;
 
 /// A playback speed that depends on the gap between an incident's events: slow during elections, fast when idle.
