@@ -1,4 +1,4 @@
-//! Determines which member wrote each log line. Most lines have no member ID, so nearby lines that have one decide.
+//! Determines which member wrote each log line. Most lines have no member ID, so it is inferred from nearby lines.
 
 use super::log_event::{LogEvent, LogMetadata, Record, SlowOp, StartupPhase, Symptom};
 use super::reader::LogStream;
@@ -59,9 +59,9 @@ pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegm
     parts.filter(|part| !part.records.is_empty()).collect()
 }
 
-/// Returns the index at which one member's log ends and another's begins in concatenated logs. The first log starts at
-/// `from`, and `index` is the first record with the second member's ID. The boundary can lie before `index`, at a
-/// process start or where the timestamps jump backward.
+/// Returns the index at which the second of two members' concatenated logs begins. `records[from]` is the start of the
+/// first log, and `records[index]` is the first record with the second member's ID. The second log may begin before
+/// `index`, at a process start or where the timestamps jump backward.
 fn find_segment_boundary(records: &[Record], from: usize, index: usize) -> usize {
     let last_named = (from..index).rfind(|at| records[*at].author_id != 0);
     let mut between = last_named.unwrap_or(from) + 1..index + 1;

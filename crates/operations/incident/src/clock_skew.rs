@@ -14,18 +14,18 @@ use std::collections::HashMap;
 
 /// Sentinel for "no bound": larger than any real clock skew, in microseconds.
 const UNBOUNDED: i64 = i64::MAX / 8;
-/// The maximum distance between the lower and upper bound of a clock's skew for their midpoint to be used as the
-/// estimate. If the bounds are further apart, the one closer to zero is used.
+/// The widest range of possible clock skews whose midpoint is used as the estimate. For a wider range, the estimate is
+/// the skew in the range that is closest to zero.
 const MAX_MIDPOINT_RANGE_US: i64 = SECOND;
 
 /// The identity of a message that both ends log: sender ID, receiver ID (0 for all members), term and kind.
 type MessageKey = (u64, u64, u64, MessageKind);
 
-/// The kind of an event that one member causes and another observes, so that it bounds the skew between their clocks.
+/// The kind of an event that one member causes and another observes. Such an event bounds the skew between the two
+/// members' clocks. `NewTerm` means that a member became candidate.
 ///
-/// `NewTerm` means that a member became candidate. Each Raft event occurs once per term and pair of members, except
-/// pre-vote messages (`pre`), which may repeat. `ProcessStart` and `ProcessEnd` occur once per etcd process, so their
-/// `MessageKey` holds the process's index in place of a term.
+/// Pre-vote messages (`pre`) may repeat; other Raft events occur at most once for a given term, sender and receiver.
+/// For `ProcessStart` and `ProcessEnd`, the `MessageKey` holds the etcd process's index in place of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum MessageKind {
     VoteRequest { pre: bool },

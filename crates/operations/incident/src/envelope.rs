@@ -1,7 +1,7 @@
 //! Strips the envelope that journald, Kubernetes, Docker, CSV exports and terminals put around an etcd log line.
 //!
 //! Envelopes can be nested in any order, so there is no parser per format. Instead, this module finds where etcd's line
-//! starts, and searches the preceding text for a pod or host name and a timestamp, which etcd's line may lack.
+//! starts. It searches the text before that for a pod or host name and a timestamp, as etcd's line may have neither.
 
 use super::json_fields::{Fields, RawValue, split_string, unescape};
 use super::log_format;
@@ -20,7 +20,7 @@ pub struct UnwrappedLine<'a> {
     pub stamp: Option<Stamp>,
     /// Whether the container runtime split the line, so that it continues in the next one.
     pub is_partial: bool,
-    /// Whether the envelope names etcd as the program that wrote the line.
+    /// Whether the metadata added by the log collector, such as a syslog tag, names etcd as the line's source.
     pub has_etcd_tag: bool,
 }
 
@@ -35,11 +35,11 @@ impl<'a> UnwrappedLine<'a> {
 
 /// The maximum length of the prefix before an etcd log line.
 const MAX_PREFIX_BYTES: usize = 300;
-/// The maximum number of nested envelopes.
+/// The maximum number of nested log collector wrappers (Docker, journald, …) that are stripped from a line.
 const MAX_LAYERS: usize = 4;
 /// The JSON fields in which Docker, Grafana, journald and others store the original line.
 const PAYLOAD_FIELDS: [&str; 5] = ["log", "line", "MESSAGE", "message", "textPayload"];
-/// The JSON fields that distinguish etcd's own lines from envelopes.
+/// The JSON fields that identify an object as etcd's own log line, rather than a log collector's wrapper.
 const ETCD_FIELDS: [&str; 4] = ["caller", "level", "severity", "logger"];
 const TIME_FIELDS: [&str; 5] = [
     "time",
@@ -51,7 +51,7 @@ const TIME_FIELDS: [&str; 5] = [
 /// The JSON fields that hold a pod or host name, best first. Log servers may nest them, as in `kubernetes.pod.name`.
 const SOURCE_NAME_FIELDS: &str = "pod_name pod.name pod _HOSTNAME hostname host.name host container_name container.name instance";
 
-/// Strips all envelopes from a raw log line.
+/// Extracts etcd's own log line from `line`, stripping everything that log collectors and terminals added.
 pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
     // A log server may also add its own fields to etcd's JSON object.
     let is_etcd = |line: &str| line.starts_with("{\"level\"") && !line.contains("\"kubernetes\":");
@@ -111,7 +111,7 @@ pub fn strip_ansi_and_html(mut line: &str) -> Cow<'_, str> {
     text.into()
 }
 
-/// Strips the outermost envelope. Returns `None` if there is none.
+/// Strips the outermost wrapper that a log collector put around a log line. Returns `None` if there is none.
 fn unwrap_layer(text: &str) -> Option<UnwrappedLine<'_>> {
     if let Some(object) = text.trim_start_matches(['[', ' ']).strip_prefix('{') {
         let start = text.len() - object.len() - 1;
@@ -152,7 +152,6 @@ pub fn starts_new_line(piece: &str) -> bool {
     is_after_label() || stamp::parse_datetime(text).is_some() || stamp::parse_syslog(text).is_some()
 }
 
-/// Returns whether `line` is journald's reboot marker.
 pub fn is_reboot_marker(line: &str) -> bool {
     let rest = line.strip_prefix("-- ");
     let text = rest.and_then(|rest| rest.strip_suffix(" --"));

@@ -10,7 +10,7 @@ use std::collections::HashMap;
 
 /// The longest interval at which etcd repeats a log line while a condition lasts.
 pub const LOG_REPEAT_US: i64 = 7 * SECOND;
-/// Broken connections are ignored this close to the end of a log, because operators often stop etcd to collect logs.
+/// The period at the end of a log in which broken connections are ignored. Operators often stop etcd to collect logs.
 pub const SHUTDOWN_GRACE_US: i64 = 3 * SECOND;
 
 /// A continuous period in which one or more members logged the same symptom.
@@ -29,12 +29,12 @@ pub struct Episode<'a> {
     pub last_seen: Timestamp,
     /// The log line that shows the end of the symptom, if any.
     pub end_line: Option<&'a Record>,
-    /// The time at which the reporting members' logs end, so that nothing is known about the symptom afterwards. For a
-    /// leaderless period, it is the end of the process's log.
+    /// The time at which the reporting members' logs end; nothing is known about the symptom afterwards. For
+    /// `Symptom::Leaderless`, it is the time of the reporting etcd process's last line, even if etcd restarted later.
     pub observed_until: Timestamp,
     /// Whether a reporting member's log has info-level lines. In a log of only warnings, a missing line proves nothing.
     pub has_info_lines: bool,
-    /// Whether the reporting member or the whole cluster had just started, and so had yet to find its peers.
+    /// Whether the symptom began while the reporting member was starting up, or in the cluster's very first election.
     pub is_during_startup: bool,
     /// The longest gap between two log lines of the same episode.
     max_gap_us: i64,
@@ -182,7 +182,7 @@ impl<'a> Episode<'a> {
     }
 }
 
-/// Returns all episodes that the member with index `by` observed. `election` is the election timeout, in microseconds.
+/// Returns the periods in which member `by` logged each symptom. `election` is the election timeout, in microseconds.
 pub fn find_episodes<'a>(
     logs: &[MemberLog],
     by: usize,
@@ -274,8 +274,8 @@ pub fn find_episodes<'a>(
     episodes
 }
 
-/// Merges overlapping episodes in which different members report a symptom of the same member. `episodes` must all have
-/// the same symptom and be sorted by start time.
+/// Merges overlapping episodes (periods with a symptom) that different members logged about one member, as when two
+/// peers can't reach a third. `episodes` must all have the same symptom and be sorted by start time.
 pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
     let mut joined: Vec<Episode<'a>> = Vec::new();
     for next in episodes {

@@ -271,7 +271,7 @@ impl MessageParser<'_> {
     }
 }
 
-/// Returns the event for an unrecognized warning. Warnings are grouped by their first six words that have no digits.
+/// Returns the event for an unrecognized warning, identified by a hash of its first six digit-free words.
 fn unrecognized_warning(text: &str) -> LogEvent {
     let is_plain = |word: &&str| !word.contains(|c: char| c.is_ascii_digit());
     let mut kind = DefaultHasher::new();

@@ -174,7 +174,7 @@ impl<'a> Evidence<'a> {
     }
 }
 
-/// Returns the voter sets that one log shows over time, from configuration changes and from rounds of vote requests.
+/// Returns the `(time, voter IDs)` history in `log`, from configuration changes and the recipients of vote requests.
 fn voter_lists(log: &MemberLog, metadata: &LogMetadata) -> Vec<(Timestamp, Vec<u64>)> {
     let mut lists: Vec<(Timestamp, Vec<u64>)> = Vec::new();
     let is_campaign = |line: &Record| matches!(line.event, LogEvent::Campaigns { .. });

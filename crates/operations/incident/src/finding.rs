@@ -43,7 +43,7 @@ pub enum FindingKind {
         #[doc(alias = "count")]
         times: u32,
     },
-    /// A process exited, but its own log of that time is missing. Holds the connection error that its peers saw.
+    /// A member's process exited at a time that its log doesn't cover. Holds the connection error that its peers saw.
     #[doc(alias = "Exited")]
     Gone(PeerError),
     /// A process was suspended for a while and then resumed.
@@ -52,8 +52,8 @@ pub enum FindingKind {
     #[doc(alias = "Partitioned")]
     CutOff {
         others: Vec<usize>,
-        /// Whether the logs show a message crossing between the two sides after the partition. If not, the partition's
-        /// end time, if any, is estimated from when connection attempts stopped failing.
+        /// Whether a logged message between the two sides proves that the partition healed. If `false`, the partition
+        /// either never healed or is assumed to have ended when connection attempts stopped failing.
         #[doc(alias = "reconnected")]
         heard: bool,
     },
@@ -71,10 +71,10 @@ pub enum FindingKind {
         /// The longest gap between heartbeats, in microseconds, or 0 if none was late.
         longest: i64,
     },
-    /// The leader lost leadership, although it neither exited nor was partitioned. The [`Finding`]'s fields say more:
-    /// - `members` has a second member: that member deposed the leader with a higher term.
-    /// - `until` is set: the leader stepped down for lack of a quorum.
-    /// - `change` is `None`: the logs only show that `members` had no leader. The cases above then don't apply.
+    /// The leader lost leadership, although it neither exited nor was partitioned. If the [`Finding`]'s `change` is
+    /// `None`, the logs show only that its `members` had no leader. Otherwise its fields may give the reason:
+    /// - If `members` has a second member, that member deposed the leader with a higher term.
+    /// - If `until` is set, the leader stepped down for lack of a quorum.
     LeaderLost,
     /// A member belongs to a different cluster (cluster ID mismatch).
     #[doc(alias = "ClusterIdMismatch")]
@@ -254,7 +254,7 @@ pub struct Finding {
     pub from_latest: Timestamp,
     /// The end time, or `None` if the problem was still ongoing when the logs end.
     pub until: Option<Timestamp>,
-    /// The earliest possible end time, or `None` unless the end is uncertain. If set, `until` is only an upper bound.
+    /// The earliest possible end time, set only if the end is uncertain. `until` is then the latest possible end time.
     pub until_earliest: Option<Timestamp>,
     /// The leader change that this problem caused, if any.
     pub change: Option<LeaderChange>,

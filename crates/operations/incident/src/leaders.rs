@@ -22,8 +22,8 @@ pub struct Leadership<'a> {
     pub step_down_line: Option<&'a Record>,
     /// The log line in which the first follower timed out on this leader and campaigned.
     pub follower_timeout_line: Option<&'a Record>,
-    /// The latest time at which the leader can still have been in contact with its followers, if known. It is the time
-    /// of the step-down or one election timeout before a follower timed out, whichever is earlier.
+    /// An upper bound on the time of the leader's last contact with its followers, if known. It is the earlier of two
+    /// times: the leader's step-down, and the first follower's timeout minus the election timeout.
     pub last_contact: Option<Timestamp>,
     /// The time of the next leader's election, if any.
     pub until: Option<Timestamp>,
@@ -155,8 +155,8 @@ fn is_restart(line: &Record) -> bool {
     matches!(line.event, LogEvent::Restarts { .. })
 }
 
-/// Returns the line in a follower's log that shows it losing its leader for the last time. `led` is the leader's ID and
-/// term. Returns `None` if the follower restarted, because a new process has no leader at first anyway.
+/// Returns the line in a follower's log that shows its final loss of contact with the leader `led`, given as
+/// `(ID, term)`. Returns `None` if the follower restarted, because a new process always starts without a leader.
 fn leader_lost_line(lines: &[Record], led: (u64, u64)) -> Option<&Record> {
     let follows =
         |event| matches!(event, LogEvent::Follows { leader, term, .. } if (leader, term) == led);

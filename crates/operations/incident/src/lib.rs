@@ -112,8 +112,8 @@ pub struct Incident {
     pub voters: usize,
     /// The name of each input file, and whether it contains etcd log lines.
     pub files: Vec<(String, bool)>,
-    /// The text of the quoted log lines, keyed by `file_index:line_number`. The map also stores how often each
-    /// unrecognized warning occurred: the key `0:17×5`, with an empty value, means 5 times for the warning at `0:17`.
+    /// The text of the quoted log lines, keyed by `file_index:line_number`. Extra keys with empty values count
+    /// unrecognized warnings: `0:17×5` means that the warning in file 0, line 17 occurred 5 times.
     pub quotes: BTreeMap<String, String>,
 }
 
@@ -192,7 +192,7 @@ impl Reader {
         }
     }
 
-    /// Returns the text of the lines that `findings` cite and of the `unknown` warnings, for `Incident::quotes`.
+    /// Builds `Incident::quotes` from the lines cited by `findings` and from `unknown` (warning lines with counts).
     fn collect_quotes(
         &self,
         findings: &[Finding],

@@ -99,8 +99,7 @@ pub struct TextInterner {
 impl TextInterner {
     /// The length to which longer strings are truncated.
     const MAX_TEXT_BYTES: usize = 4_000;
-    /// The limit on distinct strings, beyond which all new strings share one ID. Real logs are repetitive and need
-    /// fewer.
+    /// The maximum number of distinct strings; any further strings share one ID. Real logs stay below this limit.
     const MAX_TEXTS: usize = 20_000;
 
     pub fn intern(&mut self, text: &str) -> TextId {
@@ -175,9 +174,7 @@ pub enum SlowOp {
     Tick,
     /// An fsync of the write-ahead log.
     Sync,
-    /// A write request.
     Write,
-    /// A read request.
     Read,
 }
 
@@ -264,7 +261,6 @@ impl LogEvent {
         LogEvent::Tells { topic, peer, us }
     }
 
-    /// Returns whether the event is an unrecognized warning or error.
     pub fn is_unrecognized(self) -> bool {
         matches!(self, LogEvent::Tells { topic, .. } if matches!(topic, Symptom::Unknown(_)))
     }

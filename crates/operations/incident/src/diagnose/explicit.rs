@@ -72,9 +72,9 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
     })
 }
 
-/// Returns findings for cluster ID mismatches or clock drift, as selected by `symptom`. The logs show only that two
-/// members disagree, not which one is wrong, so the one that disagrees with more peers is blamed. In a tie, the finding
-/// names both, starting with the member that logged the warning.
+/// Returns findings for cluster ID mismatches or clock drift, as selected by `symptom`. A warning shows only that two
+/// members disagree, not which is wrong, so the finding blames the member that conflicts with more peers. In a tie, the
+/// finding names both, starting with the member that logged the warning.
 fn find_mismatched_members(evidence: &Evidence<'_>, symptom: Symptom) -> Vec<Finding> {
     let episodes = || evidence.episodes(symptom);
     let reports = |by, of| {

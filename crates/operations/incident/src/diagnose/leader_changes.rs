@@ -36,15 +36,15 @@ struct LeaderLoss<'a> {
 }
 
 impl LeaderLoss<'_> {
-    /// Returns whether the cluster certainly had no leader from `since` until `gap_ended_at`.
+    /// Returns whether the cluster certainly had no leader from `since` until the next election or the end of the logs.
     ///
     /// Members whose logs are missing might have elected an interim leader behind a partition. To rule that out, the
     /// logs must show the election of the next leader (if there is one), and one of these must hold:
-    /// - The gap lasted at most three election timeouts.
+    /// - The next leader was elected within three election timeouts.
     /// - Too many members were down or leaderless for the rest to form a quorum.
     /// - The old leader was out of service (`is_out`), and the next leader's term directly follows the old term.
-    /// - The old leader was out of service and was then re-elected. It couldn't have won while lacking an interim
-    ///   leader's entries.
+    /// - The old leader was out of service and was then re-elected. Had there been an interim leader, the old leader's
+    ///   Raft log would have been too outdated to win.
     fn was_certainly_leaderless(&self, since: Timestamp, is_out: bool) -> bool {
         let (old, election) = (self.old_leadership, self.evidence.election_timeout_us);
         let follows = |next: &Leadership<'_>| {
@@ -206,8 +206,8 @@ impl LeaderLoss<'_> {
 
     /// Returns a finding for a leader change whose time and cause the logs don't show.
     ///
-    /// `woken` is the first line that a follower logged after a pause during which it missed the change. The change is
-    /// then assumed to come after that follower's last line before the pause. A restart is treated like a pause.
+    /// If a follower missed the change because it was paused or restarting, `woken` is its first log line afterwards.
+    /// The finding then starts at the follower's last line before the interruption.
     fn unobserved_change_finding(&self, next: &Leadership<'_>, woken: Option<&Record>) -> Finding {
         let (evidence, end, led) = (self.evidence, self.gap_ended_at, self.old_leadership.from);
         let is_voter =

@@ -75,8 +75,8 @@ fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
     }
 }
 
-/// Returns findings for logs that begin with etcd starting up. If a majority of members start, the finding is a cluster
-/// start, whose first election is normal. Otherwise it is one member's restart, for an unknown reason.
+/// Returns findings for the members whose logs begin with etcd's startup. A majority starting together is reported as
+/// one cluster start, whose first election is normal. Other starts are reported as restarts with an unknown cause.
 fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
     let mut boot = Finding::new(FindingKind::Began, Vec::new(), evidence.from);
     let mut starts: Vec<Finding> = Vec::new();

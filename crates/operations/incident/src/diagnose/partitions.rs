@@ -1,4 +1,4 @@
-//! Detects network partitions: running members that campaigned without a leader while other members had one.
+//! Detects network partitions. The sign is a member that keeps starting elections while other members have a leader.
 
 use crate::episodes::{Episode, LOG_REPEAT_US, peer_error, sender_id};
 use crate::evidence::Evidence;
@@ -196,8 +196,8 @@ fn failed_dials<'a>(
     dials
 }
 
-/// Infers a finding about a candidate from `votes`, a period in which members with a leader ignored its vote requests.
-/// Returns `None` if the candidate's own log or a finding in `found` already explains the requests.
+/// Diagnoses why a member campaigned while its peers had a leader, for example a partition. `votes` is the period in
+/// which they ignored its vote requests. Returns `None` if the member's own log or `found` already explains this.
 pub fn infer_from_ignored_votes(
     evidence: &Evidence<'_>,
     found: &[Finding],

@@ -91,8 +91,8 @@ fn classify_exit(evidence: &Evidence<'_>, reason: &Record) -> FindingKind {
     }
 }
 
-/// Infers that a process was killed, since it logged no exit. `last` is its last line, and `back` is the first line of
-/// the next process. The kill is dated to when the peers' connections broke, or else between `last` and `back`.
+/// Returns a `Killed` finding for a process that logged no exit. `last` is its last line, and `back` is the first line
+/// after the restart. The kill time is when the peers' connections broke or, if unknown, between `last` and `back`.
 ///
 /// If `back` is `None`, the log may just have been cut short, so a kill is inferred only if the peers' logs confirm it.
 fn infer_kill(

@@ -55,8 +55,8 @@ pub fn find_unreachable(
     findings
 }
 
-/// Returns whether the findings in `found` explain why peers couldn't reach `member` during `episode`. They do if
-/// `member` had a known problem at that time, or if every peer that logged the failure had one.
+/// Returns whether the findings in `found` explain why peers couldn't reach `member` during `episode`. That requires a
+/// known problem at that time, either on `member` or on every peer that logged the failure.
 fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool {
     let happened = |to: usize, cause: &Finding| {
         // The most by which the cause may appear to start after the connection failure.
