@@ -272,9 +272,9 @@ impl MemberDirectory {
         }
     }
 
-    /// Sets the member ID of each run of log lines in `parts`. If the lines give no ID, uses the ID of the member with
-    /// the same name, or else a placeholder. Also names each unnamed member, after its `--name` setting or else after a
-    /// pod, host or file name that no other member shares.
+    /// Sets the member ID of each log segment in `parts`. A segment whose lines state no ID gets the ID of the member
+    /// with a matching name, or else a placeholder. Also gives each unnamed member a name: its `--name` setting, or
+    /// else a pod, host or file name that no other member shares.
     fn assign_segment_member_ids(
         &mut self,
         parts: &mut [LogSegment],

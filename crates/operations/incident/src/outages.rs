@@ -10,7 +10,7 @@ use quorum_base::SharedSort;
 pub struct Outages {
     /// The outages that the logs prove.
     pub certain: Vec<(Timestamp, Timestamp)>,
-    /// The periods in which there may have been an outage, each at its longest. They contain the `certain` outages.
+    /// The possible outages, each from its earliest possible start to its latest possible end. Includes `certain`.
     pub possible: Vec<(Timestamp, Timestamp)>,
     /// Whether there may have been more downtime than `possible` covers.
     #[doc(alias = "is_unbounded")]

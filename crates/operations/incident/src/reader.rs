@@ -15,7 +15,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 /// The limit on the total uncompressed input size. Three healthy members log less than this in a month.
 pub const MAX_TOTAL_BYTES: u64 = 256 << 20;
 pub const MAX_FILES: usize = 500;
-/// Lines that only show that the process is running are thinned out to about one per this many microseconds.
+/// The approximate interval at which routine log lines are sampled. Such lines only show that the process is running.
 const UNINTERESTING_LINE_INTERVAL_US: i64 = 250_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -69,7 +69,7 @@ struct AssembledLine {
     stamp: Option<Stamp>,
     /// The line number in the file, or that of the first part if the line was wrapped.
     line_number: u32,
-    /// Whether the envelope names etcd as the program that wrote the line.
+    /// Whether the metadata added by the log collector, such as a syslog tag, names etcd as the line's source.
     has_etcd_tag: bool,
 }
 

@@ -86,7 +86,7 @@ fn state_name(standing: MemberState) -> &'static str {
     }
 }
 
-/// Returns the start time to report for `finding`: the latest possible start, or the earliest for a partition.
+/// Returns the start time to report: the earliest possible one for a partition, and otherwise the latest possible one.
 fn reported_start_time(finding: &Finding) -> Timestamp {
     match finding.what {
         // A partition may already have existed when the logs begin.

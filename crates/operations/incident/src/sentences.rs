@@ -119,8 +119,8 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
     remarks
 }
 
-/// Returns whether one member may appear twice in `members`: under a placeholder ID, because its log doesn't state its
-/// ID, and under its real ID. The real ID can come only from another member's log or from a list of peer URLs.
+/// Returns whether `members` may list one member twice. If a member's own log doesn't state its ID, it is listed under
+/// a placeholder ID. Another member's log or a list of peer URLs may then add it again under its real ID.
 fn may_have_duplicate_members(members: &[IncidentMember]) -> bool {
     let logs = members.iter().filter(|member| member.has_log).count();
     let has_addresses = members.iter().any(|m| !m.addresses.is_empty());
@@ -340,7 +340,7 @@ impl<'a> Describer<'a> {
         fill(key, &args)
     }
 
-    /// Returns the key of the sentence about the leader change that `finding` caused, if any.
+    /// Returns the translation key of the sentence about the leader change that `finding` caused, if any.
     fn leader_change_key(&self, finding: &Finding) -> Option<Key> {
         let change = finding.change?;
         let is_unknown = change.without == LeaderChange::UNKNOWN_GAP;
@@ -358,7 +358,7 @@ impl<'a> Describer<'a> {
         })
     }
 
-    /// Returns the key of the sentence that says whether an exited process was restarted, if any.
+    /// Returns the translation key of the sentence that says whether an exited process was restarted, if any.
     fn restart_key(&self, finding: &Finding) -> Option<Key> {
         use FindingKind::{Failed, Gone, Killed, Stopped};
         let has_exited = matches!(

@@ -267,8 +267,8 @@ pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
     votes
 }
 
-/// Removes and returns the first item timed at or after `from`. To allow for clock skew between logs, an item up to 10
-/// ms earlier also qualifies, and is returned with the time `from`.
+/// Removes and returns the first item of `list` whose timestamp is `from` or later. To allow for clock skew between
+/// logs, an item up to 10 ms earlier also qualifies, and its timestamp is raised to `from`.
 fn take_first_since<T: Copy>(
     list: Option<&mut Vec<(Timestamp, T)>>,
     from: Timestamp,
