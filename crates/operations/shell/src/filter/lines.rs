@@ -91,7 +91,7 @@ const SORT_OPTIONS: OptionSpec = OptionSpec {
 };
 
 struct Sort {
-    /// Whether `-r` is given. `-r` also reverses lines with equal sort keys, which the `r` in `-k2r` doesn't.
+    /// Whether the global `-r` is given. Unlike a per-key `r` (`-k2r`), it also reverses lines with equal keys.
     reversed: bool,
     key_reversed: bool,
     numeric: bool,

@@ -48,7 +48,6 @@ trait Filter {
     }
 }
 
-/// A filter's exit status and optional error message.
 type ExitCodeAndError = (u8, Option<String>);
 
 fn print_line(line: &str, out: &mut String) {

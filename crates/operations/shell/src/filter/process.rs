@@ -3,8 +3,8 @@
 use super::{ExitCodeAndError, Filter, ReadFile};
 use std::fmt;
 
-/// Filters for which this shell accepts only one file. It handles multiple files by concatenating them, which would be
-/// wrong for these tools: the real `grep`, for example, prefixes each match with its file name.
+/// Filters that are limited to one input file here. This shell concatenates multiple files, which would give wrong
+/// output for these tools: the real `grep`, for example, prefixes each match with its file name.
 const SINGLE_FILE_FILTERS: [&str; 9] = [
     "grep", "egrep", "fgrep", "head", "tail", "wc", "uniq", "base64", "hexdump",
 ];
@@ -22,7 +22,7 @@ pub struct FilterProcess {
     file_names: Vec<String>,
     /// The contents or read error of each file operand; `None` stands for standard input (`-`).
     file_contents: Vec<Option<Result<String, String>>>,
-    /// Standard input, buffered until it closes if there are file operands.
+    /// The standard input received so far. Used only if the filter also has file operands, as in `cat a.txt -`.
     stdin_buffer: String,
     /// The start of an input line whose newline hasn't arrived yet.
     partial_line: String,

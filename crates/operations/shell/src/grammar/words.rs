@@ -152,7 +152,6 @@ pub fn unsupported_parameter_error(name: &str) -> String {
     format!("this console does not support ${name}; write '$' for a literal $")
 }
 
-/// Returns whether `name` is a valid shell variable name.
 pub fn is_variable_name(name: &str) -> bool {
     let valid = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     valid && name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
