@@ -19,13 +19,13 @@ const LOOK_AHEAD_STEPS: u64 = 400;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub enum SpeedLevel {
-    /// A request, a replication message, a vote or a disk write is in flight.
+    /// The slowest speed, used while a request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
     /// A speed between `SlowMotion` and `RealTime`, used while a message or write is delayed by a slow link or disk.
     Slow,
-    /// The cluster is waiting for a timeout.
+    /// Real-time speed, used while the cluster is waiting for a timeout.
     RealTime,
-    /// Nothing is pending.
+    /// The speed used while the cluster has no work in progress and no timeout to wait for.
     #[default]
     Idle,
 }
@@ -82,8 +82,8 @@ impl SpeedState {
         self.speed
     }
 
-    /// Returns whether a leader was elected or committed a write between this state and `later`. Playback pauses
-    /// briefly at such moments.
+    /// Returns whether a new leader was elected, or a write was committed, between this state and `later`. Playback
+    /// pauses briefly at such moments. Always `false` during background traffic, such as a continuous workload.
     pub fn has_election_or_commit(&self, later: &World) -> bool {
         let has_progress = |leader: &Node| {
             let mut commits = self.leader_commits.iter();
@@ -124,8 +124,8 @@ pub fn next_speed_change_time(session: &Session, us: u64) -> Option<SimTime> {
     found
 }
 
-/// Returns whether `action`, which was just applied, may cost a leader its quorum. Playback then stays slow for a
-/// while, so that the user has time to write to that leader before it steps down.
+/// Returns whether `action`, which was just applied, may cut a leader off from its quorum. Playback then stays slow for
+/// a while, so that the user can still send that leader a write request before it steps down.
 pub fn may_cost_leader_quorum(action: &Action, world: &World) -> bool {
     match action {
         Action::Partition { .. } => true,
@@ -182,8 +182,8 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     }
 }
 
-/// Returns the running members whose pre-votes are futile because they can't reach a quorum. The list stays empty until
-/// one such member has campaigned for longer than a network round trip.
+/// Returns the running members that can't reach a quorum, and so can't win a pre-vote. Returns an empty list unless at
+/// least one of them has been campaigning for longer than a network round trip.
 fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
     let world = session.world();
     if running_nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {
