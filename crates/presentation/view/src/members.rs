@@ -67,7 +67,6 @@ pub(super) fn next_election_timeout(world: &World) -> Option<(bool, u64, NodeId)
     timers.min()
 }
 
-/// Returns whether a member is running and not paused.
 pub(super) fn is_running_unpaused(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }

@@ -60,13 +60,13 @@ pub trait Scene {
         10_000_000
     }
 
-    /// Returns the initial time range of the message sequence diagram, or `None` to show the time before the playhead.
+    /// Returns the initial time range of the message sequence diagram, or `None` to let the range follow the playhead.
     #[doc(alias = "initial_window")]
     fn first_view(&self) -> Option<TimeWindow> {
         None
     }
 
-    /// Returns the commands that the user can apply to a target. Empty for read-only scenes.
+    /// Returns the actions that the UI offers for a member, link, message or other target. Empty for read-only scenes.
     fn commands(&self, _: CommandTarget, _: Direction) -> Vec<CommandView> {
         Vec::new()
     }

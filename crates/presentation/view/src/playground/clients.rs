@@ -112,8 +112,8 @@ impl ClientSettings {
         self.typed_values[client_index(client)] = Some(text);
     }
 
-    /// Sets the endpoint of each client with a pending write to the member that the write was sent to. The two can
-    /// differ when the user replays an earlier part of the simulation.
+    /// Reconnects each client that has a pending write to the member that the write was sent to. This is needed when
+    /// the user replays an earlier part of the simulation, in which the client used a different member.
     pub fn sync_endpoints(&mut self, writes: &[WriteView]) {
         let pending = writes
             .iter()
@@ -124,8 +124,8 @@ impl ClientSettings {
         }
     }
 
-    /// Reconnects each client whose member is down to the nearest running member on the same side of any partition.
-    /// Prefers a member that the other client isn't using.
+    /// Reconnects each client that is connected to a stopped member. Picks a running member on the same side of any
+    /// partition, preferring one that the other client isn't using, and then the closest one in the cluster diagram.
     pub fn fail_over(&mut self, world: &World) {
         for (index, other) in [(0, 1), (1, 0)] {
             let from = self.endpoints[index];

@@ -65,8 +65,8 @@ pub fn new_cluster(members: usize) -> Session {
     session
 }
 
-/// Returns whether the playground can continue a simulation run: a plain cluster without a workload, whose only faults
-/// are crashes and partitions. The playground has no controls or status messages for anything else.
+/// Returns whether a simulation run can be opened in the playground, which has controls and status messages only for
+/// basic clusters. The run must have no workload, no membership changes, and no faults except crashes and partitions.
 pub fn supports_session(session: &Session) -> bool {
     let (world, frame) = (session.world(), crate::frame_builder::build_frame(session));
     let size = session.options().members;

@@ -242,7 +242,7 @@ fn uncommitted_write_state(world: &World, proposal: &Proposal) -> WriteState {
     }
 }
 
-/// Returns the state of a write without a log entry; `None` if it will never get one.
+/// Returns the state of a write that no leader has appended to its log yet, or `None` if no leader ever will.
 fn state_before_append(world: &World, id: OperationId) -> Option<WriteState> {
     let in_flight = |test: &dyn Fn(&Packet) -> bool| {
         world.messages_in_flight().any(|(_, it)| test(&it.payload))

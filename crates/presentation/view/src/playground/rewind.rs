@@ -13,7 +13,7 @@ const MIN_TRACK_US: u64 = 6_000_000;
 pub struct RewindTrack {
     pub from: SimTime,
     pub to: SimTime,
-    /// In drawing order: the terms, then the outages.
+    /// The bands on the slider's track, in drawing order: first the leaders' terms, then the outages.
     pub segments: Vec<TrackSegment>,
 }
 

@@ -135,8 +135,8 @@ impl StatusContext<'_> {
         self.writes.iter().find(|it| it.operation == operation)
     }
 
-    /// Returns the status line for a write that has just reached a quorum, for as long as the UI shows its
-    /// acknowledgement count. Returns `None` if the user has taken another action since the client got its response.
+    /// Returns the status line for a write that a quorum has just acknowledged. Returns `None` if the cluster diagram
+    /// no longer shows the acknowledgements, or if the user has acted again since the client got its response.
     fn commit_status(&self) -> Option<PlaygroundStatus> {
         if let Some(meter) = self.find_quorum_meter(MeterState::EarlierTerm) {
             let args = [("term", text_span(meter.term))];
@@ -155,7 +155,7 @@ impl StatusContext<'_> {
         (!is_superseded).then(|| self.status_for_write(write, text, &[]))
     }
 
-    /// Suggests a retry if a client's write was lost and the client's member can now reach a leader.
+    /// Suggests retrying a lost write, if its client is now connected to a member that can reach the leader.
     fn retry_status(&self, clients: &ClientSettings) -> Option<PlaygroundStatus> {
         let leader = self.leader?.id();
         let is_settled = |write: &&WriteView| {
@@ -369,8 +369,8 @@ impl StatusContext<'_> {
         }
     }
 
-    /// Returns the newest discarded write among those sent during the network partition that has just healed. Any write
-    /// sent after the previous `Action::Heal` counts.
+    /// Returns the newest write that was sent during the just-healed network partition and then discarded. The
+    /// partition is assumed to have started at the previous `Action::Heal`, or else at the start of the run.
     fn write_discarded_by_heal(&self) -> Option<&WriteView> {
         let earlier = self.session.past_actions().skip(1);
         let mut earlier = earlier.filter(|recorded| recorded.action == Action::Heal);

@@ -1,5 +1,5 @@
-//! The playground's five-step guided tour. It suggests one action at a time. A step is complete once the simulation run
-//! shows its result, regardless of the order in which the user acted.
+//! The playground's five-step guided tour, which suggests one action at a time. A step is complete as soon as its goal
+//! (such as a new leader) is reached in the simulation, even if the user did the steps in a different order.
 
 use super::clients::{CLIENT_IDS, ClientSettings, is_running, letter};
 use super::faults::{CrashButton, crash_button, is_partitioned, was_leader_at_crash};

@@ -31,9 +31,9 @@ pub struct WriteView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum WriteState {
-    /// The write is in flight to the client's member, or from there to the leader.
+    /// The write is in flight from the client to a member, or from that member to the leader.
     Sending,
-    /// The client's member is down, and the client keeps trying to connect.
+    /// The member that the client sends the write to is down, and the client keeps trying to connect.
     MemberDown,
     Replicating,
     /// The members that have the write cannot reach a quorum.
@@ -59,7 +59,7 @@ pub enum LossCause {
     PartitionedLeader(NodeId),
     /// The write was forwarded to the given leader, which had crashed.
     CrashedLeader(NodeId),
-    /// The client's member had no leader until the request timed out.
+    /// The request timed out while the member that received it was waiting for a leader.
     NoLeader,
     Other,
 }

@@ -53,7 +53,7 @@ pub(crate) fn past_timeline_markers(session: &Session) -> impl Iterator<Item = &
     markers[..past].iter().rev()
 }
 
-/// Returns each advance of a leader's commit index before the playhead, newest first.
+/// Returns `(new commit index, time)` for each advance of a leader's commit index before the playhead, newest first.
 fn commits_newest_first(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
     past_timeline_markers(session).filter_map(|marker| match marker.what {
         MarkerKind::Committed(index) => Some((index, marker.at.time)),

@@ -1,4 +1,4 @@
-//! The Raft log matrix with written values in its cells, including entries that were just overwritten.
+//! The table of all members' Raft logs, showing the value that each entry writes and any just-overwritten entries.
 
 use super::entries::PutEntry;
 use crate::frame::{CellState, LogCell, LogRow};
@@ -93,8 +93,8 @@ fn as_truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)>
     }
 }
 
-/// Returns one log matrix row per member, for the indexes `first..=last`. Each cell shows the value that its entry puts
-/// to `key`. An entry in `overwritten` is shown instead of the entry that replaced it.
+/// Returns a table of the Raft logs, with one row per member and one cell per index in `first..=last`. A cell shows the
+/// value that its entry puts to `key`. An entry in `overwritten` is shown instead of the entry that replaced it.
 pub fn log_rows_with_values(
     session: &Session,
     key: &str,

@@ -1,5 +1,5 @@
-//! The replication of one key, as the stage (cluster diagram) shows it: each member's value, the quorum meters and the
-//! sides of a partition.
+//! The replication of one key, as the stage (cluster diagram) shows it: each member's value, the counts of votes and
+//! acknowledgements, and the sides of a partition.
 //!
 //! This data is kept outside [`Frame`], the main view model, because adding a field there would be a breaking change.
 
@@ -36,7 +36,7 @@ pub struct ReplicationView {
     pub key: String,
     /// Each member's value for the key, ordered by member id.
     pub values: Vec<MemberValue>,
-    /// The quorum meters, at most one per group of connected members.
+    /// The vote or acknowledgement counters to display, at most one per group of connected members.
     pub quorum_meters: Vec<QuorumMeter>,
     /// The sides of a network partition, largest first. Empty unless the network is cleanly split, with all links
     /// between the sides cut in both directions and none cut within a side.
@@ -81,8 +81,8 @@ impl ReplicationView {
         }
     }
 
-    /// Builds a `ReplicationView` for a frame derived from a real cluster's etcd logs. It contains only the vote count of
-    /// the highest-term candidate, since the logs don't reveal the other data.
+    /// Builds a `ReplicationView` for a frame derived from a real cluster's etcd logs. Only the vote count of the
+    /// highest-term candidate is filled in, since the logs don't reveal values, acknowledgements or partitions.
     pub fn from_incident(frame: &Frame) -> ReplicationView {
         let candidates = frame.members.iter().filter(|it| !it.ballots.is_empty());
         let latest = candidates.max_by_key(|member| member.term);
@@ -99,7 +99,7 @@ impl ReplicationView {
         self.values.iter().find(|value| value.member == member)
     }
 
-    /// Returns the index of the member's side in [`ReplicationView::partition_sides`], or `None` if there is no partition.
+    /// Returns the index of the member's side in [`Self::partition_sides`], or `None` if there is no partition.
     pub fn side_index(&self, member: NodeId) -> Option<usize> {
         let mut sides = self.partition_sides.iter();
         sides.position(|side| side.members.contains(&member))

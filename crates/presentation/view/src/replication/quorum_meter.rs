@@ -1,6 +1,6 @@
-//! The quorum meter: the acknowledgements that a leader has counted for a write, or the votes of a candidate.
+//! The quorum meter, a widget that shows a leader's acknowledgements for a write, or a candidate's votes.
 //!
-//! The counts and the result come from the counting member's own state. The trace only supplies the arrival order.
+//! The counts and the result come from that leader's or candidate's Raft state. The trace only gives the arrival order.
 
 use super::entries::{PutEntry, committed_index, find_commit, past_timeline_markers};
 use crate::frame::{BallotView, MemberView, TextSpan};
@@ -15,9 +15,9 @@ use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, tr};
 use std::cmp::Reverse;
 
-/// The time for which the quorum meter keeps showing a finished count, in microseconds.
+/// The time for which the count of votes or acknowledgements stays visible after reaching a quorum, in microseconds.
 const RESULT_SHOWN_US: u64 = 150_000;
-/// The time for which the quorum meter shows a finished count if another write is already pending, in microseconds.
+/// The time in microseconds for which a count of votes or acknowledgements stays visible if another write is waiting.
 const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
 /// The number of recent trace events that are searched for the arrival order of acknowledgements and votes.
 const MAX_SCAN_EVENTS: usize = 3_000;
@@ -76,7 +76,7 @@ pub enum MeterState {
 }
 
 impl QuorumMeter {
-    /// Returns the meter's heading, such as `ann: acknowledged by`. `shorten` truncates the value to fit.
+    /// Returns the meter's heading, such as `<value>: acknowledged by` for a put. `shorten` truncates `<value>` to fit.
     pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<TextSpan> {
         let member = [(
             "member",
@@ -150,7 +150,7 @@ pub(super) fn meter_for_connected_group(
     }
 }
 
-/// Returns a leader's quorum meter: for a commit or election that just finished, or else for the oldest pending write.
+/// Returns the counter to show for a leader: its just-finished commit or election, or else its oldest pending write.
 fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMeter> {
     // A new leader may not know yet that its predecessor has committed an entry.
     let (commit, committed) = (leader.commit_index(), committed_index(session));

@@ -150,8 +150,8 @@ pub struct ScriptProgress {
     pub ends: (bool, bool),
 }
 
-/// Returns the playhead's progress through a scenario's script. `branch` is the timeline branch that holds the
-/// scenario's recorded run. It need not exist any more.
+/// Returns the playhead's progress through a scenario's script. `branch` is the timeline branch on which the scenario's
+/// recording was loaded; passing a branch that has since been deleted is allowed.
 pub fn script_progress(
     timeline: &ScriptTimeline,
     session: &Session,

@@ -85,7 +85,7 @@ pub struct Search {
     shard_reports: Vec<ShardReport>,
     /// The index of the thread whose failing run was chosen, and the outcome of replaying that run.
     counterexample: Option<(usize, Outcome)>,
-    /// The acknowledged write that is lost in the counterexample. `None` unless the search condition is `LOST_WRITE_CONDITION`.
+    /// The acknowledged write that the counterexample loses. `None` unless the search is for lost writes.
     lost_write: Option<Operation>,
     is_stopped: bool,
 }

@@ -119,7 +119,7 @@ pub struct Counterexample {
 struct Shrinker {
     failure: Failure,
     shortest_failing_run: Outcome,
-    /// The candidate schedules that were replayed and did not reproduce the kind of failure in `failure`.
+    /// The shortened fault schedules that were already tried, and did not fail in the same way as the original run.
     rejected_schedules: Vec<FaultSchedule>,
 }
 
@@ -270,8 +270,8 @@ impl ShardReport {
     }
 }
 
-/// Encodes a fault schedule in the base64url format of saved runs. That format needs a simulation step for each action,
-/// so the action's index is stored in its place.
+/// Encodes a fault schedule in the base64url format of saved runs. The format stores a simulation step number with each
+/// action. A schedule has no step numbers, so the actions are numbered 0, 1, 2 and so on.
 fn encode_schedule(schedule: &FaultSchedule) -> String {
     let numbered = schedule.deeds.iter().zip(0..);
     let actions = numbered.map(|(timed, step)| RecordedAction {

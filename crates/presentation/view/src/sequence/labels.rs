@@ -16,9 +16,9 @@ const MINOR_LABEL_CLEARANCE_PX: (f64, f64) = (120.0, 2_000.0);
 /// The priority of a label in the sequence diagram, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum LabelPriority {
-    /// The selected message, or one that carries the selected entry.
+    /// The highest priority, for the selected message and for messages that carry the selected log entry.
     Selected,
-    /// An event on a lane, such as an election, a commit or a client operation.
+    /// The priority of labels for events on a lane, such as elections, commits and client operations.
     Marker,
     Lost,
     /// The priority of messages that carry votes, log entries or client requests.

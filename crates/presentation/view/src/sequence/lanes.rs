@@ -16,10 +16,10 @@ use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, RunSummary, Session};
 use std::collections::BTreeSet;
 
-/// The distance that lines with no end time are drawn beyond the diagram's right edge. It lets the diagram scroll for a
-/// while before it has to be redrawn.
+/// The distance by which the lines of ongoing intervals extend past the diagram's right edge. The extra length lets the
+/// diagram scroll for a while before it has to be redrawn.
 pub(crate) const OVERSCAN_PX: f64 = 400.0;
-/// Half the width of a time axis label that shows the seconds since the start of the run, in pixels.
+/// Half the width in pixels of a time axis label, such as `6.0 s`.
 pub(crate) const TICK_LABEL_HALF_WIDTH: f64 = 24.0;
 
 pub(super) fn draw(

@@ -154,7 +154,7 @@ fn carries_or_acks_entry(packet: &Packet, index: Index) -> bool {
 }
 
 impl MessageArrow {
-    /// Draws the arrow, adds its hit target and proposes its label. Does nothing if either endpoint has no lane.
+    /// Draws the arrow, makes it selectable and adds its label to `labels`. Does nothing if an endpoint has no lane.
     pub fn draw(
         &self,
         diagram: &mut Diagram,
