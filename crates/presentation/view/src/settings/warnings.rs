@@ -20,7 +20,7 @@ fn saturating_sum(parts: &[u64]) -> u64 {
 /// The one-way network latencies between members that the timing warnings depend on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Latencies {
-    /// The latency within which the best-placed member reaches a majority, in microseconds.
+    /// The shortest time in which a broadcast from any one member can reach a majority, in microseconds.
     pub nearest_majority_us: u64,
     /// The latency between the two members that are farthest apart, in microseconds.
     pub farthest_us: u64,

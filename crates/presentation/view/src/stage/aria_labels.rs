@@ -35,8 +35,8 @@ impl Names {
         label
     }
 
-    /// Returns the ARIA label of a partition line. The label names the members `behind` the line, and says that a click
-    /// heals the partition.
+    /// Returns the ARIA label of the line that shows a network partition. The label lists the members that the line
+    /// cuts off (`behind`), and says that a click heals the partition.
     pub fn cut_label(&self, behind: &[NodeId]) -> String {
         tr!("stage.wall", members = self.comma_separated(behind))
     }

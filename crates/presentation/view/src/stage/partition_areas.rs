@@ -139,8 +139,8 @@ impl PartitionLayout {
     /// Returns the centre of each client's card (box). `endpoints` lists the member that each client is connected to. A
     /// card lies near its member, on the same side of a partition, and outside the ring if there is space.
     ///
-    /// `counting` lists the members that currently show a quorum meter (vote or acknowledgement counter). On a cramped
-    /// side with no such member, a card may use the space reserved for the meter.
+    /// `counting` lists the members that currently show a quorum meter (vote or acknowledgement counter). If a card
+    /// doesn't fit on its side and that side shows no meter, the card may use the space reserved for the meter.
     pub fn place_client_cards(
         &self,
         layout: &StageLayout,
@@ -391,8 +391,8 @@ impl<'a> PartitionLineRouter<'a> {
         }
     }
 
-    /// Routes a border between each member index in `starts` and the previous member on the ring. Returns three points
-    /// per border: the hub where all borders meet, a point between the two members, and the end on the diagram's edge.
+    /// Routes one border per index `i` in `starts`, passing between members `i - 1` and `i` on the ring. Returns three
+    /// points per border: the hub where all borders meet, a point between the two members, and the outer end.
     fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
         let (hub, gaps) = self.junction_and_gap_points(starts);
         let border = |gap: Point| {

@@ -6,9 +6,9 @@ use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use std::cmp::Reverse;
 
-/// Sorts the `groups` of connected members into sides A, B and so on, following the order in the last `Partition`
-/// action. A group is ranked by the side on which that action listed most of its members; being unlisted ranks first.
-/// Ties keep their order in `groups`, which is largest first.
+/// Sorts the `groups` of connected members into sides A, B and so on, to match the last `Partition` action. Each group
+/// takes the position of the action's side that contains most of its members. A group of members that the action didn't
+/// list comes first. Ties keep their order in `groups`, which is largest first.
 pub(crate) fn ordered_sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
     let mut sides = groups.to_vec();
     if sides.len() > 1 {

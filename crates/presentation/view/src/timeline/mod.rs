@@ -64,12 +64,12 @@ pub struct TimelineView {
         note = "use `outages`: with a leader, too, there are times in which nobody can write"
     )]
     pub vacancies: Vec<OutageView>,
-    /// Whether request latency marks are shown, which they are only if the run has enough client requests.
+    /// Whether the timeline shows marks for request latencies. They are hidden if the run has too few client requests.
     pub has_marks: bool,
     /// The latency marks of client requests.
     pub requests: Vec<RequestMark>,
-    /// The ranges in which a member's status is inferred rather than stated in real etcd logs, as
-    /// `(member, left, right)` in pixels.
+    /// The parts of the lanes in which a member's status was inferred, because the real etcd logs don't state it. Each
+    /// part is `(member, left x, right x)`, in pixels.
     #[doc(alias = "inferred")]
     pub concluded: Vec<(NodeId, u32, u32)>,
     /// The labels of the time axis, as x coordinate and text.

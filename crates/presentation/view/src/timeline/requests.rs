@@ -12,7 +12,7 @@ use quorum_timeline::{
 use quorum_words::tr;
 use std::ops::Range;
 
-/// The distance below which marks of the same request class and height are merged.
+/// The distance below which two request marks on the timeline are merged, if they show the same outcome and latency.
 const MIN_MARK_GAP_PX: u32 = 3;
 
 /// The number of client requests that a run needs before the timeline shows their marks.
@@ -68,8 +68,8 @@ pub(super) fn has_enough_requests(summary: &RunSummary) -> bool {
     marked.take(MIN_REQUESTS_FOR_MARKS).count() == MIN_REQUESTS_FOR_MARKS
 }
 
-/// Returns whether fewer than `MIN_REQUESTS_FOR_MARKS` requests come from clients other than Kubernetes components, which send
-/// liveness updates. If so, the Kubernetes demo needs the screen space more than the timeline's latency marks do.
+/// Returns whether fewer than `MIN_REQUESTS_FOR_MARKS` requests remain after ignoring those of Kubernetes components
+/// (liveness updates). If so, the timeline hides its latency marks to leave more screen space for the Kubernetes demo.
 pub(super) fn is_mostly_kubernetes_traffic(session: &Session) -> bool {
     let all = session.branch_operations().iter();
     let others = all.filter(|operation| !operation.client.is_kube_component());
@@ -122,8 +122,8 @@ pub(super) fn request_marks(
     marks.kept
 }
 
-/// Returns whether every request behind `mark` was later retried. `buckets` holds the latencies of the requests in the
-/// mark's pixel column.
+/// Returns whether all requests that a timeline mark represents were later retried. `buckets` holds the latencies of
+/// the requests in the mark's pixel column.
 fn is_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
     let retried = buckets.bucket_mask(mark.sign) & !buckets.last_attempt_bucket_mask(mark.sign);
     retried & (1 << mark.height.0) != 0
@@ -138,8 +138,8 @@ fn request_index_after_column(summary: &RunSummary, window: Window, width: u32, 
     summary.count_requests_before(window.from.after(next_column_us))
 }
 
-/// Returns whether the timeline changes as time passes even without new events, because an outage is ongoing or a
-/// request has been pending long enough at `end` to have a mark.
+/// Returns whether the timeline changes as time passes, even without new events. It does if an outage is ongoing, or if
+/// a pending request has waited at least `MIN_PENDING_US` by the time `end`.
 pub fn changes_with_time(summary: &RunSummary, end: SimTime) -> bool {
     let all = 0..summary.requests().len();
     let last_outage = summary.outages().last();

@@ -23,7 +23,7 @@ pub struct KubernetesLayout {
     /// The height of the API server's bar, which separates the worker nodes from the etcd members.
     #[doc(alias = "api_server_height")]
     pub border: f64,
-    /// The font size of names. Status notes are smaller.
+    /// The base font size of the Kubernetes demo's labels, such as the names of worker nodes, in pixels.
     #[doc(alias = "font_size")]
     pub letters: f64,
     /// One platform per worker node, on which its Pods are drawn.

@@ -10,8 +10,8 @@ const MAX_MEMBER_RADIUS: f64 = 50.0;
 const MIN_MEMBER_RADIUS: f64 = 12.0;
 /// The radii to try, in pixels, when members are too small for names and show only their numbers.
 const UNLABELLED_MEMBER_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
-/// The largest cluster size at which members are placed at equal angles on the ring, and the quorum meter (vote and
-/// acknowledgement counter) shows member numbers.
+/// The maximum number of members for the cluster diagram's detailed layout. Larger clusters are spaced by arc length
+/// instead of by angle, and their vote and acknowledgement counters omit the member numbers.
 const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member's role is shown below its name, in pixels.
 const MIN_RADIUS_FOR_ROLE_LABEL: f64 = 30.0;
@@ -32,7 +32,7 @@ fn fits_secondary_text(size: (f64, f64)) -> bool {
     fits_full_client_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
 
-/// The dimensions of a member drawn as a large circle with a value, in pixels. Positions are relative to its centre.
+/// The pixel dimensions of a member drawn as a large circle around a key's value. Positions are relative to the centre.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct MemberMetrics {
@@ -42,7 +42,7 @@ pub struct MemberMetrics {
     pub name_font_size: f64,
     pub name_baseline: f64,
     pub role_baseline: f64,
-    /// The font size of message labels, and of the chip (badge) that shows a write that a member hasn't applied yet.
+    /// The font size of message labels, and of the badge that shows a member's unapplied write.
     pub badge_font_size: f64,
 }
 
@@ -85,8 +85,8 @@ impl MemberMetrics {
         (width.max(height), height)
     }
 
-    /// Returns the centre of the chip (badge) that shows a write that the member hasn't applied yet. `width` is the
-    /// chip's width, and `space` is the member's distance from the diagram's right edge.
+    /// Returns the centre of the badge that shows the member's unapplied write. `width` is the badge's width, and
+    /// `space` is the member's distance from the diagram's right edge.
     pub fn unapplied_badge_centre(&self, width: f64, space: f64) -> Point {
         let x = self.radius * 0.55 + width / 2.0;
         Point::new(x.min(space - width / 2.0 - 2.0), -self.radius * 0.8)
@@ -280,7 +280,7 @@ impl StageLayout {
     }
 }
 
-/// Fits the ring of members into the stage, `margin` pixels below its top and at most `aspect` times as wide as high.
+/// Fits a ring of members into the diagram, below a top `margin`. `aspect` is the ring's maximum width-to-height ratio.
 fn fit_ring(
     ids: &[NodeId],
     size: (f64, f64),

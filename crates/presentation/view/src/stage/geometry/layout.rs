@@ -34,9 +34,9 @@ pub struct MemberPlace {
 const LABEL_WIDTH: f64 = 112.0;
 /// The height of a member's two-line label, in pixels.
 const LABEL_HEIGHT: f64 = 32.0;
-/// The height of a member's label in a lesson, which uses a larger font and outlines the names.
+/// The height of a member's label in lessons, where the font is larger and names can have a highlight outline.
 const LESSON_LABEL_HEIGHT: f64 = 42.0;
-/// The space reserved around a member for the outline that highlights it when a lesson's text mentions it.
+/// The space reserved around a member for a highlight outline, which appears when a lesson mentions the member.
 const HIGHLIGHT_MARGIN_PX: f64 = 10.0;
 /// The width of a member's name including its highlight outline, in pixels.
 const NAME_WIDTH: f64 = 66.0;
@@ -79,9 +79,9 @@ impl StageLayout {
         StageLayout::best_fit((0.0, 0.0), ids, (width, height))
     }
 
-    /// Lays out the members below the Kubernetes demo, which has a box in each upper corner of the members' area. Each
-    /// member has a vertical line to the API server, so members are kept between the two boxes. The full width is used
-    /// instead if the circles would otherwise be too small or the names hidden.
+    /// Lays out the members below the Kubernetes demo's API server. Each member has a vertical line up to the server,
+    /// and these lines should miss the kubectl and controller boxes at the left and right. Members are therefore kept
+    /// between the boxes, unless that would make their circles too small or hide their names.
     pub fn below_kubernetes(
         ids: &[NodeId],
         kube: &KubernetesLayout,
@@ -140,8 +140,8 @@ impl StageLayout {
         self.radius + (self.radius * 0.3).min(7.0)
     }
 
-    /// Returns how far to move a partition line down where it passes between member `index` and the previous member. If
-    /// one is above the other, this centres the line between the upper member's label and the lower member.
+    /// Returns the downward offset of a partition line that passes between members `index - 1` and `index`. If the two
+    /// members are stacked vertically, the offset keeps the line clear of the upper member's label.
     pub fn cut_offset_y(&self, index: usize) -> f64 {
         let count = self.members.len();
         let [a, b] = [index + count - 1, index].map(|i| &self.members[i % count]);
@@ -158,7 +158,7 @@ impl StageLayout {
         self.timer_radius() + self.decoration_scale() * 4.0
     }
 
-    /// Returns the scale factor for a member's decorations, from 0.4 for small members to 1.
+    /// Returns the scale factor for details such as the leader's crown: 0.4 for the smallest members, up to 1.
     pub fn decoration_scale(&self) -> f64 {
         (self.radius / 24.0).clamp(0.4, 1.0)
     }

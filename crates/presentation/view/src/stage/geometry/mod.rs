@@ -2,7 +2,7 @@
 //!
 //! Units are CSS pixels, and the origin is the stage's top left corner. Angles are in radians, clockwise from three
 //! o'clock (y points down). This module knows nothing about the network or Raft; for partition lines, see
-//! [`crate::stage::cut`].
+//! [`crate::stage::partition_lines`].
 
 mod kubernetes;
 mod large_members;

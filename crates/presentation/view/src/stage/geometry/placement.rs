@@ -139,7 +139,7 @@ impl StageLayout {
         taken
     }
 
-    /// Returns the cost and centre of the best position for a box next to `anchor`, preferably outside the ring.
+    /// Returns `(penalty, centre)` for the best position of a box next to `anchor`. Overlapping `taken` adds a penalty.
     fn best_position(
         &self,
         anchor: (Point, f64),
