@@ -31,8 +31,8 @@ pub fn leaderless_text(duration_us: u64) -> String {
     tr!("time.vacant-for", time = format_duration(duration_us))
 }
 
-/// The functions that format a timeline's text. A simulation run and an incident read from real etcd logs each supply
-/// their own.
+/// Callbacks that format a timeline's times, markers and outages. They let the same timeline code describe either a
+/// simulation run or an incident read from real etcd logs.
 pub(crate) struct TimelineFormatter<'a> {
     pub format_time: &'a dyn Fn(SimTime) -> String,
     pub describe_marker: &'a dyn Fn(MarkerKind) -> String,

@@ -81,8 +81,8 @@ impl FailureDomain {
         Action::Partition { groups }
     }
 
-    /// Returns the action that reconnects this domain, leaving other isolated domains isolated. If this domain is the
-    /// main side of the network partition rather than a split-off group, the action heals the entire partition.
+    /// Returns the action that reconnects this domain, leaving other isolated domains isolated. If the partition was
+    /// made by isolating other members from this domain, the action heals the entire partition.
     pub fn reconnect_action(&self, session: &Session) -> Action {
         let Some(mut groups) = partitioned_groups(session) else {
             let links = self.boundary_links(session.world());

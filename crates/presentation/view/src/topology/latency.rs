@@ -124,8 +124,8 @@ pub fn estimate_latencies(world: &World) -> Option<LatencyTable> {
     Some(LatencyTable { leader, at, rows })
 }
 
-/// Returns the one-way latency from a client in region `from` to `member`. Across regions, any member in `from` stands
-/// in for the client. If `from` has no member, the result is half of [`Region::rtt_ms`].
+/// Returns the one-way latency from a client in region `from` to `member`. If `member` is in another region, uses the
+/// latency to it from a member in `from`, or half of [`Region::rtt_ms`] if `from` has no members.
 fn client_latency(
     world: &World,
     located: &[(NodeId, Location)],
@@ -181,8 +181,8 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
     })
 }
 
-/// Returns the actions that write a key from a client in `row.region`. A client is placed in a region by setting its
-/// link delay, so the actions start with a `SetDelay` unless an idle client already has the right delay.
+/// Returns the actions that send a `put` from a client in `row.region`. A client's location is simulated by its link
+/// delay, so a `SetDelay` action comes first unless the client already has that region's delay.
 pub fn write_from_region_actions(session: &Session, row: &RegionLatency) -> Vec<Action> {
     let world = session.world();
     let member = Address::Member(row.through);

@@ -204,8 +204,8 @@ impl Placement {
         delay.map_err(|error| PlacementError::RoundTrip(pair, error))
     }
 
-    /// Computes two one-way latencies for checking the Raft timeouts: from the best-placed member to a majority, and
-    /// between the two members that are farthest apart.
+    /// Computes two one-way latencies for checking the Raft timeouts: the shortest time in which any member can reach a
+    /// majority, and the longest latency between two members.
     ///
     /// # Errors
     /// Fails if a typed round-trip time is invalid.

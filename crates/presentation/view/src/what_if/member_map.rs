@@ -12,8 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct MemberMap {
     /// The counterpart of each original member. A member without an entry maps to itself.
     mapping: BTreeMap<NodeId, NodeId>,
-    /// The what-if run's members that must not be remapped, because an action changed their disk or settings, or
-    /// targeted them with a timed fault. See [`has_lasting_effect`].
+    /// The members of the what-if run that must never be remapped. A member is pinned once an action changes its disk
+    /// or settings, or schedules a fault for it. See [`has_lasting_effect`].
     pinned: BTreeSet<NodeId>,
 }
 
@@ -22,8 +22,8 @@ impl MemberMap {
         self.mapping.get(&member).copied().unwrap_or(member)
     }
 
-    /// Maps `original`, the original run's leader, to the leader of the what-if run `world`, by swapping two entries of
-    /// the mapping. Does nothing if [`Self::can_swap`] is false for either affected member.
+    /// Maps `original`, the original run's leader, to the leader of the what-if run `world`. Swaps that leader with the
+    /// current counterpart of `original`, but only if [`Self::can_swap`] is true for both.
     pub fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
         let leader = leader_node(world).map(Node::id);
         let (Some(original), Some(leader)) = (original, leader) else {
@@ -70,7 +70,7 @@ impl MemberMap {
 }
 
 /// Returns whether the members that `action` targets must never be remapped afterwards. True for disk damage, changed
-/// settings and timed actions. False for crashes, pauses and cut links, which [`MemberMap::can_swap`] detects itself.
+/// settings and timed actions. False for crashes, pauses and cut links, which prevent remapping only while they last.
 fn has_lasting_effect(action: &Action) -> bool {
     match action {
         Action::Crash { .. }
@@ -86,8 +86,8 @@ fn has_lasting_effect(action: &Action) -> bool {
     }
 }
 
-/// Calls `change` for each member ID in `action`. Skips workloads, which choose their own members. Also skips actions
-/// on commands, flags and data directories, which are tied to a specific machine.
+/// Calls `change` on each member ID in `action`. Skips workloads, which choose their own members. Also skips actions
+/// that run a command, set etcd flags or touch a data directory, since those are tied to a specific machine.
 fn for_each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
     match action {
         Action::Request { member, .. } => change(member),

@@ -38,10 +38,10 @@ pub struct WhatIf {
     metrics_by_seed: BTreeMap<u64, Option<[RunMetrics; 2]>>,
     /// The total number of seeds to try.
     seed_count: usize,
-    /// The replay in progress, as `(baseline metrics, replay)`. Each seed replays the baseline first and then the
-    /// variant. The outer `Option` around the metrics is `None` until the baseline has finished.
+    /// The replay in progress, as `(baseline result, replay)`. For each seed, the original settings are replayed first,
+    /// with a result of `None`. While the changed settings are replayed, the result is `Some(the baseline's metrics)`.
     current_replay: Option<(Option<Option<RunMetrics>>, ScheduleReplay)>,
-    /// The variant run with the first seed, once it has finished.
+    /// The replay that used the changed settings and the first seed, or `None` until it has finished.
     first_seed_variant_run: Option<FinishedReplay>,
 }
 
@@ -61,7 +61,7 @@ pub struct ComparisonReport {
     pub executed: Option<String>,
     /// The number of seeds finished, and the total number to try.
     pub runs: (usize, usize),
-    /// A note that some seeds are left out of the results, because a replayed user action was invalid in their runs.
+    /// A note that the results omit some seeds, because with those seeds the simulation rejected a replayed action.
     #[doc(alias = "rejected")]
     pub refused: Option<String>,
     /// A note that the what-if run postponed the replayed user actions until it had elected its first leader.
@@ -92,7 +92,7 @@ pub struct ViolationLink {
     pub moment: ViolationMoment,
 }
 
-/// The moment at which a run violated a safety property. If several seeds violate it, the first of them is used.
+/// The moment at which a run violated a safety property. With several seeds, refers to the first seed that violates it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolationMoment {
     /// The side of the comparison: 0 for the baseline, 1 for the variant.
@@ -120,7 +120,7 @@ pub struct ComparisonRow {
 
 impl ViolationMoment {
     /// Returns the violation's position on `session`'s timeline. Returns `None` if the violation comes from a run with
-    /// other settings or another seed, or if `session` no longer has it.
+    /// other settings or another seed, or if `session` has since changed and no longer contains the violation.
     pub fn position_in(self, session: &Session) -> Option<Position> {
         let is_original = (self.comparison_side, self.seed_offset) == (0, 0);
         let is_there =
@@ -178,7 +178,7 @@ impl WhatIf {
         Ok(what_if)
     }
 
-    /// Encodes the seed count and the variant's settings as `<count>,<base64url>`.
+    /// Encodes the number of seeds to try and the what-if run's options and seed, as `<count>,<base64url>`.
     pub fn encode(&self) -> String {
         let (options, seed) = self.settings[1].clone();
         let settings = Recording {
@@ -273,7 +273,7 @@ impl WhatIf {
         tasks.collect()
     }
 
-    /// Runs a task from [`WhatIf::worker_tasks`], passing each seed's JSON result to `emit`. Returns `None` if invalid.
+    /// Runs a task from [`WhatIf::worker_tasks`], emitting a JSON result per seed. Returns `None` if `task` is invalid.
     pub fn run_task(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> {
         let (run, others, seeds): (String, String, Vec<u64>) = serde_json::from_str(task).ok()?;
         let session = Saved::from_text(&run).ok()?.replay().ok()?;
@@ -297,8 +297,8 @@ impl WhatIf {
         }
     }
 
-    /// Returns a copy of the first seed's variant run, once finished, with its playhead at the same time as
-    /// `session`'s.
+    /// Returns a copy of the what-if run (changed settings, first seed), with its playhead at `session`'s current time.
+    /// Returns `None` until that run has finished.
     pub fn variant_session(&self, session: &Session) -> Option<Session> {
         let mut other = (*self.first_seed_variant_run.as_ref()?.session).clone();
         other.seek(session.now());
@@ -337,8 +337,8 @@ impl WhatIf {
         }
     }
 
-    /// Returns a message saying that the baseline, the variant or both violated no safety property. Returns `None` if
-    /// both have violations, or if there are no results yet.
+    /// Returns a message that says which settings caused no safety violation: the original ones, the changed ones or
+    /// both. Returns `None` if both caused violations, or if there are no results yet.
     pub fn safety_summary(&self) -> Option<&'static str> {
         let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
         let is_safe = [0, 1].map(|side| {
@@ -355,7 +355,7 @@ impl WhatIf {
         }
     }
 
-    /// Returns the safety properties violated on either side, earliest first.
+    /// Returns the safety properties that were violated with the original or the changed settings, earliest first.
     fn violation_reports(&self) -> Vec<ViolationReport> {
         let compared = self.metrics_by_seed.iter();
         let compared = compared.filter_map(|(seed, both)| Some((*seed, both.as_ref()?)));
@@ -397,8 +397,8 @@ impl WhatIf {
         violated.into_iter().map(|(_, entry)| entry).collect()
     }
 
-    /// Returns the run in which a violation occurred, with the playhead at the violation. Only the first seed's variant
-    /// run is cached; any other run is simulated again.
+    /// Returns the run in which a violation occurred, with the playhead at the violation. The run is simulated again,
+    /// unless it is the cached one, which has the changed settings and the first seed.
     pub fn session_at(&self, moment: ViolationMoment) -> Option<Session> {
         let (side, seed_offset) = (moment.comparison_side, moment.seed_offset);
         let mut session = match &self.first_seed_variant_run {

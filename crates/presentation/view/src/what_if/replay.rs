@@ -68,7 +68,7 @@ pub struct ScheduleReplay {
     counted_events: usize,
 }
 
-/// The result of a completed [`ScheduleReplay`]. See that type for the meaning of the fields.
+/// A completed [`ScheduleReplay`]: its run, the actions that were rejected, and the time spent waiting for a leader.
 #[derive(Debug)]
 pub struct FinishedReplay {
     pub session: Box<Session>,
@@ -131,8 +131,8 @@ impl ScheduleReplay {
         true
     }
 
-    /// Returns whether this replay is still waiting for its first leader. Actions that were recorded while there was a
-    /// leader are postponed until then. Otherwise a recorded leader crash would be replayed as a follower crash.
+    /// Returns whether this replay is still waiting for its first leader. While it waits, it postpones any action that
+    /// was recorded when the cluster had a leader. Otherwise a leader crash would be replayed as a follower crash.
     fn waits_for_leader(&self) -> bool {
         let timeout_us = 1_000 * self.session.options().raft.election_timeout_max;
         let markers = || self.session.summary().markers().iter();

@@ -13,7 +13,7 @@ use quorum_sim::SimTime;
 use quorum_words::{key, tr_with};
 use std::collections::BTreeSet;
 
-/// Abbreviates a member's name for the cluster diagram, to its first number (up to three digits) or else its initial.
+/// Abbreviates a member's name to the first number in it (at most three digits), or to its initial if it has no number.
 pub fn monogram(name: &str) -> String {
     let number = name
         .split(|c: char| !c.is_ascii_digit())
@@ -24,8 +24,8 @@ pub fn monogram(name: &str) -> String {
     }
 }
 
-/// Abbreviates each member name to a number in it, choosing the last number that is different in all names. For
-/// example, `ip-10-0-1-12.ec2` and `ip-10-0-1-45.ec2` become `12` and `45`. Falls back to [`monogram`].
+/// Abbreviates member names to the rightmost number that tells them all apart: `ip-10-0-1-12.ec2` and
+/// `ip-10-0-1-45.ec2` become `12` and `45`. If there is no such number, applies [`monogram`] to each name.
 pub fn monograms(names: &[&str]) -> Vec<String> {
     let numbers = |name: &&str| -> Vec<String> {
         let digits = name.split(|c: char| !c.is_ascii_digit());

@@ -72,7 +72,7 @@ impl SpanBuilder<'_> {
         Some(true)
     }
 
-    /// Appends the description of `action`. Unlike [`Self::push_action_event`], it never skips an action.
+    /// Appends the description of `action`, even if a separate trace event also describes it.
     pub(crate) fn push_action(&mut self, action: &Action) {
         match action {
             Action::During { action, for_us } => {
