@@ -124,7 +124,7 @@ fn match_length(text: &str, spelling: &str) -> Option<usize> {
     (!rest.starts_with(is_word_char)).then_some(text.len() - rest.len())
 }
 
-/// Tests for digits and Latin letters. `char::is_alphanumeric` would add Unicode tables to the Wasm module.
+/// Returns whether this is a digit or Latin letter. `char::is_alphanumeric` would add Unicode tables to the Wasm file.
 fn is_word_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || ('À'..='ɏ').contains(&character)
 }
