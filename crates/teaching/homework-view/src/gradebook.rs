@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 
 /// Playback of a submitted simulation run starts this many microseconds before the student's first action.
 const PLAYBACK_LEAD_IN_US: u64 = 30_000;
-/// The maximum number of batches that the submissions are graded in. The grade table is re-rendered after each batch,
-/// which takes longer than grading a single submission.
+/// The maximum number of batches that the submissions are graded in. Each batch re-renders the grade table, and one
+/// render takes longer than grading one submission.
 const MAX_BATCHES: usize = 20;
 
 /// The homework submissions of a class, their grades, and the lessons that they are graded against.
@@ -53,7 +53,7 @@ pub enum TaskGrade {
 #[derive(Clone, Copy, PartialEq)]
 enum LessonStatus {
     Loading,
-    /// Holds the lesson's index in `Gradebook::assignments`.
+    /// The lesson is loaded, and is at this index in `Gradebook::assignments`.
     Loaded(usize),
     /// The lesson is not on the server, or cannot be parsed.
     Missing,
@@ -105,8 +105,8 @@ impl Gradebook {
         wanted
     }
 
-    /// Parses a submitted link, and registers the lesson embedded in it, if any. A student could embed an easier lesson
-    /// under the real lesson's title, so the title gets the embedded lesson's hash-based name as a suffix.
+    /// Parses a submitted link, and registers the lesson embedded in it, if any. Appends that lesson's name, which is
+    /// based on a hash, to its title. Otherwise a student could pass off an easier lesson as the real one.
     fn parse_link(&mut self, link: &str) -> Result<GradedHomework, SubmissionError> {
         let homework = Homework::from_link(link)?;
         let name = &homework.lesson;

@@ -145,7 +145,7 @@ fn find_header_row(records: &[Vec<String>]) -> Option<usize> {
     })
 }
 
-/// Returns whether the first row holds column headings, rather than a student who sent no link.
+/// Returns whether the first row is a header. Having no link is not enough, since a student's row may lack one too.
 fn has_header_row(rows: &[&[String]]) -> bool {
     let [first, second, ..] = rows else {
         return false;

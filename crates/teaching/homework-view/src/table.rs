@@ -8,7 +8,7 @@ use quorum_view::wording::Wording;
 use quorum_words::tr;
 use std::collections::BTreeMap;
 
-/// The minimum number of words for a student's written answer to be flagged as copied. Shorter ones match by chance.
+/// The minimum number of words for identical answers to be flagged as copied. Shorter answers may be equal by chance.
 const MIN_DUPLICATE_WORDS: usize = 6;
 /// The maximum number of other students that a duplicate warning lists by name.
 const MAX_LISTED_NAMES: usize = 3;
@@ -20,8 +20,8 @@ pub struct GradeTable {
     pub title: String,
     pub columns: Vec<Column>,
     pub rows: Vec<StudentRow>,
-    /// The names of the students who submitted nothing for this lesson. Always empty for the lesson with the most
-    /// students, because its table has a row for every student.
+    /// The names of the students who submitted nothing for this lesson and have no row in this table. Always empty in
+    /// the grade book's first table, which has a row for every student.
     pub absent: Vec<String>,
 }
 
@@ -47,8 +47,8 @@ pub struct StudentRow {
 /// One student's submission for one lesson step.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cell {
-    /// Whether the student has a graded submission for the lesson. If so, `run == None` means that the task wasn't
-    /// done.
+    /// Whether the student has a graded submission for the lesson. Distinguishes a skipped task from a missing or
+    /// ungraded submission, since `run` is `None` in both cases.
     pub is_known: bool,
     /// The submitted simulation run, encoded as base64url, and its grade.
     pub run: Option<(String, TaskGrade)>,
