@@ -78,8 +78,8 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
     Ok(rows)
 }
 
-/// Advances `session` to `end` and records the events as an animation scene. `last_rows` holds the last state written
-/// for each subject, such as `member 2 `, so that only changes are recorded.
+/// Advances `session` to `end` and records the events as an animation scene. Only state changes are recorded:
+/// `last_rows` holds the last recorded state of each member, each client and the network partition.
 fn record_scene(
     session: &mut Session,
     end: Position,
@@ -259,7 +259,7 @@ impl Scene {
         }
     }
 
-    /// Looks ahead in the trace for losses of the messages that are still in flight when the scene ends.
+    /// Marks the messages still in flight at the end of the scene as lost if the trace after `cursor` shows their loss.
     fn record_later_losses(&mut self, session: &Session, cursor: usize) {
         let latest = self.flights.iter().map(|flight| flight.arrives).max();
         let later = session.branch_trace().iter_from(cursor);
