@@ -70,9 +70,9 @@ pub struct MentionedRows {
     pub revision: bool,
 }
 
-/// Returns the rows of the key table to highlight for the Markdown links to `#keys` in the lesson step's text. These
-/// are the rows named in the links' text. If none is named, they are the keys written after revision `since`, or all
-/// keys if none was written.
+/// Returns the key table's rows to highlight when the lesson text links to the table. A link such as `[name](#keys)`
+/// selects the rows that its label mentions. If no label mentions a row, selects the keys written after revision
+/// `since`, or all keys if there was no such write.
 pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> MentionedRows {
     let question = page.question.iter().map(|(text, _)| text);
     let reply = page.reply.iter().map(|(text, _)| text);

@@ -81,7 +81,7 @@ fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     Some(related.iter().map(to_exchange).collect())
 }
 
-/// Returns the requests that were pending at or after `decided`, the start of the step, and never get a response.
+/// Returns the requests that never get a response. Omits those that had ended by `decided`, the lesson step's start.
 fn unanswered_requests(session: &Session, decided: SimTime) -> Vec<ClientExchange> {
     let mut later = session.clone();
     later.advance(RESPONSE_TIMEOUT_US);

@@ -5,7 +5,7 @@ use quorum_words::{Language, language};
 /// The prefix that marks a lesson name as an FAQ entry, as in `questions/two-leaders`.
 const FAQ_PREFIX: &str = "questions/";
 
-/// Returns two URLs for a lesson's Markdown source: one for the current language, and a fallback.
+/// Returns the URLs of a lesson's Markdown source, as `[translation into the current language, untranslated file]`.
 ///
 /// `name` is a course lesson (`keys`), an FAQ entry (`questions/two-leaders`) or, if it contains a dot, a file path. If
 /// the file is named after a language, as in `mine/first/en.md`, its translations are in the same folder. All
