@@ -86,8 +86,8 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     Some(Lint::at_step(step, message))
 }
 
-/// Returns the UI panels with which a student can perform a script statement, as (keyword of the simplest panel, all
-/// suitable panels). Returns `None` if no panel is needed, as for an action on the cluster diagram.
+/// Returns the UI panels in which a student can do what a script statement does, as (name of the panel to suggest, all
+/// suitable panels). Returns `None` if no panel is needed, e.g. because the cluster diagram offers the action.
 fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static [UiPart])> {
     match kind {
         StatementKind::Request { .. } => Some(("write", &[UiPart::Write, UiPart::Console])),

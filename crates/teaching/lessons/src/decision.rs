@@ -23,7 +23,7 @@ pub struct PlayedDecision {
     pub member: NodeId,
     /// The last position in the run before the member decides.
     pub moment: Position,
-    /// The trace event that delivers the message that triggers the decision, or `None` if a timer triggers it.
+    /// The delivery of the message that the member must decide on, or `None` if a timer triggers the decision.
     pub arrival: Option<TraceEvent>,
 }
 
@@ -94,8 +94,8 @@ impl RuleOffRun {
         })
     }
 
-    /// Returns a copy of `original` whose positions, actions and feedback highlights refer to this run, in which a Raft
-    /// rule is disabled.
+    /// Adapts `original`, a lesson step played with all Raft rules, to this run, in which one rule is disabled. Returns
+    /// a copy with this run's positions, actions and quiz feedback highlights.
     pub(super) fn remap_played_step(&mut self, step: &Step, original: &PlayedStep) -> PlayedStep {
         let session = &mut self.session;
         session.go_live();
@@ -168,7 +168,7 @@ impl Divergence {
         both.min_by_key(|difference| (difference.time, difference.common_event_count))
     }
 
-    /// Seeks `session` to just before the two runs diverge, and returns the new position. It may hold either run.
+    /// Seeks `session` to just before two runs diverge, and returns that position. `session` may be either run.
     fn seek_before(&self, session: &mut Session) -> Position {
         let last = self.common_event_count.checked_sub(1);
         let last = last.and_then(|last| session.branch_trace().get(last));

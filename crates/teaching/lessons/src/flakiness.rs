@@ -9,8 +9,8 @@ use quorum_timeline::Session;
 
 /// The number of attempts simulated for each puzzle.
 const SIMULATED_STUDENTS: u64 = 60;
-/// The additional delay with which each simulated student starts a puzzle, relative to the previous student. The start
-/// times thus cover several heartbeats and more than one election timeout.
+/// The interval between the times at which successive simulated students start a puzzle. Together, their start times
+/// span several heartbeats and more than one election timeout.
 const START_STAGGER_US: u64 = 7_300;
 /// The simulated time that a student spends reading between two moves, as (minimum, maximum extra). At the default
 /// speed, one wall-clock second is 20 ms of simulated time, or 200 ms while no message is in flight.
@@ -78,7 +78,7 @@ fn flakiness_lint(step: &Step, results: &[AttemptOutcome]) -> Option<Lint> {
     Some(Lint::at_step(step, message))
 }
 
-/// Plays the reference solution of the guide's current puzzle, with timing derived from the `student` number.
+/// Plays the current puzzle's reference solution as simulated student number `student`. Each number has its own timing.
 fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step) -> AttemptOutcome {
     let (mut guide, mut session) = (guide.clone(), session.clone());
     let script = guide.lesson().script.clone();

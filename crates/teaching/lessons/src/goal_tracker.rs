@@ -34,8 +34,8 @@ impl GoalTracker {
     }
 
     /// Checks the goals at each simulation step since the last call. Returns the position of the last newly reached
-    /// goal, if any. After a branch switch or a rewind, starts over from the beginning of the task, so the session's
-    /// current branch must contain that point.
+    /// goal, if any. After a branch switch or a rewind, rechecks everything since the start of the task. The session's
+    /// current branch must therefore include the start of the task.
     pub(super) fn update(
         &mut self,
         session: &Session,
@@ -63,7 +63,7 @@ impl GoalTracker {
         last
     }
 
-    /// Continues tracking on the session's current branch, a fresh fork of the tracked one, without rechecking goals.
+    /// Follows the session to its current branch, which was just forked from the tracked branch. Keeps reached goals.
     pub(super) fn follow_fork(&mut self, session: &Session) {
         self.checked_until = (session.current_branch(), session.cursor_at_playhead());
     }

@@ -42,9 +42,9 @@ pub struct Guide {
     chosen_answer: Option<usize>,
     /// Each step's parsed data beyond [`Step`], such as its puzzle. Empty until [`Guide::load_extras`] is called.
     step_extras: Vec<StepExtras>,
-    /// The member that the student answers as in the current quiz question, if any, and the moment it decides.
+    /// The member whose role the student plays in the current quiz question, if any, and the moment that it decides.
     decision: Option<PlayedDecision>,
-    /// The Raft rule that the chosen answer breaks, and the step as played with that rule disabled.
+    /// The Raft rule that the chosen quiz answer breaks, and the result of replaying the step with that rule disabled.
     rule_off_step: Option<(Rule, PlayedStep)>,
     /// The number of times the guide has replaced the session with a different simulation run.
     session_generation: u64,
@@ -52,8 +52,8 @@ pub struct Guide {
     replaced_session: Option<Box<Session>>,
     /// The hints revealed so far for the task's next goal, as indices into the task's list of hints.
     revealed_hints: Vec<usize>,
-    /// Whether the simulation has already paused itself in this step because the step's text was about to go out of
-    /// date.
+    /// Whether the simulation has already paused automatically in this lesson step. It does so just before the cluster
+    /// would stop matching the step's text.
     has_auto_paused: bool,
     /// The time freeze that lasts until the student acts, or `None` while time advances.
     freeze: Option<TimeFreeze>,
@@ -73,7 +73,7 @@ impl Guide {
         Guide::new_at_step(lesson, played, 0, session)
     }
 
-    /// Creates a guide at the given step. `session` must hold the run of that step's cluster.
+    /// Creates a guide at the given lesson step. `session` must hold the simulation run that this step is part of.
     fn new_at_step(
         lesson: Lesson,
         played: PlayedLesson,
@@ -150,7 +150,7 @@ impl Guide {
         is_same
     }
 
-    /// Returns the positions and highlights of every step in the lesson's simulation run.
+    /// Returns the result of playing the lesson's script: where each step starts and ends, and what it highlights.
     pub fn played(&self) -> &PlayedLesson {
         &self.played
     }
@@ -164,8 +164,8 @@ impl Guide {
         &self.lesson.steps[self.step]
     }
 
-    /// Returns the current step as played in the simulation run. If the chosen quiz answer breaks a Raft rule, returns
-    /// the step as played with that rule disabled.
+    /// Returns the result of playing the current lesson step: its positions in the run, actions and highlights. If the
+    /// chosen quiz answer breaks a Raft rule, they come from a run with that rule disabled.
     pub fn played_step(&self) -> &PlayedStep {
         match &self.rule_off_step {
             Some((_, played)) => played,

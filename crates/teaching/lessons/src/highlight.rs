@@ -22,8 +22,8 @@ pub enum UiPart {
     /// `futures`: the chart that shows which combinations of member failures the latest write would survive.
     #[doc(alias = "FailureScenarios")]
     Futures,
-    /// `pods`: the Pods of the Kubernetes demo. Like the demo's other parts, they are drawn in the cluster diagram, so
-    /// there is no panel to open first.
+    /// `pods`: the Pods of the Kubernetes demo. The demo is drawn in the cluster diagram, so a lesson can highlight it
+    /// without opening a panel.
     Pods,
     /// `api-server`: the API server of the Kubernetes demo.
     ApiServer,

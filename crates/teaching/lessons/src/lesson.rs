@@ -134,7 +134,7 @@ pub struct Task {
     /// The task's goals; never empty. They must be reached in order, and a reached goal stays reached.
     pub goals: Vec<Goal>,
     pub hints: Vec<Text>,
-    /// A condition until which simulated time is frozen, so that the student's actions happen at the same instant.
+    /// A condition that unfreezes simulated time. Until it holds, all of the student's actions happen at one instant.
     #[doc(alias = "frozen_until")]
     pub still_until: Option<Condition>,
 }
@@ -159,7 +159,7 @@ pub(super) struct StepExtras {
     pub(super) explain_prompt: Option<Text>,
 }
 
-/// The data of a decision question: a quiz question (`as infra3`) that the student answers as one Raft member.
+/// A quiz question in which the student plays the role of one Raft member, named in a line such as `as infra3`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct DecisionQuestion {
     pub(super) member: Target,

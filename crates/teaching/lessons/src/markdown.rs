@@ -187,7 +187,6 @@ struct BlockBuilder {
     spans: Vec<StyledSpan>,
     /// The outermost open list: its start number, if it is numbered, and its items so far.
     open_list: Option<(Option<u64>, Vec<Vec<StyledSpan>>)>,
-    /// The current nesting depth of lists.
     list_depth: usize,
     /// The rows of the table being built.
     table_rows: Vec<Vec<Vec<StyledSpan>>>,

@@ -1,7 +1,7 @@
-//! Lints decision questions: quiz questions that the student answers as one Raft member.
+//! Lints decision questions: quiz questions in which the student plays the role of one Raft member.
 //!
-//! A wrong answer may disable a Raft rule, and that member must be the first to behave differently as a result. All
-//! translations must name the same member and rules.
+//! A wrong answer may disable a Raft rule. The student's member must then be the first whose behavior changes. All
+//! translations of a question must name the same member and rules.
 
 use super::check_highlights;
 use crate::decision::{Divergence, RuleOffRun};
@@ -44,8 +44,8 @@ pub(super) fn check_decision(
     lints
 }
 
-/// Checks that disabling a Raft rule changes `member`'s behavior before anything else, and only after the quiz question
-/// is asked. Returns an error message otherwise. `prior_events` is the number of trace events before the question.
+/// Returns an error message unless `first`, the first effect of disabling a Raft rule, is a change in `member`'s
+/// behavior after the quiz question is asked. `prior_events` is the number of trace events before the question.
 fn divergence_error(
     first: Option<&Divergence>,
     member: NodeId,
@@ -79,8 +79,8 @@ fn retain_chosen_feedback_highlights(choice: usize, mut played: PlayedStep) -> P
     played
 }
 
-/// Reports quiz questions answered as a Raft member that differ between two translations of a lesson, for example in
-/// the member or the Raft rules that they name. Line numbers refer to `lesson`.
+/// Compares the decision questions (in which the student plays a Raft member) of two translations of a lesson. Reports
+/// any difference, such as another member or Raft rule. Line numbers refer to `lesson`.
 pub fn compare_translated_decisions(lesson: &str, other: &str) -> Vec<Lint> {
     let key = |extras: &StepExtras| {
         let decision = extras.decision.clone()?;

@@ -9,8 +9,8 @@ use quorum_script::Target;
 use quorum_timeline::{Position, Session};
 
 impl Guide {
-    /// Returns the member that the student answers as in the current quiz question, and the moment it decides. Returns
-    /// `None` if the step has no such question. Answering does not change the result.
+    /// Returns the member whose role the student plays in the current quiz question, and the moment that it decides.
+    /// Returns `None` if the step has no such question. The result is the same before and after the student answers.
     pub fn decision(&self) -> Option<&PlayedDecision> {
         self.decision.as_ref()
     }
@@ -21,7 +21,7 @@ impl Guide {
         self.rule_off_step.as_ref().map(|(rule, _)| *rule)
     }
 
-    /// Returns the given step's closing takeaway, if any. Only questions answered as a Raft member can have one.
+    /// Returns the takeaway that ends the given step. Only a step in which the student plays a member can have one.
     pub fn moral(&self, step: usize) -> Option<&Moral> {
         self.step_extras
             .get(step)?
@@ -40,7 +40,7 @@ impl Guide {
         self.step_extras.get(self.step)?.decision.as_ref()
     }
 
-    /// Returns the member that the student answers as in the current quiz question, and the Raft rule that each answer
+    /// Returns the member whose role the student plays in the current quiz question, and the Raft rule that each answer
     /// breaks. [`Guide::load_extras`] compares this value to detect that the question has changed.
     pub(super) fn decision_member_and_rules(&self) -> Option<(Target, Vec<Option<Rule>>)> {
         let decision = self.parsed_decision()?;
@@ -83,8 +83,8 @@ impl Guide {
         }
     }
 
-    /// Recomputes the highlights of the quiz feedback if the chosen answer has disabled a Raft rule. Highlights are
-    /// stored in text order, which can change when the lesson is translated.
+    /// Recomputes the highlights of the quiz feedback if the chosen answer has disabled a Raft rule. Needed after a
+    /// language switch, because a translation may mention the highlighted elements in a different order.
     pub(super) fn refresh_rule_off_highlights(&mut self) {
         if let Some(rule) = self.broken_rule()
             && let Some(mut run) = self.play_without_rule(rule)

@@ -33,8 +33,8 @@ impl Guide {
         }
     }
 
-    /// Handles the back button: restarts the current step if it is past its first phase, or else opens the previous
-    /// one.
+    /// Handles the back button. Restarts the current step if its playback has begun or its task is done. Otherwise
+    /// opens the previous step.
     pub fn back(&mut self, session: &mut Session) {
         let steps_back = usize::from(!self.is_past_first_phase());
         self.open_step(self.step.saturating_sub(steps_back), session);

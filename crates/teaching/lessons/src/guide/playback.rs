@@ -37,7 +37,7 @@ impl Guide {
         }
     }
 
-    /// Enters a playback phase and moves the session to `from` in the lesson's own run.
+    /// Enters `phase` and starts playing the lesson's scripted run at the position `from`.
     pub(super) fn start_playback(
         &mut self,
         phase: StepPhase,
@@ -71,8 +71,8 @@ impl Guide {
         }
     }
 
-    /// Replaces the session with a fresh one, by replaying the part of the lesson's script that runs on the current
-    /// step's cluster. A Raft rule that the chosen quiz answer has disabled stays disabled.
+    /// Replaces the session with a fresh run of the current step's cluster, replayed from the lesson's script. If the
+    /// chosen quiz answer has disabled a Raft rule, the rule stays disabled.
     pub(super) fn rebuild_session(&mut self, session: &mut Session) {
         let run = match &self.rule_off_step {
             Some((rule, _)) => self.play_without_rule(*rule).map(|run| run.session),

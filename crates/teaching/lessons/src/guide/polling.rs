@@ -99,8 +99,8 @@ impl Guide {
         })
     }
 
-    /// Returns the microseconds until playback next satisfies a `wait until` statement or shows a quiz question's
-    /// outcome. Returns `None` if nothing is playing or the step has no such moment left.
+    /// Returns the microseconds until playback reaches a key moment: the end of a script's `wait until` statement, or
+    /// the outcome of a quiz question. Returns `None` if nothing is playing or the step has no key moment left.
     pub fn us_until_key_moment(&self, session: &Session) -> Option<u64> {
         let (now, played) = (session.position(), self.played_step());
         // The stop position shows the outcome of a quiz question.

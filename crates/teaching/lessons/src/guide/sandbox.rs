@@ -51,7 +51,7 @@ impl SandboxBranch {
         self.goal_tracker.follow_fork(session);
     }
 
-    /// Returns whether `branch` is the sandbox branch or descends from it at or after the sandbox's start.
+    /// Returns whether `branch` is the sandbox branch or a descendant. Forks from before `self.start` don't count.
     pub(super) fn is_ancestor_of(&self, branch: BranchId, session: &Session) -> bool {
         let mut current = Some(branch);
         while let Some(id) = current {

@@ -35,7 +35,7 @@ impl Guide {
         });
     }
 
-    /// Ends the time freeze if the student has acted as required or has advanced time. Returns whether it ended.
+    /// Unfreezes time if the student has advanced it or made the move that the task waits for. Returns `true` if so.
     pub(super) fn maybe_unfreeze(&mut self, session: &Session) -> bool {
         let Some(freeze) = self.freeze else {
             return false;

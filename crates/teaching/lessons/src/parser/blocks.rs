@@ -231,8 +231,8 @@ impl Parser<'_> {
     }
 }
 
-/// Returns the index range of a goal's hints: those written between that goal and the next. If no goal line separates
-/// the task's hints, all of them apply to every goal. `above[i]` is the number of goals written above hint `i`.
+/// Returns the index range of a goal's hints: those written between that goal and the next. If the task lists all its
+/// hints together, they apply to every goal. `above[i]` is the number of goals written above hint `i`.
 fn goal_hint_indices(goal: usize, above: &[usize]) -> Range<usize> {
     if above.first() == above.last() {
         0..above.len()

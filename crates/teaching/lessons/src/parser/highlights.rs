@@ -1,4 +1,4 @@
-//! Parses the links in a lesson's text, and the elements to highlight that those links or a `look` block name.
+//! Parses highlight targets (UI elements that a lesson points at) from Markdown links and from `look` blocks.
 
 use super::Parser;
 use crate::highlight::{HighlightTarget, UiPart};
@@ -78,7 +78,7 @@ pub(super) fn parse_ui_part(parser: &mut FragmentParser<'_>) -> Result<UiPart, S
 }
 
 impl Parser<'_> {
-    /// Parses `text` with the script grammar function `rule`. Errors are recorded at the source range `bytes`.
+    /// Parses `text`, a fragment of script, by calling `rule`. Any error is reported at `bytes` in the lesson's source.
     pub(super) fn parse_script_fragment<T>(
         &mut self,
         bytes: Range<usize>,
