@@ -1,4 +1,4 @@
-//! `quorum-headless chaos`: runs many randomized simulations with injected faults, and checks them for violations.
+//! `quorum-headless chaos`: runs many randomized simulations with injected faults, and checks safety and liveness.
 
 use super::ExitResult;
 use indicatif::{ProgressBar, ProgressStyle};

@@ -1,5 +1,5 @@
-//! A benchmark of TiKV's `raft` crate (0.7). It uses the same workload as `benchmark::CoreLoad`, the benchmark of
-//! Quorum's Raft core, so that the two implementations can be compared in one run.
+//! A benchmark of TiKV's `raft` crate (0.7). It uses the same workload as `quorum_benchmark::CoreLoad`, the benchmark
+//! of Quorum's Raft core, so that the two implementations can be compared in one run.
 
 use ::raft::eraftpb::{Entry, Message};
 use ::raft::storage::MemStorage;

@@ -1,13 +1,13 @@
-//! Lints FAQ pages, and checks or updates `story.txt`, the optional golden file of a page's animation.
+//! Lints FAQ pages, and checks or updates their `story.txt` files: optional golden files of animation keyframes.
 
 use quorum_lesson_view::{SCENE_HEADER, animation_rows, lint_faq};
 use quorum_lessons::{Lesson, Lint};
 use std::path::Path;
 
-/// Lints an FAQ page, and compares its animation with the golden file `story.txt` next to `path`, if there is one. If
-/// `update` is set, writes `story.txt` instead of comparing.
+/// Lints the FAQ page `lesson`, which was read from `path`. If the page's folder has a golden file `story.txt`, also
+/// checks that the file has the current keyframes of the page's animation. `update` writes the file instead.
 ///
-/// Unless `update` is set, skips a lesson that is outside the FAQ folder and has no `story.txt`.
+/// Does nothing for an ordinary lesson (one outside the FAQ folder, with no `story.txt`), unless `update` is set.
 pub(super) fn check_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint> {
     // Standard input has no folder for a `story.txt`.
     if path == Path::new("-") {

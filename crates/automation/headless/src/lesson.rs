@@ -106,8 +106,8 @@ fn find_lesson_files(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
     Ok(lessons)
 }
 
-/// Lints `files`, the translations of one lesson, and checks that they all match the first file. Returns the worst exit
-/// status.
+/// Lints `files`, which hold one lesson in different languages, and checks that each translation has the same structure
+/// as `files[0]`. Returns the worst exit status.
 fn check_translations(
     files: &[PathBuf],
     options: &LessonOptions,
@@ -198,8 +198,8 @@ fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint
     puzzles.filter_map(lint).collect()
 }
 
-/// Reports broken links to other lessons. `path` is the file of `lesson`, and each linked lesson must be in a sibling
-/// of that file's folder.
+/// Reports broken links to other lessons. If `path`, the file of `lesson`, is `course/a/en.md`, then a link to lesson
+/// `b` requires the folder `course/b`.
 fn check_lesson_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     let course = path.parent().and_then(Path::parent);
     let broken = lesson.linked_lessons().into_iter().filter(|(_, name)| {

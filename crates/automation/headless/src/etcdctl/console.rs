@@ -33,8 +33,7 @@ pub(super) struct Console {
     pub(super) max_member_number: u64,
     /// Process started by `run_admin_command`, and whether it has exited.
     admin_process: Option<(ProcessId, bool)>,
-    /// Machines whose etcd process the transcript last reported as running. Only processes started by the `@launch`
-    /// directive are tracked.
+    /// Machines on which the `@launch` directive has started etcd, and for which the transcript shows no exit yet.
     pub(super) machines_reported_running: Vec<NodeId>,
     /// Whether `@kubernetes` has set the cluster up as a kubeadm control plane.
     pub(super) is_kubeadm: bool,
@@ -105,7 +104,7 @@ impl Console {
         self.world.is_some()
     }
 
-    /// Returns the simulated cluster. The first call creates it and waits until infra1 is the leader.
+    /// Returns the simulated cluster. The first call creates it and waits until member 1 is the leader.
     pub(super) fn world(&mut self) -> &mut World {
         if self.world.is_none() {
             self.create_cluster();
@@ -324,7 +323,7 @@ impl Console {
         (record, error)
     }
 
-    /// Returns whether the foreground command has exited, or there is none. Ends a `sleep` whose time is up.
+    /// Returns `true` unless a foreground command is still running. First ends a `sleep` command whose time is up.
     fn foreground_exited(&mut self) -> bool {
         let now = self.now();
         let Some(running) = &mut self.foreground else {

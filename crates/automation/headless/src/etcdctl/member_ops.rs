@@ -9,9 +9,9 @@ use quorum_cluster::{
 use quorum_etcdctl::apply_etcd_flags;
 use quorum_raft::NodeId;
 
-/// Time that `@launch` waits for a member to start serving clients.
+/// Maximum wait for a member to serve clients after the `@launch` directive has started it.
 const STARTUP_TIMEOUT_S: u64 = 12;
-/// Time that `@launch` keeps waiting after startup, in case the member then exits.
+/// Extra wait before the `@launch` directive reports a member's status, to catch an exit soon after startup.
 const SETTLE_TIME_S: u64 = 3;
 
 impl Console {
@@ -132,7 +132,7 @@ impl Console {
         }
     }
 
-    /// Returns a transcript item for each launched process that has exited since it was reported as running.
+    /// Returns a transcript item for each etcd process that `@launch` started and that has newly exited.
     pub(super) fn report_exits(&mut self) -> Vec<TranscriptItem> {
         let mut records = Vec::new();
         for machine in std::mem::take(&mut self.machines_reported_running) {
@@ -164,7 +164,8 @@ impl Console {
         Ok(())
     }
 
-    /// Runs `@wipe`, `@copy-data`, `@put-back`, `@cut-wal` or `@flip-wal` on a member's data directory.
+    /// Runs a directive that changes a member's data directory: `@wipe` (delete), `@copy-data` (back up), `@put-back`
+    /// (restore), `@cut-wal` (truncate the write-ahead log) or `@flip-wal` (corrupt the log).
     pub(super) fn run_data_dir_directive(
         &mut self,
         directive: &str,

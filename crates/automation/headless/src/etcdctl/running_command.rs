@@ -35,8 +35,7 @@ impl RunningCommand {
         record
     }
 
-    /// Handles the result of one step of the command: appends the new output, and applies the requested effects, such
-    /// as starting client processes, to the simulation.
+    /// Records the command's new output, and applies its side effects (such as starting a client) to the simulation.
     pub fn apply_effects(
         &mut self,
         world: &mut World,

@@ -196,7 +196,8 @@ impl Normaliser {
         Ok(output)
     }
 
-    /// Replaces member, cluster and lease IDs, in hexadecimal or decimal, with their placeholders.
+    /// Replaces member, cluster and lease IDs (hexadecimal or decimal) with placeholders. `names` maps each member or
+    /// cluster ID to its placeholder.
     fn replace_ids(&mut self, line: &str, names: &BTreeMap<u64, String>) -> String {
         let leases = &mut self.leases;
         let replaced = self.word_regex.replace_all(line, |captures: &Captures| {
@@ -257,7 +258,7 @@ impl Normaliser {
         Some(placeholder.to_owned())
     }
 
-    /// Masks hashes, `VOLATILE_NUMBERS` and `VOLATILE_VALUES` in a line, and also `member_id` if `any_member` is set.
+    /// Masks the values in `line` that differ between runs. `any_member` also masks the responding member's ID.
     fn replace_values(&mut self, mut line: String, any_member: bool) -> String {
         for (pattern, to) in &self.replacements {
             line = pattern.replace_all(&line, to).into_owned();
