@@ -10,8 +10,8 @@ use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The environment variable that tells a command run by `docker exec` which member's container it is in. It holds the
-/// member's name, and is left unset if that member is on the shell's own machine.
+/// The environment variable in which `docker exec` passes the name of the container's etcd member to the inner command.
+/// It is left unset if that member runs on the same machine as the shell.
 pub(crate) const CONTAINER_ENV_VAR: &str = "QUORUM_CONTAINER";
 
 /// The environment variables and files that commands see.
@@ -22,8 +22,7 @@ pub struct Env {
     files: BTreeMap<String, FsEntry>,
     /// The default endpoint as `host:port`, or `None` for etcdctl's built-in default.
     endpoint: Option<String>,
-    /// Whether the time in `world` is out of date, so that `time_of_day` must return `None`. Set by
-    /// [`Env::with_stale_clock`].
+    /// Whether the time in `world_copy` is out of date, so that [`Env::time_of_day`] must return `None`.
     is_clock_stale: bool,
     /// A copy of the simulated cluster as of the last [`Env::sync_with`].
     world_copy: Option<Arc<World>>,
@@ -195,9 +194,8 @@ impl Env {
         self.world_copy.as_ref()?.member_on_machine(machine)
     }
 
-    /// Returns a copy of the environment in which `time_of_day` returns `None`. A command run by
-    /// `etcdctl watch -- CMD`, for example, starts long after the last `sync_with`, and would otherwise see an outdated
-    /// time.
+    /// Returns a copy of the environment in which `time_of_day` returns `None`. It is for child commands, such as `CMD`
+    /// in `etcdctl watch -- CMD`, which may start long after the environment's clock was last updated.
     pub(crate) fn with_stale_clock(&self) -> Env {
         Env {
             is_clock_stale: true,
@@ -353,7 +351,7 @@ impl Env {
         tree.get(&path) == Some(&true) && inside.count() == 1
     }
 
-    /// Returns the error message, usually Linux's, for writing a file to `path`, or `None` if the write would succeed.
+    /// Returns why a file can't be written at `path`, such as "Is a directory", or `None` if it can.
     pub(crate) fn unwritable_reason(&self, path: &str) -> Option<&'static str> {
         let (tree, absolute) = (self.file_tree(), absolute(path));
         match (tree.get(split_parent(&absolute).0), tree.get(&absolute)) {

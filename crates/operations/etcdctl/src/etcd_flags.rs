@@ -138,8 +138,8 @@ const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
     ("proxy", "off"),
 ];
 
-/// Substrings that suppress the warning for a flag that has no effect in the simulation. A flag whose name contains one
-/// of them makes no difference to a healthy real etcd either.
+/// Substrings of the names of flags that the simulation ignores without a warning. No warning is needed, because these
+/// flags make no difference to a healthy real etcd either.
 const SILENT_FLAG_SUBSTRINGS: [&str; 5] =
     ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
 
@@ -153,8 +153,8 @@ const LISTEN_FLAGS: [&str; 4] = [
 
 /// A parsed `etcd` command line.
 pub(super) enum EtcdCommand {
-    /// Start a member. The fields are the machine, the launch settings, and the names of ignored flags that need a
-    /// warning.
+    /// Start a member. The fields are the machine to run on, the launch settings, and the names of flags to warn about
+    /// because the simulation ignores them.
     Start(NodeId, Box<Launch>, Vec<String>),
     /// Print the version or help text, and exit.
     Print(String),

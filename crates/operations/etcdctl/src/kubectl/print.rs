@@ -12,7 +12,7 @@ type Row = Vec<String>;
 
 impl KubectlArgs {
     /// Prints the output for one event of the running `kubectl` command, such as a response. Returns `Ok` while the
-    /// command is still running, and `Err(Stop)` once it has ended, whether or not it succeeded.
+    /// command is still running, and `Err` once it has ended, even if it succeeded.
     pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), StopReason> {
         let error = match event {
             ProgramEvent::Answered { answer, .. } => match self.print_response(answer, out) {
