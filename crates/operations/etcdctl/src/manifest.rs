@@ -6,7 +6,7 @@ use quorum_raft::NodeId;
 
 pub(super) const PATH: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
-/// The flags that kubeadm adds to the manifest, unless the member sets them itself.
+/// The etcd flags that kubeadm puts in etcd's Pod manifest, with their values. A member's own flags take precedence.
 const KUBEADM_FLAGS: [(&str, &str); 12] = [
     ("--cert-file", "/etc/kubernetes/pki/etcd/server.crt"),
     ("--client-cert-auth", "true"),

@@ -21,7 +21,8 @@ pub struct SnapshotFile {
 }
 
 impl SnapshotFile {
-    /// Creates a snapshot file from a serialized store. `member_records` is the number of membership records.
+    /// Creates a snapshot file from a serialized key-value store. `member_records` is the number of database records
+    /// that hold the cluster's membership. `hashed` is whether the file ends with a checksum.
     pub(crate) fn new(content: Bytes, member_records: u64, hashed: bool) -> SnapshotFile {
         let store = Store::restore(&content)
             .unwrap_or_default()

@@ -8,7 +8,7 @@ pub(crate) struct V2Printer {
     pub subcommand: V2Subcommand,
     /// The value of `--output`: `simple`, `extended` or `json`.
     pub output_format: String,
-    /// The request that `--debug` prints once the member list has arrived.
+    /// The HTTP request to print for `--debug`. It is printed after the client has fetched the cluster's member list.
     pub debug_request: Option<HttpRequest>,
     /// The endpoints that require TLS. The simulated v2 client has no TLS support, so requests to them fail with `EOF`.
     pub tls_only_endpoints: Vec<String>,

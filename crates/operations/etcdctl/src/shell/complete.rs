@@ -20,7 +20,6 @@ pub struct Completion {
 }
 
 impl Completion {
-    /// Returns the longest common prefix of the candidates.
     pub fn common_prefix(&self) -> &str {
         let Some((first, others)) = self.words.split_first() else {
             return "";

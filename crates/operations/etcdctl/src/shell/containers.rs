@@ -6,7 +6,6 @@ use quorum_cluster::Member;
 use quorum_raft::NodeId;
 use quorum_shell::options::OptionSpec;
 
-/// The names of the supported container CLIs.
 pub(super) const CONTAINER_CLIS: [&str; 5] =
     ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
 

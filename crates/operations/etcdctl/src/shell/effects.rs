@@ -36,8 +36,8 @@ pub struct ProcessEffects {
 }
 
 impl ProcessEffects {
-    /// Applies this reaction's effects (except `launch`) to the cluster by passing each to `act` as an action. Returns
-    /// the errors of the rejected actions.
+    /// Applies these effects (except `launch`) to the cluster: converts each to an [`Action`] and calls `act` with it.
+    /// Returns the errors of the rejected actions.
     ///
     /// `run` builds the action that starts a simulated client. `programs` holds the IDs of the clients that the command
     /// has started so far. The IDs of new clients are appended to it, counting up from `next`.

@@ -303,8 +303,8 @@ impl Shell {
     }
 }
 
-/// Returns the result for a command that has already exited with `code`, but whose output and side effects (`reaction`)
-/// the shell's caller must still apply.
+/// Wraps the output and side effects of a finished command in a [`LineResult`], so that the shell's caller applies
+/// them. `code` is the command's exit status.
 fn exit_with_effects(reaction: ProcessEffects, code: u8) -> LineResult {
     let (process, exit) = (Box::new(Process::already_exited(code)), Some(code));
     LineResult::Begun(process, ProcessEffects { exit, ..reaction })

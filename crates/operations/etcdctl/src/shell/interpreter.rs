@@ -20,7 +20,7 @@ const EXIT_XARGS_FAILED: u8 = 123;
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) struct Scope {
     pub steps: VecDeque<ScopeStep>,
-    /// The outputs of the command substitutions that have already run for the next pipeline.
+    /// The outputs of the `$(…)` substitutions that have run so far in the pipeline being expanded.
     pub substitutions: Vec<String>,
     pub capture: Capture,
     pub output: String,
@@ -158,8 +158,8 @@ impl Shell {
         }
     }
 
-    /// Reports a command that the simulated shell doesn't support as failed. Inside `$(…)`, this also aborts the
-    /// command line, because the outer command would otherwise run with an empty value instead of the real output.
+    /// Fails a command that the simulated shell doesn't support. Inside `$(…)`, this also aborts the command line,
+    /// because the outer command would otherwise run with an empty value instead of the real output.
     pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
         if let Some(scope) = self.substitution_scope() {
             let summary = why.split(". ").next().unwrap_or(why).to_owned();
@@ -218,7 +218,7 @@ impl Shell {
         streams
     }
 
-    /// Runs one step. Returns `None` if there is nothing to report and the next step can run.
+    /// Runs one step of a command line. Returns a result for the shell's caller, or `None` to go on to the next step.
     fn run_step(&mut self, step: ScopeStep) -> Option<LineResult> {
         match step {
             ScopeStep::Pipeline(pipeline) => self.expand_and_run(pipeline),
@@ -264,7 +264,8 @@ impl Shell {
         }
     }
 
-    /// Expands and runs a pipeline, unless the preceding `&&` or `||` short-circuits it.
+    /// Expands and runs a pipeline, unless the preceding `&&` or `||` short-circuits it. Returns `None` if the pipeline
+    /// was skipped, or if work was only queued on the shell's execution stack.
     fn expand_and_run(&mut self, pipeline: Pipeline) -> Option<LineResult> {
         let should_run = match pipeline.run_condition {
             RunCondition::Always => true,
@@ -316,8 +317,8 @@ impl Shell {
         }
     }
 
-    /// Runs a pipeline. Text filters consume the preceding command's output as it arrives; any other command starts
-    /// only after all earlier stages have exited.
+    /// Runs a pipeline, or returns `None` after queuing it on the shell's execution stack. Text filters such as `grep`
+    /// consume their input as it arrives; any other command starts only after all earlier stages have exited.
     fn run_pipeline(
         &mut self,
         mut commands: Vec<ExpandedCommand>,

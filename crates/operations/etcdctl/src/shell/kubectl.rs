@@ -1,4 +1,4 @@
-//! The shell's `kubectl` command, which works only while the Kubernetes demo is running.
+//! The shell's `kubectl` command, which works only while a Kubernetes cluster is simulated on top of etcd.
 
 use crate::command::NextStep;
 use crate::env::Env;

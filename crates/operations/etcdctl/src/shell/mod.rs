@@ -134,7 +134,7 @@ impl Shell {
         }
     }
 
-    /// Stores only the snapshot files in `reaction`. Use it instead of [`Shell::record_effects`] for background jobs.
+    /// Saves the snapshot files that a background job wrote. For a foreground process, use [`Shell::record_effects`].
     pub fn save_snapshot_files(&mut self, reaction: &ProcessEffects) {
         for (path, file) in &reaction.files {
             self.env.save_snapshot(path, file.clone());

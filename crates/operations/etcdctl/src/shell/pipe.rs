@@ -80,8 +80,8 @@ impl Pipe {
         out
     }
 
-    /// Passes `text` through the filters from `index` onward, and writes the result to `out`. If `to` is stderr, the
-    /// text bypasses the filters.
+    /// Passes `text` through the filters, starting with `filters[index]`, and writes the result to `out`. `to` is the
+    /// stream that `text` was written to; only stdout is filtered.
     fn feed(&mut self, index: usize, to: Sink, text: &str, out: &mut Output) {
         let to = match (to, self.filters.get_mut(index)) {
             _ if text.is_empty() => return,

@@ -36,7 +36,7 @@ pub struct Process {
     printer: Option<Printer>,
     /// The etcd endpoints that the process's client program connects to.
     endpoints: Vec<String>,
-    /// The ID by which a [`ProcessEffects`] refers to the simulated etcd client that sends this process's requests.
+    /// The ID of this process's simulated etcd client, as used in [`ProcessEffects`].
     client_program_id: usize,
     next_client_program_id: usize,
     /// Unhandled events from the simulated etcd client. They wait here while a child command is running, such as the
@@ -83,19 +83,19 @@ impl Process {
         (process, reaction)
     }
 
-    /// Routes all further output through `pipe`, starting with the output in `reaction`.
+    /// Connects the process's output to `pipe`. Also pipes the text already in `reaction.output`.
     pub(super) fn pipe_into(&mut self, pipe: Pipe, reaction: ProcessEffects) -> ProcessEffects {
         self.pipe = pipe;
         self.route_output(reaction)
     }
 
-    /// Captures all further stdout for the shell, starting with the output in `reaction`.
+    /// Starts capturing the process's stdout, as for `$(…)`. Also captures the text already in `reaction.output`.
     pub(super) fn capture_output(&mut self, reaction: ProcessEffects) -> ProcessEffects {
         self.is_captured = true;
         reaction.capture_stdout()
     }
 
-    /// Passes the output in `reaction` through the pipeline, then captures stdout if the shell reads it.
+    /// Passes `reaction.output` through the pipeline's filters. Then captures stdout if required, as inside `$(…)`.
     fn route_output(&mut self, mut reaction: ProcessEffects) -> ProcessEffects {
         if !self.pipe.is_passthrough() {
             let output = take(&mut reaction.output);
@@ -253,8 +253,8 @@ impl Process {
         })
     }
 
-    /// Calls `work` with an empty [`ProcessEffects`], then handles the queued events and child commands. Returns the
-    /// reaction, with pipes and redirections applied to its output.
+    /// Calls `work` with an empty [`ProcessEffects`] to fill in, then handles the queued events and child commands.
+    /// Returns the accumulated effects, with pipes and redirections applied to their output.
     fn collect_effects(
         &mut self,
         work: impl FnOnce(&mut Process, &mut ProcessEffects),
@@ -290,7 +290,8 @@ impl Process {
         }
     }
 
-    /// Runs the nested shell until it has to wait for a child process or has finished.
+    /// Advances the subshell that runs a child command, such as `CMD` in `etcdctl watch -- CMD`, until it finishes or
+    /// starts a process. `next` is the subshell's latest result, or `None` if it has nothing left to run.
     fn drive_subshell(&mut self, mut next: Option<LineResult>, reaction: &mut ProcessEffects) {
         while let Some((shell, _)) = &mut self.subshell {
             let reason = match next {
@@ -339,7 +340,7 @@ impl Process {
         numbers.for_each(|number| *number += first);
     }
 
-    /// Spawns queued child commands and handles queued events, stopping while a child is running.
+    /// Spawns queued child commands and handles queued events. Returns early if a child process is running.
     fn drain_pending(&mut self, reaction: &mut ProcessEffects) {
         while self.child.is_none() && self.exit_code.is_none() {
             if let Some(spawn) = self.pending_commands.pop_front() {
@@ -452,8 +453,8 @@ impl Process {
         }
     }
 
-    /// Handles the exit of the child command `words`. A nonzero `code` is handled as a failure. If `code` is 0 and this
-    /// process is `etcdctl lock`, it releases its lock and exits.
+    /// Handles the exit of a child command whose argv is `words`. A nonzero `code` makes this process fail, unless it
+    /// is a v2 command. If this process is `etcdctl lock`, it releases its lock and exits in either case.
     fn on_child_exit(&mut self, code: u8, words: &[String], reaction: &mut ProcessEffects) {
         if code != 0 {
             self.on_child_failure(&format!("exit status {code}"), code, words, reaction);

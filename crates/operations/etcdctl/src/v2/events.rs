@@ -221,7 +221,7 @@ impl V2Printer {
         Ok(())
     }
 
-    /// Prints the output of `member list`, now that the leader is known.
+    /// Prints the output of `member list`, with `isLeader=true` on the line of `leader`.
     fn print_members(&self, leader: Option<&MemberInfo>, out: &mut Output) {
         let V2Subcommand::MemberList(Some(members)) = &self.subcommand else {
             return;

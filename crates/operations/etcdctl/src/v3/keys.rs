@@ -224,7 +224,7 @@ fn check_exclusive(call: &Invocation, first: &str, second: &str) -> Result<(), S
     fail(exit::BAD_ARGS, why)
 }
 
-/// Returns the [`key_range`], or fails if `end` is combined with `--prefix` or `--from-key`.
+/// Returns a request's `(key, range_end)`. Fails if `end` is given together with `--prefix` or `--from-key`.
 fn checked_range(
     call: &Invocation,
     key: &str,

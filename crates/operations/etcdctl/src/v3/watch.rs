@@ -102,10 +102,10 @@ fn exec_args(raw: &[String]) -> Result<&[String], StopReason> {
 }
 
 /// Returns the key and range end to watch, taken from environment variables and the positional arguments. `command` is
-/// the child command after `--`, whose words are excluded.
+/// the child command after `--`; it is removed from the end of the arguments.
 ///
-/// As in etcdctl, the arguments are cut at the last occurrence of `command[0]`. So `watch k -- echo echo` wrongly takes
-/// the first `echo` as the range end.
+/// Reproduces a bug in etcdctl: the child command is assumed to start at the last occurrence of `command[0]`. So
+/// `watch k -- echo echo` wrongly takes the first `echo` as the range end.
 fn key_range_args(call: &Invocation, command: &[String]) -> Vec<String> {
     let (key, end) = key_range_from_env(call.env);
     let given = [key, end].map(str::to_owned).into_iter();
