@@ -39,10 +39,10 @@ const REAL_TIME_INDEX: usize = 9;
 const IDLE_SPEEDUPS: [(u64, usize); 2] = [(300_000, 5), (8_000, 3)];
 
 impl Speed {
-    /// The fastest step; the slowest is 0.
+    /// The index of the fastest speed. The slowest has index 0.
     pub const MAX_INDEX: usize = SPEED_RATIOS.len() - 1;
 
-    /// Returns the speed at `step`, clamped to the fastest.
+    /// Returns the speed with index `step`, where 0 is the slowest. An index that is too large gives the fastest.
     pub fn from_index(step: usize) -> Speed {
         Speed(step.min(Speed::MAX_INDEX))
     }
@@ -116,7 +116,8 @@ fn describe_ratio(ratio: (u32, u32)) -> String {
     }
 }
 
-/// The wall-clock time for which automatic speed stays slow after a fault that may cost the leader its quorum.
+/// The wall-clock time for which playback stays slow after a fault that may cost the leader its quorum. It applies only
+/// while the app chooses the speed automatically.
 const POST_FAULT_SLOWDOWN_US: u64 = 4_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -139,7 +140,6 @@ impl AutoSpeedState {
 /// The reason why simulated time is on hold although playback is on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum PlaybackHold {
-    /// Not on hold.
     #[default]
     None,
     /// On hold for the given wall-clock microseconds, so that the user can look at an event.
@@ -157,7 +157,7 @@ pub struct Playback {
     /// Whether the user is dragging the playhead.
     pub is_scrubbing: bool,
     pub hold: PlaybackHold,
-    /// The state of automatic speed; `None` while the fixed [`Playback::speed`] applies.
+    /// The state of automatic speed, in which cluster activity sets the pace. `None` at a fixed [`Playback::speed`].
     auto_speed: Option<AutoSpeedState>,
     /// The number of steps up `SPEED_RATIOS` by which playback is currently sped up, because the cluster is idle.
     speedup_steps: usize,
@@ -252,19 +252,19 @@ impl Playback {
         }
     }
 
-    /// Speeds up playback for an idle period of `idle_us`, but not beyond real time.
+    /// Speeds up playback while the cluster is idle, at most to real time. `idle_us` is the idle period's length.
     pub fn speed_up_idle(&mut self, idle_us: u64) {
         let found = IDLE_SPEEDUPS.iter().find(|(from, _)| idle_us >= *from);
         self.set_speedup(found.map_or(0, |(_, steps)| *steps));
     }
 
-    /// Suspends [`Playback::speed_up_controller_wait`] for a few seconds after user input, to leave time for the next action.
+    /// Disables [`Playback::speed_up_controller_wait`] for a few seconds, so that the user has time to act again.
     pub fn record_user_input(&mut self) {
         self.speedup_cooldown_us = 4_000_000;
     }
 
-    /// Speeds up playback while the Kubernetes demo's controllers wait for `length_us` of simulated time. The speed-up
-    /// never shortens the wait below four real seconds, so that the user can read what the controllers are waiting for.
+    /// Speeds up playback while the Kubernetes demo's controllers are waiting. `length_us` is the simulated length of
+    /// the wait. It is never shortened below four real seconds, so that the user can read what they are waiting for.
     pub fn speed_up_controller_wait(&mut self, length_us: u64) {
         const MIN_READING_MS: f64 = 4_000.0;
         let leaves_time = |steps: &usize| {
@@ -319,7 +319,7 @@ impl Playback {
         self.auto_speed.is_some()
     }
 
-    /// Switches to automatic speed, until [`Playback::set_speed`] is called.
+    /// Lets the speed follow the cluster's activity automatically, until [`Playback::set_speed`] is called.
     pub fn enable_auto_speed(&mut self) {
         self.auto_speed = Some(AutoSpeedState::default());
         (self.speedup_steps, self.sim_time_remainder) = (0, 0);

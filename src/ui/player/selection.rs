@@ -33,7 +33,7 @@ const fn seconds_spec(name: Key, min: i64) -> NumberSpec {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Selection {
     pub target: CommandTarget,
-    /// The selected directions of a link.
+    /// The direction in which commands affect the selected network link: one way or both ways.
     pub direction: Direction,
     pub commands: Vec<CommandView>,
     /// The text entered for each command parameter. Missing parameters use their defaults.
@@ -68,7 +68,7 @@ impl Selection {
         selection
     }
 
-    /// Recomputes the commands that are available for the target.
+    /// Recomputes the commands that are available for the selected member, link, client or message.
     pub fn refresh(&mut self, scene: &dyn Scene) {
         self.commands = scene.commands(self.target, self.direction);
     }

@@ -4,7 +4,7 @@ use super::{Chunk, Player};
 use std::ops::{Deref, DerefMut};
 use yew::Html;
 
-/// The frequency at which a tool refreshes during playback. After user input, all tools refresh immediately.
+/// The refresh rate of a [`Tool`] (a UI panel's state) during playback. User input refreshes all tools immediately.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RefreshFrequency {
     /// In every frame, together with the stage (cluster diagram).
@@ -36,7 +36,7 @@ pub trait Tool: Default {
     /// Drops cached translated text after the UI language has changed.
     fn language_changed(&mut self) {}
 
-    /// Renders the tool's sidebar tab. Tools outside the sidebar have a free `view` function instead.
+    /// Renders the tool's sidebar tab. Tools outside the sidebar don't implement this method.
     fn view(&self, _player: &Player) -> Html {
         Html::default()
     }
@@ -46,7 +46,7 @@ pub trait Tool: Default {
         true
     }
 
-    /// Returns the message that continues the tool's background work, if any, and the delay before it in milliseconds.
+    /// Returns `(message, delay in ms)` to schedule the tool's next piece of background work, or `None` if it has none.
     fn next_background_message(&self) -> Option<(Self::Message, u32)> {
         None
     }

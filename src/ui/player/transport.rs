@@ -8,7 +8,7 @@ use crate::ui::scheduler::NextChanges;
 use crate::view::{Scene, kubernetes};
 use crate::words::tr;
 
-/// The simulation steps between two calls of `should_yield`: about a millisecond of work with 25 members.
+/// The number of steps to simulate before checking whether to yield to the browser: about 1 ms with 25 members.
 const BATCH_STEPS: u64 = 50;
 
 impl Player {
@@ -37,8 +37,8 @@ impl Player {
         self.playback.toggle();
     }
 
-    /// Returns the speed's short label and its description. An incident replay varies its pace, so its speed is given
-    /// relative to the default.
+    /// Returns the playback speed as `(short label, description)`. A replay of real etcd logs has no constant speed, so
+    /// its label is a multiple of the default speed, such as `2×`.
     pub fn speed_label_and_description(&self) -> (String, String) {
         let speed = self.playback.speed;
         if self.incident.is_some() {
@@ -166,7 +166,7 @@ impl Player {
         self.auto_pause_at = Some(position);
     }
 
-    /// Predicts the wall-clock time until a member's role next changes, and until a Raft log does, assuming no user
+    /// Predicts the wall-clock time until the next role change and until the next change to a Raft log. Assumes no user
     /// input.
     pub fn next_changes(&self) -> NextChanges {
         let rate = self.rate();

@@ -39,7 +39,7 @@ pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Resu
     Ok(page)
 }
 
-/// Expands each empty element with a `say` attribute into one copy per language, filled with the message that it names.
+/// Replaces each element that has a `say` attribute (a translation key) with one translated copy per language.
 async fn fill_translations(template: &str) -> Result<String, String> {
     let (mut page, mut rest) = (String::new(), template);
     while let Some((before, after)) = rest.split_once(" say=\"") {

@@ -1,4 +1,4 @@
-//! The static page of a lesson: its full text, for readers without the app, search engines and link previews.
+//! The static page with a lesson's full text. It serves search engines, link previews and readers without the app.
 
 use super::content::{LessonDocument, SiteContent};
 use super::faq::draw_plain_cluster;

@@ -1,5 +1,5 @@
-//! Static previews: the app's own markup for each lesson step, and for the workbench, submissions and incident routes.
-//! `start/preview.js` shows one until the Wasm module has loaded.
+//! Static HTML previews of the app, which `start/preview.js` shows while the Wasm module loads. There is one for each
+//! lesson step, and one each for the workbench, the homework submissions page and the log analysis page.
 
 use super::content::{Files, LessonDocument, SiteContent};
 use super::markup::{HtmlInterner, disable_controls, map_tags, remove_attributes};
@@ -56,8 +56,8 @@ fn course_listing(content: &SiteContent) -> Vec<ListedLesson> {
     lessons.collect()
 }
 
-/// Renders an HTML preview of each step of a lesson and of its end screen, and returns the previews as JSON. The
-/// lesson is opened as `?lesson=NAME&step=N` would open it. Adds the previews' layout files to `files`.
+/// Renders an HTML preview of each step of a lesson and of its end screen, as `?lesson=NAME&step=N` would show them.
+/// Returns the previews as JSON, and adds the geometry of their cluster diagrams to `files`.
 async fn lesson_step_previews(
     name: &str,
     document: &LessonDocument,

@@ -66,8 +66,8 @@ pub(super) fn disable_controls(html: &str) -> String {
     })
 }
 
-/// A deduplicated list of HTML fragments. Prerendered animation frames and lesson steps repeat most of their markup, so
-/// each is stored as a list of indexes into this list.
+/// A deduplicated list of HTML fragments. Prerendered animation frames and lesson steps share most of their markup, so
+/// a frame or step is stored as a sequence of fragment indexes.
 #[derive(Default, Serialize)]
 pub(super) struct HtmlInterner(Vec<String>);
 

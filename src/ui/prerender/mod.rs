@@ -48,7 +48,7 @@ struct Output {
     previews: Files,
 }
 
-/// Renders the static parts of the site. The input and the result are JSON, typed in `scripts/prerender.mjs`.
+/// Renders the static parts of the site. Takes and returns JSON, whose types `scripts/prerender.mjs` declares.
 ///
 /// # Errors
 /// Returns a message that names the invalid source file.

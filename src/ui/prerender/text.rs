@@ -117,7 +117,7 @@ pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
     (first, rest.trim_start())
 }
 
-/// Renders a catalogue message, replacing its placeholders with the `Html` in `values`.
+/// Renders the translation of `key`, replacing each named placeholder with its `Html` from `values`.
 pub(super) fn interpolate(key: Key, values: &[(&str, Html)]) -> Html {
     let pieces = template_parts(key).map(|piece| match piece {
         TemplatePart::Words(text) => html! { {text} },

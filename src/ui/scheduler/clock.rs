@@ -85,8 +85,8 @@ impl FrameClock {
         Some((elapsed_ms * 1_000.0) as u64)
     }
 
-    /// Adds `left_us` to the next tick: the elapsed wall-clock time that this tick was too slow to simulate. `took_ms`
-    /// is the time that this tick spent simulating. Returns the microseconds discarded because the lag is too large.
+    /// Carries unfinished work over to the next tick. `left_us` is the elapsed wall-clock time that remains to be
+    /// simulated, and `took_ms` is the time spent simulating. Returns the microseconds of excess lag that are dropped.
     pub fn carry_over_lag(&mut self, left_us: u64, took_ms: f64) -> u64 {
         self.simulating_since_render_ms += took_ms;
         self.is_simulation_lagging = left_us > 0;
@@ -133,7 +133,7 @@ impl FrameClock {
     }
 
     /// Updates the animations to match `state`, and schedules the next [`Tick::Advance`] during playback. `rendered` is
-    /// whether a re-render follows. A call between two ticks, as after user input, doesn't disturb running animations.
+    /// whether a re-render follows. Extra calls, such as after user input, don't disturb running animations.
     pub fn sync_with_playback(&mut self, state: PlaybackState, rendered: bool) {
         let wall = self.advanced_to_ms.unwrap_or_else(now_ms);
         if rendered

@@ -5,14 +5,14 @@
 //! `TaskDuration`, median of five alternating 3 s runs on two cores without a GPU. The workbench played five members at
 //! 1/20 of real time, with 50 writes per simulated second.)
 //!
-//! - **The browser animates steady motion** with the Web Animations API. A message or the playhead gets two positions and
-//!   two times ([`MotionKind`]), and needs no re-render in between. A change of speed or a late frame restarts it.
+//! - **The browser animates steady motion** with the Web Animations API. A message or the playhead gets two positions
+//!   and two times ([`MotionKind`]), and moves without re-renders. A speed change or late frame restarts the motion.
 //! - **Yew re-renders about three times a second** ([`FrameSchedule`]), and less often on a slow machine. That rises to
 //!   ten times when a role changes, when a log advances after an idle period, or when messages are too fast to follow.
 //!   User input is applied at the simulated time on screen, and is rendered immediately.
-//! - **The stage looks ahead.** A copy of the simulation runs until after the next render
-//!   ([`crate::view::stage::look_ahead`]), so that future messages can be rendered hidden and start on time, and the next
-//!   role change can schedule a render. Nothing else sees the future.
+//! - **The stage (cluster diagram) looks ahead.** A copy of the simulation runs until after the next render
+//!   ([`crate::view::stage::look_ahead`]), so that future messages can be rendered hidden and start on time, and the
+//!   next role change can schedule a render. Nothing else uses these predictions.
 //! - **The simulation advances in slices of at most one screen frame** ([`FrameClock`]), so input stays responsive. A
 //!   machine that is too slow falls behind. The browser may paint between a slice and its render. A render is never
 //!   split, because each DOM change costs some milliseconds, however small it is.

@@ -56,7 +56,7 @@ pub enum MotionKind {
     TimerArc(TimerView, f64),
     /// An element that follows the playhead on a timeline of the given width in pixels.
     Playhead(Window, u32),
-    /// An element that follows the end of the current branch on a timeline of the given width in pixels.
+    /// An element that marks the end of the simulated history, on a timeline of the given width in pixels.
     BranchEnd(Window, u32),
     /// Scrolling chart content, which moves right at a constant speed. The fields are the time at which its offset is
     /// 0, and the speed in pixels per simulated microsecond.
@@ -84,8 +84,8 @@ impl Timing {
         wall + (at - since.0 as f64) / self.rate
     }
 
-    /// Builds a movement from the CSS position `from` to `to`. It starts at the simulated time `since` and ends at
-    /// `until`, both in microseconds.
+    /// Builds a movement between two CSS positions, `from` and `to`. `since` and `until` are its start and end in
+    /// simulated microseconds.
     fn linear_motion(self, from: String, to: String, (since, until): (f64, f64)) -> LinearMotion {
         LinearMotion {
             from,

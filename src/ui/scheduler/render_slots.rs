@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// A part of the page that re-renders only in every second frame under steady load.
 #[derive(Clone, Copy)]
 pub enum Slot {
-    /// The inspector panel. Under load, it re-renders in one frame, and all other slots re-render in the next.
+    /// The inspector panel. Under load, frames alternate between re-rendering this panel and all the other slots.
     Inspector,
     TopBar,
     /// The write form or the console.
@@ -46,8 +46,8 @@ impl RenderSlots {
         self.has_pending_input = false;
     }
 
-    /// Starts a frame. Returns `true` if a re-render is needed, because the state has `changed` or some slots still
-    /// show old state. If `busy`, only half of the slots re-render in this frame, and the rest in the next.
+    /// Starts a frame. Returns `true` if a re-render is needed, because `changed` is set or a [`Slot`] is out of date.
+    /// If `busy`, frames alternate between re-rendering the inspector and re-rendering the other slots.
     pub fn begin_frame(&mut self, busy: bool, changed: bool) -> bool {
         let busy = busy && !self.has_pending_input;
         let should_render = changed || self.has_stale_slots;

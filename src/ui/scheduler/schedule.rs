@@ -6,8 +6,8 @@
 
 /// The most wall-clock time that one frame advances playback by, so that it doesn't jump after the tab was suspended.
 pub const MAX_ADVANCE_PER_FRAME_US: u64 = 1_500_000;
-/// The minimum time between two frames while the browser animates messages between frames. When it doesn't, as during
-/// fast playback, this is the maximum time instead.
+/// The minimum time between two frames while the browser animates network messages. It is also the maximum time between
+/// two frames while messages are not animated, as during fast playback.
 const MIN_DELAY_MS: u32 = 95;
 /// The duration of one display refresh, which is the lower limit for any delay between frames.
 const DISPLAY_REFRESH_MS: u32 = 16;
@@ -25,8 +25,8 @@ const LOOK_AHEAD_MARGIN_MS: u32 = 65;
 const PANEL_INTERVAL_US: u64 = 240_000;
 /// The refresh interval of expensive data, such as *Why?* explanations and tables.
 const DETAILS_INTERVAL_US: u64 = 250_000;
-/// The size of the token bucket that limits how often a frame is rendered early to show progress in a Raft log or a
-/// client command. An early frame costs `EARLY_FRAME_COST` tokens. A frame with no such progress ahead adds one token.
+/// The size of the token bucket that limits early frames, which show progress in a Raft log or a client command without
+/// delay. Each costs `EARLY_FRAME_COST` tokens. A frame earns one token if no progress is expected soon.
 const EARLY_FRAME_BUDGET: u32 = 36;
 const EARLY_FRAME_COST: u32 = 3;
 /// The highest playback speed at which message animations are precomputed, in simulated microseconds per wall-clock
@@ -104,8 +104,8 @@ impl FrameSchedule {
     }
 
     /// Returns how far to simulate past the playhead while an idle period is fast-forwarded at `rate`. `idle_us` is the
-    /// idle time that remains. If it ends before the next frame, the result is `idle_us` plus [`Self::look_ahead_us`]
-    /// for the normal speed `base_rate`. Otherwise the result is 0.
+    /// idle time that remains. Returns 0 if the idle period outlasts the next frame. Otherwise returns `idle_us` plus
+    /// [`Self::look_ahead_us`] for the normal speed, `base_rate`.
     pub fn idle_look_ahead_us(&self, idle_us: u64, rate: f64, base_rate: f64) -> u64 {
         let reach_us = f64::from(self.regular_frame_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate;
         if idle_us as f64 <= reach_us {

@@ -119,7 +119,7 @@ pub fn view(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Props of a branch's name input. Memoized, because re-rendering would discard the text that the user is typing.
+/// Props of the text field for renaming a branch. The field is memoized, because re-rendering would discard typed text.
 #[derive(PartialEq)]
 struct NameInputProps {
     id: BranchId,

@@ -132,7 +132,7 @@ pub(super) struct FaqQuestion {
     pub scenes: Vec<Scene>,
     /// The index of the scene whose end state the page shows first.
     pub initial_scene_index: usize,
-    /// The URL fragment that opens the simulation run in the app, at the end of `scenes[initial_scene]`.
+    /// The URL fragment that opens the simulation run in the app, at the end of `scenes[initial_scene_index]`.
     pub run_fragment: String,
 }
 

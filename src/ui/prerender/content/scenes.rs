@@ -15,7 +15,7 @@ pub enum FaqRole {
 }
 
 impl FaqRole {
-    /// Each role's name in the text format of FAQ animations and in style sheets, in variant order.
+    /// The roles' names in FAQ animation data and in style sheets. The order must match the enum's variants.
     const NAMES: [(&str, FaqRole); 8] = [
         ("leader", FaqRole::Leader),
         ("believes", FaqRole::StaleLeader),
@@ -99,7 +99,7 @@ impl ClusterState {
 }
 
 pub struct FaqMessage {
-    /// The sender's member id or client letter.
+    /// The sender: a member's id, such as `1`, or a client's name, such as `A`.
     pub from: String,
     pub to: String,
     /// One of `request`, `granted`, `refused` or `lost`.
@@ -126,7 +126,7 @@ pub struct Scene {
     /// The keyframes in time order, starting with the state at 0 ms.
     pub keyframes: Vec<Keyframe>,
     pub end_state: ClusterState,
-    /// The letter of the client that got the scene's last response.
+    /// The name of the client that got the scene's last response, such as `A`.
     pub last_answered_client: Option<String>,
     /// The URL fragment that encodes the simulation run at the scene's end. `None` if the run is too long for a link.
     pub run_fragment: Option<String>,

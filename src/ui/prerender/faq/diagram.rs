@@ -56,7 +56,7 @@ pub(super) fn centroid(points: &[Point]) -> Point {
     })
 }
 
-/// Returns the point `distance` units from `from` in the direction of `to`.
+/// Returns the point reached by starting at `from` and moving `distance` units towards `to`.
 pub(super) fn step_towards(from: Point, to: Point, distance: f64) -> Point {
     from.lerp(to, distance / from.distance(to).max(1.0))
 }
@@ -193,7 +193,7 @@ fn draw_lines(class: &'static str, lines: &[[Point; 2]]) -> Html {
     html! { if !lines.is_empty() { <path {class} d={lines.iter().map(|line| polyline(line)).collect::<String>()} /> } }
 }
 
-/// Returns the lines that separate neighbouring members on different sides of a partition.
+/// Returns the lines that divide the sides of a network partition. `nodes` has each member's position and side index.
 fn partition_lines(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
     let center = centroid(&nodes.iter().map(|(at, _)| *at).collect::<Vec<_>>());
     if let [(_, side), (_, other)] = nodes
@@ -208,8 +208,8 @@ fn partition_lines(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
         .collect()
 }
 
-/// Returns the role or fault to show below a member's name, or `None` to show the member's latest written values there
-/// instead. The values take priority if the drawing already conveys the role, or if the diagram is crowded.
+/// Returns the role or fault to show below a member's name. Returns `None` if its latest writes should be shown there
+/// instead, because the role is evident from the drawing or the diagram is crowded.
 fn member_caption(member: &FaqMember, voters: usize) -> Option<&'static str> {
     let is_needless = match member.role {
         FaqRole::Leader | FaqRole::Follower | FaqRole::Crashed => true,

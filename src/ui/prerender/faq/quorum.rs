@@ -9,8 +9,8 @@ use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// Draws a candidate's vote meter at height `y`: one slot per voter, filled from the left, with a tick after the
-/// quorum.
+/// Draws a candidate's votes as a row of circles at height `y`, one per voter. Each granted vote fills a circle,
+/// starting from the left. A vertical line marks the number of votes needed to win.
 pub fn draw_vote_meter(votes: &[bool], y: f64) -> Html {
     const SLOT_SPACING: f64 = 15.0;
     const TICK_GAP: f64 = 6.0;
