@@ -10,8 +10,8 @@ use yew::prelude::*;
 /// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
 pub type Shortcut = (Vec<&'static str>, Key);
 
-/// Renders the help dialog. If the user `can_act` on the cluster, it includes a hint about mouse gestures. With
-/// `has_kubernetes`, its legend includes the Kubernetes symbols.
+/// Renders the help dialog. `can_act` adds a hint about changing the cluster with the mouse, and `has_kubernetes` adds
+/// the Kubernetes symbols to the legend.
 pub fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
     let (title, close) = (tr!("top.keys"), Navigation::CloseView(ViewId::Help));
     let rows = keys.iter().map(|(keys, label)| {

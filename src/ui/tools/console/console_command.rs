@@ -68,8 +68,8 @@ impl ConsoleCommand {
         self.command_line.lines().next().unwrap_or_default()
     }
 
-    /// Formats the command's line in the output of `jobs`. The line is marked with `+` if the command's job number is
-    /// `latest`, the highest one in use.
+    /// Formats this command's line in the output of the `jobs` builtin. `latest` is the highest job number in use; that
+    /// job is marked with `+`.
     pub fn format_job_status(&self, latest: Option<usize>, state: JobState) -> String {
         let number = self.job_number.unwrap_or(0);
         job_line(number, self.job_number == latest, state, self.first_line())

@@ -9,7 +9,7 @@ use crate::ui::player::Player;
 use crate::view::client_name;
 
 impl State {
-    /// Gives `running` the next job number, and prints that number with the name of the command's client.
+    /// Assigns the next shell job number to a command, and prints it with the name of the command's simulated client.
     pub(super) fn assign_job_number(&mut self, running: &mut ConsoleCommand) {
         let number = self.latest_job_number().unwrap_or(0) + 1;
         running.job_number = Some(number);

@@ -70,9 +70,8 @@ pub struct State {
     /// The simulation step and exit code of the last finished command. The code is printed only after all commands on
     /// the line (as in `a; b`) have run.
     unprinted_exit_status: Option<(u64, u8)>,
-    /// The timeline branch that the console last synced with.
     last_synced_branch: Option<BranchId>,
-    /// The number of trace events that the console has already processed.
+    /// The number of events in the simulation's trace (event log) that the console has already processed.
     trace_cursor: usize,
 }
 
@@ -301,8 +300,8 @@ impl State {
     }
 }
 
-/// Returns whether a newly started command will change the simulation, by starting a client program or a member, or by
-/// changing a member's data. `reaction` holds the command's initial requests. Invalid requests don't count.
+/// Returns whether a new command's initial effects (`reaction`) will change the simulation. They do if they start a
+/// client program, start a member or change a member's data. Actions that the simulation would reject don't count.
 fn will_change_simulation(reaction: &ProcessEffects, world: &World) -> bool {
     let change = reaction.changes.first().map(|change| Action::Data {
         change: Box::new(change.clone()),

@@ -34,7 +34,7 @@ impl State {
         self.screen.show_up_to_step(player.session.steps());
     }
 
-    /// Returns the client program events traced since the last call, as `(simulation step, program, event)`.
+    /// Returns the events emitted by client processes since the last call, as `(simulation step, process, event)`.
     fn take_new_events(&mut self, session: &Session) -> Vec<(u64, ProcessId, Box<ProgramEvent>)> {
         let trace = session.trace();
         let unread = trace.iter_from(self.trace_cursor.min(trace.len()));
@@ -75,8 +75,8 @@ impl State {
         self.trace_cursor = low;
     }
 
-    /// Applies a command's `reaction`: prints its output and performs its actions in the simulation. If the simulation
-    /// rejects an action, prints the error and sets a nonzero exit code.
+    /// Applies the effects that a command has produced: prints its output and performs its actions in the simulation.
+    /// If the simulation rejects an action, prints the error and sets a nonzero exit code.
     pub(super) fn apply_command_reaction(
         &mut self,
         running: &mut ConsoleCommand,

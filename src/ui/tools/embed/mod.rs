@@ -20,7 +20,7 @@ pub use panel::view_dialog;
 pub enum Message {
     /// Embeds the open lesson (`true`) or the current simulation run (`false`).
     SetEmbedsLesson(bool),
-    /// Selects the app page that shows the embedded simulation run.
+    /// Selects the embed's layout: the playground, the workbench or a custom set of panels.
     SetPage(EmbedPage),
     /// Shows or hides the panel at this index of [`ViewId::EMBEDDABLE`].
     TogglePanel(usize),
@@ -63,7 +63,7 @@ pub enum EmbedPage {
 pub struct State {
     /// The URL fragment that encodes the simulation run as of when the dialog opened, or the error from encoding it.
     run_fragment: Option<Result<String, String>>,
-    /// The value of the `poster` query parameter: one letter for each member's role.
+    /// The `poster` query parameter, which encodes the preview image's roles: `fLx` is follower, leader, crashed.
     poster_param: String,
     poster_svg: String,
     /// The open lesson, if any.

@@ -34,7 +34,7 @@ pub enum Message {
 
 /// One of the four images of a storyboard.
 struct StoryboardPanel {
-    /// A copy of the simulation run, paused at the panel's time.
+    /// A copy of the simulation run, paused at the moment that this image shows.
     player: Player,
     /// The generated caption, before any edits by the user.
     default_caption: String,
@@ -45,7 +45,7 @@ struct StoryboardPanel {
 pub struct State {
     time_range: TimeRange,
     storyboard_panels: Vec<StoryboardPanel>,
-    /// The inputs that `panels` was built from: the time range, the branch and the session's edit count.
+    /// The inputs that `storyboard_panels` was built from: the time range, the branch and the session's edit count.
     cache_key: Option<(TimeRange, BranchId, u64)>,
 }
 
@@ -115,7 +115,7 @@ impl State {
     }
 }
 
-/// The content of the app's main view, as the source of an exported image.
+/// The source of an exported image. It depends on the view that the app is showing.
 #[derive(Clone, PartialEq)]
 pub enum ImageSource {
     Stage,

@@ -1,4 +1,4 @@
-//! A scrollable excerpt of an etcd log file, around a line that a finding cites.
+//! A scrollable excerpt of an etcd log file, around a line that the log analysis cites as evidence.
 
 use crate::incident::{Incident, LineRef, Reader};
 

@@ -46,17 +46,15 @@ pub struct State {
     file_count_before_read: usize,
     /// The bytes read so far, if the file being read is a saved incident rather than a log.
     incident_file_buffer: Vec<u8>,
-    /// The most recent error message.
     error: Option<String>,
     /// The encoded incident from the URL fragment, if the incident was opened from a link.
     source_link: Option<String>,
-    /// The incident with the member names from the logs, before any renaming.
+    /// The result of analysing the logs. It keeps the original member names, even if the user renames members.
     incident: Incident,
     /// The display name of each member, which the user can edit.
     member_names: Vec<String>,
     /// Whether shared reports, files and links contain the real names, addresses and keys.
     is_unmasked: bool,
-    /// The index of the expanded finding.
     expanded_finding: Option<usize>,
     /// The log excerpt that is shown instead of the findings, if any.
     excerpt: Option<LogExcerpt>,
@@ -193,7 +191,6 @@ impl State {
         !self.log_reader.files.is_empty()
     }
 
-    /// Moves the playhead to the start of the finding at `index`.
     fn seek_to_finding(&self, index: usize, player: &mut Player) {
         if let Some(finding) = self.incident.findings.get(index) {
             player
@@ -315,7 +312,7 @@ impl State {
         player.emit(Effect::ShowIncident(Some(Box::new(scene))));
     }
 
-    /// Returns the incident for export: anonymized, unless the user has turned masking off.
+    /// Returns the incident for export. It is anonymized, unless the user has opted out.
     fn incident_to_share(&self) -> Incident {
         if self.is_unmasked {
             self.incident_with_edited_names()
@@ -324,7 +321,6 @@ impl State {
         }
     }
 
-    /// Returns the incident with the member names that the user has entered.
     fn incident_with_edited_names(&self) -> Incident {
         let mut incident = self.incident.clone();
         for (member, alias) in incident.members.iter_mut().zip(&self.member_names) {

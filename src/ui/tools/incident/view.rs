@@ -135,7 +135,7 @@ impl IncidentProps {
         }
     }
 
-    /// Renders the logged warnings and errors that the analysis doesn't recognize, with the first line of each kind.
+    /// Renders the logged warnings and errors that the analysis doesn't recognize. Similar lines are listed only once.
     fn view_unrecognized(&self, heading: String) -> Html {
         const INITIAL_LINE_KINDS: usize = 3;
         let all = self.view_model.incident.unrecognized_lines();
@@ -211,7 +211,6 @@ impl IncidentProps {
         }
     }
 
-    /// Renders the text fields for renaming the members.
     fn view_member_name_inputs(&self) -> Html {
         let fields = self.view_model.incident.members.iter().enumerate().map(|(index, member)| {
             let id = format!("incident-member-{index}");

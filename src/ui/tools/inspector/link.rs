@@ -20,7 +20,7 @@ pub fn view(from: Address, to: Address, player: &Player) -> Html {
     }
 }
 
-/// Renders the state of the link in the direction from `from` to `to`.
+/// Renders the state of one direction of a network link. `from` is the sender and `to` the recipient.
 fn view_direction(from: Address, to: Address, player: &Player) -> Html {
     let mut links = player.side_panel_frame.faulty_links.iter();
     let state = match links.find(|link| (link.from, link.to) == (from, to)) {

@@ -44,7 +44,7 @@ pub enum Message {
     SetVisible(bool),
     /// Selects a client that has not sent a request yet.
     SelectUnusedClient,
-    /// Restores a setting to the value it had at the start of the simulation run. The `Command` identifies the setting.
+    /// Resets the setting that the `Command` controls, such as a link's delay, to its value at the start of the run.
     RestoreDefault(Command),
     /// Sets the text of a command parameter's input in the fault form.
     SetParameter(Parameter, String),
@@ -190,7 +190,7 @@ fn unused_client(player: &Player) -> ClientId {
     ids.find(|id| !used(id)).unwrap_or(ClientId(0))
 }
 
-/// Restores a setting to the value it had at the start of the simulation run. `command` identifies the setting.
+/// Resets the setting that `command` controls, such as the selected link's delay, to its value at the start of the run.
 fn restore_default(command: Command, player: &mut Player) {
     let world = player.session.world();
     let (target, direction) = (player.selection.target, player.selection.direction);
@@ -203,8 +203,8 @@ fn restore_default(command: Command, player: &mut Player) {
     player.try_action(action, ViewId::Selected);
 }
 
-/// Renders the inspector's header and tabs around the `body` of the open page. `open` applies only in layouts where the
-/// inspector is a drawer. `resizer` is the drag handle that changes its width.
+/// Renders the inspector's header and tabs around `body`, the content of `page`. In layouts where the inspector is a
+/// drawer, `open` is whether the drawer is open. `resizer` is the drag handle that changes the inspector's width.
 pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html) -> Html {
     let selected = match player.selection.target {
         // The names of both ends would be too long for a tab label.

@@ -20,7 +20,7 @@ pub enum Message {
     SelectClientRegion(Region),
     /// Sends a write from a client in the given region.
     WriteFromRegion(Region),
-    /// Restores the simulation run's initial latencies between regions, which a network reset clears.
+    /// Restores the initial latencies between regions, after the user has cleared them by resetting the network.
     RestoreLatencies,
 }
 

@@ -15,7 +15,7 @@ use crate::words::{key, tr};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// Renders the dropdown that selects whose knowledge is displayed. It lists only members known to the displayed member.
+/// Renders the dropdown for switching to another member's point of view. It omits members unknown to the current one.
 pub fn view_member_picker(state: &State, player: &Player) -> Html {
     let Some(known) = &state.knowledge else {
         return Html::default();

@@ -72,8 +72,8 @@ fn member_position(member: usize, count: usize) -> Point {
     Point::new(at.x / edge, at.y / edge)
 }
 
-/// Returns the `data-place` attribute that positions the name of the member drawn at `at`, so that the name doesn't
-/// overlap the message shown in the diagram's center.
+/// Returns the `data-place` attribute, which puts a member's name above or below its circle. `at` is the member's
+/// position. The side is chosen so that the name doesn't overlap the message in the diagram's center.
 fn label_side(at: Point) -> &'static str {
     match (at.x.abs(), at.y) {
         (..0.01, ..0.0) => "top",

@@ -35,8 +35,8 @@ pub fn view_decision_prompt() -> Html {
     html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
-/// Renders a notice that names the Raft rule that the student's decision broke. It replaces the status line once the
-/// consequences have played out; otherwise the result is `None`.
+/// Renders a notice naming the Raft rule broken by the student's decision, to replace the status line. Returns `None`
+/// unless a rule was broken and the lesson has stopped after showing the consequences.
 pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html> {
     let guide = state.guide()?;
     let is_stopped = guide.phase() == StepPhase::Stopped && !state.is_exploring(player);

@@ -1,4 +1,4 @@
-//! The editor for the user's draft lesson. Every edit replays the lesson and stays at the same step.
+//! The editor for the user's draft lesson. After each edit, the lesson is replayed up to the step that was open.
 
 use super::{Message, State};
 use crate::lessons::{MAX_LESSON_BYTES, check_with_source};

@@ -25,7 +25,7 @@ pub fn Feedback(props: &FeedbackProps) -> Html {
     html! { <div class="lesson-feedback">{props.children.clone()}</div> }
 }
 
-/// Scrolls to the end of the feedback, but never past the beginning of the conclusion or of the latest hint.
+/// Scrolls towards the end of a task's feedback. The start of the latest hint, or else of the feedback, stays visible.
 pub(super) fn scroll_into_view() {
     // Scrolling would move the field away from a student who is typing an explanation.
     if query_selector(".lesson-feedback textarea:focus").is_some() {

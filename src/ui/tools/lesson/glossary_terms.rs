@@ -34,7 +34,7 @@ pub fn view_term_name(term: &Term) -> Html {
     }
 }
 
-/// Renders terms with their definitions, and a link to the glossary if its URL is given. Renders nothing without terms.
+/// Renders glossary terms with their definitions, and a link to `glossary_url` if given. An empty list renders nothing.
 pub fn view_key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html {
     if terms.is_empty() {
         return Html::default();

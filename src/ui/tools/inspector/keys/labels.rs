@@ -4,7 +4,7 @@ use crate::view::Names;
 use crate::view::inspector::keys::{DifferenceKind, DifferingReplica, KeyState, ValueFormat};
 use crate::words::{key, tr, tr_with};
 
-/// Returns the symbol for a replica that is behind, ahead of, or in conflict with the selected member.
+/// Returns the symbol that marks another member's copy of a key as older, newer or conflicting.
 pub fn lag_symbol(lag: DifferenceKind) -> &'static str {
     match lag {
         DifferenceKind::Behind => "↓",

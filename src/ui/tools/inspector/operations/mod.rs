@@ -219,8 +219,8 @@ impl State {
         }
     }
 
-    /// Zooms to fit all operations unless they already fit. During playback the chart therefore stays still, and zooms
-    /// out only when the playhead reaches its edge.
+    /// Zooms the chart to fit all operations, if automatic zoom is on. Does nothing if they are all in view already, so
+    /// that during playback the chart stays still until the playhead reaches its edge.
     fn fit_to_operations(&mut self, player: &Player) {
         if !self.auto_zooms_to_fit {
             return;

@@ -21,7 +21,7 @@ const CHART_WIDTH: f64 = 312.0;
 const PLOT_LEFT: f64 = 46.0;
 const ROW_HEIGHT: f64 = 16.0;
 const BAR_HEIGHT: f64 = 11.0;
-/// The space above the chart's rows, for labels that count the failure scenarios that the write survives.
+/// The space above the chart's rows. Its labels show how many failure scenarios the write survives.
 const TOP_MARGIN: f64 = 18.0;
 /// The space below the rows, for the labels of the time markers.
 const BOTTOM_MARGIN: f64 = 38.0;
@@ -111,8 +111,8 @@ pub fn view_chart(certainty: &CertaintyDiagram) -> Html {
     }
 }
 
-/// Renders a label at each time when the number of failure scenarios that the write survives changes. Labels are placed
-/// from right to left, so that the latest count, which matters most, always fits.
+/// Renders labels that show how many failure scenarios the write survives, one for each change in that count. Labels
+/// are placed from right to left, so that the latest count, which matters most, always fits.
 fn view_survival_counts(shares: &[SurvivalCount], axis: &LogScaleTimeAxis) -> Vec<Html> {
     let mut max_x = CHART_WIDTH;
     let mut labels = Vec::new();

@@ -1,4 +1,4 @@
-//! A lesson's list of the events in a write's life, grouped into before and after the write became impossible to lose.
+//! A lesson's list of the events in a write's life, split at the moment when the write became impossible to lose.
 
 use super::State;
 use crate::ui::components::view_spans;
@@ -7,7 +7,7 @@ use crate::view::certainty::{CertaintyDiagram, CertaintyStatus, EntryEvent};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the events of the latest write, grouped into before and after it became certain (impossible to lose).
+/// Renders the events of the latest write, split at the moment when the write became impossible to lose.
 pub fn view_milestones(state: &State, names: &Names) -> Html {
     let content = match &state.latest_write_certainty.certainty {
         Some(certainty) => view_before_and_after_certain(certainty, names),

@@ -66,11 +66,11 @@ pub struct State {
     /// The *Why?* questions to suggest for the state at the playhead. Empty while an explanation is shown.
     suggestions: Vec<SuggestedQuestion>,
     explanation: Option<Explanation>,
-    /// Whether the open query is about a log entry (rather than a client request, for example).
+    /// Whether the displayed *Why?* explanation is about a log entry (rather than a client request, for example).
     is_about_entry: bool,
-    /// The failure scenario analysis of the log entry that the open query is about.
+    /// The analysis of whether the log entry in the displayed *Why?* explanation can still be lost.
     queried_entry_certainty: CachedCertainty,
-    /// The failure scenario analysis of the latest write, refreshed only while a lesson displays it.
+    /// The analysis of whether the latest write can still be lost. It is refreshed only while a lesson displays it.
     latest_write_certainty: CachedCertainty,
     /// The topic and timeline branch of the *Why?* explanation, set once the explanation can no longer change. A
     /// refresh can then skip rescanning the trace.
@@ -229,8 +229,8 @@ fn play_failure_scenario(time: SimTime, without: &[NodeId], player: &mut Player)
     player.playback.is_playing = true;
 }
 
-/// Returns the *Why?* topic for the log entry at `index`: the leader's entry, or else the one with the highest term.
-/// Returns `None` if no such entry exists yet.
+/// Returns the `Topic` with which the *Why?* tab explains the log entry at `index`, or `None` if there is no entry yet.
+/// If the members' logs differ, picks the leader's entry, or else the entry with the highest term.
 pub fn topic_for_log_index(index: Index, player: &Player) -> Option<Topic> {
     let world = player.session.world();
     let leader = world.leader().map(|member| member.id());
