@@ -40,8 +40,8 @@ impl KnownSymbols {
         self.known.append(&mut self.new_in_this_step);
     }
 
-    /// Chooses the diagram symbols that a new lesson step explains: the first few on screen that are new to the
-    /// student.
+    /// Chooses the diagram symbols to explain in a new lesson step: up to `MAX_NEW_PER_STEP` visible symbols that the
+    /// student doesn't know yet.
     pub fn start_step(&mut self, session: &Session, parts: &[UiPart]) {
         let all = LegendSymbol::CLUSTER_SYMBOLS.into_iter();
         let new = all.filter(|s| !self.known.contains(s) && is_visible(*s, session, parts));

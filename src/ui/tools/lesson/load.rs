@@ -1,4 +1,4 @@
-//! Loads a lesson from the course, another file on the same site, a link, the editor, or a local file.
+//! Loads a lesson: fetches it from the server, decodes it from a share link, or reads the editor's text or a file.
 
 use super::editor::{DRAFT_NAME, EXAMPLE_LESSON};
 use super::submission::load_homework;
@@ -72,8 +72,8 @@ impl State {
         }
     }
 
-    /// Stores one translation of the user's draft lesson; `code` is its language. Also displays the translation if it
-    /// is in the UI language or is the first to load.
+    /// Stores one translation of the user's draft lesson; `code` is its language code. Also opens the translation if it
+    /// is in the UI language, or if no other translation has been stored yet.
     pub(super) fn add_draft_translation(
         &mut self,
         code: String,

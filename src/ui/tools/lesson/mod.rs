@@ -61,7 +61,7 @@ use std::rc::Rc;
 use submission::SubmissionForm;
 use yew::prelude::*;
 
-/// The UI parts that show when the latest write became certain (impossible to lose).
+/// The UI parts that display the moment at which the latest write became certain (impossible to lose).
 const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestones];
 
 #[derive(Clone, PartialEq, Debug)]
@@ -72,10 +72,10 @@ pub enum Message {
     SelectLesson(String),
     /// Delivers the result of fetching a lesson: its URL, and its text or an error.
     Loaded(String, Result<String, String>),
-    /// Advances the lesson (*Next*): to the next phase of the current step, such as playing its script, or to the next
-    /// step.
+    /// Handles the *Next* button: continues the current lesson step (for example, by playing its script), or opens the
+    /// next step.
     Next,
-    /// Skips the rest of the step's playback. Does nothing if playback has ended since the button was rendered.
+    /// Skips the rest of the lesson step's playback. Does nothing if the playback has already ended.
     Skip,
     Back,
     /// Goes to the lesson step with the given zero-based index.
@@ -120,17 +120,17 @@ struct OpenLesson {
     leader_changes: Vec<LeaderChange>,
     /// The furthest position in the scripted run that the student has seen.
     furthest_seen_position: Position,
-    /// Each step's closing text, which follows its script in the lesson's source. It is shown during the transition to
-    /// the next step, or once the step's task is done.
+    /// Each step's closing text, which follows the step's script in the lesson's source. It is shown while the
+    /// simulation plays on to the next step, or once the step's task is done.
     step_epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
     /// The tasks and explanations that the lesson asks the student to submit.
     assignment: Assignment,
     /// The student's work on `assignment` so far.
     student_work: Homework,
-    /// The last seen value of [`Guide::session_generation`], used to detect that the guide replaced the simulation run.
+    /// The last seen [`Guide::session_generation`]. A change means that the lesson has replaced the simulation run.
     run_generation: u64,
-    /// The consequences of the student's decision, if it broke a Raft rule. `None` until they have finished playing.
+    /// The consequences of a Raft rule that the student chose to break. `None` until their playback has ended.
     rule_violation: Option<RuleImpact>,
     /// The indexes of the steps in which the student's decision broke a Raft rule.
     rule_breaking_steps: BTreeSet<usize>,
@@ -151,7 +151,7 @@ pub struct State {
     /// The simulation run that the browser saved during the previous visit.
     saved_session: Option<Session>,
     open_lesson: Option<OpenLesson>,
-    /// The lesson that becomes `open` once its simulation run has replaced the current one.
+    /// A newly loaded lesson. It moves to `open_lesson` once the app has switched to the lesson's simulation run.
     pending_lesson: Option<OpenLesson>,
     loading_name: Option<String>,
     error: Option<String>,
@@ -170,7 +170,7 @@ pub struct State {
     step_view_model: Option<LessonPage>,
     /// The student's progress in the current puzzle, or `None` if the step is not a puzzle.
     puzzle: Option<PuzzleStatus>,
-    /// Whether to show "just wait" as the puzzle's hint, because the next goal will be reached without another move.
+    /// Whether the puzzle's hint says "just wait", because letting the simulation run is enough to reach the next goal.
     shows_wait_hint: bool,
     timeline: LessonTimeline,
     /// The members, links and UI parts that the lesson currently highlights.
@@ -249,7 +249,7 @@ impl Tool for State {
         self.refresh_puzzle(session);
     }
 
-    /// Lints the draft lesson only once its author stops typing, because linting is slower than parsing.
+    /// Returns `LintDraft` and a delay in ms, if a lint is due. Linting is slow, so it waits for typing to stop.
     fn next_background_message(&self) -> Option<(Message, u32)> {
         const PAUSE_MS: u32 = 600;
         let is_due = self.is_editing && self.needs_lint && self.error.is_none();
@@ -274,8 +274,8 @@ impl Tool for State {
         };
     }
 
-    /// Renders the lesson's text and navigation as a panel of the workbench (the full UI). The controls needed for a
-    /// task are omitted, since the workbench has its own.
+    /// Renders the lesson's text and navigation as a panel of the workbench (the full UI). Omits the controls for
+    /// solving a task, since the workbench already provides them.
     fn view(&self, _: &Player) -> Html {
         html! {
             <div class="words docked">
@@ -352,8 +352,8 @@ impl State {
         guide.is_some_and(|guide| guide.is_exploring(&player.session))
     }
 
-    /// Returns the current lesson step's kind for use in CSS: `asks` for a quiz question, `does` for a task, else
-    /// `None`.
+    /// Returns the current lesson step's kind, for use in CSS: `"asks"` if the step has a quiz question, or `"does"` if
+    /// it has a task. Returns `None` for other steps and once the lesson is finished.
     pub fn step_css_kind(&self) -> Option<&'static str> {
         let guide = self.guide()?;
         match (guide.question(), guide.task()) {
@@ -380,8 +380,8 @@ impl State {
         self.error.as_deref()
     }
 
-    /// Returns whether a UI part (a panel or diagram element) is visible in the current lesson step. A step shows the
-    /// parts that it mentions or needs. A step with a task also shows most parts from earlier steps.
+    /// Returns whether `part` (a panel or diagram element) is visible in the current lesson step. A step shows the
+    /// parts that it mentions or needs. A step with a task also keeps most of the parts that earlier steps introduced.
     pub fn shows_ui_part(&self, part: UiPart) -> bool {
         let task = self.guide().filter(|guide| guide.task().is_some());
         let is_kept = task.is_some_and(|guide| match part {
@@ -395,14 +395,14 @@ impl State {
             && (self.step_mentions_ui_part(part) || is_kept && self.has_introduced_ui_part(part))
     }
 
-    /// Returns whether the current lesson step shows when the latest write became certain (impossible to lose).
+    /// Returns whether the current lesson step displays the moment at which the latest write became impossible to lose.
     pub fn shows_write_certainty(&self) -> bool {
         CERTAINTY_UI_PARTS
             .iter()
             .any(|&part| self.shows_ui_part(part))
     }
 
-    /// Returns whether any lesson step so far has shown when a write became certain (impossible to lose).
+    /// Returns whether any lesson step so far has displayed the moment at which a write became impossible to lose.
     pub fn has_shown_write_certainty(&self) -> bool {
         CERTAINTY_UI_PARTS
             .iter()
@@ -431,8 +431,8 @@ impl State {
         })
     }
 
-    /// Returns whether the current task may require a network partition: either the lesson's script creates one, or the
-    /// task is a puzzle, whose solution must not be given away.
+    /// Returns whether to offer the partition button for the current task. True if the lesson's script partitions the
+    /// network anywhere. Also true for every puzzle, since a missing button would be a clue to the solution.
     pub fn may_need_partition(&self) -> bool {
         let Some(guide) = self.guide().filter(|guide| guide.task().is_some()) else {
             return false;
@@ -442,7 +442,7 @@ impl State {
         guide.is_puzzle() || cuts.next().is_some()
     }
 
-    /// Handles the messages that move to another step or phase of the lesson.
+    /// Handles the lesson's navigation messages, such as `Next`, `Back`, `GoToStep` and `Answer`.
     fn handle_navigation(&mut self, message: &Message, player: &mut Player) {
         let Some(OpenLesson { guide, .. }) = &mut self.open_lesson else {
             return;

@@ -1,5 +1,5 @@
-//! The lesson's *Next* button, and the scrolling of the lesson text. While a quiz question's choices are out of view,
-//! the button scrolls to them, and a diagram above the text shrinks to make space.
+//! The lesson's *Next* button, and the scrolling of the lesson text. If a quiz question's choices are out of view, the
+//! button scrolls to them. If the cluster diagram is laid out above the text, it shrinks so that the question fits.
 
 use super::{Message, feedback};
 use crate::lessons::StepPhase;
@@ -23,10 +23,10 @@ pub struct NextButtonProps {
     pub label: String,
     /// Whether the button is styled as the primary action.
     pub is_primary: bool,
-    /// Whether the button leads back to a decision that the student got wrong.
+    /// Whether the button lets the student retry the step, because their answer broke a Raft rule.
     pub is_retry: bool,
-    /// The lesson's name and step number. When they change, the diagram above the lesson text is resized for the new
-    /// step.
+    /// The lesson's name and step number, as one string. A new value causes the cluster diagram above the lesson text
+    /// to be resized.
     pub step_id: String,
     pub phase: StepPhase,
 }

@@ -8,7 +8,7 @@ use std::mem::discriminant;
 
 /// A lesson's normal playback speed. Like all speeds in this module, it is a [`Speed`] level; higher is faster.
 const DEFAULT_SPEED: usize = 4;
-/// The simulated time before an important event of a lesson during which playback slows to `SLOW_MOTION_SPEED`.
+/// Slow motion (`SLOW_MOTION_SPEED`) starts this much simulated time before an important event of a lesson.
 const SLOW_MOTION_LEAD_US: u64 = 25_000;
 const SLOW_MOTION_SPEED: usize = 2;
 /// The simulated duration above which a lesson step counts as long. In long steps, slow motion is one speed level
@@ -17,19 +17,19 @@ const LONG_PLAYBACK_US: u64 = 75_000;
 /// The fast-forward speeds, as `(gap, speed level)` pairs. A speed applies while the lesson's next important event is
 /// at least `gap` simulated microseconds away; the first match wins.
 const FAST_FORWARD_TIERS: [(u64, usize); 2] = [(300_000, 8), (120_000, 7)];
-/// The simulated time before an important event during which idle playback (no message in flight) is slowed by
-/// `IDLE_SLOWDOWN_STEPS` speed levels. It would otherwise be too fast to watch the election timers expire.
+/// Within this much simulated time of an important event, playback drops by `IDLE_SLOWDOWN_STEPS` speed levels if no
+/// message is in flight. Otherwise the election timers would expire too fast to watch.
 const IDLE_SLOWDOWN_LEAD_US: u64 = 120_000;
 const IDLE_SLOWDOWN_STEPS: usize = 2;
 /// The wall-clock time that a student must be stuck before the lesson gives the next hint or offers the solution.
 const HINT_DELAY_US: u64 = 20_000_000;
-/// The time for which *Show me* highlights a control before the lesson operates it.
+/// The time for which a UI control is highlighted before the lesson uses it to demonstrate a task's solution.
 const CONTROL_HIGHLIGHT_US: u64 = 1_600_000;
 /// The pause before a step's script starts, so that the student can look from the text to the diagram.
 const START_DELAY_US: u64 = 700_000;
 /// The pause after the script acts on the cluster, so that the student sees the action before the next event.
 const ACTION_PAUSE_US: u64 = 1_500_000;
-/// The pause after a key moment, such as the outcome of an action.
+/// The pause after an event that the lesson's script waits for, such as the outcome of an action.
 const OUTCOME_PAUSE_US: u64 = 700_000;
 
 #[derive(Default)]
@@ -38,8 +38,8 @@ pub struct Pacer {
     idle_us: u64,
     /// Whether the lesson offers the *Show me* button, which plays the task's solution.
     pub offers_solution: bool,
-    /// The number of actions on the current timeline branch when `is_off_track` last ran, so that it checks only new
-    /// ones.
+    /// The number of actions in the simulation run when `is_off_track` last ran. Its next call checks only the actions
+    /// added since then.
     last_action_count: usize,
     was_paused: bool,
     /// The time until the task's solution (*Show me*) starts playing. Meanwhile, the first control it uses is
@@ -54,13 +54,13 @@ pub struct Pacer {
 }
 
 impl Pacer {
-    /// Restarts the countdown to the next hint and withdraws the *Show me* offer.
+    /// Restarts the countdown to the next hint, and hides the *Show me* button, which plays the task's solution.
     pub fn reset_hint_timer(&mut self) {
         self.idle_us = 0;
         self.offers_solution = false;
     }
 
-    /// Adds wall-clock time without progress. Returns whether a new hint or the *Show me* offer appeared.
+    /// Advances the hint timer by `wall_us`. Returns whether a new hint or the offer to show the solution appeared.
     pub fn tick_hint_timer(&mut self, wall_us: u64, guide: &mut Guide, session: &Session) -> bool {
         if !gives_automatic_hints(guide, session) {
             return false;
@@ -76,8 +76,8 @@ impl Pacer {
         is_new || !offered
     }
 
-    /// Returns whether the student's latest action is of a kind that the task's solution doesn't use. Pausing playback
-    /// also counts if the task is to pause a member, since the two are easily confused.
+    /// Returns whether the student has just taken a kind of action that the task's solution doesn't use, ignoring
+    /// client requests. Also `true` if the student paused playback when the task is to pause a member, a common mix-up.
     pub fn is_off_track(&mut self, guide: &Guide, player: &Player) -> bool {
         if !gives_automatic_hints(guide, &player.session) {
             return false;
@@ -97,7 +97,7 @@ impl Pacer {
         strays || is_paused && !was_paused && pauses
     }
 
-    /// Starts the *Show me* solution by highlighting the first control that it will operate.
+    /// Starts demonstrating the task's solution (*Show me*), by highlighting the first UI control that it uses.
     pub fn start_solution(&mut self) {
         self.highlight_left_us = Some(CONTROL_HIGHLIGHT_US);
     }
@@ -125,7 +125,7 @@ impl Pacer {
         })
     }
 
-    /// Resets the pacer for a new lesson phase and sets the pause that the phase starts with.
+    /// Resets the pacer when a lesson step enters a new phase (reading, playing, …), and sets the initial pause.
     pub fn enter_phase(&mut self, guide: &Guide, player: &mut Player) {
         self.action_highlights.clear();
         self.last_action_count = player.session.recording().actions.len();
@@ -214,9 +214,9 @@ fn gives_automatic_hints(guide: &Guide, session: &Session) -> bool {
 
 /// Returns the playback speed level to use `left_us` before a key moment (an event that the lesson's script waits for).
 ///
-/// Slow motion before every key moment would be tedious. It is used throughout a step in which the student decides for
-/// a member, for the last key moment of a quiz or task, and in a step with only one key moment. It is never used during
-/// the transition to the next step.
+/// Slow motion before every key moment would be tedious, so it is limited to three cases: the student chooses a
+/// member's next action in this step; the moment is the last of a quiz or task; or the step has only one key moment.
+/// There is no slow motion while the simulation plays on to the next step.
 fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> usize {
     let played = guide.played_step();
     let mut moments = played.moments.iter().filter(|at| **at <= played.stop);

@@ -1,4 +1,4 @@
-//! Drives a lesson's simulation run: pauses and resumes it at each phase, and updates the screen reader announcement.
+//! Pauses and resumes the simulation as the student moves through a lesson, and updates the screen reader announcement.
 
 use super::submission::SubmissionForm;
 use super::{CERTAINTY_UI_PARTS, OpenLesson, State, client_requests, decision, rich_text};
@@ -74,8 +74,8 @@ impl State {
         }
     }
 
-    /// Enters the lesson's current phase and moves the keyboard focus. A quiz question or task gets the focus, so that
-    /// Enter does not skip it; otherwise the *Next* button does.
+    /// Calls `enter_phase`, then moves the keyboard focus to the *Next* button. If a quiz question or task is waiting,
+    /// focuses that instead, so that pressing Enter doesn't skip it.
     pub(super) fn enter_phase_and_focus(&mut self, player: &mut Player) {
         self.enter_phase(player);
         player.emit(Navigation::CloseView(ViewId::Why));
@@ -139,7 +139,7 @@ impl State {
         self.update_announcement(player);
     }
 
-    /// Recomputes the outcome of the student's decision and the screen reader announcement.
+    /// Recomputes the screen reader announcement, and the consequences of a Raft rule that the student chose to break.
     pub(super) fn update_announcement(&mut self, player: &Player) {
         let Some(open) = &mut self.open_lesson else {
             return;
@@ -154,8 +154,8 @@ impl State {
     }
 }
 
-/// Returns whether the lesson step draws attention to the cluster diagram by playing a script or highlighting
-/// something. Always `false` if the step shows a chart in place of the diagram.
+/// Returns whether the lesson step plays a script or highlights something, so that the student is looking at the
+/// cluster diagram. Always `false` if the step shows a chart in place of the diagram.
 fn is_about_cluster_diagram(guide: &Guide) -> bool {
     let step = guide.step();
     let has_chart = step

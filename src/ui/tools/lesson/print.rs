@@ -23,8 +23,8 @@ pub struct PrintedStep {
     pub has_question: bool,
     /// The panels and diagram elements that the lesson step mentions or needs.
     pub ui_parts: Vec<UiPart>,
-    /// The member that the student decides for, and the message (if any) that it must react to. `None` if the lesson
-    /// step asks for no such decision.
+    /// The member whose next action the student must choose, and the message (if any) that this member is reacting to.
+    /// `None` if the lesson step asks for no such decision.
     pub deciding_member_and_message: Option<(NodeId, Option<TraceEvent>)>,
 }
 

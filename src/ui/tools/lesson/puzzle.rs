@@ -11,7 +11,6 @@ use crate::view::lesson::{LessonPage, PageText};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The student's progress in a puzzle.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PuzzleStatus {
     /// The number of moves that the student has made, and the number in the lesson's solution.
@@ -20,7 +19,7 @@ pub struct PuzzleStatus {
     has_hint: bool,
     /// The explanation to show when the student's attempt looks like a solution to the puzzle but isn't one.
     near_miss_feedback: Option<Vec<StyledSpan>>,
-    /// Whether the student has moved to a time or branch where moves don't count.
+    /// Whether the student has left the puzzle attempt for another time or history branch. Moves there don't count.
     is_exploring: bool,
 }
 
@@ -41,8 +40,8 @@ fn spans_to_text(line: &[StyledSpan]) -> String {
 }
 
 impl State {
-    /// Recomputes the puzzle's status. If the attempt has just become a near miss (it looks like a solution but isn't),
-    /// has screen readers announce why.
+    /// Recomputes the puzzle's status. If the student's attempt has just become a near miss (it looks like a solution
+    /// but isn't), announces the reason to screen readers.
     pub(super) fn refresh_puzzle(&mut self, session: &Session) {
         let guide = self.open_lesson.as_ref().map(|open| &open.guide);
         let puzzle = guide.and_then(|guide| PuzzleStatus::from_guide(guide, session));
@@ -55,7 +54,7 @@ impl State {
         self.puzzle = puzzle;
     }
 
-    /// Reveals the next puzzle hint. If the next goal will be reached without another move, tells the student to wait.
+    /// Reveals the next puzzle hint, or tells the student to wait if letting the simulation run reaches the next goal.
     pub(super) fn give_hint(&mut self, player: &Player) {
         let Some(open) = &mut self.open_lesson else {
             return;

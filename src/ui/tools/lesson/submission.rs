@@ -20,7 +20,6 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Debug)]
 pub enum FormMessage {
     SetOpen(bool),
-    /// Sets the student's name.
     SetName(String),
     /// Sets the student's explanation for a step, or for the whole lesson if the step is `None`.
     SetExplanation(Option<usize>, String),
@@ -49,7 +48,7 @@ fn storage_key(name: &str) -> String {
     format!("quorum.proof.{name}")
 }
 
-/// Loads a lesson's homework from local storage, dropping runs that don't solve the current version of their task.
+/// Loads a lesson's homework from local storage. Drops saved solutions that fail grading, as after a lesson update.
 pub(super) fn load_homework(name: &str, assignment: &Assignment) -> Homework {
     let stored = load_local(&storage_key(name)).and_then(|text| Homework::from_link(&text).ok());
     let mut homework = stored.unwrap_or_default();
@@ -149,7 +148,7 @@ impl State {
     }
 }
 
-/// Renders the lesson step's free-text question and its answer field. Both are hidden until the step has played out.
+/// Renders the lesson step's free-text question and its answer field, once the step's playback or task has ended.
 pub fn view_step_explanation(open: &OpenLesson) -> Html {
     use StepPhase::{Done, Reading, Stopped};
     let guide = &open.guide;
@@ -264,8 +263,8 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
     }
 }
 
-/// Renders one step in the submission checklist: whether it is done, and its explanation field. The questions of steps
-/// not yet reached are hidden, since they would give away too much.
+/// Renders one lesson step in the homework checklist: whether it is done, and its free-text question with the answer
+/// field. The question is hidden until the student reaches the step, to avoid spoilers.
 fn view_checklist_item(column: &Column, open: &OpenLesson) -> Html {
     let is_explained = open.student_work.explanation(Some(column.step)).is_some();
     let is_done = if column.has_task {

@@ -116,8 +116,8 @@ fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
     }
 }
 
-/// Returns the quiz question's state (`open`, `plays` or `answered`), or `None` if no question is shown. The style
-/// sheet uses the state to dim the step's text once the question is answered.
+/// Returns the quiz question's state for the style sheet: `open` (unanswered), `plays` (the simulation is playing the
+/// outcome) or `answered`. `None` if no question is shown. The style sheet dims the step's text after the answer.
 fn question_css_state(page: &LessonPage) -> Option<&'static str> {
     page.question.as_ref()?;
     match page.phase {

@@ -30,7 +30,7 @@ fn parse_attribute(element: &Element, name: &str) -> Option<u64> {
     element.get_attribute(name)?.parse().ok()
 }
 
-/// Returns the message that opens the *Why?* explanation of the log entry in an event's target cell.
+/// Returns the message that opens the *Why?* panel for a log entry. `target` is a DOM node in the entry's cell.
 fn explain_entry_message(target: Option<EventTarget>) -> Option<Navigation> {
     let entry = entry_at_event_target(target)?;
     let topic = Topic::Entry(entry.index, entry.term);

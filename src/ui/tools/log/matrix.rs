@@ -15,13 +15,13 @@ use yew::prelude::*;
 
 /// The number of extra columns rendered beyond each edge of the viewport.
 const OVERSCAN_COLUMNS: usize = 4;
-/// The width of a column including its gap, in CSS pixels. Lessons use `WIDE_COLUMN_PX` if there is space.
+/// The default width of a log matrix column, including the gap between columns, in CSS pixels.
 const COLUMN_PX: u32 = 59;
 const WIDE_COLUMN_PX: u32 = 84;
-/// The minimum matrix width for using wide columns: the member names plus five columns.
+/// The minimum width at which the log matrix can use `WIDE_COLUMN_PX`: room for the row headers and five wide columns.
 const MIN_WIDE_LAYOUT_PX: i32 = 92 + 5 * 84;
-/// The width of the member name column when cells show the values that clients wrote. This width and
-/// `MIN_VALUE_COLUMN_PX` must match the style sheet.
+/// The width of the row headers (member names) in the log matrix variant whose cells show written values. This width
+/// and `MIN_VALUE_COLUMN_PX` must match the style sheet.
 const VALUE_ROW_HEADER_PX: i32 = 52;
 const MIN_VALUE_COLUMN_PX: i32 = 44;
 

@@ -32,7 +32,7 @@ pub struct LogRowProps {
     pub explained_index: Option<Index>,
     /// The log entries that the lesson highlights, by index and term. A term of `None` matches any term.
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
-    /// Whether each cell's label is the value that a client wrote, which must be shown verbatim.
+    /// Whether the cells are labelled with the values that clients wrote. Such labels are rendered verbatim.
     pub shows_values: bool,
     /// The indexes of the entries that were just overwritten.
     pub overwritten_indexes: Vec<Index>,

@@ -15,7 +15,6 @@ use crate::view::topology::Zone;
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// A user action in the quorum planner.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     SetMembers(usize),
@@ -129,8 +128,8 @@ fn view_number_picker(
     }
 }
 
-/// Returns a paragraph that compares the chosen cluster size with a neighboring size. Its point is that an even size,
-/// such as 4, tolerates no more failures than the odd size below it.
+/// Returns a paragraph explaining that an even cluster size tolerates no more failures than the odd size below it. The
+/// example is the chosen size, paired with the next size up if it is odd, or the next size down if it is even.
 fn explain_cluster_size(plan: State) -> String {
     let members = plan.member_count;
     let half = members / 2;

@@ -13,7 +13,7 @@ use crate::view::stage::geometry::format_coord;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// The fixed speeds in the speed menu, as [`Speed`] steps, from 200× slower to real time.
+/// The fixed speeds in the speed menu, as [`Speed`] indexes. They range from 1/200 of real time to real time.
 const FIXED_SPEEDS: [usize; 5] = [2, 4, 6, 8, 9];
 /// The rewind slider's step in milliseconds, about one message delay.
 const SLIDER_STEP_MS: u64 = 10;
@@ -128,8 +128,8 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Renders the speed menu as a label combined with an invisible `<select>`. The label shows the actual playback speed,
-/// whereas a plain `<select>` could only show the chosen option, such as automatic speed.
+/// Renders the speed menu: a label that shows the actual playback speed, overlaid with an invisible `<select>`. A
+/// visible `<select>` could only show the chosen option, which may just say "automatic".
 fn view_speed_menu(player: &Player) -> Html {
     let playback = &player.playback;
     let fixed = (!playback.is_auto_speed()).then_some(playback.speed);

@@ -39,7 +39,7 @@ pub enum Message {
     SetValue(ClientId, String),
     /// Connects a client to another member.
     SetEndpoint(ClientId, NodeId),
-    /// Crashes the leader, or restarts the crashed member named on the button.
+    /// Crashes the leader or restarts a crashed member, whichever the playground's crash button currently offers.
     CrashOrRestart,
     PartitionOrHeal,
     /// Starts a new cluster of the same size.
@@ -64,10 +64,10 @@ pub struct State {
     tour: Option<Tour>,
     /// Whether the user has finished the guided tour, in this visit or an earlier one.
     pub has_finished_tour: bool,
-    /// A cache of the outcomes of client writes, with its key: the simulation run's number and the timeline branch.
+    /// A cache of the outcomes of client writes, as `(key, cache)`. The key is `Player::run_generation` and the branch.
     write_outcome_cache: (Option<(u64, BranchId)>, WriteTracker),
-    /// The simulation run's number and edit count when [`State::resume_after_action`] last ran. A change in either
-    /// means that the user has acted.
+    /// The values of `Player::run_generation` and `Session::edits` when [`State::resume_after_action`] last ran. A
+    /// change in either counter means that the user has acted.
     last_generation_and_edits: (u64, u64),
     /// The time that the current error has been shown, in wall-clock microseconds.
     error_age_us: u64,
@@ -149,8 +149,8 @@ impl Tool for State {
 }
 
 impl State {
-    /// Continues the already loaded simulation run in the playground. Returns `false` and does nothing if the run uses
-    /// features that the playground has no controls for.
+    /// Starts the playground with the simulation run in `player`, instead of a new cluster. Returns `false` and does
+    /// nothing if the run uses features that the playground has no controls for.
     pub(crate) fn try_adopt_session(&mut self, player: &mut Player) -> bool {
         let can_continue = playground::supports_session(&player.session);
         if can_continue {
@@ -178,8 +178,8 @@ impl State {
         self.status.advance_timer(wall_us) || has_expired
     }
 
-    /// Resumes playback if the user has acted since the last call, and returns whether they have. Time still stands
-    /// while the guided tour is waiting for the user to send a write.
+    /// Resumes playback if the user has acted since the last call, and returns whether they have. The simulation stays
+    /// frozen, however, while the guided tour is waiting for the user to send a write.
     pub fn resume_after_action(&mut self, player: &mut Player) -> bool {
         let edits = (player.run_generation, player.session.edits());
         let has_acted = std::mem::replace(&mut self.last_generation_and_edits, edits) != edits;

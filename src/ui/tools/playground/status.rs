@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 /// The minimum time that a status message stays on screen, in microseconds.
 const MIN_DISPLAY_US: u64 = 1_500_000;
-/// The minimum time, in microseconds, before a status about a committed write gives way to the idle cluster's status.
-/// Users often act right after a commit. Had the idle status just appeared, it would delay the status for their action.
+/// The minimum time that a "write committed" status is shown before the "cluster idle" status replaces it. It is long
+/// because users often act right after a commit, and a newly shown idle status would delay the status of that action.
 const COMMIT_DISPLAY_US: u64 = 8_000_000;
 
 /// The state of the status line. A newer message waits until the displayed one has been shown long enough to read.
@@ -50,8 +50,8 @@ impl StatusLine {
         self.is_outdated() && self.is_shown_long_enough()
     }
 
-    /// Returns the client whose lost write the user should retry, according to the latest status. Returns `None` unless
-    /// the status on screen, which may lag behind, also suggests a retry.
+    /// Returns the client that should retry its lost write, according to the latest status. The status line can lag
+    /// behind the latest status, so this returns `None` until the displayed status suggests a retry too.
     pub fn client_to_retry(&self) -> Option<ClientId> {
         let displayed = self.displayed.as_ref()?;
         displayed.retry_client.and(self.latest.retry_client)

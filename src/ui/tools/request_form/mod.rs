@@ -38,7 +38,7 @@ pub struct State {
     pub serializable: bool,
     pub responses: Shared<ResponseList>,
     write_states: Shared<WriteStates>,
-    /// A cache of the outcomes of client writes, with its key: the simulation run's number and the timeline branch.
+    /// A cache of the outcomes of client writes, as `(key, cache)`. The key is `Player::run_generation` and the branch.
     write_outcome_cache: (Option<(u64, BranchId)>, WriteTracker),
 }
 
@@ -134,8 +134,8 @@ fn skip_to_response(operation: OperationId, player: &mut Player) {
     player.fast_forward_to(FastForwardTarget::OperationEnd(operation, latest));
 }
 
-/// Renders the response list and the request form. `is_easy_to_follow` is whether playback is slow enough to read.
-/// `shows_states` adds each write's replication progress, which a real client couldn't see.
+/// Renders the response list and the request form. `is_easy_to_follow` is whether playback is slow enough for the user
+/// to read the responses. `shows_states` adds each write's replication progress, which a real client couldn't see.
 pub fn view(state: &State, player: &Player, is_easy_to_follow: bool, shows_states: bool) -> Html {
     html! {
         <>

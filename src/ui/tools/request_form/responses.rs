@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// The time after which a pending request gets a button that skips to its response, in simulated microseconds.
 const SLOW_RESPONSE_US: u64 = 1_000_000;
-/// The maximum number of rows rendered while playback is too fast to read, when users don't scroll back.
+/// The maximum number of response rows rendered during fast playback. At that speed, nobody scrolls back to older rows.
 const MAX_ROWS_WHEN_FAST: usize = 16;
 /// The largest number of voters for which a write's replication progress, drawn as one dot per voter, fits on one line.
 const MAX_VOTER_DOTS: usize = 9;
@@ -71,7 +71,7 @@ impl Memo for ResponseListProps {
     }
 }
 
-/// The reason that a pending request shows a hint to the user.
+/// The reason that a request is still waiting for its response. Determines the button shown beside the request.
 #[derive(Clone, Copy, PartialEq)]
 enum WaitReason {
     /// The request has been pending for at least [`SLOW_RESPONSE_US`].

@@ -13,18 +13,17 @@ use crate::view::scenarios::{
 use crate::words::tr;
 use yew::Html;
 
-/// A user action in the scenarios panel.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     Open(&'static Scenario),
     ShowList,
-    /// Seeks to the start of a script step and pauses, first switching to the timeline branch that the script recorded.
+    /// Switches to the history branch that holds the scenario's scripted run, seeks to the given position, and pauses.
     Seek(Position),
-    /// Plays until the next script step or the end of the script. A second click during that playback skips to its end.
+    /// Plays up to the next script step, or the script's end. If sent again during that playback, jumps straight there.
     NextStep,
     /// Seeks to the start of the previous script step.
     PreviousStep,
-    /// Switches from the user's branch back to the scenario's recorded branch.
+    /// Switches back to the scenario's scripted run, after the user has acted and so forked a new history branch.
     ReturnToScript,
     /// Switches between showing the script's source and showing only its comments as captions.
     ToggleScript,
@@ -34,7 +33,7 @@ pub enum Message {
 struct ActiveScenario {
     scenario: &'static Scenario,
     shows_script: bool,
-    /// The branch that holds the scenario's recording. The user may have deleted it.
+    /// The history branch that holds the scenario's scripted run. The user may have deleted the branch.
     branch: BranchId,
     progress: ScriptProgress,
 }
@@ -64,7 +63,7 @@ impl ActiveScenario {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SavedScenario {
     pub scenario: &'static Scenario,
-    /// The 1-based number of the branch that holds the scenario's recording, or 0 if it was deleted.
+    /// The 1-based number of the history branch with the scenario's scripted run, or 0 if that branch was deleted.
     pub branch_number: usize,
     /// Whether the panel shows the scenario list instead of this scenario.
     pub shows_list: bool,
@@ -74,7 +73,7 @@ pub struct SavedScenario {
 pub struct State {
     /// The scenario that the current simulation run belongs to.
     active: Option<ActiveScenario>,
-    /// The scenario that becomes active once its run has replaced the current one.
+    /// A newly opened scenario. It moves to `active` once the app has switched to the scenario's simulation run.
     pending_scenario: Option<ActiveScenario>,
     /// Whether the panel shows the scenario list even though a scenario is active.
     shows_list: bool,
@@ -123,8 +122,7 @@ impl Tool for State {
         }
     }
 
-    /// Handles the replacement of the simulation run: the `pending` scenario becomes active, or none if none is
-    /// pending.
+    /// Closes the active scenario and activates `pending_scenario`, if any. Called when the simulation run is replaced.
     fn reset(&mut self) {
         (self.active, self.shows_list) = (self.pending_scenario.take(), false);
     }
@@ -166,7 +164,7 @@ impl State {
         }
     }
 
-    /// Switches to the branch that holds the scenario's recording.
+    /// Switches to the history branch that holds the scenario's scripted run.
     fn return_to_script(&self, player: &mut Player) {
         let branch = self.active.as_ref().map(|active| active.branch);
         if let Some(branch) = branch.filter(|branch| *branch != player.session.current_branch()) {

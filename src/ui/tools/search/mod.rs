@@ -63,7 +63,7 @@ impl Default for Form {
 pub struct State {
     form: Form,
     search: Option<Box<Search>>,
-    /// The Web Workers that run the search. Without them, `local_shard` runs on the main thread between frames.
+    /// The Web Workers that run the search. If `None`, the search runs on the main thread between animation frames.
     workers: Option<WorkerPool>,
     local_shard: Option<Box<SearchShard>>,
     /// The estimated time until all seeds have been tried.

@@ -29,7 +29,7 @@ const CHART_CONFIG: &ChartConfig = &ChartConfig {
     can_export: true,
 };
 
-/// The chart configuration for the logs of a real cluster. Export is disabled, since there is no simulation run.
+/// The chart configuration used when showing a real etcd cluster's logs. Export is off, as it needs a simulation run.
 const INCIDENT_CHART_CONFIG: &ChartConfig = &ChartConfig {
     can_export: false,
     ..*CHART_CONFIG

@@ -27,7 +27,6 @@ use crate::words::tr;
 pub use panel::view;
 use std::collections::BTreeMap;
 
-/// A user action in the new-cluster settings panel.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     SetMembers(String),
@@ -44,7 +43,7 @@ pub enum Message {
     /// Enables or disables a Raft rule.
     ToggleRule(Rule),
     EnableAllRules,
-    /// Toggles whether the new cluster is configured as kubeadm would do it. Clears the Kubernetes demo option.
+    /// Toggles whether the new cluster gets kubeadm's etcd configuration. Turns off the Kubernetes demo.
     ToggleKubeadm,
     /// Toggles running the Kubernetes demo on the cluster, and turns off kubeadm.
     ToggleKubernetesDemo,
@@ -98,7 +97,7 @@ impl NumberInput {
     }
 }
 
-/// The options to reset when the user picks a region layout: four link delays, then the timers and timeouts.
+/// The options to reset when the user picks a topology preset. The first four must be the link latencies and jitters.
 const TOPOLOGY_FIELDS: [Field; 9] = [
     Field::Latency,
     Field::Jitter,
@@ -111,7 +110,6 @@ const TOPOLOGY_FIELDS: [Field; 9] = [
     Field::RequestTimeout,
 ];
 
-/// The error message for each invalid option.
 type FieldErrors = BTreeMap<Field, String>;
 
 impl Tool for State {
@@ -357,7 +355,7 @@ impl State {
     }
 
     /// Returns whether the form overrides the maximum election timeout, which defaults to twice the minimum as in etcd.
-    /// The override is copied from the current run, and is dropped when the user edits the minimum.
+    /// Such an override comes from loading the current run's settings into the form. Editing the minimum removes it.
     fn has_custom_election_range(&self) -> bool {
         self.overrides.contains_key(&Field::ElectionMost)
     }
