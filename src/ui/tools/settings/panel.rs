@@ -26,8 +26,8 @@ pub fn view(state: &State, player: &Player) -> Html {
 #[derive(PartialEq)]
 struct PanelProps {
     state: State,
-    /// Whether the form's settings can be compared with the current run. Both must have the same member locations, and
-    /// both or neither must run the Kubernetes demo.
+    /// Whether the current simulation run can be compared with a rerun under the form's settings. The form must match
+    /// the run in its member locations and in whether the Kubernetes demo is enabled.
     can_compare: bool,
     /// The error from the last attempt to start a cluster.
     start_error: Option<String>,

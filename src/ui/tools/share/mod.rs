@@ -1,8 +1,8 @@
 //! The share tool, which shares and opens simulation runs as links and files, and shares the open lesson.
 //!
 //! Opening a run replays it, in slices to keep the UI responsive. The current run stays until the replay is complete,
-//! so cancelling loses nothing. A replaced run is saved as the "previous run", which the user can restore. The run from
-//! the user's last visit stays in browser storage until a newer run is stored, and then becomes the previous run.
+//! so cancelling loses nothing. The replaced run is saved as the "previous run", which the user can restore. The run
+//! saved on the user's last visit also becomes the previous run, once a newer run takes its place in browser storage.
 
 mod dialogs;
 mod panel;
@@ -47,7 +47,7 @@ pub enum Message {
     DismissError,
     /// Downloads the stored run that could not be opened, so that it isn't lost.
     SaveFailedRun,
-    /// Reopens the run from the user's last visit if it is waiting to be resumed, and otherwise the last replaced run.
+    /// Reopens the run saved on the user's last visit (`last_visit_run`) if there is one, and otherwise `previous_run`.
     RestorePrevious,
 }
 
@@ -67,7 +67,6 @@ pub struct State {
     link: Option<Result<EmbedContent, String>>,
     /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     link_copied: Option<bool>,
-    /// The open lesson, if any.
     lesson: Option<ShareableLesson>,
     /// Whether to share the simulation run even if a lesson is open.
     shares_run: bool,
@@ -77,10 +76,10 @@ pub struct State {
     failed_run: Option<Rc<str>>,
     /// The encoded simulation run that the current one replaced.
     previous_run: Option<Rc<str>>,
-    /// The encoded simulation run from the user's last visit, which the user can resume. Cleared once the user opens
-    /// any run or acts in the new run that the app started with.
+    /// The encoded simulation run from the user's last visit, which the user can resume. Cleared once the user opens a
+    /// run or makes a change to the current one.
     last_visit_run: Option<Rc<str>>,
-    /// Whether the run being loaded is from the user's last visit. If so, the run it replaces isn't worth saving.
+    /// Whether the app is switching to the run from the user's last visit. If so, the outgoing run isn't saved.
     is_resuming: bool,
     pending_replay: Option<(Box<Replayer>, RunSource)>,
 }

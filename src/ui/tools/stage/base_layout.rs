@@ -9,7 +9,7 @@ use crate::view::stage::partition_lines;
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
 
-/// The kind of page that hosts the stage (cluster diagram), which determines the controls that cover its upper corners.
+/// The kind of page that hosts the stage (cluster diagram). Pages differ in which controls cover the diagram's corners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum PageKind {
     Lesson,
@@ -72,7 +72,7 @@ pub struct LayoutInputs {
     member_ids: Vec<NodeId>,
     page: PageKind,
     worker_node_count: Option<usize>,
-    /// The groups of members that partition lines separate. At most one group if there is no partition.
+    /// The members on each side of the network partition. At most one side if there is no partition.
     partition_sides: Vec<Vec<NodeId>>,
     /// The member that each client is connected to, on the playground page.
     client_endpoints: Vec<NodeId>,

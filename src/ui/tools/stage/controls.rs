@@ -51,7 +51,7 @@ fn view_heal_button() -> Html {
     button("btn", tr!("stage.heal"), Message::Heal(ViewId::Stage))
 }
 
-/// Renders the button that starts a member that was added but hasn't started, or nothing if there is no such member.
+/// Renders the button that starts a newly added member. Renders nothing if no member is waiting to be started.
 fn view_start_member_button(frame: &SharedFrame) -> Html {
     let Some((member, name)) = frame.unstarted_members.first() else {
         return Html::default();
@@ -60,7 +60,7 @@ fn view_start_member_button(frame: &SharedFrame) -> Html {
     button("btn primary", text, Message::StartMember(*member))
 }
 
-/// Returns whether the action bar is open and has at least one button for the selection.
+/// Returns whether to show the bar of action buttons beside the selected item: it must be open and not empty.
 fn shows_action_bar(is_open: bool, selection: &Selection) -> bool {
     is_open && selection.commands.iter().any(is_action_bar_command)
 }
@@ -143,8 +143,8 @@ pub fn view_selection_bar(props: &StageProps, positions: &Positions, zoom: f64) 
     }
 }
 
-/// Returns the pixel size of the bar of action buttons for the selected `target`. It must match the style sheet.
-/// `has_view_button` adds a row for the *Be this member* button.
+/// Returns the pixel width and height of the bar of action buttons for `target`. The sizes must match the style sheet.
+/// `has_view_button` adds a row for the button that shows the cluster from the member's point of view.
 fn action_bar_size(target: CommandTarget, buttons: usize, has_view_button: bool) -> (f64, f64) {
     // Add the button that opens the inspector.
     let buttons = buttons + 1;

@@ -28,7 +28,7 @@ use yew::prelude::*;
 /// The largest stage that is drawn at scale 1, in pixels. On a larger stage, everything is scaled up.
 const MAX_UNSCALED_SIZE: (f64, f64) = (1_000.0, 620.0);
 
-/// The height that the diagram needs to show the Kubernetes demo above the members. A shorter diagram is scaled down.
+/// The minimum height of a cluster diagram that includes Kubernetes components. A shorter diagram is scaled down.
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
 
 /// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
@@ -385,7 +385,7 @@ impl StageDiagram {
     }
 }
 
-/// Returns the partition's sides, to be coloured by whether they have a quorum. Empty while that is a quiz answer.
+/// Returns the partition sides to tint by whether they have a quorum. Empty if the tint would reveal a quiz answer.
 fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     if props.hides_spoilers {
         &[]
@@ -394,7 +394,7 @@ fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     }
 }
 
-/// Renders a caption naming the etcd key whose value each member shows, if the key doesn't fit in the members' circles.
+/// Renders `key` as a caption for the etcd values in the members' circles, if the circles are too small to name it.
 fn view_etcd_key_caption(key: &str, positions: &Positions) -> Html {
     let shows_values = !key.is_empty() && positions.member_layout.fits_values();
     let Some(at) = positions.key_caption_position.filter(|_| shows_values) else {

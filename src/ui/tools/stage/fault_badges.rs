@@ -40,8 +40,8 @@ pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     }
 }
 
-/// Renders a member's disk badge: an outline with a gap for unsynced writes, two bars for a stalled disk, and a wave
-/// for a slow disk. The gap and the wave match the symbols for unsynced log entries and slow links.
+/// Renders a member's disk badge, a rectangle. A gap in its outline means unsynced writes, two bars mean a stalled
+/// disk, and a wave means a slow disk. The gap and the wave match the symbols for unsynced log entries and slow links.
 fn view_disk_badge(machine: &MachineView, at: String) -> Html {
     if machine.unsynced == 0 && !machine.disk_stalled && !machine.disk_slow {
         return Html::default();

@@ -118,7 +118,7 @@ fn view_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-/// Returns click and keydown handlers that both dispatch the message `select`.
+/// Returns click and keydown (Enter, Space) handlers that dispatch `select`. Space is ignored if already `selected`.
 fn click_and_key_handlers<R: Dispatch + Copy>(
     select: R,
     selected: bool,
@@ -175,8 +175,8 @@ impl MemberProps {
         }
     }
 
-    /// Renders the text in a member's circle: its value or short name, under an optional heading (key, short name or
-    /// term).
+    /// Renders the text in a member's circle. The main line is the member's value for the displayed etcd key, or else
+    /// its short name. A smaller line above may show the key, the short name or the term.
     fn view_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
         let font = (radius * 0.28).clamp(10.0, 12.0);

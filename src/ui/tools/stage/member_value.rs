@@ -9,7 +9,7 @@ use crate::view::stage::geometry::{
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The maximum width, in character columns, of a not yet applied value in the small tag beside a member.
+/// The maximum width, in character columns, of the value in a member's tag for a logged but unapplied write.
 const MAX_CHIP_CHARS: usize = 5;
 /// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
 const MAX_TOOLTIP_CHARS: usize = 2_000;
@@ -78,7 +78,7 @@ impl KeyValueProps {
     }
 
     /// Renders the *stale* badge on a member that has an outdated value or is a deposed leader. A deposed leader gets
-    /// no badge if it has a label below its circle, because that label already says "stale".
+    /// no badge if its name and role are shown below its circle, because the role already says "stale".
     fn view_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (is_shown, title) = if self.value.is_stale_leader {
             (pos.label != LabelPlace::Below, tr!("word.stale-leader"))

@@ -1,4 +1,4 @@
-//! Schedules the labels of in-flight messages so that they don't overlap anything on the stage.
+//! Decides when each in-flight message shows its label, so that labels cover nothing else in the cluster diagram.
 
 use super::positions::Positions;
 use crate::sim::{FlightId, SimTime};
@@ -26,7 +26,7 @@ impl MessageLabels {
         }
     }
 
-    /// Schedules the labels of `flights`. A message keeps its earlier interval unless its trajectory has changed.
+    /// Chooses when each message in `flights` shows its label. Keeps the previous choice if the trajectory is the same.
     pub fn refresh(&mut self, positions: &Positions, flights: &[Shared<FlightView>]) {
         let (layout, occupied) = (&positions.member_layout, &positions.occupied_areas);
         let max_labels = (positions.area_px2() / AREA_PER_LABEL_PX2).max(6.0) as usize;

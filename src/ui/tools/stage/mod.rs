@@ -65,7 +65,7 @@ pub enum Message {
     CycleMemberGroup(NodeId),
     /// Sets the number of groups into which the partition panel divides the members.
     SetGroupCount(usize),
-    /// Sets which traffic the partition panel affects: from its first group of members, to that group, or both.
+    /// Sets the direction in which the partition panel cuts or degrades links, relative to the first group of members.
     SetCutDirection(Direction),
     /// Partitions the network into the groups of members chosen in the partition panel.
     ApplyPartition,
@@ -84,7 +84,7 @@ pub struct State {
     pub is_action_bar_open: bool,
     /// The partition that the user is setting up in the partition panel.
     pub partition_draft: Shared<CutDraft>,
-    /// The traffic that the partition panel affects: from its first group of members, to that group, or both.
+    /// The direction in which the partition panel cuts or degrades links, relative to the first group of members.
     pub cut_direction: Direction,
 }
 
@@ -197,7 +197,6 @@ impl State {
     }
 }
 
-/// Props of the stage (cluster diagram) component.
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
     pub frame: SharedFrame,
@@ -228,8 +227,8 @@ pub struct StageProps {
     pub(crate) paused_at: Option<SimTime>,
     /// Whether playback has paused itself briefly to show a commit or an election win (in automatic speed mode).
     pub(crate) is_auto_paused: bool,
-    /// The member connections of the two clients on the playground page, which renders those clients itself. `None` on
-    /// all other pages, where the diagram draws the clients.
+    /// The lines from the playground page's two clients to their endpoints. That page renders the clients itself.
+    /// `None` on all other pages, where the diagram draws the clients.
     pub(crate) client_links: Option<Vec<ClientLink>>,
 }
 

@@ -120,7 +120,7 @@ fn is_cut_both_ways(link: &LinkView, faulty: &[&LinkView]) -> bool {
     is_only_cut(link) && links.find(is_reverse).is_some_and(is_only_cut)
 }
 
-/// Renders a link that is cut both ways as one line with a cross. Both directions are passed in turn, so this returns
+/// Renders a link that is cut both ways as one line with a cross. This is called once per direction, so it returns
 /// `None` if `link.to < link.from` to avoid drawing the line twice.
 fn view_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Option<Html> {
     if link.to < link.from {

@@ -34,10 +34,9 @@ pub struct Positions {
     client_endpoints: Vec<(Address, NodeId)>,
     /// The leaders and candidates that show a vote or acknowledgement counter. Empty unless there is a partition.
     members_with_quorum_meter: Vec<NodeId>,
-    /// For each group in the frame's `groups`: its members if all its links to other groups are cut both ways, and
-    /// otherwise an empty list. The first group is the main cluster, so its list is always empty.
+    /// The members of each side of the partition, in the order of `partition_groups`. A side's list is empty unless all
+    /// its links to other sides are cut both ways. The first side is the main cluster, so its list is always empty.
     pub isolated_groups: Vec<Vec<NodeId>>,
-    /// The positions of the clients' cards.
     pub client_positions: Vec<Point>,
     /// The position of a caption naming the etcd key whose value each member shows. `None` if the key fits in the
     /// members' circles, or there is no room for the caption.
@@ -64,8 +63,8 @@ fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId
     all.map(|(client, member)| (Address::Client(client), member))
 }
 
-/// Returns the members whose quorum meters (vote or acknowledgement counters) need space in the layout. Empty without a
-/// partition, since only a partition can move a meter to where a client is drawn.
+/// Returns the leaders and candidates whose quorum meters (vote or acknowledgement counters) need space in the layout.
+/// Empty unless the network is partitioned, since a meter can't otherwise overlap a client.
 fn members_with_quorum_meter(props: &StageProps) -> impl Iterator<Item = NodeId> {
     let is_partitioned = props.frame.partition_groups.len() > 1;
     let meters = props.replication_status.quorum_meters.iter();
@@ -176,7 +175,6 @@ impl Positions {
         self.kubernetes.as_ref().map_or(0.0, |demo| demo.height)
     }
 
-    /// Returns the area of the stage in square pixels.
     pub fn area_px2(&self) -> f64 {
         self.member_layout.width * self.member_layout.height
     }

@@ -113,7 +113,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     }
 }
 
-/// Renders the label of a write outage at the start of its band.
+/// Renders the label of a write outage (a period in which writes were unavailable) at the outage's start time.
 fn view_outage_label(outage: &OutageView) -> Html {
     html! {
         <span class="tl-outage-for" data-testid="outage" style={format!("left:{}px", outage.from)}>

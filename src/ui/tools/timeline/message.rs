@@ -35,8 +35,8 @@ pub enum Message {
 }
 
 impl Message {
-    /// Returns whether to ignore the message when the page locks the playback controls, as an embedding site can.
-    /// Play/pause, resizing and ending a gesture are always allowed.
+    /// Returns whether the message requires `Permission::ControlPlayback`, which a site that embeds the app can
+    /// withhold. Play/pause, resizing and ending a gesture are always allowed.
     pub fn needs_time_permission(&self) -> bool {
         use Gesture::{PointerCancel, PointerLeave, PointerUp, Resize};
         !matches!(

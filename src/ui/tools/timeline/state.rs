@@ -45,7 +45,6 @@ pub struct State {
     /// The playhead's position at the last refresh. When it changes, a zoomed chart scrolls to keep the playhead
     /// visible.
     last_playhead: Position,
-    /// The last known position of the pointer.
     pointer_position: Point,
     /// The request whose mark is being pressed. Cleared if the press turns into a drag.
     pressed_request: Option<OperationId>,
@@ -60,8 +59,8 @@ struct CacheKey {
     summary_version: u64,
     /// A counter that increases with each user action, and when a history branch is created, renamed or deleted.
     edit_count: u64,
-    /// The run's end time, divided by `REDRAW_INTERVAL_US` during playback to limit recomputation. `None` if the chart
-    /// doesn't change as time passes.
+    /// The run's end time. During playback, it is counted in whole `REDRAW_INTERVAL_US` periods, so that the cache is
+    /// invalidated less often. `None` if the chart doesn't change as time passes.
     rounded_end_time: Option<u64>,
     window: Window,
     width: u32,

@@ -128,7 +128,7 @@ impl LanePainter<'_> {
         }
     }
 
-    /// Draws a dashed outline on a member's lane wherever real etcd logs only imply its status rather than state it.
+    /// Draws a dashed outline where a member's status is only inferred from imported etcd logs, not stated in them.
     fn draw_inferred_ranges(&mut self) {
         for (member, from, to) in &self.timeline.concluded {
             let mut lanes = self.timeline.lanes.iter();

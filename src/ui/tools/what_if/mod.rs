@@ -18,7 +18,7 @@ const STEPS_PER_SLICE: u64 = 4_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Starts a comparison with the encoded settings from the URL's `compare` parameter.
+    /// Starts a what-if comparison. The string encodes the changed settings, as in the URL's `compare` parameter.
     OpenEncoded(String),
     /// Simulates the next slice of steps, or polls the Web Workers for results.
     Advance,
@@ -117,7 +117,7 @@ impl Tool for State {
         }
     }
 
-    /// Keeps the rerun with changed settings at the playhead's time, while the side-by-side view shows both runs.
+    /// Syncs the playhead of the variant (the rerun with changed settings), if the side-by-side view is open.
     fn refresh(&mut self, player: &Player) {
         if player.open_views.contains(&ViewId::SideBySide) {
             self.sync_variant(player);
@@ -154,7 +154,6 @@ impl Tool for State {
 }
 
 impl State {
-    /// Returns whether a comparison is in progress.
     fn is_comparing(&self) -> bool {
         self.comparison
             .as_deref()
@@ -236,8 +235,8 @@ impl State {
         self.sync_variant(player);
     }
 
-    /// Copies the time, selected member and `look_ahead_us` from `player` to the rerun with changed settings. Restarts
-    /// the comparison if the user has edited the original run.
+    /// Syncs the variant (the rerun with changed settings) to the playhead time, selected member and message look-ahead
+    /// of `player`. Restarts the comparison if the user has edited the original run.
     fn sync_variant(&mut self, player: &Player) {
         let Some(other) = &mut self.variant else {
             return;
