@@ -10,7 +10,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Position, RecordedAction, Session};
 use std::ops::Range;
 
-/// The result of playing a lesson's script: its timeline branch and the location of each step in the run.
+/// The result of playing a lesson's script: where each step starts and ends in the recorded simulation run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedLesson {
     pub branch: BranchId,
@@ -18,21 +18,21 @@ pub struct PlayedLesson {
     pub steps: Vec<PlayedStep>,
 }
 
-/// The positions, actions and resolved highlights of one lesson step in the simulation run.
+/// One lesson step as played: its start and end in the simulation run, its actions, and the items it highlights.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedStep {
     /// The position at which the step's text is shown.
     pub from: Position,
-    /// The position at which playback pauses to show the quiz feedback: the end of the step's first script block.
+    /// The position at which playback pauses for quiz feedback: after the first script block in the step's Markdown.
     pub stop: Position,
     /// The position at which the next step starts.
     pub end: Position,
-    /// The time for which the step's text stays accurate: from `from` until a member would change its role, term or
-    /// log.
+    /// The simulated time for which the step's text stays accurate: from the start of the step until a member would
+    /// change its role, term or log.
     #[doc(alias = "stable_duration_us")]
     pub calm_us: u64,
-    /// The positions between `from` and `end` at which a `wait until` statement was satisfied. The UI may slow playback
-    /// just before each one.
+    /// The positions in this step at which a `wait until` statement of the lesson's script finished waiting. The UI may
+    /// slow playback just before each one.
     pub moments: Vec<Position>,
     /// The script's actions between `from` and `stop`. In a step with a task, they are the reference solution.
     pub actions: Vec<RecordedAction>,
@@ -45,7 +45,7 @@ pub struct PlayedStep {
     /// The highlights of each quiz answer's feedback, resolved against the cluster's state at the position `stop`.
     #[doc(alias = "feedback")]
     pub replies: Vec<Vec<Highlight>>,
-    /// The members bound to the script's `let` names at `from`.
+    /// The script's `let` variables at the start of the step, each bound to a cluster member.
     pub names: NameBindings,
 }
 
@@ -95,7 +95,7 @@ pub fn play(lesson: &Lesson) -> Result<(Session, PlayedLesson), Failure> {
     play_and_seek_to_step(lesson, 0)
 }
 
-/// Plays a lesson like [`play`], but rewinds to step `wanted`. The returned session simulates that step's cluster.
+/// Like [`play`], but rewinds to step `wanted`. The returned session simulates the cluster that this step uses.
 pub(super) fn play_and_seek_to_step(
     lesson: &Lesson,
     wanted: usize,
@@ -228,7 +228,7 @@ fn stable_duration_us(session: &Session) -> u64 {
     change.map_or(LOOKAHEAD_US, |at| at.since(now).saturating_sub(1))
 }
 
-/// Runs the script up to statement `range.end`, and returns the positions at which a `wait until` was satisfied.
+/// Runs the script's statements before index `range.end`. Returns the position at which each `wait until` finished.
 fn run_statements(
     range: Range<usize>,
     runner: &mut Runner,

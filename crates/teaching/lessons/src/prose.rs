@@ -10,7 +10,7 @@ use super::text::{StyledSpan, Text};
 pub struct StepProse {
     /// The 1-based line number of the step's heading.
     pub line: usize,
-    /// Text that every student who completes the step has time to read.
+    /// The text that no student can miss while completing the step, such as the main text and the quiz question.
     pub always_seen: Vec<StyledSpan>,
     /// The text that a student may miss: headings, answers, feedback, goals, hints, and text shown during playback. The
     /// last step also holds the lesson's title and summary.

@@ -11,7 +11,7 @@ pub fn puzzle_flags(lesson: &str) -> Vec<bool> {
     step_sections(lesson).map(is_puzzle).collect()
 }
 
-/// Reports puzzles whose conditions differ between two translations of a lesson. Line numbers refer to `lesson`.
+/// Reports puzzles that trigger hints or feedback differently in two translations. Line numbers refer to `lesson`.
 pub fn compare_translated_puzzles(lesson: &str, other: &str) -> Vec<Lint> {
     let key = |extras: &StepExtras| -> Option<(Vec<_>, Vec<_>)> {
         let puzzle = extras.puzzle.clone()?;

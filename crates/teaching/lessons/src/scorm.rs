@@ -58,7 +58,7 @@ pub fn build_scorm_package(
     Ok(bytes)
 }
 
-/// Returns a file's path inside the ZIP archive. A leading `../` is valid on a website, but is stripped here.
+/// Converts a file's relative URL to its path inside the ZIP archive, by stripping any leading `../`.
 fn archive_path(name: &str) -> &str {
     name.trim_start_matches("../")
 }

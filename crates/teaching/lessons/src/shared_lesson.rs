@@ -12,7 +12,7 @@ const FRAGMENT_KEY: &str = "l=";
 /// The prefix of the names generated for lessons that are not hosted on a server.
 const GENERATED_NAME_PREFIX: &str = "own-";
 
-/// The separator between language codes and lesson texts in a link's payload. It is stripped from the texts.
+/// The separator between language codes and lesson texts in a link. Any occurrence inside a text is removed.
 const SEPARATOR: char = '\0';
 
 /// A lesson that can be shared as a link: pairs of a language code (empty if unspecified) and Markdown source.

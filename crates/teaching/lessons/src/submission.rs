@@ -19,8 +19,8 @@ const MAX_NAME_CHARS: usize = 80;
 /// The characters to percent-encode in a link parameter: all except ASCII letters, digits, `-`, `_` and `.`.
 const ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 
-/// The maximum number of simulation steps in a submitted run, counted from the start of the task. A busy cluster takes
-/// this many steps in a few simulated minutes.
+/// The maximum number of simulation steps (events) that grading replays after the start of the task. A busy cluster
+/// reaches this limit in a few simulated minutes.
 const MAX_REPLAY_STEPS: u64 = 500_000;
 
 /// A student's solution to one lesson task, with the simulation run to replay for grading.
@@ -154,7 +154,7 @@ impl Submission {
     }
 
     /// Replays the submitted run and grades it against the task. `lesson` is the lesson that the submission names, in
-    /// any language. A run that solves an earlier release's version of the puzzle also passes.
+    /// any language. If the task has changed since an earlier release, a solution to the old task also passes.
     ///
     /// # Errors
     /// Fails if the run cannot be replayed or does not belong to the task.
@@ -162,8 +162,8 @@ impl Submission {
         self.grade_with_hasher(lesson, Session::trace_hash)
     }
 
-    /// Returns whether the submission passes [`grade`](Self::grade). Skips the trace hash, which keeps the hashing code
-    /// out of the lazily loaded Wasm chunk for lessons.
+    /// Returns whether the submitted run solves its task. Unlike [`grade`](Self::grade), it doesn't hash the run, so
+    /// the hashing code stays out of the Wasm chunk that students download for lessons.
     pub fn passes_grading(&self, lesson: &Lesson) -> bool {
         let grade = self.grade_with_hasher(lesson, |_| 0);
         grade.is_ok_and(|grade| grade.is_reached)
@@ -193,8 +193,8 @@ impl Submission {
         }
     }
 
-    /// Grades the run against one version of the lesson. The `bool` is `false` if the run continues after solving the
-    /// task, which suggests that it was recorded for another version.
+    /// Grades the run against one version of the lesson; `hash` computes [`Grade::fingerprint`]. The `bool` is `false`
+    /// if the run continues after solving the task, a sign that it was recorded for a different version of the lesson.
     fn grade_against(
         &self,
         lesson: &Lesson,

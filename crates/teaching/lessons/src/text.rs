@@ -6,8 +6,8 @@ use super::highlight::HighlightTarget;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Text {
     pub blocks: Vec<Block>,
-    /// The elements to highlight while the text is shown: those that it links to, plus any listed in a fenced `look`
-    /// block. There are at most [`MAX_HIGHLIGHTS`](super::MAX_HIGHLIGHTS), and [`Link::Mark`] indexes into this list.
+    /// The items (such as members) to highlight while the text is shown, at most `MAX_HIGHLIGHTS`. The author names
+    /// them in links or in a code block tagged `look`. [`Link::Mark`] indexes into this list.
     #[doc(alias = "highlight_targets")]
     pub marks: Vec<HighlightTarget>,
 }
