@@ -14,7 +14,7 @@ struct StorageKeys {
     run: &'static str,
     /// The key of the playhead position, which is written repeatedly during playback.
     position: &'static str,
-    /// The key of the encoded run that the current run replaced. It is saved so that the user can reopen it.
+    /// The key of the previous simulation run, which is kept so that the user can reopen it after starting a new one.
     previous_run: &'static str,
 }
 
@@ -39,8 +39,8 @@ const WRITE_BACKOFF_FACTOR: f64 = 20.0;
 #[derive(Default)]
 pub struct Autosave {
     keys: StorageKeys,
-    /// The version of the last saved run: `(Player::generation, number of edits)`. The generation increases whenever
-    /// another run replaces the current one.
+    /// The version of the last saved run: `(Player::run_generation, number of edits)`. The generation increases
+    /// whenever another run replaces the current one.
     saved_version: Option<(u64, u64)>,
     previous_run: Option<Rc<str>>,
     run_checksum: String,
@@ -104,7 +104,7 @@ impl Autosave {
         None
     }
 
-    /// Saves the previous (reopenable) run if it has changed. Returns `false` if storage is full.
+    /// Saves the run that preceded the current one, unless it is already saved. Returns `false` if storage is full.
     fn write_previous(&mut self, page: &Page) -> bool {
         let previous = page.tools.share.previous_run();
         if self.previous_run.as_ref() == previous {

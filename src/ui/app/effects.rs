@@ -13,7 +13,7 @@ use yew::Context;
 const HEIGHT_REPORT_THROTTLE_MS: u32 = 300;
 
 impl App {
-    /// Runs the queued effects that need browser APIs. Effects that need the updated DOM stay queued until `rendered`.
+    /// Runs the queued effects that need browser APIs, except those that must wait until Yew has updated the DOM.
     pub(super) fn run_effects(&mut self) {
         for effect in std::mem::take(&mut self.page.effects) {
             match (effect, &self.host) {

@@ -50,8 +50,8 @@ impl App {
         }
     }
 
-    /// Reloads the page to get the latest version of the app. If the simulation run would be lost, passes it in the
-    /// URL.
+    /// Reloads the page to get the latest version of the app. If the reload would lose the simulation run, encodes the
+    /// run in the URL first.
     fn reload(&mut self) {
         let page = &*self.page;
         // An iframe may have no storage, and a lesson's URL restores only the lesson's run.

@@ -82,7 +82,7 @@ pub struct App {
     reported_to_host: HostSnapshot,
     height_timer: Option<Timeout>,
     background_timer: Option<Timeout>,
-    /// The timer for [`AppMessage::Announce`], and whether the run was playing when it was set.
+    /// The timer that sends [`AppMessage::Announce`]. The flag is `true` if the timer was started during playback.
     announce_timer: Option<(Timeout, bool)>,
     /// Whether the URL still encodes a shared simulation run. `clear_stale_link` removes the run from the URL.
     has_run_link: bool,
@@ -316,7 +316,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Advances the simulation by the wall-clock time since the last call, but blocks for at most one display frame.
+    /// Advances the simulation by the wall-clock time since the last call. Stops early after 16 ms of computation.
     fn advance_playback(&mut self) {
         const TIME_SLICE_MS: f64 = 16.0;
         if let Some(us) = self.frame_clock.take_elapsed_us() {
@@ -352,8 +352,8 @@ impl App {
         false
     }
 
-    /// Replays the next part of a saved run that is being opened, for one short time slice. Always returns `true`,
-    /// which requests a re-render.
+    /// Continues opening a saved simulation run by replaying it for up to about 20 ms. Always returns `true`, which
+    /// requests a re-render.
     fn continue_loading_run(&mut self) -> bool {
         const LOAD_SLICE_MS: f64 = 20.0;
         const BATCH_STEPS: u64 = 200;
@@ -468,8 +468,8 @@ impl App {
     }
 }
 
-/// Opens dropped files as homework submissions, etcd logs, a lesson or a saved run, depending on the URL and the file
-/// names.
+/// Opens dropped files. On the grading page, they are homework submissions; on the log analysis page, etcd logs.
+/// Elsewhere, the file names determine whether they are etcd logs, a lesson or a saved simulation run.
 fn open_dropped_files(files: Vec<File>) {
     let has_logs = || {
         files

@@ -26,12 +26,12 @@ const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
 /// Media query for windows with space for panels beside the stage (cluster diagram).
 const DESKTOP_QUERY: &str = "(min-width: 75em) and (min-height: 38.75em)";
-/// Media query for tablet-sized and larger windows. Only these save whether the log panel is open, because in smaller
-/// windows users close it just to free up space.
+/// Media query for tablet-sized and larger windows. The log panel's open state is saved only in such windows, because
+/// in smaller ones users close the panel just to free up space.
 const TABLET_QUERY: &str = "(min-width: 55em) and (min-height: 38.75em)";
 /// Media query for phones in either orientation, which fit only one panel at a time.
 const PHONE_QUERY: &str = "(width < 37.5em), (height < 30em)";
-/// The selectors and texts of the crash dialog. They are filled in at startup, because a panicked app can't translate.
+/// The panic dialog's texts, as `(CSS selector, translation key)`. They are translated at startup, before any panic.
 const PANIC_DIALOG_TEXTS: [(&str, Key); 5] = [
     ("#broken h2", key!("broken.title")),
     ("#broken p", key!("broken.text")),

@@ -8,8 +8,8 @@ use crate::ui::player::ViewId;
 use crate::ui::tools::{incident, lesson, share, submissions};
 
 impl App {
-    /// Parses the query parameters. Applies the permissions and layout options immediately, and stores the other
-    /// options until the simulation run or lesson has loaded.
+    /// Parses the query parameters. Those that set the layout or restrict the user's actions apply immediately. The
+    /// rest are stored until the simulation run or lesson has loaded.
     pub(super) fn read_url_parameters(&mut self) {
         let mut parameters = UrlParameters::parse(browser::query_params());
         let page = &mut *self.page;
@@ -85,11 +85,11 @@ impl App {
         self.page.update(share::Message::OpenRun(link).into());
     }
 
-    /// Removes outdated links from the URL, so that a reload doesn't reopen them.
+    /// Removes outdated share links from the URL, so that a reload doesn't reopen them.
     ///
-    /// A shared run's link is outdated once the run has been opened or has failed to load, or the user has edited the
-    /// current run. It stays after a cancelled load. An incident's (log analysis) link is outdated once that incident
-    /// is closed.
+    /// A link to a simulation run is removed once that run has opened or failed to load, or the user has edited the
+    /// current run. Cancelling the load doesn't remove the link. A link to an incident (log analysis) is removed once
+    /// the incident is closed.
     pub(super) fn clear_stale_link(&mut self) {
         let shown = self.page.tools.incident.source_link();
         if linked_incident().is_some_and(|code| shown != Some(&code)) {

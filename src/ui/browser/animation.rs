@@ -22,10 +22,10 @@ pub struct LinearMotion {
     pub hides_at_rest: bool,
 }
 
-/// The time for which an animation keeps running at its end position. A finishing animation makes the browser repaint
-/// everything, so the finish is put off.
+/// The time for which an animation keeps running after the element has reached its end position. This postpones the
+/// animation's finish, which would make the browser repaint everything.
 const END_HOLD_MS: f64 = 3_600_000.0;
-/// The keyframe offset at which the element starts to move. It stops at `END_KEYFRAME_OFFSET`.
+/// The Web Animations keyframe `offset` (0 to 1) at which a movement starts.
 const START_KEYFRAME_OFFSET: &str = "0.001";
 const END_KEYFRAME_OFFSET: &str = "0.999";
 

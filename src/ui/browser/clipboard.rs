@@ -1,4 +1,4 @@
-//! Copies text to the clipboard.
+//! Copies the text of DOM elements to the clipboard.
 
 use super::{document, query_selector, window};
 use wasm_bindgen::JsCast;

@@ -52,7 +52,7 @@ pub(crate) fn previewed_step() -> Option<usize> {
     preview.get_attribute("data-step")?.parse().ok()
 }
 
-/// Notifies `start/start.js` that the app has rendered the route that the URL names.
+/// Fires `quorum-ready`, which tells the startup script (`start/start.js`) that the requested page has rendered.
 pub(crate) fn dispatch_ready_event() {
     dispatch_event("quorum-ready");
 }

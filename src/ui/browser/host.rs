@@ -31,8 +31,8 @@ pub struct HostPage {
 }
 
 impl HostPage {
-    /// Starts listening for requests from the page that embeds the app. Returns `None` outside an iframe. Only requests
-    /// from the origin `allowed` (by default, that of the first request) are accepted; others get an error response.
+    /// Starts listening for requests from the page that embeds the app. Returns `None` outside an iframe. Requests from
+    /// an origin other than `allowed` get an error response. If `allowed` is `None`, the first request sets the origin.
     pub fn new(allowed: Option<String>, on_call: impl Fn(HostCall) + 'static) -> Option<HostPage> {
         let parent = window().parent().ok()?.filter(|_| is_in_iframe())?;
         let origin = Rc::new(RefCell::new(None::<String>));

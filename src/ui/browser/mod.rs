@@ -50,8 +50,8 @@ pub use worker_pool::{WorkerPool, run_worker};
 use web_sys::js_sys::Date;
 use web_sys::{Document, Element, Window};
 
-/// Returns whether the global `window` exists. Native tests and the prerenderer have none, so they render the app as a
-/// first-time visitor would see it.
+/// Returns whether the global `window` exists. It doesn't in native tests and during prerendering, where the app
+/// renders as it would for a first-time visitor.
 fn has_window() -> bool {
     cfg!(target_arch = "wasm32") && web_sys::window().is_some()
 }

@@ -17,7 +17,7 @@ use web_sys::{
 };
 use yew::platform::spawn_local;
 
-/// The style properties exported for shapes, each with its default value, which is omitted.
+/// The style properties to export for shapes, as `(name, default)`. A property is omitted if it equals its default.
 const PAINT_DEFAULTS: [(&str, &str); 6] = [
     ("fill-opacity", "1"),
     ("stroke-width", "1"),
@@ -26,7 +26,7 @@ const PAINT_DEFAULTS: [(&str, &str); 6] = [
     ("stroke-linecap", "butt"),
     ("stroke-linejoin", "miter"),
 ];
-/// The style properties exported for text, each with its default value, which is omitted.
+/// The style properties to export for text, as `(name, default)`. A property is omitted if it equals its default.
 const FONT_DEFAULTS: [(&str, &str); 4] = [
     ("font-family", ""),
     ("font-size", ""),

@@ -64,7 +64,7 @@ const STARTUP_PARAMS: [&str; 8] = [
     "lesson", "step", "at", "speed", "play", "compare", "poster", "title",
 ];
 
-/// Removes the shared simulation run from the URL and adds `?workbench`, so that a reload resumes the autosaved run.
+/// Replaces the share link in the URL with `?workbench` (the full simulator), so a reload resumes the autosaved run.
 pub fn clear_linked_run() {
     let query = window().location().search().unwrap_or_default();
     if let Ok(parameters) = UrlSearchParams::new_with_str(&query) {

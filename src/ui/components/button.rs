@@ -72,7 +72,7 @@ pub fn svg_button<R: Dispatch + Clone>(
     }
 }
 
-/// Renders a *Play* button styled as a link. It is shown beside a request that can't complete until playback resumes.
+/// Renders a *Play* button styled as a link, for use beside an etcd request that can't complete while paused.
 pub fn resume_button() -> Html {
     button("why-more", tr!("play.play"), PlayerMessage::Play)
 }

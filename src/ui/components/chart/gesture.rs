@@ -17,9 +17,9 @@ pub enum Gesture {
     PointerUp(i32, Point),
     PointerCancel(i32),
     PointerLeave,
-    /// The pointer position, and the horizontal and vertical scroll distance in pixels.
+    /// A wheel event: the pointer position, then the horizontal and vertical scroll distances in pixels.
     Wheel(Point, f64, f64),
-    /// Multiplies the visible time span by `n / 1000`, so values below 1000 zoom in.
+    /// Scales the visible time span by this factor, in thousandths: 500 zooms in, and 2000 zooms out.
     Zoom(u64),
     /// Pans by this many thousandths of the chart's width; negative is left.
     Pan(i32),
@@ -44,9 +44,9 @@ const EVENT_TYPES: [&str; 6] = [
     "wheel",
 ];
 
-/// Emits the gestures and size changes of the element that the returned `NodeRef` is attached to.
+/// Returns a `NodeRef` to attach to an element. That element's gestures and size changes are sent to `on_gesture`.
 ///
-/// The listeners bypass Yew, because the wheel must not scroll the page and a drag must capture the pointer.
+/// The hook uses native DOM listeners instead of Yew's, to stop the wheel from scrolling the page and to capture drags.
 #[hook]
 pub fn use_gestures(on_gesture: &Callback<Gesture>) -> NodeRef {
     let (node, on_gesture) = (use_node_ref(), on_gesture.clone());

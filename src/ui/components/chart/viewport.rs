@@ -134,8 +134,8 @@ impl ChartViewport {
         GestureResult::Unchanged
     }
 
-    /// Returns the x position to zoom around, as a fraction of the plot's width. This is the playhead's position if
-    /// `follows_playhead` is set, and otherwise `at`.
+    /// Returns the x position to zoom around, as a fraction of the plot's width. It is the playhead's position if
+    /// `follows_playhead` is set, and otherwise the position of the point `at`.
     fn zoom_anchor(&self, at: Point, now: SimTime) -> f64 {
         let plot = self.plot_scale();
         let follows = self.follows_playhead;
