@@ -12,7 +12,7 @@ pub fn input_value(event: &Event) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 
-/// Returns an `oninput` handler that dispatches the message that `request` builds from the field's text.
+/// Returns an `oninput` handler that calls `request` with the field's text and dispatches the resulting message.
 pub fn on_input<R: Dispatch>(request: impl Fn(String) -> R + 'static) -> Callback<InputEvent> {
     dispatcher().reform(move |event: InputEvent| request(input_value(&event)))
 }

@@ -38,7 +38,7 @@ pub enum LegendSymbol {
     /// A heartbeat, or another routine message.
     #[doc(alias = "Heartbeat")]
     Alive,
-    /// The applied value shown inside a member's circle.
+    /// The value of an etcd key as a member has applied it, shown inside that member's circle.
     Value,
     /// The quorum meter: a row of dots that counts votes or acknowledgements, with a tick mark at the number needed.
     Meter,

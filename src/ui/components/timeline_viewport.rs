@@ -23,7 +23,7 @@ pub struct TimelineViewport {
     pub zoom_window: Option<Window>,
     /// The width of the timeline, in pixels.
     pub width: u32,
-    /// The pointer's x position in pixels, while a tooltip should be shown for it.
+    /// The x position of the hovering pointer, in pixels. `None` if no tooltip should be shown.
     pub hover_x: Option<u32>,
     /// The pointers that are down.
     pointers: Vec<Pointer>,
@@ -47,7 +47,7 @@ impl Default for TimelineViewport {
 }
 
 impl TimelineViewport {
-    /// Returns a default viewport that keeps only this one's width.
+    /// Returns a viewport with the same width as `self`, and all other state reset.
     pub fn for_new_timeline(&self) -> TimelineViewport {
         TimelineViewport {
             width: self.width,

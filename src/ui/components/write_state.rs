@@ -13,8 +13,8 @@ pub fn status_color_class(tone: WriteTone) -> &'static str {
     }
 }
 
-/// Renders a write's replication progress as one dot per voter, with as many dots filled as voters have the write. A
-/// tick mark shows how many are needed for a quorum.
+/// Renders a write's replication progress as a row of dots, one per voter. Each replica of the write fills one dot, and
+/// a tick mark shows the quorum size.
 pub fn quorum_dots(write: &WriteView) -> Html {
     let copies = tr!(
         "writes.copies",

@@ -27,7 +27,7 @@ pub enum Message {
     /// Shows the lesson on its own (`true`), or in the sidebar of the full simulator (`false`).
     SetLessonOnly(bool),
     ToggleTheme,
-    /// Opens the embedded app's current run in a new tab.
+    /// Opens the current simulation run in a new browser tab. Used when the app is in an iframe.
     OpenInNewTab,
     /// Closes the notice about invalid URL parameters.
     DismissUrlErrors,

@@ -21,7 +21,7 @@ pub struct Layout {
     pub sidebar_open: bool,
     /// Whether the window is wide enough to show the sidebar beside the cluster diagram.
     pub sidebar_fits: bool,
-    /// Whether Escape leaves the sidebar open, because it is docked and doesn't have the focus.
+    /// Whether Escape leaves the sidebar open. It does in desktop-sized windows, unless the sidebar has the focus.
     pub sidebar_ignores_escape: bool,
     /// Whether only one panel fits at a time. If so, no panel opens automatically.
     pub is_phone: bool,
@@ -104,7 +104,7 @@ impl Layout {
     }
 
     /// Returns the UI panels that are in the DOM: the open ones, plus the selected tab of the inspector (the details
-    /// side panel). That tab is always included, because small windows can show it even if `inspector_open` is false.
+    /// side panel). That tab is always included, because in small windows it can be visible without `inspector_open`.
     pub fn mounted_views(&self) -> Vec<ViewId> {
         let all = ViewId::ALL.iter().copied();
         all.filter(|view| self.is_open(*view) || *view == self.inspector_tab)
@@ -142,8 +142,8 @@ impl Layout {
         (self.overlay, self.sheet) = (None, None);
     }
 
-    /// Closes the storyboard (still images of the run) if `area` is the log panel or the dock (write form and console).
-    /// The storyboard takes up the space of both.
+    /// Makes space for `area` by closing the storyboard (still images of the run), if necessary. The storyboard
+    /// occupies the space of two areas: the log panel and the dock (write form and console).
     fn close_storyboard_for(&mut self, area: PageArea) {
         if self.stage_view == ViewId::Storyboard && matches!(area, PageArea::Log | PageArea::Dock) {
             self.stage_view = ViewId::Stage;

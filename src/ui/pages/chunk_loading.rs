@@ -104,8 +104,8 @@ impl Page {
         needed.flat_map(filter_unloaded).collect()
     }
 
-    /// Returns the Wasm chunks needed by the UI panels that the current lesson step or embedded app shows. For lessons
-    /// it omits `Chunk::Workbench`, which they prefetch anyway.
+    /// Returns the Wasm chunks needed by the UI panels that the current lesson step or embedded app shows. During a
+    /// lesson, `Chunk::Workbench` is left out, because it is prefetched anyway.
     fn visible_tool_chunks(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.embed_views);
         let console = lesson.shows_ui_part(UiPart::Console) || shown.contains(&ViewId::Console);
@@ -115,8 +115,8 @@ impl Page {
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
     }
 
-    /// Returns the Wasm chunks to download now. If none is needed yet, returns the next unloaded chunk of
-    /// `Chunk::FOR_WORKBENCH` to prefetch, except on the home page's playground and in an embedded app.
+    /// Returns the Wasm chunks to download now. If none is required, returns the next chunk of the workbench (the full
+    /// simulator) to prefetch. The home page and embedded apps don't prefetch.
     pub fn chunks_to_load(&self) -> Vec<Chunk> {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.has_chunk_failed(*chunk);
         let blocking = self.blocking_chunks().into_iter();

@@ -78,7 +78,7 @@ macro_rules! chunk {
 /// References all entry points of the lesson Wasm chunk, so that wasm-split keeps the lesson code in one file.
 ///
 /// wasm-split writes one file for each set of chunks that share code. A chunk that used only part of the lesson code
-/// would split it into several files, which compress worse. The callers load the whole lesson chunk anyway.
+/// would split it into several files, which compress worse. Chunks that call this need the whole lesson chunk anyway.
 pub(crate) fn keep_lesson_chunk_unsplit() {
     std::hint::black_box(lesson::CODE);
 }
@@ -210,7 +210,7 @@ impl Page {
     }
 }
 
-/// The entry points that every chunk with tools (UI panels) has.
+/// Function pointers into one Wasm chunk, which pass lifecycle events to its UI panels and poll their background work.
 struct ToolHooks {
     chunk: Chunk,
     apply_lifecycle: fn(&mut Tools, Lifecycle),

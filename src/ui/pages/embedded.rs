@@ -1,4 +1,4 @@
-//! The route for iframes: the stage (cluster diagram), the status line, and the tools that the host page requests.
+//! The route for iframes: the cluster diagram, the status line, and the UI panels that the host page requests.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::components::button;

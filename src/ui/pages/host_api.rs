@@ -42,7 +42,7 @@ impl HostCallQueue {
     }
 }
 
-/// Returns the Wasm chunk that `call` needs, or `None` if it needs none that isn't loaded.
+/// Returns the Wasm chunk that must still be loaded before `call` can run, if any.
 fn missing_chunk(call: &HostCall) -> Option<Chunk> {
     let needs_lesson = match &call.method[..] {
         "act" => true,
@@ -52,7 +52,7 @@ fn missing_chunk(call: &HostCall) -> Option<Chunk> {
     (needs_lesson && !Chunk::Lesson.is_loaded()).then_some(Chunk::Lesson)
 }
 
-/// Returns whether the argument of `load` is a run (a share link or a script) rather than a lesson name.
+/// Returns whether the argument of the host page's `load` call is a share link or a script, rather than a lesson name.
 fn is_run_link_or_script(argument: &str) -> bool {
     argument.contains("r=") || argument.split_whitespace().count() > 1
 }

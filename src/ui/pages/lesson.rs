@@ -1,4 +1,4 @@
-//! The lesson route: the lesson text and task tools, the stage (cluster diagram) beside them, and playback controls.
+//! The lesson route: the lesson's text, the controls for its tasks, the cluster diagram and the playback controls.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::kv::Request;
@@ -67,7 +67,7 @@ impl Route for LessonRoute {
         "lesson"
     }
 
-    /// Returns the classes that select the step's layout: its kind, the cluster size, and its tables and tools.
+    /// Returns the CSS classes for the lesson step's layout, based on its type, cluster size and visible panels.
     fn css_classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
         let shows = |part| state.shows_ui_part(part);
@@ -264,8 +264,8 @@ impl Page {
         }
     }
 
-    /// Renders a table beside the stage if the lesson step shows `part`. Its space is reserved from the start of the
-    /// step, so that the stage doesn't resize.
+    /// Renders the table `part` (such as the Raft logs) beside the cluster diagram, if the lesson step shows that
+    /// table. The table's space is reserved from the start of the step, so that the diagram doesn't resize.
     fn view_table_if_shown(&self, part: UiPart, render: impl FnOnce() -> Html) -> Html {
         let state = &self.tools.lesson;
         if !state.shows_ui_part(part) {
@@ -283,7 +283,7 @@ impl Page {
         state.shows_ui_part(part) && state.phase() != Some(StepPhase::Finished)
     }
 
-    /// Renders the write form or the console, if the lesson step shows `part`.
+    /// Renders the input panel `part` (the form for etcd writes, or the console), if the lesson step includes it.
     fn view_lesson_tool(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
         let highlighted = self.player.highlights.has_ui_part(part).to_string();
         html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }

@@ -64,7 +64,7 @@ impl Route for MemberRoute {
         Some(page.player.selected_member)
     }
 
-    /// Redirects stepping to this member's next or previous event, and makes Escape leave the member view.
+    /// Makes the step controls jump between the viewed member's events, and makes Escape leave this route.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         use timeline::Message::{Step, StepWithCurrentFilter};
         Some(match message {
@@ -80,12 +80,12 @@ impl Route for MemberRoute {
 }
 
 impl Page {
-    /// Returns whether the current route offers the member view. Only the workbench does.
+    /// Returns whether the user can switch to the view of one member's knowledge. Only the full simulator offers it.
     pub(super) fn can_open_member_view(&self) -> bool {
         self.route.name() == WorkbenchRoute.name()
     }
 
-    /// Switches between the workbench and the member view. Does nothing on other routes.
+    /// Switches between the full simulator and the view of one member's knowledge. Does nothing on other routes.
     pub(super) fn toggle_member_view(&mut self) {
         if self.can_open_member_view() {
             self.set_route(&MemberRoute);

@@ -49,9 +49,8 @@ use yew::{Classes, Html};
 /// The route on which a requested view (panel) opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ViewPlacement {
-    /// The view opens on the current route.
     ThisRoute,
-    /// The app switches to the workbench, which has every view.
+    /// The app switches to the workbench (the full simulator), which has every view.
     Workbench,
     /// The view can't be opened from the current route.
     Unavailable,
@@ -71,7 +70,7 @@ pub trait Route: Sync {
         &[]
     }
 
-    /// Returns the route on which `view` opens when it is requested from this one.
+    /// Returns the route on which the UI panel `view` opens, if the user requests the panel while `self` is shown.
     fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement;
 
     /// Returns the browser tab's title, or `None` if it depends on the open lesson or scenario.

@@ -27,14 +27,14 @@ pub struct Page {
     pub route: &'static dyn Route,
     /// Whether the app is embedded in a host page. If so, the run saved on the last visit is not used.
     pub is_embedded: bool,
-    /// The route to return to when the user leaves the incident (log analysis) route, and the `Player::run_generation` when
-    /// they entered it. A different generation means that the simulation run has been replaced since.
+    /// The route that was shown before the incident (log analysis) route, and `Player::run_generation` at the time of
+    /// the switch. If the generation has changed since, the simulation run has been replaced.
     pub(super) route_before_incident: (&'static dyn Route, u64),
     pub player: Player,
     pub frame_schedule: FrameSchedule,
     pub layout: Layout,
-    /// The playback and view state of the simulation run while an incident (a replay of real etcd logs) is shown, and
-    /// vice versa.
+    /// The playback and view state of whichever is off screen: the simulation run, or the incident (a replay of real
+    /// etcd logs).
     pub(super) hidden_scene: SceneState,
     pub is_dark: bool,
     /// The queued effects that only the browser can perform.
@@ -53,18 +53,18 @@ pub struct Page {
     pub(super) printout: Option<Html>,
     /// The text most recently announced to screen readers.
     pub announcement: AttrValue,
-    /// Whether playback has made a change that still has to be rendered, for example by pausing or advancing the
-    /// lesson.
+    /// Whether the page must re-render because of a change during playback, such as an automatic pause or progress in
+    /// the lesson.
     pub(super) needs_render: bool,
-    /// Whether a *Why?* explanation is open in a lesson or the playground, which suspends playback.
+    /// Whether a *Why?* explanation is open in a lesson or on the home page. Playback is suspended while it is open.
     is_explanation_open: bool,
-    /// The saved playhead position to apply to the simulation run that is being restored from browser storage. The flag
-    /// is `true` if the position was saved for that same run. `None` once the run has loaded.
+    /// The saved playhead position, while a simulation run is being restored from browser storage; otherwise `None`.
+    /// The flag is `true` if the position belongs to the run being restored, rather than to a different run.
     pub(super) pending_position: Option<(SavedPosition, bool)>,
 }
 
 impl Page {
-    /// Creates a workbench that plays `session`.
+    /// Creates the app state on the workbench route (the full simulator), playing `session`.
     pub fn new(session: Session) -> Page {
         let mut page = Page {
             route: &WorkbenchRoute,
@@ -272,7 +272,7 @@ impl Page {
         true
     }
 
-    /// Initializes the workbench tool whose view has just opened.
+    /// Initializes the state of the UI panel `view`, which has just opened.
     pub(super) fn prepare_view(&mut self, view: ViewId) {
         let (tools, player) = (&mut self.tools, &mut self.player);
         match view {

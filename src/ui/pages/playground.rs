@@ -41,8 +41,8 @@ impl Route for PlaygroundRoute {
         chunks::playground::view(page)
     }
 
-    /// Returns the route on which `view` (a panel) opens. Most views open in the workbench (the full simulator). So
-    /// does `ViewId::Stage`, because the *Workbench* button switches routes by opening that view.
+    /// Returns the route on which `view` (a panel) opens: for most views, the workbench (the full simulator). This
+    /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
     fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
         match view {
             ViewId::Why => ViewPlacement::ThisRoute,
@@ -76,8 +76,8 @@ impl Route for PlaygroundRoute {
 }
 
 impl Page {
-    /// Creates the playground with a cluster that plays at automatic speed. `is_embedded` selects the iframe variant,
-    /// which has no tour and no links to other routes.
+    /// Creates the playground (the home page's interactive cluster), with automatically chosen playback speed.
+    /// `is_embedded` selects the iframe variant, which has no guided tour and no links to other routes.
     pub(crate) fn new_playground(is_embedded: bool, has_finished_tour: bool) -> Page {
         let mut page = Page::new(new_cluster(TOUR_CLUSTER_SIZE));
         (page.route, page.is_embedded) = (&PlaygroundRoute, is_embedded);

@@ -1,4 +1,4 @@
-//! Switching between routes, and between the two scenes: the simulation run and an incident replay.
+//! Switching between routes, and between showing the simulation run and an incident (a replay of real etcd logs).
 
 use super::scene_state::SceneState;
 use super::{EmbedRoute, Page, Route, ViewPlacement, WorkbenchRoute};
@@ -67,12 +67,12 @@ impl Page {
             .swap(&mut self.player, &mut self.layout, &mut self.tools);
     }
 
-    /// Returns whether a run or an incident is on screen for keyboard shortcuts to act on.
+    /// Returns whether keyboard shortcuts have a simulation run or a replay of real etcd logs on screen to act on.
     pub fn shows_run_or_incident(&self) -> bool {
         self.route.shows_run() || self.player.incident.is_some()
     }
 
-    /// Returns the route for showing a run: the embed route if the app is embedded, otherwise the workbench.
+    /// Returns the route for showing a simulation run: the iframe route if embedded, otherwise the full simulator.
     pub(super) fn default_route(&self) -> &'static dyn Route {
         if self.is_embedded {
             &EmbedRoute
@@ -81,7 +81,7 @@ impl Page {
         }
     }
 
-    /// Returns the simulation run's playback state, even while an incident is shown instead.
+    /// Returns the simulation run's playback state, even while a replay of real etcd logs is shown instead.
     pub fn simulation_playback_state(&self) -> &Playback {
         match self.player.incident {
             Some(_) => &self.hidden_scene.playback,

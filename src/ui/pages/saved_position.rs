@@ -21,7 +21,7 @@ pub struct SavedPosition {
     pub is_playing: bool,
     /// The zero-based index of the speed preset, or `None` for automatic speed.
     pub speed_index: Option<usize>,
-    /// The state of the example scenario that the user has open, if any, and whether the sidebar is open.
+    /// The open example scenario (a scripted demo), if any: `(scenario state, whether the sidebar is open)`.
     pub scenario: Option<(SavedScenario, bool)>,
 }
 

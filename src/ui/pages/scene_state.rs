@@ -1,4 +1,4 @@
-//! Per-scene view state. The simulation run and an incident replay each keep their own playback, selection and zoom.
+//! Keeps separate playback, selection and zoom state for the simulation run and for a replay of real etcd logs.
 
 use crate::raft::NodeId;
 use crate::timeline::Position;
@@ -10,7 +10,7 @@ use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use std::mem::swap;
 
-/// The playback and view state of the scene (simulation run or incident) that is not on screen.
+/// The playback and view state of whichever is off screen: the simulation run, or the replay of real etcd logs.
 pub struct SceneState {
     /// The incident (a replay of real etcd logs) while it is off screen. `None` if it is on screen, or if there is
     /// none.
@@ -49,7 +49,7 @@ impl Default for SceneState {
 }
 
 impl SceneState {
-    /// Exchanges this hidden state with the state of the scene on screen.
+    /// Swaps the off-screen playback and view state in `self` with the on-screen state in the arguments.
     pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
         player.playback.is_scrubbing = false;
         tools.timeline.viewport.release_pointers();

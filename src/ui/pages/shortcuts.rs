@@ -119,7 +119,7 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
     })
 }
 
-/// Returns the key, help text and view of each shortcut that toggles a tool.
+/// Returns `(keyboard key, translation key of the help text, panel)` for each shortcut that toggles a UI panel.
 fn tool_shortcuts() -> impl Iterator<Item = (&'static str, Key, ViewId)> {
     let all = ViewId::ALL.iter();
     all.filter_map(|view| view.info().shortcut.map(|(key, help)| (key, help, *view)))
@@ -152,7 +152,7 @@ fn open_view_message(view: ViewId) -> Message {
 /// A row in the list of keyboard shortcuts: the names of the keys, and the translation key of their description.
 type HelpRow = (&'static [&'static str], Key);
 
-/// The shortcuts that work for both simulation runs and incident replays.
+/// The shortcuts that work both in a simulation and in a replay of real etcd logs.
 const COMMON_SHORTCUTS: [HelpRow; 7] = [
     (&["space"], key!("key.play")),
     (&["←", "→"], key!("key.step")),
@@ -166,7 +166,7 @@ const COMMON_SHORTCUTS: [HelpRow; 7] = [
     (&["1", "…", "9"], key!("key.select")),
 ];
 
-/// The shortcuts that work only for simulation runs.
+/// The shortcuts that work in a simulation, but not in a replay of real etcd logs.
 const RUN_SHORTCUTS: [HelpRow; 16] = [
     (&["shift ←", "shift →"], key!("time.key.commit")),
     (&["D", "d"], key!("time.key.message")),

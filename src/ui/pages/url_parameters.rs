@@ -17,7 +17,7 @@ pub struct UrlParameters {
     pub(crate) started_from_poster: bool,
     /// The encoded settings for a what-if comparison, which reruns the simulation with different settings.
     pub what_if_code: Option<String>,
-    /// The views to show beside the stage (cluster diagram) when embedded. `None` shows the full workbench.
+    /// The UI panels that an embedded app shows beside the cluster diagram. `None` shows the full simulator instead.
     pub embedded_views: Option<Vec<ViewId>>,
     pub opens_scenarios: bool,
     pub permissions: Permissions,
@@ -126,7 +126,7 @@ fn is_tracking_parameter(name: &str) -> bool {
     name.len() == 1 || name.contains('_') || name.ends_with("id") || name == "ref"
 }
 
-/// Parses a comma- or space-separated list of `known` names. Skips `play` and `stage`, which are always included.
+/// Parses a comma- or space-separated list of `known` names. Ignores `play` and `stage`: those features are always on.
 fn parse_list<T: Copy>(name: &str, value: &str, known: &[(&str, T)]) -> Result<Vec<T>, String> {
     let needs_lookup = |word: &&str| !["", "play", "stage"].contains(word);
     let words = value.split([',', ' ']).filter(needs_lookup);

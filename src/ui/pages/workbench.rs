@@ -59,8 +59,8 @@ impl Route for WorkbenchRoute {
         "workbench"
     }
 
-    /// Returns classes that name the open panels. CSS could use `:has` instead, but the browser would then rematch the
-    /// page after every DOM change.
+    /// Returns CSS classes that name the open panels. The style sheet could use `:has` instead, but the browser would
+    /// then re-evaluate those selectors for the whole page after every DOM change.
     fn css_classes(&self, page: &Page) -> Classes {
         let (layout, timeline) = (&page.layout, &page.tools.timeline.timeline);
         classes!(
@@ -131,7 +131,7 @@ impl Page {
         timeline::view_with_slots(state, &self.player, handles.unwrap_or_default())
     }
 
-    /// Renders the top bar: brand, panel toggles, *New cluster*, cluster vitals, sharing, language, theme and help.
+    /// Renders the top bar: logo, panel toggles, *New cluster*, cluster health, sharing, language, theme and help.
     fn view_top_bar(&self) -> Html {
         let layout = &self.layout;
         let toggle = |id: &'static str, view: ViewId, is_open: bool, name: &'static str| {
@@ -164,7 +164,7 @@ impl Page {
         }
     }
 
-    /// Renders the sidebar, which is beside the stage, or below it on a phone in portrait.
+    /// Renders the sidebar, which is beside the cluster diagram, or below it on a phone in portrait orientation.
     fn view_sidebar(&self) -> Html {
         let open = self.layout.sidebar_tab;
         let tabs = ViewId::in_area(PageArea::Sidebar);
@@ -195,7 +195,7 @@ impl Page {
         what_if::view_side_by_side(current, variant, other)
     }
 
-    /// Renders the dock, which holds either the request form or the console.
+    /// Renders the dock: the panel that holds either the form for etcd requests or the `etcdctl` console.
     fn view_dock(&self) -> Html {
         let layout = &self.layout;
         let views = ViewId::in_area(PageArea::Dock);

@@ -50,7 +50,7 @@ impl Player {
         0
     }
 
-    /// Sets the automatic speed level for the cluster's state at the playhead, and returns that state.
+    /// Sets the automatic playback speed from the cluster's activity at the playhead, and returns that activity.
     pub(super) fn update_speed_level(&mut self) -> SpeedState {
         let (session, state) = (&self.session, SpeedState::from_session(&self.session));
         let action = session.last_action();
@@ -62,9 +62,10 @@ impl Player {
         state
     }
 
-    /// Removes from the precomputed animation the network messages that will be sent at or after the next automatic
-    /// speed change. The browser would animate them at the old speed, so they would flash up just before playback
-    /// briefly stops.
+    /// Removes predicted network messages that will be sent at or after the next automatic speed change.
+    ///
+    /// The browser would animate them at the old speed, so they would appear for an instant before playback slows or
+    /// pauses.
     pub(super) fn trim_predicted_messages(&mut self) {
         if self.playback.is_auto_speed()
             && !self.predicted_events.flights.is_empty()
@@ -82,7 +83,7 @@ impl Player {
         event.into_iter().chain(action).min()
     }
 
-    /// Returns the wall-clock time until the automatic speed changes; `None` if not soon, or if the speed is fixed.
+    /// Returns the wall-clock time until the playback speed changes automatically, or `None` if no change is imminent.
     pub fn next_speed_change_ms(&self) -> Option<f64> {
         /// An upper bound on the time between two frames when there is no look-ahead.
         const HORIZON_MS: f64 = 100.0;

@@ -3,7 +3,7 @@
 /// A lazily loaded part of the Wasm module. `pages/chunks.rs` lists the entry points of each.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// Always loaded: the engine, timeline state, stage (cluster diagram), log matrix, write form, and saved runs.
+    /// Always loaded: the engine, timeline state, cluster diagram, Raft log table, etcd write form and saved runs.
     Core,
     /// The playground's controls, status line, list of writes and tour.
     Playground,
@@ -21,7 +21,7 @@ pub enum Chunk {
 
 impl Chunk {
     pub const FOR_WORKBENCH: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Console];
-    /// The chunks that the incident route needs. They include the workbench's, because the route links to it.
+    /// The chunks that the log analysis route needs. They include the full simulator's, because the route links to it.
     pub const FOR_INCIDENT: &[Chunk] = &[
         Chunk::Lesson,
         Chunk::Workbench,

@@ -1,4 +1,4 @@
-//! [`PlayerMessage`]: messages that any component can send to the [`Player`] directly, without going through a tool.
+//! [`PlayerMessage`]: messages that any component can send directly to the [`Player`], the state that all panels share.
 
 use super::{Player, ViewId};
 use crate::raft::NodeId;
@@ -14,7 +14,7 @@ pub enum PlayerMessage {
     ToggleFault(Command, NodeId),
     /// Selects one or both directions of a link.
     SetLinkDirection(Direction),
-    /// Pins the member that client requests and console commands are sent to.
+    /// Sends client requests and console commands to this member from now on.
     SetEndpoint(NodeId),
     /// Resumes playback if it is paused.
     Play,

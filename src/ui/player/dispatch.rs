@@ -18,14 +18,14 @@ pub fn dispatcher<R: Dispatch>() -> Callback<R> {
     R::callback()
 }
 
-/// A message that changes what the page shows and belongs to no single tool. `pages::Page` handles it.
+/// A message that changes what the page shows and belongs to no single UI panel. `pages::Page` handles it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Navigation {
     /// Opens a view (panel or tab), or brings it to the front.
     OpenView(ViewId),
     CloseView(ViewId),
     ToggleView(ViewId),
-    /// Selects a member, link, client or other target. The flag moves the focus to it too, for keyboard users.
+    /// Selects a member, link, client or other target. If the flag is `true`, the keyboard focus follows the selection.
     Select(CommandTarget, bool),
     /// Opens the *Why?* panel, which explains the given topic or, for `None`, lists the topics. In a `Topic::Entry`, a
     /// Raft term of 0 means that the term is unknown.
@@ -34,7 +34,7 @@ pub enum Navigation {
     ToggleMemberView,
     /// Moves the playhead.
     Seek(Position),
-    /// Shows a client operation in the inspector's list of operations.
+    /// Opens the panel that lists client operations, and selects the given operation.
     ShowOperation(OperationId),
 }
 

@@ -11,7 +11,7 @@ use yew::Callback;
 /// A side effect that a tool (UI panel) requests in `update`, because it involves other tools or the browser.
 pub enum Effect {
     Navigate(Navigation),
-    /// Opens the what-if tool, to compare the current run with one that uses the given options and seed.
+    /// Opens the what-if panel, which compares the current run with a rerun that uses the given options and seed.
     StartWhatIf(Box<WorldOptions>, u64),
     /// Replaces the simulation run and closes any overlay. The user can restore the old run. The flag starts playback.
     ReplaceSession(Box<Session>, bool),
@@ -20,7 +20,7 @@ pub enum Effect {
     SessionReplaced(Option<Box<Session>>),
     /// Reports that the playground has started a new cluster, which resets the tools (UI panels).
     ClusterRestarted,
-    /// Switches from the workbench to the lesson-only view.
+    /// Switches from the full simulator to showing the lesson on its own.
     ShowLesson,
     /// Shows an incident (a replay of real etcd logs) instead of the simulation, or the simulation again for `None`.
     ShowIncident(Option<Box<dyn IncidentPlayback>>),
@@ -30,9 +30,9 @@ pub enum Effect {
     Focus(&'static str),
     /// Opens the console with a command line typed in but not yet run.
     PrefillConsole(String),
-    /// Fills the write form with a key and a value.
+    /// Fills in the form for etcd writes: `(key, value)`.
     PrefillWriteForm(String, String),
-    /// Closes the action bar, the buttons beside the selection on the stage (cluster diagram).
+    /// Closes the action bar: the command buttons beside the selected item in the cluster diagram.
     CloseActionBar,
     /// Fetches a URL relative to the page, and emits the text or an error to the callback.
     Fetch(String, Callback<Result<String, String>>),

@@ -14,7 +14,6 @@ pub enum FastForwardTarget {
     OperationEnd(OperationId, SimTime),
 }
 
-/// A fast-forward in progress.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct FastForward {
     target: FastForwardTarget,
@@ -26,7 +25,7 @@ pub(super) struct FastForward {
 }
 
 impl Player {
-    /// Starts a fast-forward. A nearby target is reached before this returns; a distant one over the next clock ticks.
+    /// Starts a fast-forward. Runs up to about 3,000 simulation steps immediately, and the rest in later clock ticks.
     pub fn fast_forward_to(&mut self, target: FastForwardTarget) {
         /// The steps to run synchronously, as many as when a saved run is opened.
         const MAX_BLOCKING_STEPS: u64 = 3_000;

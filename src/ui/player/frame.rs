@@ -43,7 +43,7 @@ impl SharedFrame {
         shared
     }
 
-    /// Updates from `frame`, keeping the pointers of unchanged parts.
+    /// Updates `self` from `frame`. Unchanged parts keep their allocation, so their components don't re-render.
     pub fn refresh(&mut self, frame: Frame) {
         self.time = frame.time;
         self.event_count = frame.step;

@@ -63,7 +63,7 @@ pub struct Player {
     /// The topic that the open *Why?* panel explains, such as a log entry or a message. Other panels highlight that
     /// item.
     pub why_topic: Option<Topic>,
-    /// The views that are mounted. Tools skip refreshing the data of other views.
+    /// The UI panels that are in the DOM. The data of all other panels is not refreshed.
     pub open_views: Vec<ViewId>,
     /// The member that client requests and console commands are sent to.
     pub endpoint: NodeId,
@@ -71,7 +71,7 @@ pub struct Player {
     pub permissions: Permissions,
     /// The latest error message, and the view that displays it.
     pub error: Option<(ViewId, String)>,
-    /// The status message about the last step, undo, branch or file operation.
+    /// The status message about the user's last command, such as stepping, undoing, branching or opening a file.
     pub status: Option<String>,
     /// The effects that tools have emitted and the page has yet to apply.
     pub effects: Vec<Effect>,
@@ -84,16 +84,16 @@ pub struct Player {
     /// The single etcd key that the playground (the home page's cluster) writes to. If set, the Raft log table shows
     /// the values written to this key. `None` outside the playground.
     pub playground_etcd_key: Option<&'static str>,
-    /// The etcd key whose value the members display outside the playground.
+    /// The etcd key whose value each member shows in the cluster diagram, unless `playground_etcd_key` is set.
     pub displayed_etcd_key: ShownKey,
     /// Each member's value of the etcd key shown in the cluster diagram, and the replication progress, at the same
     /// moment as [`Player::frame`].
     pub key_replication: Shared<ReplicationView>,
     replication_cache: replication::Cache,
-    /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. The predicted network messages
-    /// are moved out of this field into `frame`.
+    /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. Predicted network messages are
+    /// stored in `frame` instead.
     predicted_events: LookAhead,
-    /// The end of the current idle period, if playback is speeding through one.
+    /// The time of the next simulation event, while playback is sped up because no message is in flight.
     idle_until: Option<SimTime>,
     /// The position at which playback pauses automatically.
     pub auto_pause_at: Option<Position>,
@@ -157,7 +157,7 @@ impl Player {
         frame.names.plain_text(&frame.status_line)
     }
 
-    /// Returns whether the user has `permission`. While an incident is shown, only playback control is permitted.
+    /// Returns whether the user has `permission`. A replay of real etcd logs permits only playback control.
     pub fn permits(&self, permission: Permission) -> bool {
         match self.incident {
             Some(_) => permission == Permission::ControlPlayback,
@@ -187,7 +187,7 @@ impl Player {
         (position, branch, self.playback, shown, language())
     }
 
-    /// Returns the refresh counter for tools of the given priority. A tool is stale once the counter has changed.
+    /// Returns a counter that increases whenever the UI panels with the given refresh frequency need a refresh.
     pub fn refresh_counter(&self, priority: RefreshFrequency) -> u64 {
         self.refresh_counters[priority as usize]
     }
@@ -239,7 +239,7 @@ impl Player {
         (self.idle_until, self.fast_forward) = (None, None);
     }
 
-    /// Recomputes the stage's view model at the playhead, including messages that will be sent within `ahead_us`.
+    /// Recomputes the cluster diagram's view model at the playhead, including messages to be sent within `ahead_us`.
     pub fn refresh(&mut self, ahead_us: u64) {
         self.look_ahead_us = ahead_us;
         self.fast_forward = self.fast_forward.filter(|_| self.playback.is_playing);
@@ -260,8 +260,8 @@ impl Player {
         self.refresh_selection();
     }
 
-    /// Builds the view model at the playhead, and updates `self.replication` and `self.look_ahead`. Network messages
-    /// are labelled with the values that they carry for the etcd key shown in the cluster diagram.
+    /// Builds the view model at the playhead, and updates `self.key_replication` and `self.predicted_events`. If a
+    /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
         self.displayed_etcd_key.update(session);
@@ -308,8 +308,8 @@ impl Player {
         (self.endpoint, self.is_endpoint_pinned) = (first.unwrap_or(self.endpoint), false);
     }
 
-    /// Points `self.endpoint`, the member that receives client requests, at the majority side of a network partition. A
-    /// member that the user has pinned stays the endpoint, unless it is no longer in the cluster.
+    /// During a network partition, moves the endpoint (the member that receives client requests) to the majority side.
+    /// An endpoint that the user has chosen is kept, unless that member is no longer in the cluster.
     fn auto_select_endpoint(&mut self) {
         if !self.frame.member_ids.contains(&self.endpoint) {
             // The member was removed, or has not joined yet.
@@ -346,8 +346,8 @@ impl Player {
             || self.is_outage_duration_stale()
     }
 
-    /// Returns whether the displayed time for which the cluster has been unable to accept writes is noticeably out of
-    /// date. That time grows even when no simulation event happens.
+    /// Returns whether the displayed duration of the current write outage is noticeably out of date. The duration grows
+    /// even when no simulation event happens.
     fn is_outage_duration_stale(&self) -> bool {
         let WriteAvailability::NoneFor(us) = self.frame.vitals.writes else {
             return false;
