@@ -64,7 +64,7 @@ pub struct ScheduleReplay {
     /// The delay of the actions relative to the original run, caused by waiting for the first leader.
     leader_wait_us: u64,
     message_counter: MessageCounter,
-    /// The number of trace events already counted in `counter`.
+    /// The number of trace events already counted in `message_counter`.
     counted_events: usize,
 }
 
