@@ -22,7 +22,7 @@
 
 mod deprecated;
 pub mod glossary;
-mod keys;
+mod key_lookup;
 mod languages;
 
 pub use deprecated::*;
@@ -48,7 +48,9 @@ static CATALOGUES: [OnceLock<Catalogue>; Language::ALL.len()] =
 impl Catalogue {
     fn parse(file: &'static str) -> Catalogue {
         let by_key: BTreeMap<_, _> = catalogue_entries(file).collect_by_insert();
-        let by_index = keys::KEY_NAMES.lines().map(|key| by_key.get(key).copied());
+        let by_index = key_lookup::KEY_NAMES
+            .lines()
+            .map(|key| by_key.get(key).copied());
         Catalogue {
             by_index: by_index.collect(),
             by_key,
@@ -101,7 +103,7 @@ pub struct Key {
 impl Key {
     /// Looks up a key by name, and panics if it doesn't exist. Prefer `key!`, which does the search at compile time.
     pub const fn named(name: &str) -> Key {
-        let (key_index, english) = keys::lookup_key(name);
+        let (key_index, english) = key_lookup::lookup_key(name);
         Key {
             key_index,
             english_text: english,
@@ -155,7 +157,7 @@ pub const fn key_index(key: &str) -> usize {
 
 /// Returns the translated message at a catalogue index from [`key_index`], or `""` if the index is out of range.
 pub fn tr_by_index(index: usize) -> &'static str {
-    let name = keys::KEY_NAMES.lines().nth(index);
+    let name = key_lookup::KEY_NAMES.lines().nth(index);
     name.map_or("", |name| tr(Key::named(name)))
 }
 
