@@ -1,7 +1,7 @@
 //! A subset of `awk` that selects lines and prints fields, as in `awk -F, '$3 ~ /infra1/ {print $1, $NF}'`.
 
-use super::regex::{Syntax, compile_regex};
-use super::{Filter, FilterProcess, print_line, spawn};
+use super::regex_dialects::{Syntax, compile_regex};
+use super::{Filter, FilterProcess, print_line, wrap_filter};
 use crate::options::OptionSpec;
 use quorum_base::split_digits;
 use regex_lite::Regex;
@@ -107,7 +107,7 @@ pub(super) fn awk(args: &[String]) -> Result<FilterProcess, String> {
         line_number: 0,
         last_line: String::new(),
     };
-    spawn(awk, files)
+    wrap_filter(awk, files)
 }
 
 /// A parser for awk programs, holding the unparsed rest of the source.

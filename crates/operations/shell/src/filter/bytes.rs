@@ -1,13 +1,13 @@
 //! Filters that aren't line-based: `cat`, `wc`, `tr`, `base64` and `hexdump`.
 
-use super::{ExitCodeAndError, Filter, FilterProcess, spawn};
+use super::{ExitCodeAndError, Filter, FilterProcess, wrap_filter};
 use crate::options::{OptionSpec, flags_only};
 use base64ct::{Base64, Encoding};
 
 struct Cat;
 
 pub(super) fn cat(args: &[String]) -> Result<FilterProcess, String> {
-    spawn(Cat, &flags_only("", &[]).parse("cat", args)?.operands)
+    wrap_filter(Cat, &flags_only("", &[]).parse("cat", args)?.operands)
 }
 
 impl Filter for Cat {
@@ -38,7 +38,7 @@ pub(super) fn buffered(
         filter_fn: Box::new(run),
         status: (0, None),
     };
-    spawn(filter, files)
+    wrap_filter(filter, files)
 }
 
 impl Filter for Buffered {

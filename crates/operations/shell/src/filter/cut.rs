@@ -1,6 +1,6 @@
 //! The `cut` filter, which selects fields or characters from each line.
 
-use super::{Filter, FilterProcess, print_line, spawn};
+use super::{Filter, FilterProcess, print_line, wrap_filter};
 use crate::options::OptionSpec;
 
 const OPTIONS: OptionSpec = OptionSpec {
@@ -56,7 +56,7 @@ pub(super) fn cut(args: &[String]) -> Result<FilterProcess, String> {
         delimiter: first.filter(|_| chars.is_none()),
         only_delimited: options.has('s'),
     };
-    spawn(cut, &options.operands)
+    wrap_filter(cut, &options.operands)
 }
 
 impl Filter for Cut {

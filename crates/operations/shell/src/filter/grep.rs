@@ -1,7 +1,7 @@
 //! The `grep`, `egrep` and `fgrep` filters.
 
-use super::regex::{Syntax, compile_regex};
-use super::{ExitCodeAndError, Filter, FilterProcess, print_line, spawn};
+use super::regex_dialects::{Syntax, compile_regex};
+use super::{ExitCodeAndError, Filter, FilterProcess, print_line, wrap_filter};
 use crate::options::OptionSpec;
 use regex_lite::Regex;
 use std::collections::VecDeque;
@@ -47,9 +47,9 @@ struct Grep {
     /// The number of context lines to print after each match (`-A`).
     lines_after: usize,
     match_count: usize,
-    line_number: u64,
+    lines_read: u64,
     /// The most recent unprinted lines with their line numbers, buffered for `-B`.
-    before_context: VecDeque<(u64, String)>,
+    context_buffer: VecDeque<(u64, String)>,
     after_remaining: usize,
     /// The line number of the last printed line, or 0 if there is none.
     last_printed_line_number: u64,
@@ -95,7 +95,7 @@ pub(super) fn grep(name: &str, args: &[String]) -> Result<FilterProcess, String>
         lines_after: number('A')?.unwrap_or(context),
         ..Grep::default()
     };
-    spawn(grep, &options.operands)
+    wrap_filter(grep, &options.operands)
 }
 
 impl Grep {
@@ -144,18 +144,18 @@ impl Grep {
 
 impl Filter for Grep {
     fn feed(&mut self, line: &str, out: &mut String) {
-        self.line_number += 1;
+        self.lines_read += 1;
         let silent = self.count_only || self.quiet;
         let found = self.find_matches(line);
         if self.match_count >= self.max_count || found.is_empty() != self.invert_match {
             if self.after_remaining > 0 && !silent && !self.only_matching {
                 self.after_remaining -= 1;
-                self.print_output_line(self.line_number, line, '-', out);
+                self.print_output_line(self.lines_read, line, '-', out);
             } else if self.lines_before > 0 && self.match_count < self.max_count {
-                self.before_context
-                    .push_back((self.line_number, line.to_owned()));
-                if self.before_context.len() > self.lines_before {
-                    self.before_context.pop_front();
+                self.context_buffer
+                    .push_back((self.lines_read, line.to_owned()));
+                if self.context_buffer.len() > self.lines_before {
+                    self.context_buffer.pop_front();
                 }
             }
             return;
@@ -166,14 +166,14 @@ impl Filter for Grep {
         }
         if self.only_matching {
             for found in found.into_iter().filter(|found| !found.is_empty()) {
-                self.print_output_line(self.line_number, found, ':', out);
+                self.print_output_line(self.lines_read, found, ':', out);
             }
             return;
         }
-        for (number, line) in std::mem::take(&mut self.before_context) {
+        for (number, line) in std::mem::take(&mut self.context_buffer) {
             self.print_output_line(number, &line, '-', out);
         }
-        self.print_output_line(self.line_number, line, ':', out);
+        self.print_output_line(self.lines_read, line, ':', out);
         self.after_remaining = self.lines_after;
     }
 

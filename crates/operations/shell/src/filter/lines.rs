@@ -1,7 +1,7 @@
 //! The line-based filters `head`, `tail`, `sort` and `uniq`.
 
 use super::bytes::buffered;
-use super::{Filter, FilterProcess, print_line, spawn};
+use super::{Filter, FilterProcess, print_line, wrap_filter};
 use crate::options::{OptionSpec, flags_only};
 use quorum_base::SharedSort;
 use std::cmp::Ordering;
@@ -53,7 +53,7 @@ pub(super) fn head_or_tail(name: &str, args: &[String]) -> Result<FilterProcess,
             });
         }
     };
-    spawn(filter, &options.operands)
+    wrap_filter(filter, &options.operands)
 }
 
 impl Filter for HeadTail {
@@ -222,7 +222,7 @@ pub(super) fn uniq(args: &[String]) -> Result<FilterProcess, String> {
     let long = &[("count", 'c'), ("repeated", 'd'), ("unique", 'u')];
     let options = flags_only("cdu", long).parse("uniq", args)?;
     let (current, flags) = (None, ['c', 'd', 'u'].map(|letter| options.has(letter)));
-    spawn(Uniq { current, flags }, &options.operands)
+    wrap_filter(Uniq { current, flags }, &options.operands)
 }
 
 impl Filter for Uniq {

@@ -9,12 +9,12 @@ mod jq;
 mod lines;
 mod paste;
 mod process;
-mod regex;
+mod regex_dialects;
 mod sed;
 
 use crate::EXIT_USAGE;
 pub use process::FilterProcess;
-use process::spawn;
+use process::wrap_filter;
 
 /// The names of the text filters, which can read from a pipe.
 pub const FILTER_NAMES: [&str; 17] = [

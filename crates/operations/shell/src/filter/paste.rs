@@ -1,6 +1,6 @@
 //! The `paste` filter, which merges the lines of its input files.
 
-use super::{Filter, FilterProcess, print_line, spawn};
+use super::{Filter, FilterProcess, print_line, wrap_filter};
 use crate::options::OptionSpec;
 
 const OPTIONS: OptionSpec = OptionSpec {
@@ -34,7 +34,7 @@ pub(super) fn paste(args: &[String]) -> Result<FilterProcess, String> {
         column_files: names.iter().enumerate().map(index).collect(),
         file_lines: vec![Vec::new()],
     };
-    spawn(paste, names)
+    wrap_filter(paste, names)
 }
 
 fn parse_delimiters(list: &str) -> Result<Vec<String>, String> {

@@ -36,7 +36,7 @@ impl fmt::Debug for FilterProcess {
     }
 }
 
-pub(super) fn spawn(
+pub(super) fn wrap_filter(
     filter: impl Filter + 'static,
     names: &[&str],
 ) -> Result<FilterProcess, String> {

@@ -1,7 +1,7 @@
 //! A subset of `sed`, with the commands `s`, `d`, `p` and `q`.
 
-use super::regex::{Syntax, compile_regex};
-use super::{Filter, FilterProcess, print_line, spawn};
+use super::regex_dialects::{Syntax, compile_regex};
+use super::{Filter, FilterProcess, print_line, wrap_filter};
 use crate::options::OptionSpec;
 use quorum_base::split_digits;
 use regex_lite::Regex;
@@ -102,7 +102,7 @@ pub(super) fn sed(args: &[String]) -> Result<FilterProcess, String> {
         quiet: options.has('n'),
         ..Sed::default()
     };
-    spawn(sed, &options.operands)
+    wrap_filter(sed, &options.operands)
 }
 
 struct Parser<'a> {

@@ -104,7 +104,7 @@ struct Parser<'a> {
     /// that ends the line containing `<<` to the end of the last body.
     heredoc_span: Option<(usize, usize)>,
     /// The source text of the current command's here-documents.
-    heredoc_text: String,
+    heredoc_source: String,
 }
 
 /// The token that terminates a command list.
@@ -243,7 +243,7 @@ impl Parser<'_> {
     }
 
     fn parse_command(&mut self) -> Result<ShellCommand, SyntaxError> {
-        let (start, outer) = (self.pos, std::mem::take(&mut self.heredoc_text));
+        let (start, outer) = (self.pos, std::mem::take(&mut self.heredoc_source));
         let mut kind = match self.peek_word() {
             "for" => self.parse_for_loop()?,
             "" if self.rest().starts_with("((") => {
@@ -279,7 +279,7 @@ impl Parser<'_> {
             let suffix = self.peek().map(|next| format!(" before `{next}`"));
             return syntax_error(format!("expected a command{}", suffix.unwrap_or_default()));
         }
-        let heredocs = std::mem::replace(&mut self.heredoc_text, outer);
+        let heredocs = std::mem::replace(&mut self.heredoc_source, outer);
         let text = self.text[start..self.pos].trim_end().to_owned() + &heredocs;
         Ok(ShellCommand {
             kind,

@@ -92,7 +92,7 @@ impl Parser<'_> {
             text.push('\n');
         }
         self.heredoc_span = Some((line, at.min(self.text.len())));
-        self.heredoc_text.push_str(&format!("\n{text}{end}"));
+        self.heredoc_source.push_str(&format!("\n{text}{end}"));
         if end != raw {
             return Ok(vec![WordPart::Quoted(text)]);
         }

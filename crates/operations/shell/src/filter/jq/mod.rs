@@ -7,7 +7,7 @@ mod run;
 mod value;
 
 use super::StartError;
-use super::{ExitCodeAndError, Filter, FilterProcess, spawn};
+use super::{ExitCodeAndError, Filter, FilterProcess, wrap_filter};
 use crate::options::{OptionSpec, flags_only};
 use parse::parse;
 use run::run;
@@ -64,7 +64,7 @@ pub(super) fn jq(words: &[String]) -> Result<FilterProcess, StartError> {
         code: 0,
         errors: Vec::new(),
     };
-    spawn(jq, files).map_err(|why| (2, why))
+    wrap_filter(jq, files).map_err(|why| (2, why))
 }
 
 /// Applies a filter to a value, and prints the results.
