@@ -1,7 +1,7 @@
 //! Deprecated aliases of released names. The project itself uses none of them.
 
 quorum_base::deprecated_aliases! {
-    "CommandSummary" => pub type Inspection = crate::CommandSummary;
+    "CommandLineInfo" => pub type Inspection = crate::CommandLineInfo;
     "ExitError" => pub type Exit = crate::ExitError;
     "JobCommand" => pub use crate::JobCommand as Job;
     "ProcessEffects" => pub type Reaction = crate::ProcessEffects;
@@ -11,7 +11,7 @@ quorum_base::deprecated_aliases! {
     "is_ready_or_ended" => pub fn is_set_up(event: &quorum_cluster::ProgramEvent) -> bool { crate::is_ready_or_ended(event) }
     "parse_kubectl_command" => pub fn read_kubectl(args: &[String]) -> Result<quorum_cluster::kubernetes::Kubectl, String> { crate::parse_kubectl_command(args) }
     "render_unwrapped_table" => pub fn draw_table(heading: &[String], rows: &[Vec<String>], widths: Vec<usize>) -> String { crate::render_unwrapped_table(heading, rows, widths) }
-    "summarize_command" => pub fn inspect(line: &str, api: &str) -> crate::CommandSummary { crate::summarize_command(line, api) }
+    "inspect_command_line" => pub fn inspect(line: &str, api: &str) -> crate::CommandLineInfo { crate::inspect_command_line(line, api) }
     "was_interrupted" => pub fn was_killed(code: u8) -> bool { crate::was_interrupted(code) }
 }
 
@@ -54,7 +54,7 @@ impl crate::Shell {
         "Shell::command_text" => pub fn typed(&self) -> &str { self.command_text() }
         "Shell::expand_history" => pub fn with_history(&self, line: &str) -> Result<String, String> { self.expand_history(line) }
         "Shell::into_new_terminal" => pub fn reopened(self) -> crate::Shell { self.into_new_terminal() }
-        "Shell::is_background" => pub fn is_behind(&self) -> bool { self.is_background() }
+        "Shell::last_is_background" => pub fn is_behind(&self) -> bool { self.last_is_background() }
         "Shell::record_effects" => pub fn ended(&mut self, reaction: &crate::ProcessEffects) { self.record_effects(reaction) }
         "Shell::save_snapshot_files" => pub fn keep(&mut self, reaction: &crate::ProcessEffects) { self.save_snapshot_files(reaction) }
         "Shell::set_status" => pub fn exited(&mut self, code: u8) { self.set_status(code) }

@@ -163,7 +163,7 @@ impl Env {
 
     /// Returns the simulation's options if a Kubernetes cluster is being simulated on top of etcd, and `None`
     /// otherwise.
-    pub(crate) fn kubernetes_options(&self) -> Option<&WorldOptions> {
+    pub(crate) fn options_if_kubernetes(&self) -> Option<&WorldOptions> {
         let world = self
             .world_copy
             .as_ref()
@@ -314,7 +314,7 @@ impl Env {
     }
 
     /// Returns a map from the absolute path of every file and directory to whether it is a directory.
-    pub(crate) fn file_tree(&self) -> BTreeMap<String, bool> {
+    pub(crate) fn all_paths(&self) -> BTreeMap<String, bool> {
         let standard = STANDARD_DIRS.into_iter();
         let standard = standard.map(|path| (path.to_owned(), true));
         let certificates = paths::certificate_files().filter(|_| self.is_control_plane());
@@ -337,23 +337,23 @@ impl Env {
     }
 
     pub(crate) fn path_exists(&self, path: &str) -> bool {
-        self.file_tree().contains_key(&absolute(path))
+        self.all_paths().contains_key(&absolute(path))
     }
 
     pub(crate) fn is_directory(&self, path: &str) -> bool {
-        self.file_tree().get(&absolute(path)) == Some(&true)
+        self.all_paths().get(&absolute(path)) == Some(&true)
     }
 
     pub(crate) fn is_empty_directory(&self, path: &str) -> bool {
         let path = absolute(path);
-        let tree = self.file_tree();
+        let tree = self.all_paths();
         let inside = tree.keys().filter(|other| is_within(other, &path));
         tree.get(&path) == Some(&true) && inside.count() == 1
     }
 
     /// Returns why a file can't be written at `path`, such as "Is a directory", or `None` if it can.
     pub(crate) fn unwritable_reason(&self, path: &str) -> Option<&'static str> {
-        let (tree, absolute) = (self.file_tree(), absolute(path));
+        let (tree, absolute) = (self.all_paths(), absolute(path));
         match (tree.get(split_parent(&absolute).0), tree.get(&absolute)) {
             (None, _) => Some("No such file or directory"),
             (Some(false), _) => Some("Not a directory"),

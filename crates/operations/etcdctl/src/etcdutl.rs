@@ -13,7 +13,7 @@ pub(crate) static ROOT: Command =
         .with_subcommands(&[
             Command::new("defrag", "Defragment a database to reclaim unused space")
                 .with_handler(|call| {
-                    require_data_dir(call)?;
+                    check_data_dir_flag(call)?;
                     defragment(call)
                 })
                 .with_flags(&[Flag::text("data-dir", "the data directory")]),
@@ -30,7 +30,7 @@ pub(crate) static ROOT: Command =
                     "Restore a snapshot to a data directory",
                 )
                 .with_handler(|call| {
-                    require_data_dir(call)?;
+                    check_data_dir_flag(call)?;
                     restore(call)
                 })
                 .with_flags(RESTORE_FLAGS),
@@ -86,7 +86,7 @@ pub(super) fn snapshot_status(call: &mut Invocation) -> Result<NextStep, StopRea
 }
 
 /// Fails with cobra's "required flag" error if `--data-dir` is missing.
-fn require_data_dir(call: &Invocation) -> Result<(), StopReason> {
+fn check_data_dir_flag(call: &Invocation) -> Result<(), StopReason> {
     if call.parsed.has_flag("data-dir") {
         Ok(())
     } else {

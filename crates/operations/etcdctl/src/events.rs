@@ -76,7 +76,7 @@ impl Printer {
                 }
             }
             ProgramEvent::Ended(end) => {
-                self.on_exit(end)?;
+                self.on_client_exit(end)?;
                 return Err(StopReason::Exit(0));
             }
         }
@@ -89,7 +89,11 @@ impl Printer {
         header: &Header,
         watch: &WatchResponse,
     ) -> Result<(), StopReason> {
-        let Subcommand::Watch { commands, .. } = &self.subcommand else {
+        let Subcommand::Watch {
+            exec_commands: commands,
+            ..
+        } = &self.subcommand
+        else {
             return Ok(());
         };
         if watch.created && watch.canceled.is_none() {
@@ -151,7 +155,7 @@ impl Printer {
 
     /// Handles the end of the simulated client: prints output that was held back until the end, such as the rows of
     /// `endpoint status`, and determines the exit code.
-    fn on_exit(&mut self, end: &ProgramExit) -> Result<(), StopReason> {
+    fn on_client_exit(&mut self, end: &ProgramExit) -> Result<(), StopReason> {
         match (end, &mut self.subcommand) {
             (ProgramExit::Done, _) => self.print_final_results(),
             (

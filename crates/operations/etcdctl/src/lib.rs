@@ -11,7 +11,7 @@
 mod certificates;
 mod cobra;
 mod command;
-mod command_summary;
+mod command_line;
 mod deprecated;
 mod env;
 mod etcd_flags;
@@ -37,7 +37,7 @@ mod v3;
 mod version;
 mod writer;
 
-pub use command_summary::{CommandSummary, summarize_command};
+pub use command_line::{CommandLineInfo, inspect_command_line};
 pub use deprecated::*;
 pub use env::Env;
 pub use etcd_flags::{ExitError, apply_etcd_flags};

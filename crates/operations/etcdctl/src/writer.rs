@@ -59,12 +59,12 @@ impl ResponseWriter {
 
     fn raw_field(&mut self, field: &str, value: &str) {
         if !field.is_empty() {
-            self.push_fields_line(&format!("\"{}{field}\" : {value}", self.field_name_prefix));
+            self.push_raw_line(&format!("\"{}{field}\" : {value}", self.field_name_prefix));
         }
     }
 
     /// Writes a raw line to the `fields` format only.
-    pub fn push_fields_line(&mut self, text: &str) {
+    pub fn push_raw_line(&mut self, text: &str) {
         self.fields_text.push_str(text);
         self.fields_text.push('\n');
     }
@@ -89,7 +89,7 @@ impl ResponseWriter {
         self.field(name, "", objects);
     }
 
-    pub fn header_fields(&mut self, header: &Header) {
+    pub fn flat_header(&mut self, header: &Header) {
         self.field("cluster_id", "ClusterID", header.cluster_id);
         self.field("member_id", "MemberID", header.member_id);
         self.field("revision", "Revision", header.revision);
@@ -98,7 +98,7 @@ impl ResponseWriter {
 
     /// Writes the response header, nested under `"header"` in the JSON.
     pub fn header(&mut self, header: &Header) {
-        self.object("header", |writer| writer.header_fields(header));
+        self.object("header", |writer| writer.flat_header(header));
     }
 
     /// Writes a key-value pair and its metadata. `prefix` is prepended to the names in the `fields` format.

@@ -217,7 +217,7 @@ impl State {
                 }
                 let line = self.shell.command_text().to_owned();
                 let mut running = ConsoleCommand::new(process, line, client, start_step);
-                if self.shell.is_background() {
+                if self.shell.last_is_background() {
                     self.assign_job_number(&mut running);
                 }
                 self.apply_command_reaction(&mut running, reaction, player);

@@ -47,7 +47,7 @@ impl Printer {
             writer.field(kind, "", names);
             let quoted = names.iter().map(|name| go::quote(name.as_bytes()));
             let quoted: String = quoted.map(|name| format!(" {name}")).collect();
-            writer.push_fields_line(&format!("\"Roles\" :{quoted}"));
+            writer.push_raw_line(&format!("\"Roles\" :{quoted}"));
         })
     }
 
@@ -70,7 +70,7 @@ impl Printer {
             writer.list("perm", permissions, |writer, permission| {
                 writer.field("permType", "", permission.kind as i64);
                 let name = ["READ", "WRITE", "READWRITE"][permission.kind as usize];
-                writer.push_fields_line(&format!("\"PermType\" :  {name}"));
+                writer.push_raw_line(&format!("\"PermType\" :  {name}"));
                 writer.bytes_field("key", "Key", &permission.key);
                 writer.bytes_field("range_end", "RangeEnd", &permission.range_end);
             });

@@ -41,8 +41,8 @@ pub(crate) fn print_health(
         writer.force_field("health", "Health", row.error.is_empty());
         writer.force_field("took", "", &row.took[..]);
         writer.field("error", "", &row.error[..]);
-        writer.push_fields_line(&format!("\"Took\" : {}", row.took));
-        writer.push_fields_line(&format!("\"Error\" : {}\n", row.error));
+        writer.push_raw_line(&format!("\"Took\" : {}", row.took));
+        writer.push_raw_line(&format!("\"Error\" : {}\n", row.error));
     })
 }
 
@@ -129,9 +129,9 @@ pub(crate) fn print_status(
             writer.field("dbSizeInUse", "", status.db_size_in_use);
             writer.field("isLearner", "", status.is_learner);
         });
-        writer.push_fields_line(&format!("\"Errors\" : [{}]", status.errors.join(" ")));
+        writer.push_raw_line(&format!("\"Errors\" : [{}]", status.errors.join(" ")));
         writer.field("", "Endpoint", &endpoint[..]);
-        writer.push_fields_line("");
+        writer.push_raw_line("");
     })
 }
 
@@ -150,7 +150,7 @@ pub(crate) fn print_hash_kv(
             writer.field("hash", "Hash", row.hash);
             writer.field("compact_revision", "", row.compact_revision);
         });
-        writer.push_fields_line("");
+        writer.push_raw_line("");
     })
 }
 

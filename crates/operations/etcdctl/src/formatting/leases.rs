@@ -12,7 +12,7 @@ impl Printer {
     pub fn print_lease_grant(&mut self, header: &Header, lease: &Lease) -> Result<(), StopReason> {
         let text = format!("lease {} granted with TTL({}s)\n", lease.id, lease.ttl);
         self.print(&text, |writer| {
-            writer.header_fields(header);
+            writer.flat_header(header);
             writer.force_field("ID", "ID", lease.id.0);
             writer.force_field("TTL", "TTL", lease.ttl);
             writer.force_field("Error", "", "");
@@ -27,7 +27,7 @@ impl Printer {
     ) -> Result<(), StopReason> {
         let text = format!("lease {id} keepalived with TTL({ttl})\n");
         self.print(&text, |writer| {
-            writer.header_fields(header);
+            writer.flat_header(header);
             writer.force_field("ID", "ID", id.0);
             writer.force_field("TTL", "TTL", ttl);
         })
@@ -54,7 +54,7 @@ impl Printer {
             _ => format!("lease {id} granted with TTL({granted}s), remaining({ttl}s){attached}\n"),
         };
         self.print(&text, |writer| {
-            writer.header_fields(header);
+            writer.flat_header(header);
             writer.force_field("id", "ID", id.0);
             writer.force_field("ttl", "TTL", ttl);
             writer.force_field("granted-ttl", "GrantedTTL", granted);
@@ -70,7 +70,7 @@ impl Printer {
         let lines: String = ids.iter().map(|id| format!("{id}\n")).collect();
         let text = format!("found {} leases\n{lines}", ids.len());
         self.print(&text, |writer| {
-            writer.header_fields(header);
+            writer.flat_header(header);
             writer.force_field("leases", "", json!([]));
             writer.list("leases", ids, |writer, id| {
                 writer.force_field("id", "ID", id.0)

@@ -130,7 +130,7 @@ impl Printer {
             writer.list("alarms", alarms, |writer, alarm| {
                 writer.field("memberID", "MemberID", alarm.member);
                 writer.field("alarm", "", alarm.alarm as i64);
-                writer.push_fields_line(&format!("\"AlarmType\" : {}\n", name(alarm)));
+                writer.push_raw_line(&format!("\"AlarmType\" : {}\n", name(alarm)));
             });
         })
     }
@@ -160,7 +160,7 @@ fn write_member(writer: &mut ResponseWriter, member: &MemberInfo) {
         writer.field("", "ClientURL", &url[..]);
     }
     writer.field("isLearner", "IsLearner", member.is_learner);
-    writer.push_fields_line("");
+    writer.push_raw_line("");
 }
 
 /// Formats `member list --hex` as JSON. etcdctl has separate code for this case, so the field names differ.

@@ -23,10 +23,10 @@ impl Printer {
             kvs.for_each(|kv| text += &self.format_kv(kv));
         }
         self.print(&text, |writer| {
-            writer.object("Header", |writer| writer.header_fields(header));
+            writer.object("Header", |writer| writer.flat_header(header));
             writer.force_field("Events", "", (!refused).then(|| json!([])));
             writer.list("Events", &watch.events, |writer, event| {
-                writer.push_fields_line(&format!("\"Type\" : {}", event_type_name(event.kind)));
+                writer.push_raw_line(&format!("\"Type\" : {}", event_type_name(event.kind)));
                 writer.field("type", "", event.kind as i64);
                 // Reserve the position of `kv`: it comes before `prev_kv` in `json`, but after it in `fields`.
                 writer.force_field("kv", "", Value::Null);

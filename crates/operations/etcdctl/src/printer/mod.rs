@@ -50,7 +50,7 @@ pub(crate) enum Subcommand {
     Compaction(i64),
     /// `watch`. `commands[i]` is the child command to run for each event of watch `i`, and may be empty.
     Watch {
-        commands: Vec<Vec<String>>,
+        exec_commands: Vec<Vec<String>>,
         interactive: bool,
     },
     /// The `lease grant` command.

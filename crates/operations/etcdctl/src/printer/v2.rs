@@ -53,7 +53,7 @@ pub(crate) enum V2Subcommand {
 
 #[derive(Debug)]
 pub(crate) struct HealthProgress {
-    pub members: Vec<MemberInfo>,
+    pub all_members: Vec<MemberInfo>,
     /// The index of the member to check next.
     pub next_member_index: usize,
     pub healthy_count: usize,

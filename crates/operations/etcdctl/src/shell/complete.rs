@@ -1,7 +1,7 @@
 //! Tab completion for the last word of a command line.
 
-use super::containers::{CONTAINER_CLIS, exec_args};
-use super::programs::PROGRAMS;
+use super::containers::{CONTAINER_CLIS, args_after_exec};
+use super::utilities::COMMAND_NAMES;
 use crate::cobra::find_command;
 use crate::command::all_flags;
 use crate::kubectl;
@@ -42,7 +42,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     let is_engine =
         |words: &[String]| matches!(words, [name, ..] if CONTAINER_CLIS.contains(&&name[..]));
     if is_engine(&before)
-        && exec_args(&before[1..]).is_some()
+        && args_after_exec(&before[1..]).is_some()
         && let Some(inner) = before.iter().position(|word| word == "etcdctl")
     {
         before.drain(..inner);
@@ -52,7 +52,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         let readers = FILTER_NAMES.iter().chain(&["etcdctl", "tee", "xargs"]);
         words.extend(readers.map(|name| (*name).to_owned()));
     } else if is_engine(&before) {
-        let next: &[&str] = match exec_args(&before[1..]) {
+        let next: &[&str] = match args_after_exec(&before[1..]) {
             None if before.len() == 1 => &["exec", "ps"],
             None => &[],
             Some(rest) if rest.iter().all(|word| word.starts_with('-')) => &["etcd"],
@@ -60,7 +60,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         };
         words.extend(next.iter().map(|name| (*name).to_owned()));
     } else if before.is_empty() {
-        words.extend(PROGRAMS.iter().map(|name| (*name).to_owned()));
+        words.extend(COMMAND_NAMES.iter().map(|name| (*name).to_owned()));
     } else if before[0] == "etcdctl" {
         let (path, _) = find_command(&v3::ROOT, &before[1..]);
         let commands = path[path.len() - 1].subcommands.iter();

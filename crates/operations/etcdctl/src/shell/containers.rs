@@ -47,7 +47,7 @@ fn split_subcommand(args: &[String]) -> Option<(&str, &[String])> {
 }
 
 /// Returns the arguments after `exec`, or `None` for any other subcommand.
-pub(super) fn exec_args(args: &[String]) -> Option<&[String]> {
+pub(super) fn args_after_exec(args: &[String]) -> Option<&[String]> {
     split_subcommand(args).and_then(|(name, rest)| (name == "exec").then_some(rest))
 }
 

@@ -1,6 +1,6 @@
 //! Executes one expanded shell command: a built-in, a utility, a `for` loop or a subshell.
 
-use super::command_kind::CommandKind;
+use super::command_form::CommandForm;
 use super::containers::{self, CONTAINER_CLIS};
 use super::date::date;
 use super::effects::ProcessEffects;
@@ -9,8 +9,8 @@ use super::files::{self, FILE_UTILITIES};
 use super::interpreter::{Scope, ScopeStep};
 use super::pipe::Pipe;
 use super::process::Process;
-use super::programs::{self, HELP, PROGRAMS, echo};
-use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job};
+use super::utilities::{self, COMMAND_NAMES, HELP, echo};
+use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job_control};
 use super::{assignments, count_assignments, parse_assignment};
 use crate::certificates;
 use crate::env::Env;
@@ -29,14 +29,14 @@ impl Shell {
     ) -> Option<LineResult> {
         let (streams, outer) = (first.redirections, self.effective_streams());
         let input = first.stdin.take();
-        if first.kind.is_compound() && input.is_some() {
+        if first.form.is_compound() && input.is_some() {
             // The first inner command that reads standard input consumes all of it.
             self.stdin = input.clone().map(|input| (input, false));
         }
-        let is_filter = first.kind.is_filter();
-        let (words, clean_env) = match first.kind {
-            CommandKind::Simple(words, clean_env) => (words, clean_env),
-            CommandKind::For(name, values, body) => {
+        let is_filter = first.form.is_filter();
+        let (words, clean_env) = match first.form {
+            CommandForm::Simple(words, clean_env) => (words, clean_env),
+            CommandForm::For(name, values, body) => {
                 let steps = [ScopeStep::ForLoop(name, values.into(), body)].into();
                 return self.push_scope(Scope {
                     steps,
@@ -44,7 +44,7 @@ impl Shell {
                     ..Scope::default()
                 });
             }
-            CommandKind::Subshell(list, child) => {
+            CommandForm::Subshell(list, child) => {
                 let variables = Some(self.env.variables.clone());
                 if let Some(child) = child {
                     self.env.clear_uninherited_vars(child.clean_env);
@@ -69,7 +69,7 @@ impl Shell {
         };
         self.command_text = std::mem::take(&mut first.text);
         if words.first().is_some_and(|name| name == "xargs") {
-            return match programs::xargs_commands(&words[1..], &input) {
+            return match utilities::xargs_commands(&words[1..], &input) {
                 Ok(commands) => self.push_scope(Scope {
                     steps: [ScopeStep::Xargs(commands, None)].into(),
                     redirections: streams,
@@ -80,8 +80,14 @@ impl Shell {
         }
         let mut source = streams;
         if is_filter {
-            let kind = CommandKind::Simple(words.clone(), clean_env);
-            filters.insert(0, ExpandedCommand { kind, ..first });
+            let kind = CommandForm::Simple(words.clone(), clean_env);
+            filters.insert(
+                0,
+                ExpandedCommand {
+                    form: kind,
+                    ..first
+                },
+            );
             source = Default::default();
         }
         let mut pipe = match Pipe::new(source, &filters, outer, &self.env) {
@@ -206,14 +212,14 @@ impl Shell {
             }
             "sleep" => {
                 let reaction = ProcessEffects {
-                    sleeps: Some(programs::parse_sleep_us(args).map_err(failed)?),
+                    sleeps: Some(utilities::parse_sleep_us(args).map_err(failed)?),
                     ..ProcessEffects::default()
                 };
                 // The caller ends the process once the time has elapsed.
                 return Ok(LineResult::Begun(Box::default(), reaction));
             }
             "jobs" | "fg" | "bg" | "kill" => {
-                let job = job::parse(program, args).map_err(failed)?;
+                let job = job_control::parse(program, args).map_err(failed)?;
                 return Ok(LineResult::Job(job));
             }
             "date" => {
@@ -227,9 +233,9 @@ impl Shell {
                 out.print(Stream::Out, &listed);
             }
             "echo" => echo(args, &mut out),
-            "printf" => out.print(Stream::Out, &programs::printf(args).map_err(failed)?),
+            "printf" => out.print(Stream::Out, &utilities::printf(args).map_err(failed)?),
             "seq" => {
-                let numbers = programs::seq(args).map_err(failed)?.take(MAX_WORDS);
+                let numbers = utilities::seq(args).map_err(failed)?.take(MAX_WORDS);
                 numbers.for_each(|number| out.println(&number.to_string()));
             }
             "export" => self.export(args, &mut out),
@@ -256,7 +262,7 @@ impl Shell {
                     false if ["sh", "bash"].contains(&other) => {
                         format!("Only this form is supported: {other} -c 'etcdctl …'")
                     }
-                    false => format!("Available commands: {}", PROGRAMS.join(", ")),
+                    false => format!("Available commands: {}", COMMAND_NAMES.join(", ")),
                 };
                 let why = format!("{other}: command not found. {advice}");
                 return Err((EXIT_NOT_FOUND, why));

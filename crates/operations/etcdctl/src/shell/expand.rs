@@ -14,7 +14,7 @@ pub(super) enum ExpandError {
     /// An unsupported parameter, a bad redirection or too many words, with the error message.
     Invalid(String),
     /// The command inside a wrapper such as `docker exec` cannot be run, with the error message.
-    WrappedCommandFailed(String),
+    WrapperFailed(String),
 }
 
 pub(super) struct Expander<'a> {
@@ -237,7 +237,7 @@ fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
         false if text.starts_with("./") => ("./", format!("{HOME}/")),
         false => ("", format!("{HOME}/")),
     };
-    let tree = env.file_tree();
+    let tree = env.all_paths();
     let names = tree.keys().filter_map(|path| path.strip_prefix(&base));
     let names = names.filter(|name| {
         let name: Vec<char> = name.chars().collect();

@@ -1,6 +1,6 @@
 //! Shell commands after word expansion, with their redirections resolved.
 
-use super::command_kind::CommandKind;
+use super::command_form::CommandForm;
 use super::expand::{ExpandError, Expander};
 use super::streams::{Redirections, Sink};
 use super::wrappers::strip_wrappers;
@@ -10,7 +10,7 @@ use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
 /// A shell command whose words are expanded and whose redirections are resolved.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ExpandedCommand {
-    pub kind: CommandKind,
+    pub form: CommandForm,
     /// The destinations of stdout and stderr after redirections such as `2>&1`. For `> FILE`, see `output_file`.
     pub redirections: Redirections,
     /// The target of `> FILE`, and whether to append to it (`>>`).
@@ -31,16 +31,16 @@ pub(super) fn expand_command(
         ShellCommandKind::Simple(words) => {
             let words = expander.expand_words(words)?;
             word_count = words.len();
-            strip_wrappers(words, expander.env).map_err(ExpandError::WrappedCommandFailed)?
+            strip_wrappers(words, expander.env).map_err(ExpandError::WrapperFailed)?
         }
         ShellCommandKind::For(name, words, body) => {
-            CommandKind::For(name.clone(), expander.expand_words(words)?, body.clone())
+            CommandForm::For(name.clone(), expander.expand_words(words)?, body.clone())
         }
-        ShellCommandKind::Subshell(list) => CommandKind::Subshell(list.clone(), None),
+        ShellCommandKind::Subshell(list) => CommandForm::Subshell(list.clone(), None),
     };
     let text = match &kind {
         // Show expanded values, which are more informative than variable names, and omit wrappers such as `sudo`.
-        CommandKind::Simple(words, _)
+        CommandForm::Simple(words, _)
             if command.text.contains(['$', '`', '*', '{']) || words.len() < word_count =>
         {
             let text = shlex::try_join(words.iter().map(String::as_str));
@@ -49,7 +49,7 @@ pub(super) fn expand_command(
         _ => command.text.clone(),
     };
     let mut expanded = ExpandedCommand {
-        kind,
+        form: kind,
         redirections: Redirections::default(),
         output_file: None,
         stdin: None,

@@ -32,7 +32,7 @@ pub(super) fn run(
     let names = &options.operands[..];
     let mut tool = FileUtility {
         program,
-        options: &options,
+        parsed: &options,
         env,
         out: Output::default(),
         data_dir_changes: Vec::new(),
@@ -62,7 +62,7 @@ pub(super) fn run(
 /// One invocation of `ls`, `mkdir`, `cp`, `mv` or `rm`.
 struct FileUtility<'a> {
     program: &'a str,
-    options: &'a ParsedArgs<'a>,
+    parsed: &'a ParsedArgs<'a>,
     env: &'a mut Env,
     out: Output,
     /// The changes to members' data directories, for the caller to apply.
@@ -75,11 +75,11 @@ impl FileUtility<'_> {
     }
 
     fn is_recursive(&self) -> bool {
-        "rRa".chars().any(|letter| self.options.has(letter))
+        "rRa".chars().any(|letter| self.parsed.has(letter))
     }
 
     fn list(&mut self, names: &[&str]) {
-        let tree = self.env.file_tree();
+        let tree = self.env.all_paths();
         let (mut files, mut directories) = (Vec::new(), Vec::new());
         for name in names {
             match tree.get(&absolute(name)) {
@@ -91,7 +91,7 @@ impl FileUtility<'_> {
         files.shared_sort();
         directories.shared_sort();
         files.iter().for_each(|file| self.out.println(file));
-        let all = self.options.has('a');
+        let all = self.parsed.has('a');
         for (index, directory) in directories.iter().enumerate() {
             if names.len() > 1 {
                 let gap = if index + files.len() > 0 { "\n" } else { "" };
@@ -108,7 +108,7 @@ impl FileUtility<'_> {
     }
 
     fn make_directory(&mut self, name: &str) {
-        let parents = self.options.has('p');
+        let parents = self.parsed.has('p');
         let why = match self.env.unwritable_reason(name.trim_end_matches('/')) {
             _ if parents && self.env.is_directory(name) => return,
             _ if self.env.path_exists(name) => "File exists",
@@ -120,7 +120,7 @@ impl FileUtility<'_> {
 
     fn remove(&mut self, name: &str) {
         let why = match self.env.path_exists(name) {
-            false if self.options.has('f') => return,
+            false if self.parsed.has('f') => return,
             false => NO_SUCH_FILE,
             true if absolute(name) == "/" => "it is the root directory",
             true if self.env.is_directory(name) && !self.is_recursive() => "Is a directory",

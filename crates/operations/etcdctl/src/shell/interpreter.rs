@@ -1,6 +1,6 @@
 //! The shell interpreter: runs a parsed command line step by step, with a stack of scopes for nested constructs.
 
-use super::command_kind::CommandKind;
+use super::command_form::CommandForm;
 use super::expand::{ExpandError, Expander};
 use super::expanded_command::{ExpandedCommand, expand_command};
 use super::streams::Redirections;
@@ -30,7 +30,7 @@ pub(super) struct Scope {
     pub saved_variables: Option<Variables>,
     /// The error message and exit status of the first command in this `$(…)` that the shell doesn't support. Always
     /// `None` in other kinds of scope.
-    pub unsupported_command: Option<(String, u8)>,
+    pub unsupported_error: Option<(String, u8)>,
 }
 
 /// The destination of a shell scope's standard output.
@@ -61,7 +61,7 @@ pub(super) enum ScopeStep {
     Warning(String),
     /// A `clear` command, postponed until the shell has returned the output of the preceding commands.
     Clear,
-    Job(JobCommand),
+    JobControl(JobCommand),
 }
 
 impl Scope {
@@ -87,7 +87,7 @@ impl Shell {
                 return LineResult::Done(out, self.status);
             };
             let Some(step) = scope.steps.pop_front() else {
-                if let Some((why, code)) = scope.unsupported_command.take() {
+                if let Some((why, code)) = scope.unsupported_error.take() {
                     self.abort_line();
                     out.eprintln(&format!(
                         "skipped the rest of the line: a command in $(…) could not run ({why})"
@@ -111,7 +111,7 @@ impl Shell {
                 Some(LineResult::Begun(mut process, mut reaction)) => {
                     if self.is_capturing() {
                         reaction = process.capture_output(reaction);
-                        self.is_background = false;
+                        self.last_is_background = false;
                     }
                     out.append(std::mem::take(&mut reaction.output));
                     reaction.output = out;
@@ -123,7 +123,7 @@ impl Shell {
                     return LineResult::Done(out, self.status);
                 }
                 Some(LineResult::Job(job)) if !out.texts.is_empty() => {
-                    self.prepend_step(ScopeStep::Job(job));
+                    self.prepend_step(ScopeStep::JobControl(job));
                     return LineResult::Done(out, self.status);
                 }
                 Some(other) => return other,
@@ -161,15 +161,15 @@ impl Shell {
     /// Fails a command that the simulated shell doesn't support. Inside `$(…)`, this also aborts the command line,
     /// because the outer command would otherwise run with an empty value instead of the real output.
     pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
-        if let Some(scope) = self.substitution_scope() {
+        if let Some(scope) = self.current_substitution() {
             let summary = why.split(". ").next().unwrap_or(why).to_owned();
-            scope.unsupported_command.get_or_insert((summary, code));
+            scope.unsupported_error.get_or_insert((summary, code));
         }
         self.fail(why, code)
     }
 
     /// Returns the scope of the innermost running command substitution (`$(…)`).
-    fn substitution_scope(&mut self) -> Option<&mut Scope> {
+    fn current_substitution(&mut self) -> Option<&mut Scope> {
         let mut scopes = self.scopes.iter_mut();
         scopes.rfind(|scope| scope.capture == Capture::Substitution)
     }
@@ -225,7 +225,7 @@ impl Shell {
             ScopeStep::Expanded(commands) => self.run_pipeline(commands, false),
             ScopeStep::Warning(note) => Some(self.fail(&note, self.status)),
             ScopeStep::Clear => Some(LineResult::Clear),
-            ScopeStep::Job(job) => Some(LineResult::Job(job)),
+            ScopeStep::JobControl(job) => Some(LineResult::Job(job)),
             ScopeStep::ForLoop(name, mut left, body) => {
                 let value = left.pop_front()?;
                 self.env.assign(&name, &value);
@@ -247,13 +247,13 @@ impl Shell {
                     Err(why) => return Some(self.fail_unsupported(&why, EXIT_USAGE)),
                 };
                 let typed = match &kind {
-                    CommandKind::Simple(words, _) => {
+                    CommandForm::Simple(words, _) => {
                         shlex::try_join(words.iter().map(String::as_str))
                     }
                     _ => Ok(String::new()),
                 };
                 let command = ExpandedCommand {
-                    kind,
+                    form: kind,
                     redirections: Redirections::default(),
                     output_file: None,
                     stdin: Some(String::new()),
@@ -277,10 +277,10 @@ impl Shell {
         }
         let last = self.status;
         if pipeline.run_condition == RunCondition::Failure
-            && let Some(scope) = self.substitution_scope()
+            && let Some(scope) = self.current_substitution()
         {
             // `||` handles the failure of an unsupported command, as in `$(hostname || echo here)`.
-            scope.unsupported_command.take_if(|(_, code)| *code == last);
+            scope.unsupported_error.take_if(|(_, code)| *code == last);
         }
         self.env.assign("?", &last.to_string());
         let values = std::mem::take(&mut self.scopes.last_mut()?.substitutions);
@@ -299,7 +299,7 @@ impl Shell {
                 self.run_pipeline(commands, pipeline.background)
             }
             Err(ExpandError::Invalid(why)) => Some(self.fail(&why, 1)),
-            Err(ExpandError::WrappedCommandFailed(why)) => Some(self.fail_unsupported(&why, 1)),
+            Err(ExpandError::WrapperFailed(why)) => Some(self.fail_unsupported(&why, 1)),
             Err(ExpandError::NeedsSubstitution(list)) => {
                 self.scopes.last_mut()?.substitutions = values;
                 // `&&` and `||` are already evaluated; the exit status of the `$(…)` must not affect the retry.
@@ -327,13 +327,13 @@ impl Shell {
         let file = commands.last_mut().and_then(|last| last.output_file.take());
         let is_boundary = |index: &usize| {
             let (before, command) = (&commands[index - 1], &commands[*index]);
-            !command.kind.is_filter()
+            !command.form.is_filter()
                 || command.stdin.is_some()
                 || before.output_file.is_some()
-                || before.kind.is_compound()
+                || before.form.is_compound()
         };
         let split = (1..commands.len()).rev().find(is_boundary).unwrap_or(0);
-        if background && (file.is_some() || split > 0 || commands[0].kind.is_compound()) {
+        if background && (file.is_some() || split > 0 || commands[0].form.is_compound()) {
             let why = "a background job must be a single command, not redirected to a file";
             return Some(self.fail(why, EXIT_USAGE));
         }
@@ -341,7 +341,7 @@ impl Shell {
             Some((path, appends)) => Capture::File(path, appends),
             None if split > 0 => Capture::Pipe(commands.split_off(split)),
             None => {
-                self.is_background = background;
+                self.last_is_background = background;
                 let first = commands.remove(0);
                 return self.start_command(first, commands);
             }

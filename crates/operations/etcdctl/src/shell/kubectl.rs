@@ -20,7 +20,7 @@ const EXEC_ONLY_ERROR: &str = "kubectl: Kubernetes itself is not simulated; you 
 pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopReason>) {
     let mut out = Output::default();
     let is_help = |word: &String| ["help", "--help", "-h"].contains(&word.as_str());
-    let parsed = match env.kubernetes_options() {
+    let parsed = match env.options_if_kubernetes() {
         None if env.is_control_plane() => Err(EXEC_ONLY_ERROR.to_owned()),
         None => Err(ERR_DEMO_NOT_RUNNING.to_owned()),
         Some(_) if args.is_empty() || args.iter().any(is_help) => {

@@ -1,6 +1,6 @@
 //! The console's bash-like shell: runs command lines, and holds the variables and the command history.
 
-mod command_kind;
+mod command_form;
 mod complete;
 mod containers;
 mod date;
@@ -11,18 +11,18 @@ mod expanded_command;
 mod files;
 mod history;
 mod interpreter;
-mod job;
+mod job_control;
 mod kubectl;
 mod lookalikes;
 mod pipe;
 mod process;
-mod programs;
 mod streams;
+mod utilities;
 mod wrappers;
 
 pub use complete::Completion;
 pub use effects::ProcessEffects;
-pub use job::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, job_line};
+pub use job_control::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, job_line};
 pub use process::{Process, is_ready_or_ended, was_interrupted};
 
 use super::env::Env;
@@ -47,9 +47,9 @@ pub struct Shell {
     stdin: Option<(String, bool)>,
     command_text: String,
     /// Whether the most recent command runs in the background (`&`).
-    is_background: bool,
+    last_is_background: bool,
     /// The lines typed so far of an incomplete multi-line command.
-    pending_lines: String,
+    partial_command: String,
 }
 
 /// The result of running a command line up to the next point at which the shell's caller must act.
@@ -94,7 +94,7 @@ impl Shell {
 
     /// Returns the prompt: `$ `, or `> ` (bash's `PS2`) while a multi-line command is incomplete.
     pub fn prompt(&self) -> &'static str {
-        if self.pending_lines.is_empty() {
+        if self.partial_command.is_empty() {
             "$ "
         } else {
             "> "
@@ -113,8 +113,8 @@ impl Shell {
     }
 
     /// Returns whether the most recent command runs in the background (`&`).
-    pub fn is_background(&self) -> bool {
-        self.is_background
+    pub fn last_is_background(&self) -> bool {
+        self.last_is_background
     }
 
     /// Returns the exit status of the last command (`$?`).
@@ -153,7 +153,7 @@ impl Shell {
 
     /// Handles Ctrl-C: discards incomplete input and queued commands, and restores variables that a subshell changed.
     pub fn abort_line(&mut self) {
-        self.pending_lines.clear();
+        self.partial_command.clear();
         while let Some(scope) = self.scopes.pop() {
             if let Some(variables) = scope.saved_variables {
                 self.env.variables = variables;
@@ -167,12 +167,12 @@ impl Shell {
     /// Returns an "event not found" message for bash's other `!` forms, or if the history is empty.
     pub fn expand_history(&self, line: &str) -> Result<String, String> {
         let last = self.history.last().map(String::as_str);
-        history::expand(&self.pending_lines, line, last)
+        history::expand(&self.partial_command, line, last)
     }
 
     /// Runs a typed line and adds it to the history. Its commands read standard input from the lines typed next.
     pub fn enter(&mut self, line: &str) -> LineResult {
-        let pending = std::mem::take(&mut self.pending_lines);
+        let pending = std::mem::take(&mut self.partial_command);
         let text = if pending.is_empty() {
             line.to_owned()
         } else {
@@ -180,10 +180,10 @@ impl Shell {
         };
         let list = grammar::parse(&text);
         if list == Err(SyntaxError::Incomplete) {
-            self.pending_lines = text;
+            self.partial_command = text;
             return LineResult::More;
         }
-        let line = join_lines(&text);
+        let line = history_entry(&text);
         if !line.trim().is_empty() && self.history.last() != Some(&line) {
             self.history.push(line);
             let excess = self.history.len().saturating_sub(MAX_HISTORY_LINES);
@@ -232,7 +232,7 @@ impl Shell {
 }
 
 /// Joins a multi-line command into one history entry. Keeps the line breaks if it has quotes or a here-document.
-fn join_lines(text: &str) -> String {
+fn history_entry(text: &str) -> String {
     let text = text.replace("\\\n", "");
     if text.contains(['\'', '"', '<']) {
         return text;

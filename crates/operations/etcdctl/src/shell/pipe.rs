@@ -1,6 +1,6 @@
 //! Pipelines: streams a command's output through text filters and applies the redirections.
 
-use super::command_kind::CommandKind;
+use super::command_form::CommandForm;
 use super::expanded_command::{ExpandedCommand, read_file};
 use super::streams::{Redirections, Sink};
 use crate::env::Env;
@@ -27,8 +27,8 @@ impl Pipe {
         env: &Env,
     ) -> Result<Pipe, ExitError> {
         let read = |path: &str| read_file(path, env);
-        let filters = commands.iter().map(|command| match &command.kind {
-            CommandKind::Simple(words, _) => {
+        let filters = commands.iter().map(|command| match &command.form {
+            CommandForm::Simple(words, _) => {
                 Ok((filter::start(words, &read)?, command.redirections))
             }
             _ => Err((

@@ -3,7 +3,7 @@
 use super::effects::ProcessEffects;
 use super::kubectl;
 use super::pipe::Pipe;
-use super::programs::{echo, is_on_path};
+use super::utilities::{echo, is_on_path};
 use super::{LineResult, Shell};
 use crate::certificates::CERT_EXPIRED_LOG;
 use crate::cobra;
@@ -52,7 +52,7 @@ pub struct Process {
     is_stopping: bool,
     has_client_ended: bool,
     /// The exit status and any error message of `etcdctl lock`, held back until its lock has been released.
-    pending_stop: Option<StopReason>,
+    deferred_exit: Option<StopReason>,
     exit_code: Option<u8>,
     /// The pipeline filters that consume the process's output.
     pipe: Pipe,
@@ -175,7 +175,7 @@ impl Process {
 
     /// Writes one or more complete lines to the process's standard input.
     pub fn write_stdin(&mut self, text: &str) -> ProcessEffects {
-        self.collect_effects(|process, reaction| {
+        self.run_with_effects(|process, reaction| {
             if !process.awaits_input() {
                 return;
             }
@@ -188,8 +188,13 @@ impl Process {
                 let result = v3::parse_watch_line(line, &process.env, &mut reaction.output);
                 match (result, &mut process.printer) {
                     (Ok(Some((input, command))), Some(printer)) => {
-                        if let (Subcommand::Watch { commands, .. }, cluster::Input::Watch(_)) =
-                            (&mut printer.subcommand, &input)
+                        if let (
+                            Subcommand::Watch {
+                                exec_commands: commands,
+                                ..
+                            },
+                            cluster::Input::Watch(_),
+                        ) = (&mut printer.subcommand, &input)
                         {
                             commands.push(command);
                         }
@@ -204,7 +209,7 @@ impl Process {
 
     /// Closes the process's standard input (Ctrl-D).
     pub fn close_input(&mut self) -> ProcessEffects {
-        self.collect_effects(|process, reaction| {
+        self.run_with_effects(|process, reaction| {
             if !process.awaits_input() {
                 return;
             }
@@ -223,7 +228,7 @@ impl Process {
 
     /// Interrupts the process and its child (Ctrl-C).
     pub fn interrupt(&mut self) -> ProcessEffects {
-        self.collect_effects(|process, reaction| {
+        self.run_with_effects(|process, reaction| {
             if process.exit_code.is_some() {
                 return;
             }
@@ -243,7 +248,7 @@ impl Process {
 
     /// Delivers an event from the client program with ID `program` to this process or to its child.
     pub fn handle_event(&mut self, program: usize, event: &ProgramEvent) -> ProcessEffects {
-        self.collect_effects(|process, reaction| {
+        self.run_with_effects(|process, reaction| {
             if program == process.client_program_id {
                 process.pending_events.push_back(event.clone());
             } else if let Some(child) = &mut process.child {
@@ -255,13 +260,13 @@ impl Process {
 
     /// Calls `work` with an empty [`ProcessEffects`] to fill in, then handles the queued events and child commands.
     /// Returns the accumulated effects, with pipes and redirections applied to their output.
-    fn collect_effects(
+    fn run_with_effects(
         &mut self,
         work: impl FnOnce(&mut Process, &mut ProcessEffects),
     ) -> ProcessEffects {
         let mut reaction = ProcessEffects::default();
         work(self, &mut reaction);
-        self.drain_pending(&mut reaction);
+        self.handle_pending(&mut reaction);
         self.route_output(reaction)
     }
 
@@ -341,10 +346,10 @@ impl Process {
     }
 
     /// Spawns queued child commands and handles queued events. Returns early if a child process is running.
-    fn drain_pending(&mut self, reaction: &mut ProcessEffects) {
+    fn handle_pending(&mut self, reaction: &mut ProcessEffects) {
         while self.child.is_none() && self.exit_code.is_none() {
             if let Some(spawn) = self.pending_commands.pop_front() {
-                self.spawn(spawn, reaction);
+                self.spawn_child(spawn, reaction);
                 continue;
             }
             let Some(event) = self.pending_events.pop_front() else {
@@ -355,12 +360,12 @@ impl Process {
             if self.is_expired_cert_timeout(&event) {
                 reaction.output.eprintln(CERT_EXPIRED_LOG);
             }
-            let result = match (&mut self.printer, self.pending_stop.take()) {
+            let result = match (&mut self.printer, self.deferred_exit.take()) {
                 (Some(printer), None) => printer.handle_event(&event),
                 (_, Some(pending)) if ends => Err(pending),
                 (_, pending) => {
                     // The command has finished; its client program is only cleaning up.
-                    self.pending_stop = pending;
+                    self.deferred_exit = pending;
                     Ok(())
                 }
             };
@@ -409,7 +414,7 @@ impl Process {
     }
 
     /// Spawns a child command, such as the one that `etcdctl watch` runs for each event.
-    fn spawn(&mut self, spawn: ChildCommand, reaction: &mut ProcessEffects) {
+    fn spawn_child(&mut self, spawn: ChildCommand, reaction: &mut ProcessEffects) {
         let mut env = self.env.with_stale_clock();
         for (name, value) in &spawn.env {
             env.export(name, value);
@@ -520,7 +525,7 @@ impl Process {
             reaction.interrupt.push(self.client_program_id);
         }
         if self.is_lock_command() {
-            self.pending_stop = Some(stop);
+            self.deferred_exit = Some(stop);
         } else {
             self.record_exit(stop, reaction);
         }

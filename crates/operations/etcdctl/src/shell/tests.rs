@@ -312,6 +312,6 @@ fn reopened_shell_keeps_history_and_files_but_not_variables() {
 
 #[test]
 fn xargs_rejects_a_non_ascii_option() {
-    let error = super::programs::xargs_commands(&["-ü".to_owned()], "a").unwrap_err();
+    let error = super::utilities::xargs_commands(&["-ü".to_owned()], "a").unwrap_err();
     assert_eq!(error, "xargs: this console does not support -ü");
 }

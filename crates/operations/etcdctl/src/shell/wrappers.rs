@@ -1,8 +1,8 @@
 //! Unwraps commands that are run through `sudo`, `env`, `sh -c`, `docker exec` or `kubectl exec`.
 
-use super::command_kind::{ChildShellEnv, CommandKind};
-use super::containers::{self, CONTAINER_CLIS, exec_args};
-use super::programs::is_on_path;
+use super::command_form::{ChildShellEnv, CommandForm};
+use super::containers::{self, CONTAINER_CLIS, args_after_exec};
+use super::utilities::is_on_path;
 use super::{assignments, count_assignments};
 use crate::env::Env;
 use quorum_shell::filter::FILTER_NAMES;
@@ -16,13 +16,13 @@ const PATH_DIRS: [&str; 3] = ["/usr/local/bin/", "/usr/bin/", "/bin/"];
 
 /// Returns the command inside any `sudo`, `env`, `sh -c`, `docker exec` and (on a kubeadm cluster) `kubectl exec … --`
 /// wrappers. Containers and `sudo` without `-E` don't inherit the shell's variables.
-pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<CommandKind, String> {
+pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<CommandForm, String> {
     let mut clean_env = false;
     loop {
         let leading = count_assignments(&words);
         let rest = &words[leading..];
         let Some(program) = rest.first() else {
-            return Ok(CommandKind::Simple(words, clean_env));
+            return Ok(CommandForm::Simple(words, clean_env));
         };
         let mut names = PATH_DIRS.iter().filter_map(|dir| program.strip_prefix(dir));
         if let Some(name) = names.find(|name| is_on_path(name) || *name == "sudo") {
@@ -32,7 +32,7 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
         let (inner, keeps_env) = match program.as_str() {
             engine
                 if CONTAINER_CLIS.contains(&engine)
-                    && let Some(args) = exec_args(&rest[1..]) =>
+                    && let Some(args) = args_after_exec(&rest[1..]) =>
             {
                 let host_var = |name: &str| {
                     let assigned = assignments(&words[..leading]).rfind(|(key, _)| *key == name);
@@ -46,7 +46,7 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
             }
             // The simulated filters ignore environment variables, so the assignments are dropped.
             filter if leading > 0 && FILTER_NAMES.contains(&filter) => {
-                return Ok(CommandKind::Simple(rest.to_vec(), clean_env));
+                return Ok(CommandForm::Simple(rest.to_vec(), clean_env));
             }
             "sudo" => {
                 let (mut inner, mut keeps_env) = (1, false);
@@ -70,14 +70,14 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
                     assignments: words[..leading].to_vec(),
                     positional_params: rest[3..].to_vec(),
                 };
-                return Ok(CommandKind::Subshell(list, Some(child)));
+                return Ok(CommandForm::Subshell(list, Some(child)));
             }
             "kubectl" if env.is_control_plane() && rest.iter().any(|word| word == "exec") => {
                 let dashes = rest.iter().position(|word| word == "--");
                 let dashes = dashes.ok_or("kubectl exec: put the command after --, as in kubectl exec etcd-controlplane -- etcdctl …")?;
                 (dashes + 1, false)
             }
-            _ => return Ok(CommandKind::Simple(words, clean_env)),
+            _ => return Ok(CommandForm::Simple(words, clean_env)),
         };
         clean_env |= !keeps_env;
         let from = if keeps_env { leading } else { 0 };

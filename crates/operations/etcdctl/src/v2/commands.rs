@@ -1,8 +1,8 @@
 //! The v2 root command, its global flags, and the key commands such as `get`, `set`, `ls` and `watch`.
 
-use super::connect::{build_client, fail_v2};
+use super::auth_stubs::{AUTH_COMMAND, ROLE_COMMAND, USER_COMMAND};
+use super::connect::{build_run_step, fail_v2};
 use super::members::MEMBER_COMMAND;
-use super::users::{AUTH_COMMAND, ROLE_COMMAND, USER_COMMAND};
 use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::output::{StopReason, exit, fail};
@@ -39,7 +39,7 @@ pub(crate) static ROOT: Command = Command::new(
     Command::new("cluster-health", "Check the cluster's health")
         .with_handler(|call| {
             let subcommand = V2Subcommand::ClusterHealth(None);
-            build_client(call, V2ClientSubcommand::ClusterHealth, subcommand)
+            build_run_step(call, V2ClientSubcommand::ClusterHealth, subcommand)
         })
         .with_flags(&[Flag::bool_off("forever", "repeat every 10 seconds").with_short('f')]),
     Command::new("mk <key> <value>", "Create a new key")
@@ -223,7 +223,7 @@ fn run_write(
     subcommand: V2Subcommand,
 ) -> Result<NextStep, StopReason> {
     let request = cluster::Call::Store(Request::V2(request));
-    build_client(call, V2ClientSubcommand::Call(request), subcommand)
+    build_run_step(call, V2ClientSubcommand::Call(request), subcommand)
 }
 
 fn run_get(
@@ -242,7 +242,7 @@ fn run_get(
     } else {
         cluster::Call::V2Get(request)
     };
-    build_client(call, V2ClientSubcommand::Call(request), subcommand)
+    build_run_step(call, V2ClientSubcommand::Call(request), subcommand)
 }
 
 fn run_watch(
@@ -257,5 +257,5 @@ fn run_watch(
         index: (after > 0).then_some(after + 1),
     };
     // Always watch forever. Without `--forever`, the printer ends the command at the first non-directory change.
-    build_client(call, V2ClientSubcommand::WatchForever(wait), subcommand)
+    build_run_step(call, V2ClientSubcommand::WatchForever(wait), subcommand)
 }

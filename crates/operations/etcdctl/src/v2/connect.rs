@@ -60,7 +60,7 @@ fn resolve_endpoints(call: &mut Invocation) -> Result<Vec<String>, StopReason> {
 
 /// Builds a simulated v2 client and a printer for its responses. `job` specifies the requests to send, and `subcommand`
 /// selects how the responses are printed.
-pub(super) fn build_client(
+pub(super) fn build_run_step(
     call: &mut Invocation,
     job: V2ClientSubcommand,
     subcommand: V2Subcommand,

@@ -38,11 +38,13 @@ fn print_curl(out: &mut Output, endpoint: &str, (method, rest): &HttpRequest) {
 /// Returns the first HTTP request that `job` sends after it has fetched the member list.
 pub(super) fn http_request(job: &V2ClientSubcommand) -> HttpRequest {
     let get = |path: &str| ("GET", path.to_owned());
-    let peers = |urls: &[String]| data_option(&to_go_json(&json!({ "peerURLs": urls })));
+    let peers = |urls: &[String]| format_data_option(&to_go_json(&json!({ "peerURLs": urls })));
     match job {
-        V2ClientSubcommand::Call(cluster::Call::V2Get(request)) => keys_request(request, false),
+        V2ClientSubcommand::Call(cluster::Call::V2Get(request)) => {
+            build_keys_request(request, false)
+        }
         V2ClientSubcommand::Call(cluster::Call::Store(Request::V2(request))) => {
-            keys_request(request, true)
+            build_keys_request(request, true)
         }
         V2ClientSubcommand::Watch(wait) | V2ClientSubcommand::WatchForever(wait) => {
             let (path, index) = (key_path(&wait.key), wait.index.unwrap_or(0));
@@ -66,7 +68,7 @@ pub(super) fn http_request(job: &V2ClientSubcommand) -> HttpRequest {
 }
 
 /// Builds the HTTP request to `/v2/keys`. `quorum` is whether a read goes through the Raft log.
-fn keys_request(request: &V2Request, quorum: bool) -> HttpRequest {
+fn build_keys_request(request: &V2Request, quorum: bool) -> HttpRequest {
     let method = match request.method {
         V2Method::Get => "GET",
         V2Method::Delete => "DELETE",
@@ -99,14 +101,14 @@ fn keys_request(request: &V2Request, quorum: bool) -> HttpRequest {
     let path = key_path(&request.path);
     let separator = if query.is_empty() { "" } else { "?" };
     let body = if writes {
-        data_option(&form)
+        format_data_option(&form)
     } else {
         String::new()
     };
     (method, format!("{path}{separator}{query}{body}"))
 }
 
-fn data_option(text: &str) -> String {
+fn format_data_option(text: &str) -> String {
     format!(" -d {}", go::quote(text.as_bytes()))
 }
 

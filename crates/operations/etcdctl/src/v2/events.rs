@@ -57,7 +57,7 @@ impl V2Printer {
                 self.on_health_result(Err(format!("Get \"{endpoint}/health\": {why}")), out);
             }
             ProgramEvent::Ended(end) => {
-                self.on_exit(end, out)?;
+                self.on_client_exit(end, out)?;
                 return Err(StopReason::Exit(0));
             }
             _ => {}
@@ -211,7 +211,7 @@ impl V2Printer {
             }
             V2Subcommand::ClusterHealth(progress) => {
                 *progress = Some(HealthProgress {
-                    members: members.to_vec(),
+                    all_members: members.to_vec(),
                     next_member_index: 0,
                     healthy_count: 0,
                 });
@@ -247,7 +247,7 @@ impl V2Printer {
             return;
         };
         report_unstarted_members(progress, out);
-        let Some(member) = progress.members.get(progress.next_member_index) else {
+        let Some(member) = progress.all_members.get(progress.next_member_index) else {
             return;
         };
         let (id, urls) = (member.id, &member.client_urls);
@@ -267,7 +267,7 @@ impl V2Printer {
         });
     }
 
-    fn on_exit(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), StopReason> {
+    fn on_client_exit(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), StopReason> {
         match (end, &mut self.subcommand) {
             (ProgramExit::Failed(error), _) => return self.fail_command(error, out),
             (ProgramExit::Interrupted, V2Subcommand::Watch { .. } | V2Subcommand::ExecWatch(_)) => {
@@ -275,7 +275,7 @@ impl V2Printer {
             (ProgramExit::Interrupted, _) => return Err(StopReason::Exit(exit::KILLED)),
             (ProgramExit::Done, V2Subcommand::ClusterHealth(Some(progress))) => {
                 report_unstarted_members(progress, out);
-                let all = progress.members.len();
+                let all = progress.all_members.len();
                 out.println(match progress.healthy_count {
                     healthy if healthy == all => "cluster is healthy",
                     0 => "cluster is unavailable",
@@ -350,7 +350,7 @@ impl V2Printer {
 }
 
 fn report_unstarted_members(progress: &mut HealthProgress, out: &mut Output) {
-    while let Some(member) = progress.members.get(progress.next_member_index)
+    while let Some(member) = progress.all_members.get(progress.next_member_index)
         && member.client_urls.is_empty()
     {
         let id = member.id;

@@ -1,6 +1,6 @@
 //! The v2 `member` commands: `list`, `add`, `remove` and `update`.
 
-use super::connect::{build_client, fail_without_prefix};
+use super::connect::{build_run_step, fail_without_prefix};
 use crate::command::{Command, Invocation, NextStep};
 use crate::go;
 use crate::output::StopReason;
@@ -28,7 +28,7 @@ fn list(call: &mut Invocation) -> Result<NextStep, StopReason> {
         return fail_without_prefix(call, "No arguments accepted");
     }
     let subcommand = V2Subcommand::MemberList(None);
-    build_client(call, V2ClientSubcommand::Members, subcommand)
+    build_run_step(call, V2ClientSubcommand::Members, subcommand)
 }
 
 fn add(call: &mut Invocation) -> Result<NextStep, StopReason> {
@@ -37,7 +37,7 @@ fn add(call: &mut Invocation) -> Result<NextStep, StopReason> {
         [name, url] => {
             let (name, members) = (name.clone(), None);
             let add = V2ClientSubcommand::MemberAdd(url.clone());
-            build_client(call, add, V2Subcommand::MemberAdd { name, members })
+            build_run_step(call, add, V2Subcommand::MemberAdd { name, members })
         }
         _ => fail_without_prefix(call, "Provide a name and a single member peerURL"),
     }
@@ -49,7 +49,7 @@ fn remove(call: &mut Invocation) -> Result<NextStep, StopReason> {
     };
     let (id_arg, exists) = (id_arg.clone(), None);
     let remove = V2ClientSubcommand::MemberRemove(parse_member_id(&id_arg));
-    build_client(call, remove, V2Subcommand::MemberRemove { id_arg, exists })
+    build_run_step(call, remove, V2Subcommand::MemberRemove { id_arg, exists })
 }
 
 fn update(call: &mut Invocation) -> Result<NextStep, StopReason> {
@@ -63,7 +63,7 @@ fn update(call: &mut Invocation) -> Result<NextStep, StopReason> {
     }
     let (id_arg, id) = (id_arg.clone(), parse_member_id(id_arg));
     let update = V2ClientSubcommand::MemberUpdate(MemberUrls { id, peer_urls });
-    build_client(call, update, V2Subcommand::MemberUpdate { id_arg })
+    build_run_step(call, update, V2Subcommand::MemberUpdate { id_arg })
 }
 
 /// The error that etcdctl prints when the server rejects the peer URLs.

@@ -1,7 +1,7 @@
 //! The v3 `auth`, `user` and `role` commands.
 
 use super::connect::{
-    connect, exact_args, key_range, kv_client_subcommand, prompt_password, run_with_timeout,
+    connect, exact_args, key_range, prompt_password, run_with_timeout, wrap_store_request,
 };
 use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
@@ -23,12 +23,12 @@ pub(crate) const AUTH_COMMAND: Command =
         Command::new("disable", "Disable authentication").with_handler(|call| {
             exact_args::<0>(call, "auth disable command does not accept any arguments")?;
             let subcommand = Subcommand::FixedMessage("Authentication Disabled".into());
-            let job = kv_client_subcommand(Request::Auth(AuthRequest::Disable));
+            let job = wrap_store_request(Request::Auth(AuthRequest::Disable));
             run_with_timeout(call, job, subcommand)
         }),
         Command::new("status", "Print the authentication status").with_handler(|call| {
             exact_args::<0>(call, "auth status command does not accept any arguments")?;
-            let job = kv_client_subcommand(Request::Auth(AuthRequest::Status));
+            let job = wrap_store_request(Request::Auth(AuthRequest::Status));
             run_with_timeout(call, job, Subcommand::Stateless)
         }),
     ]);

@@ -1,6 +1,6 @@
 //! The v3 `member`, `move-leader` and `alarm` commands.
 
-use super::connect::{Client, connect, exact_args, kv_client_subcommand, run_with_timeout};
+use super::connect::{Client, connect, exact_args, run_with_timeout, wrap_store_request};
 use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
@@ -54,7 +54,7 @@ fn add_member(call: &mut Invocation) -> Result<NextStep, StopReason> {
         }
     };
     let timeout = call.flag_micros("command-timeout");
-    let (client, urls, peer_urls) = client_and_peer_urls(call)?;
+    let (client, urls, peer_urls) = connect_and_parse_urls(call)?;
     let learner = call.flag_bool("learner");
     let job = ClientSubcommand::MemberAdd(NewMember { peer_urls, learner });
     client.into_run_step(timeout, job, Subcommand::MemberAdd { name, urls })
@@ -63,7 +63,7 @@ fn add_member(call: &mut Invocation) -> Result<NextStep, StopReason> {
 fn update_member(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let id = parse_member_id(call)?;
     let timeout = call.flag_micros("command-timeout");
-    let (client, _, peer_urls) = client_and_peer_urls(call)?;
+    let (client, _, peer_urls) = connect_and_parse_urls(call)?;
     let job = ClientSubcommand::Call(cluster::Call::MemberUpdate(MemberUrls { id, peer_urls }));
     let verb = "updated in";
     client.into_run_step(timeout, job, Subcommand::MemberChange { id, verb })
@@ -90,7 +90,7 @@ fn parse_member_id(call: &Invocation) -> Result<u64, StopReason> {
 }
 
 /// Creates a client and validates `--peer-urls`. Returns the client, the flag's raw value, and the list of URLs.
-fn client_and_peer_urls(
+fn connect_and_parse_urls(
     call: &mut Invocation,
 ) -> Result<(Client, String, Vec<String>), StopReason> {
     let raw = call.flag_text("peer-urls").to_owned();
@@ -128,7 +128,7 @@ pub(crate) const ALARM: Command = Command::new("alarm <subcommand>", "Manage ala
         }),
         Command::new("list", "List all alarms").with_handler(|call| {
             exact_args::<0>(call, "alarm list command accepts no arguments")?;
-            let job = kv_client_subcommand(Request::Alarm(AlarmRequest::default()));
+            let job = wrap_store_request(Request::Alarm(AlarmRequest::default()));
             run_with_timeout(call, job, Subcommand::AlarmList)
         }),
     ]);

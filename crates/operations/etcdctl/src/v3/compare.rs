@@ -12,7 +12,7 @@ pub(super) fn parse(line: &str) -> Result<Compare, StopReason> {
     let Some((target, rest)) = line.split_once('(') else {
         return malformed("");
     };
-    let (key, operator, value, is_complete) = scan_parts(rest);
+    let (key, operator, value, is_complete) = scan_key_op_value(rest);
     if !is_complete {
         let (key, value) = (go::quote(key.as_bytes()), go::quote(value.as_bytes()));
         return malformed(&format!("; got {target}({key}) {operator} {value}"));
@@ -53,7 +53,7 @@ pub(super) fn parse(line: &str) -> Result<Compare, StopReason> {
 
 /// Scans `"key") operator "value"` like Go's `Sscanf`. Returns the key, the operator, the value, and whether all three
 /// were found. Missing parts are empty.
-fn scan_parts(text: &str) -> (String, String, String, bool) {
+fn scan_key_op_value(text: &str) -> (String, String, String, bool) {
     let (mut key, mut operator, mut value) = Default::default();
     let mut read = || -> Option<()> {
         let (found, rest) = go::unquote(text.trim_start())?;

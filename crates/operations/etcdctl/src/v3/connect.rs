@@ -88,7 +88,7 @@ pub(super) fn run_with_timeout(
     connect(call)?.into_run_step(timeout, job, subcommand)
 }
 
-pub(super) fn kv_client_subcommand(request: Request) -> ClientSubcommand {
+pub(super) fn wrap_store_request(request: Request) -> ClientSubcommand {
     ClientSubcommand::Call(cluster::Call::Store(request))
 }
 
@@ -180,7 +180,7 @@ pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopRea
         return fail(exit::ERROR, why);
     }
     if call.flag_bool("debug") {
-        print_global_flags(call);
+        print_debug_env(call);
     }
     let untrimmed = endpoints(call);
     let endpoints = untrimmed.iter().map(|end| end.trim().to_owned()).collect();
@@ -204,7 +204,7 @@ pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopRea
 
 /// Prints the global flags as environment variables, for `--debug`. The timestamped gRPC connection logs that the real
 /// etcdctl prints next are omitted.
-fn print_global_flags(call: &mut Invocation) {
+fn print_debug_env(call: &mut Invocation) {
     let inherited = call.command_path[..call.command_path.len() - 1].iter();
     let mut flags: Vec<(&str, FlagKind, &str)> = inherited
         .flat_map(|command| command.persistent_flags)

@@ -1,6 +1,6 @@
 //! The v3 `get`, `put`, `del` and `compaction` commands.
 
-use super::connect::{connect, exact_args, key_range, kv_client_subcommand, run_with_timeout};
+use super::connect::{connect, exact_args, key_range, run_with_timeout, wrap_store_request};
 use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
@@ -53,7 +53,7 @@ fn get(call: &mut Invocation) -> Result<NextStep, StopReason> {
     };
     client.into_run_step(
         timeout,
-        kv_client_subcommand(Request::Range(request)),
+        wrap_store_request(Request::Range(request)),
         subcommand,
     )
 }
@@ -64,7 +64,7 @@ pub(crate) const PUT: Command = Command::new(
 )
 .with_handler(|call| {
     let request = Request::Put(put_request(call)?);
-    run_with_timeout(call, kv_client_subcommand(request), Subcommand::Stateless)
+    run_with_timeout(call, wrap_store_request(request), Subcommand::Stateless)
 })
 .with_flags(&[
     Flag::text("lease", "the lease to attach the key to, in hexadecimal").with_default("0"),
@@ -79,7 +79,7 @@ pub(crate) const DEL: Command = Command::new(
 )
 .with_handler(|call| {
     let request = Request::DeleteRange(delete_request(call)?);
-    run_with_timeout(call, kv_client_subcommand(request), Subcommand::Stateless)
+    run_with_timeout(call, wrap_store_request(request), Subcommand::Stateless)
 })
 .with_flags(&[
     Flag::bool_off("prefix", "all keys with this prefix"),
@@ -101,7 +101,7 @@ pub(crate) const COMPACTION: Command = Command::new(
     let timeout = call.flag_micros("command-timeout");
     client.into_run_step(
         timeout,
-        kv_client_subcommand(request),
+        wrap_store_request(request),
         Subcommand::Compaction(revision),
     )
 })

@@ -1,6 +1,6 @@
 //! The v3 `lease` commands, and `lock` and `elect`, which are built on leases.
 
-use super::connect::{connect, exact_args, kv_client_subcommand, run_with_timeout};
+use super::connect::{connect, exact_args, run_with_timeout, wrap_store_request};
 use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
@@ -20,12 +20,12 @@ pub(crate) const LEASE: Command = Command::new(
         let ttl = ttl.or_else(|why| fail(exit::BAD_ARGS, format!("bad TTL ({why})")))?;
         let id = LeaseId::NONE;
         let request = Request::LeaseGrant(LeaseGrantRequest { ttl, id });
-        run_with_timeout(call, kv_client_subcommand(request), Subcommand::LeaseGrant)
+        run_with_timeout(call, wrap_store_request(request), Subcommand::LeaseGrant)
     }),
     Command::new("revoke <leaseID>", "Revoke a lease and delete its keys").with_handler(|call| {
         let [id] = exact_args(call, "lease revoke command needs 1 argument")?;
         let id = parse_lease_id(&id)?;
-        let revoke = kv_client_subcommand(Request::LeaseRevoke(id));
+        let revoke = wrap_store_request(Request::LeaseRevoke(id));
         run_with_timeout(call, revoke, Subcommand::LeaseRevoke(id))
     }),
     Command::new(
@@ -99,7 +99,7 @@ pub(crate) const ELECT: Command = Command::new(
 .with_flags(&[Flag::bool_off("listen", "only observe the election").with_short('l')]);
 
 /// The TTL of the lease that `etcdctl elect` holds while it campaigns or leads.
-const SESSION_TTL_SECS: i64 = 60;
+const ELECT_TTL_SECS: i64 = 60;
 
 fn elect(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let (name, proposal) = match call.args() {
@@ -118,7 +118,7 @@ fn elect(call: &mut Invocation) -> Result<NextStep, StopReason> {
         (Some(proposal), false) => ClientSubcommand::Elect(cluster::Elect {
             name,
             proposal,
-            ttl: SESSION_TTL_SECS,
+            ttl: ELECT_TTL_SECS,
         }),
         (None, false) => return fail(exit::BAD_ARGS, "no proposal argument but -l not set"),
         (Some(_), true) => return fail(exit::BAD_ARGS, "proposal given but -l is set"),

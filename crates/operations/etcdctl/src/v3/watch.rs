@@ -48,7 +48,7 @@ fn watch(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let client = connect(call)?;
     let request = watch_request(call, &keys).or_else(|why| fail(exit::BAD_ARGS, why))?;
     let subcommand = Subcommand::Watch {
-        commands: vec![command.to_vec()],
+        exec_commands: vec![command.to_vec()],
         interactive: false,
     };
     client.into_run_step(0, ClientSubcommand::Watch(vec![request]), subcommand)
@@ -73,7 +73,7 @@ fn run_interactive(call: &mut Invocation) -> Result<NextStep, StopReason> {
         }
     }
     let subcommand = Subcommand::Watch {
-        commands,
+        exec_commands: commands,
         interactive: true,
     };
     let mut step = client.into_run_step(0, ClientSubcommand::Watch(watches), subcommand)?;

@@ -5,7 +5,7 @@ mod order;
 mod table;
 
 use super::session::{CommandRecord, TranscriptItem};
-use quorum_etcdctl::{CommandSummary, summarize_command};
+use quorum_etcdctl::{CommandLineInfo, inspect_command_line};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 
@@ -121,7 +121,7 @@ impl Normaliser {
         if let Some(version) = entry.command.trim().strip_prefix("export ETCDCTL_API=") {
             self.api_version = version.trim_matches(['"', '\'']).to_owned();
         }
-        let command = summarize_command(&entry.command, &self.api_version);
+        let command = inspect_command_line(&entry.command, &self.api_version);
         let api = command.api.as_ref().unwrap_or(&self.api_version).clone();
         let is_log_line = |line: &str| line.starts_with(r#"{"level":""#);
         entry.stderr.retain(|line| !is_log_line(line));
@@ -144,7 +144,7 @@ impl Normaliser {
     fn normalise_lines(
         &mut self,
         lines: &[String],
-        command: &CommandSummary,
+        command: &CommandLineInfo,
         ids: &KnownIds,
         any_member: bool,
     ) -> Result<Vec<String>, String> {
@@ -223,7 +223,7 @@ impl Normaliser {
     }
 
     /// Masks sizes, terms, indexes and hashes in the comma-separated columns of etcdctl's `simple` output format.
-    fn replace_columns(&mut self, line: &str, command: &CommandSummary) -> String {
+    fn replace_columns(&mut self, line: &str, command: &CommandLineInfo) -> String {
         let mut cells: Vec<String> = line.split(", ").map(str::to_owned).collect();
         let names: &[(usize, &str)] = match (&command.path[..], cells.len()) {
             (["endpoint", "status"], 10..) if cells[1].starts_with("<ID") => &[

@@ -1,7 +1,7 @@
 //! Sorts etcdctl output that has no defined order, such as lists of members, endpoints and alarms.
 
 use super::regex;
-use quorum_etcdctl::CommandSummary;
+use quorum_etcdctl::CommandLineInfo;
 use regex_lite::Captures;
 
 /// Returns a natural sort key: `text` with its numbers zero-padded, so that they compare by value.
@@ -11,11 +11,11 @@ pub(super) fn natural_key(text: &str) -> String {
 }
 
 /// Returns whether the command prints its table rows in no defined order.
-pub(super) fn should_sort_table(command: &CommandSummary) -> bool {
+pub(super) fn should_sort_table(command: &CommandLineInfo) -> bool {
     command.path.first() == Some(&"member") || is_per_endpoint(command)
 }
 
-fn is_per_endpoint(command: &CommandSummary) -> bool {
+fn is_per_endpoint(command: &CommandLineInfo) -> bool {
     command.path[..] == ["endpoint", "health"]
         || command.cluster && matches!(command.path.first(), Some(&"endpoint" | &"defrag"))
 }
@@ -24,7 +24,7 @@ fn is_per_endpoint(command: &CommandSummary) -> bool {
 const ENDPOINT_PREFIX: &str = r#""Endpoint" : "#;
 
 /// Sorts the parts of a command's output that have no defined order. `api` is the value of `ETCDCTL_API`.
-pub(super) fn sort_output(lines: &mut Vec<String>, command: &CommandSummary, api: &str) {
+pub(super) fn sort_output(lines: &mut Vec<String>, command: &CommandLineInfo, api: &str) {
     // The prefix of a row, the prefix of the line that is a block's sort key, and the name of the JSON array.
     let (row, block, list) = match command.path[..] {
         ["ls"] if api == "2" => ("/", None, "nodes"),

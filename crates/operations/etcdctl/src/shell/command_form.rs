@@ -4,7 +4,7 @@ use quorum_shell::filter::FILTER_NAMES;
 use quorum_shell::grammar::CommandList;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum CommandKind {
+pub(super) enum CommandForm {
     /// A simple command: its words (possibly only assignments), and whether it runs with an empty environment.
     Simple(Vec<String>, bool),
     /// A `for` loop: its variable name, values and body.
@@ -25,10 +25,10 @@ pub(super) struct ChildShellEnv {
     pub positional_params: Vec<String>,
 }
 
-impl CommandKind {
+impl CommandForm {
     /// Returns whether the command is a text filter such as `grep`, which can consume piped output as it arrives.
     pub fn is_filter(&self) -> bool {
-        matches!(self, CommandKind::Simple(words, _)
+        matches!(self, CommandForm::Simple(words, _)
             if words.first().is_some_and(|name| FILTER_NAMES.contains(&&name[..])))
     }
 
@@ -36,7 +36,7 @@ impl CommandKind {
     /// only after all its inner commands have exited.
     pub fn is_compound(&self) -> bool {
         match self {
-            CommandKind::Simple(words, _) => words.first().is_some_and(|name| name == "xargs"),
+            CommandForm::Simple(words, _) => words.first().is_some_and(|name| name == "xargs"),
             _ => true,
         }
     }

@@ -5,7 +5,7 @@ use quorum_shell::filter::FILTER_NAMES;
 use std::collections::VecDeque;
 
 /// The command names offered by tab completion and listed in the "command not found" message.
-pub(super) const PROGRAMS: [&str; 29] = [
+pub(super) const COMMAND_NAMES: [&str; 29] = [
     "etcdctl", "etcdutl", "etcd", "kubectl", "docker", "crictl", "ls", "mkdir", "cp", "mv", "rm",
     "cat", "tee", "xargs", "echo", "printf", "seq", "sleep", "date", "export", "unset", "env",
     "jobs", "fg", "bg", "kill", "history", "clear", "help",
@@ -35,7 +35,7 @@ pub(super) fn is_on_path(name: &str) -> bool {
     let is_builtin = ["export", "unset", "jobs", "fg", "bg", "history", "help"].contains(&name);
     let others = ["true", "false", "kubeadm"];
     let shells = ["sh", "bash", "/bin/sh", "/bin/bash"];
-    let mut known = (PROGRAMS.iter().chain(&FILTER_NAMES)).chain(others.iter().chain(&shells));
+    let mut known = (COMMAND_NAMES.iter().chain(&FILTER_NAMES)).chain(others.iter().chain(&shells));
     !is_builtin && known.any(|known| *known == name)
 }
 

@@ -4,9 +4,9 @@ use super::command::all_flags;
 use super::shell::{expand_first_command, parse_assignment};
 use super::{cobra, etcdutl, flags, v2, v3};
 
-/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`summarize_command`].
+/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect_command_line`].
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct CommandSummary {
+pub struct CommandLineInfo {
     /// The unabbreviated subcommand names, such as `["member", "add"]`. Empty if the line runs another program.
     pub path: Vec<&'static str>,
     /// The value of an `ETCDCTL_API=` assignment before the command, if there is one.
@@ -20,8 +20,8 @@ pub struct CommandSummary {
 }
 
 /// Analyzes a command line without running it. `api` is the API version to assume unless the line sets `ETCDCTL_API`.
-pub fn summarize_command(line: &str, api: &str) -> CommandSummary {
-    let mut inspection = CommandSummary::default();
+pub fn inspect_command_line(line: &str, api: &str) -> CommandLineInfo {
+    let mut inspection = CommandLineInfo::default();
     let Some(words) = expand_first_command(line) else {
         return inspection;
     };
