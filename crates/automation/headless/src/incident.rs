@@ -119,7 +119,7 @@ fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         }
         let lines = finding.lines.iter();
         let lines: Vec<String> = lines
-            .map(|line| format!("{}:{}", incident.file_name(*line), line.number))
+            .map(|line| format!("{}:{}", incident.file_name_of(*line), line.number))
             .collect();
         let kind = if finding.what.is_logged() {
             "logged in"
@@ -131,10 +131,10 @@ fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
     if !summary.unknown.is_empty() {
         writeln!(out, "\n{}:", summary.unknown)?;
     }
-    for (line, count) in incident.unrecognized_lines() {
+    for (line, count) in incident.unrecognized_groups() {
         let quoted = incident.quoted_line(line).unwrap_or_default();
         let message = summarize_line(quoted).map_or_else(|| quoted.to_owned(), |gist| gist.words);
-        let (file, number) = (incident.file_name(line), line.number);
+        let (file, number) = (incident.file_name_of(line), line.number);
         writeln!(out, "  {count}× {message} ({file}:{number})")?;
     }
     let caveats = sentences::log_caveats(incident);

@@ -1,6 +1,6 @@
 //! Determines which member wrote each log line. Most lines have no member ID, so it is inferred from nearby lines.
 
-use super::log_event::{LogEvent, LogMetadata, Record, SlowOp, StartupPhase, Symptom};
+use super::log_event::{LogEvent, Record, SlowOp, StartupPhase, Symptom, TextsAndConfig};
 use super::reader::LogStream;
 use super::stamp::SECOND;
 use quorum_base::CollectByInsert;
@@ -20,7 +20,7 @@ pub struct LogSegment {
 
 impl LogSegment {
     /// Returns the member name from the configuration that a process logs at startup, if any.
-    pub fn configured_name<'a>(&self, metadata: &'a LogMetadata) -> Option<&'a str> {
+    pub fn configured_name<'a>(&self, metadata: &'a TextsAndConfig) -> Option<&'a str> {
         self.records.iter().find_map(|record| match record.event {
             LogEvent::Configured(name) => Some(metadata.texts.get(name)),
             _ => None,
@@ -30,7 +30,7 @@ impl LogSegment {
 
 /// Splits the records from one log source into segments that were each written by a single member. One source can
 /// contain several members' records, for example if log files were concatenated.
-pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegment> {
+pub fn split_by_member(stream: LogStream, metadata: &TextsAndConfig) -> Vec<LogSegment> {
     let (records, is_etcd) = (stream.records, stream.is_etcd);
     // The start index and member ID of each segment.
     let mut starts: Vec<(usize, u64)> = vec![(0, 0)];
@@ -86,7 +86,7 @@ fn find_segment_boundary(records: &[Record], from: usize, index: usize) -> usize
 /// - Other warnings are kept for display, but not diagnosed. All remaining lines are dropped.
 fn split_interleaved(
     records: Vec<Record>,
-    metadata: &LogMetadata,
+    metadata: &TextsAndConfig,
     label: Option<&str>,
 ) -> Vec<LogSegment> {
     let mut names: BTreeMap<&str, u64> = BTreeMap::new();

@@ -29,7 +29,7 @@ impl crate::Finding {
 
 impl crate::FindingKind {
     quorum_base::deprecated_aliases! {
-        "FindingKind::makes_unavailable" => pub fn takes_out(&self) -> bool { self.makes_unavailable() }
+        "FindingKind::is_member_outage" => pub fn takes_out(&self) -> bool { self.is_member_outage() }
         "FindingKind::other_members" => pub fn others(&self) -> Vec<usize> { self.other_members() }
         "FindingKind::quoted_texts_mut" => pub fn texts(&mut self) -> Vec<&mut String> { self.quoted_texts_mut() }
     }
@@ -37,11 +37,11 @@ impl crate::FindingKind {
 
 impl crate::Incident {
     quorum_base::deprecated_aliases! {
-        "Incident::file_name" => pub fn file(&self, line: crate::LineRef) -> &str { self.file_name(line) }
+        "Incident::file_name_of" => pub fn file(&self, line: crate::LineRef) -> &str { self.file_name_of(line) }
         "Incident::has_file_header" => pub fn is_file(text: &[u8]) -> bool { Self::has_file_header(text) }
         "Incident::has_no_etcd_logs" => pub fn is_empty(&self) -> bool { self.has_no_etcd_logs() }
         "Incident::quoted_line" => pub fn quote(&self, line: crate::LineRef) -> Option<&str> { self.quoted_line(line) }
-        "Incident::unrecognized_lines" => pub fn unknown(&self) -> Vec<(crate::LineRef, u32)> { self.unrecognized_lines() }
+        "Incident::unrecognized_groups" => pub fn unknown(&self) -> Vec<(crate::LineRef, u32)> { self.unrecognized_groups() }
     }
 }
 
@@ -72,7 +72,7 @@ impl crate::Reader {
     }
 }
 
-impl crate::archive::LineArchive {
+impl crate::line_archive::LineArchive {
     quorum_base::deprecated_aliases! {
         "LineArchive::line_count" => pub fn lines(&self) -> u32 { self.line_count() }
         "LineArchive::read_lines" => pub fn read(&self, from: u32, count: u32) -> Vec<String> { self.read_lines(from, count) }

@@ -65,7 +65,7 @@ pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
         }
         found.source_name = found
             .source_name
-            .or_else(|| find_source_name(&found.payload));
+            .or_else(|| json_source_name(&found.payload));
         let Some(next) = unwrap_layer(&found.payload) else {
             break;
         };
@@ -127,7 +127,7 @@ fn unwrap_layer(text: &str) -> Option<UnwrappedLine<'_>> {
     let (prefix, payload) = text.split_at(start);
     let mut found = parse_prefix(prefix);
     found.payload = if prefix.ends_with('"') {
-        parse_csv_field(payload)
+        unquote_csv_field(payload)
     } else {
         payload.into()
     };
@@ -159,7 +159,7 @@ pub fn is_reboot_marker(line: &str) -> bool {
 }
 
 /// Returns the pod or host name in a JSON object, searching nested objects too.
-fn find_source_name(object: &str) -> Option<String> {
+fn json_source_name(object: &str) -> Option<String> {
     fn best_label<'a>(object: &'a str, within: &str, depth: u8) -> Option<(usize, &'a str)> {
         let found = Fields::new(object).filter_map(|(key, value)| match value {
             RawValue::String(name) => {
@@ -236,7 +236,7 @@ fn json_start(head: &[u8]) -> Option<usize> {
 }
 
 /// Unquotes a CSV field, given the text after its opening quote. Quotes inside the field are doubled.
-fn parse_csv_field(text: &str) -> Cow<'_, str> {
+fn unquote_csv_field(text: &str) -> Cow<'_, str> {
     let mut at = 0;
     let end = loop {
         match text[at..].find('"') {

@@ -11,7 +11,7 @@ use std::collections::HashMap;
 /// The longest interval at which etcd repeats a log line while a condition lasts.
 pub const LOG_REPEAT_US: i64 = 7 * SECOND;
 /// The period at the end of a log in which broken connections are ignored. Operators often stop etcd to collect logs.
-pub const SHUTDOWN_GRACE_US: i64 = 3 * SECOND;
+pub const LOG_END_GRACE_US: i64 = 3 * SECOND;
 
 /// A continuous period in which one or more members logged the same symptom.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub struct Episode<'a> {
     pub from: Timestamp,
     pub last_seen: Timestamp,
     /// The log line that shows the end of the symptom, if any.
-    pub end_line: Option<&'a Record>,
+    pub recovery_line: Option<&'a Record>,
     /// The time at which the reporting members' logs end; nothing is known about the symptom afterwards. For
     /// `Symptom::Leaderless`, it is the time of the reporting etcd process's last line, even if etcd restarted later.
     pub observed_until: Timestamp,
@@ -70,7 +70,7 @@ fn event_symptom(event: LogEvent, own_id: u64, has_leader: bool) -> Option<(Symp
 }
 
 /// Returns the sender's ID if `event` shows that a message arrived from a peer, which proves that the peer was running.
-pub fn sender_id(event: LogEvent) -> Option<u64> {
+pub fn heard_from_id(event: LogEvent) -> Option<u64> {
     match event {
         LogEvent::Reaches { peer }
         | LogEvent::IsBehind { peer, .. }
@@ -137,7 +137,7 @@ impl<'a> Episode<'a> {
         let last = self.last_seen;
         // etcd logs a new connection, but not the recovery of an existing one.
         let would_log = self.has_info_lines && self.first_error() <= PeerError::Refused;
-        match self.end_line {
+        match self.recovery_line {
             Some(end) if matches!(end.event, LogEvent::Misses { .. }) => (Some(end.at), Some(last)),
             Some(end) => (Some(end.at), None),
             None if would_log || self.observed_until - last < LOG_REPEAT_US => (None, None),
@@ -164,12 +164,12 @@ impl<'a> Episode<'a> {
             PeerError::Certificate => self.first_error() != PeerError::Certificate,
             why => why < PeerError::Refused && silence > 2 * SECOND,
         };
-        match self.end_line {
+        match self.recovery_line {
             // Lines about the last moments of an episode may be logged after its end.
             Some(end) => return line.at - end.at < SECOND && self.symptom != Symptom::Leaderless,
             None if silence > self.max_gap_us => return false,
             None if was_back => {
-                self.end_line = Some(line);
+                self.recovery_line = Some(line);
                 return false;
             }
             None => {}
@@ -199,7 +199,7 @@ pub fn find_episodes<'a>(
     let mut contacts: HashMap<u64, Timestamp> = HashMap::new();
     let lines = processes.iter().flat_map(|process| process.records);
     let last_contacts: HashMap<u64, Timestamp> = lines
-        .filter_map(|line| Some((sender_id(line.event)?, line.at)))
+        .filter_map(|line| Some((heard_from_id(line.event)?, line.at)))
         .collect();
     for process in processes {
         latest.remove(&leaderless);
@@ -214,11 +214,11 @@ pub fn find_episodes<'a>(
                 LogEvent::Disarmed(symptom) => Some((symptom, 0)),
                 _ => None,
             };
-            contacts.extend(sender_id(line.event).map(|peer| (peer, line.at)));
-            let reached = sender_id(line.event).map(|peer| (Symptom::PeerUnreachable, peer));
+            contacts.extend(heard_from_id(line.event).map(|peer| (peer, line.at)));
+            let reached = heard_from_id(line.event).map(|peer| (Symptom::PeerUnreachable, peer));
             let finished = [ended, reached].map(|key| latest.get(&key?));
             for index in finished.into_iter().flatten() {
-                episodes[*index].end_line.get_or_insert(line);
+                episodes[*index].recovery_line.get_or_insert(line);
             }
             let key = event_symptom(line.event, id, has_leader);
             has_leader = (has_leader || ended == Some(leaderless)) && key != Some(leaderless);
@@ -256,7 +256,7 @@ pub fn find_episodes<'a>(
                 lines: vec![line],
                 from: line.at,
                 last_seen: line.at,
-                end_line: None,
+                recovery_line: None,
                 observed_until: own_end.unwrap_or(end),
                 has_info_lines,
                 max_gap_us: max_gap_us(symptom, election),
@@ -267,8 +267,8 @@ pub fn find_episodes<'a>(
     episodes.retain(|episode| {
         let why = episode.first_error();
         let broke = matches!(why, PeerError::Ended | PeerError::Left | PeerError::Other);
-        let is_last = end - episode.from < SHUTDOWN_GRACE_US
-            && end - processes[0].first().at > SHUTDOWN_GRACE_US;
+        let is_last = end - episode.from < LOG_END_GRACE_US
+            && end - processes[0].first().at > LOG_END_GRACE_US;
         !(is_last && broke && matches!(episode.lines[0].event, LogEvent::Misses { .. }))
     });
     episodes
@@ -279,7 +279,7 @@ pub fn find_episodes<'a>(
 pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
     let mut joined: Vec<Episode<'a>> = Vec::new();
     for next in episodes {
-        let lasts = |known: &&mut Episode<'_>| match (known.end_line, known.symptom) {
+        let lasts = |known: &&mut Episode<'_>| match (known.recovery_line, known.symptom) {
             (Some(end), _) => next.from <= end.at,
             (None, Symptom::PeerUnreachable) => next.from <= known.last_seen + LOG_REPEAT_US,
             (None, _) => next.from <= known.last_seen + known.max_gap_us,
@@ -297,8 +297,8 @@ pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
         known.observers.dedup();
         known.lines.extend(&next.lines);
         known.lines.shared_sort_by_key(|line| line.at);
-        let ends = known.end_line.into_iter().chain(next.end_line);
-        known.end_line = ends.min_by_key(|end| end.at);
+        let ends = known.recovery_line.into_iter().chain(next.recovery_line);
+        known.recovery_line = ends.min_by_key(|end| end.at);
         known.last_seen = known.last_seen.max(next.last_seen);
         known.observed_until = known.observed_until.max(next.observed_until);
         known.has_info_lines |= next.has_info_lines;

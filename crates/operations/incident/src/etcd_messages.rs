@@ -2,7 +2,7 @@
 //! fields; before that they are in its text. [`super::raft_messages`] handles the Raft library's messages.
 
 use super::log_event::{
-    InitialCluster, LogEvent, LogMetadata, PeerError, SlowOp, StartupPhase, Symptom, TextId,
+    InitialCluster, LogEvent, PeerError, SlowOp, StartupPhase, Symptom, TextId, TextsAndConfig,
 };
 use super::log_format::{Level, LogMessage, parse_member_id};
 use super::raft_messages::{self, id_after, number_after, text_between};
@@ -45,9 +45,9 @@ const MESSAGE_RULES: &[MessageRule] = &[
         |parser| Some(LogEvent::Exits(parser.intern(&parser.message.text)))),
 
     // Membership changes and snapshots.
-    (&["added member"], |parser| parser.parse_member_urls("added-peer-peer-urls", !parser.message.text.ends_with(" from store"))),
-    (&["recovered/added member from store"], |parser| parser.parse_member_urls("recovered-remote-peer-urls", false)),
-    (&["added remote peer"], |parser| parser.parse_member_urls("remote-peer-urls", false)),
+    (&["added member"], |parser| parser.parse_peer_urls("added-peer-peer-urls", !parser.message.text.ends_with(" from store"))),
+    (&["recovered/added member from store"], |parser| parser.parse_peer_urls("recovered-remote-peer-urls", false)),
+    (&["added remote peer"], |parser| parser.parse_peer_urls("remote-peer-urls", false)),
     (&["removed member"], |parser| Some(LogEvent::from_symptom(Symptom::Removed, parser.peer_id()?, 0))),
     (&["data-dir used by this member must be removed", "the data-dir used by this member must be removed"], |_| Some(LogEvent::IsRemoved)),
     (&["received and saved database snapshot", "successfully received and saved database snapshot"],
@@ -110,7 +110,7 @@ const WARNING_KEYWORDS: &str = "error,Error,failed,Failed,failure,cannot,could n
     limit is used,invalid,mismatch,corrupt,exceeded,no such,already in use,already been,rejected,rejecting,not healthy,unhealthy";
 
 /// Returns the ID of the member that wrote `message` (0 if it doesn't say) and the event that it reports.
-pub fn parse_message(message: &LogMessage<'_>, metadata: &mut LogMetadata) -> (u64, LogEvent) {
+pub fn parse_message(message: &LogMessage<'_>, metadata: &mut TextsAndConfig) -> (u64, LogEvent) {
     let raft = raft_messages::parse_message(&message.text, &mut metadata.texts);
     let mut parser = MessageParser { message, metadata };
     let matches = |prefix: &&str| matches_prefix(prefix, &message.text);
@@ -145,7 +145,7 @@ pub fn matches_prefix(pattern: &str, text: &str) -> bool {
 /// A parser for one log message. It stores the strings and etcd settings that it finds in `metadata`.
 struct MessageParser<'a> {
     message: &'a LogMessage<'a>,
-    metadata: &'a mut LogMetadata,
+    metadata: &'a mut TextsAndConfig,
 }
 
 impl MessageParser<'_> {
@@ -208,7 +208,7 @@ impl MessageParser<'_> {
             Level::Fatal => self.fatal_event(),
             Level::Warning => Some(unrecognized_warning(text)),
             // Arbitrary text parses as a line without a timestamp or level.
-            Level::Unknown if !self.message.has_etcd_tag => None,
+            Level::Unknown if !self.message.has_etcd_prefix => None,
             _ if self.message.fields.is_none() && is_alarming() => Some(unrecognized_warning(text)),
             _ => None,
         }
@@ -220,7 +220,7 @@ impl MessageParser<'_> {
         Some(kinds.iter().find(|(name, _)| alarm.contains(name))?.1)
     }
 
-    fn parse_member_urls(&mut self, field: &str, joins: bool) -> Option<LogEvent> {
+    fn parse_peer_urls(&mut self, field: &str, joins: bool) -> Option<LogEvent> {
         let id = self.peer_id()?;
         let urls = self.intern(
             &self
@@ -300,7 +300,7 @@ mod tests {
                 |line: String, (name, id): &(&str, u64)| line.replace(name, &format!("{id:x}"));
             let input = ids.iter().fold((*line).to_owned(), with_id);
             let message = log_format::parse_line(&input, true).unwrap();
-            let mut metadata = LogMetadata::default();
+            let mut metadata = TextsAndConfig::default();
             let (author, event) = parse_message(&message, &mut metadata);
             let event = format!(
                 "{author}: {event:?} {:?} {} {:?}",

@@ -1,8 +1,8 @@
 //! The input to diagnosis: the members' logs, and the restarts, symptoms, leaders and voters extracted from them.
 
-use super::episodes::{Episode, find_episodes, merge_episodes, sender_id};
+use super::episodes::{Episode, find_episodes, heard_from_id, merge_episodes};
 use super::leaders::{Leadership, find_leaderships};
-use super::log_event::{LogEvent, LogMetadata, Record, Symptom};
+use super::log_event::{LogEvent, Record, Symptom, TextsAndConfig};
 use super::members::MemberLog;
 use super::processes::{ProcessLog, split_processes};
 use super::quote::summarize_line;
@@ -15,12 +15,12 @@ use std::{ops::Range, slice::Iter};
 
 /// The parsed and indexed logs of all members, from which `diagnose` derives findings.
 #[derive(Debug)]
-pub struct Evidence<'a> {
+pub struct IndexedLogs<'a> {
     /// The log of each member, with timestamps corrected for clock skew.
     pub logs: &'a [MemberLog],
     /// The processes of each member, in chronological order.
     pub processes: Vec<Vec<ProcessLog<'a>>>,
-    pub metadata: &'a LogMetadata,
+    pub metadata: &'a TextsAndConfig,
     files: &'a [File],
     /// The periods during which each symptom was logged, sorted by start time.
     episodes: BTreeMap<Symptom, Vec<Episode<'a>>>,
@@ -37,14 +37,14 @@ pub struct Evidence<'a> {
     pub to: Timestamp,
 }
 
-impl<'a> Evidence<'a> {
-    pub fn new(logs: &'a [MemberLog], reader: &'a Reader) -> Evidence<'a> {
+impl<'a> IndexedLogs<'a> {
+    pub fn new(logs: &'a [MemberLog], reader: &'a Reader) -> IndexedLogs<'a> {
         let lines = logs.iter().flat_map(|log| &log.records);
         let (times, metadata) = (lines.map(|line| line.at), &reader.metadata);
         let from = times.clone().min().unwrap_or(0);
         let logged = metadata.election_timeout_us;
         let election_us = if logged > 0 { logged } else { SECOND };
-        let mut this = Evidence {
+        let mut this = IndexedLogs {
             logs,
             processes: Vec::new(),
             metadata,
@@ -63,7 +63,7 @@ impl<'a> Evidence<'a> {
                 let episodes = this.episodes.entry(episode.symptom).or_default();
                 episodes.push(episode);
             }
-            let peer = |line: &Record| sender_id(line.event).filter(|id| *id != log.id);
+            let peer = |line: &Record| heard_from_id(line.event).filter(|id| *id != log.id);
             let contact = |line: &Record| Some((peer(line)?, line.at));
             this.heard_from_times
                 .extend(log.records.iter().filter_map(contact));
@@ -101,7 +101,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Returns the periods during which a member logged `symptom`. Reports from different members aren't merged.
-    pub fn episodes(&self, symptom: Symptom) -> impl Iterator<Item = &Episode<'a>> + Clone {
+    pub fn episodes_of(&self, symptom: Symptom) -> impl Iterator<Item = &Episode<'a>> + Clone {
         self.episodes.get(&symptom).into_iter().flatten()
     }
 
@@ -115,7 +115,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns whether `member` had no leader at some time in `from..=to`.
     pub fn was_leaderless(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
-        let mut episodes = self.episodes(Symptom::Leaderless);
+        let mut episodes = self.episodes_of(Symptom::Leaderless);
         episodes.any(|episode| {
             episode.observers[0] == member && episode.from <= to && episode.earliest_end() >= from
         })
@@ -130,13 +130,13 @@ impl<'a> Evidence<'a> {
     }
 
     /// Returns whether another member heard from `member` before `at`.
-    pub fn had_contact_before(&self, member: usize, at: Timestamp) -> bool {
-        let first = self.first_contact_after(member, Timestamp::MIN);
+    pub fn was_heard_before(&self, member: usize, at: Timestamp) -> bool {
+        let first = self.first_heard_after(member, Timestamp::MIN);
         first.is_some_and(|first| first < at)
     }
 
     /// Returns the first time after `at` at which another member heard from `member`.
-    pub fn first_contact_after(&self, member: usize, at: Timestamp) -> Option<Timestamp> {
+    pub fn first_heard_after(&self, member: usize, at: Timestamp) -> Option<Timestamp> {
         let id = self.logs[member].id;
         let mut later = self
             .heard_from_times
@@ -175,7 +175,7 @@ impl<'a> Evidence<'a> {
 }
 
 /// Returns the `(time, voter IDs)` history in `log`, from configuration changes and the recipients of vote requests.
-fn voter_lists(log: &MemberLog, metadata: &LogMetadata) -> Vec<(Timestamp, Vec<u64>)> {
+fn voter_lists(log: &MemberLog, metadata: &TextsAndConfig) -> Vec<(Timestamp, Vec<u64>)> {
     let mut lists: Vec<(Timestamp, Vec<u64>)> = Vec::new();
     let is_campaign = |line: &Record| matches!(line.event, LogEvent::Campaigns { .. });
     let rounds = log.records.split(is_campaign);

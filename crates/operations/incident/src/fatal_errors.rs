@@ -11,7 +11,7 @@ use quorum_words::{Key, key};
 /// from the cluster, which applies only if the process never recovered.
 pub type Diagnosis = (Option<Key>, Key, bool);
 
-const ADVISES_MEMBER_REMOVAL: bool = true;
+const IS_REMOVAL_ADVICE: bool = true;
 
 /// Message patterns, in which `*` matches any text, and their diagnoses. The first match wins.
 #[rustfmt::skip]
@@ -22,11 +22,11 @@ const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
     (&["*code=killed", "*code=dumped", "*atchdog timeout"], (Some(key!("incident.signal")), key!("incident.next-signal"), false)),
     (&["*code=exited"], (Some(key!("incident.exited")), key!("incident.next-exited"), false)),
     (&["*the member has been permanently removed from the cluster"],
-        (Some(key!("incident.was-removed")), key!("incident.next-was-removed"), ADVISES_MEMBER_REMOVAL)),
+        (Some(key!("incident.was-removed")), key!("incident.next-was-removed"), IS_REMOVAL_ADVICE)),
     (&["*freepages: failed to get all reachable pages", "*failed to open database*invalid database", "*walpb: crc mismatch",
         "*cannot open database at *(invalid database)", "*backend from snapshot*snapshot file doesn't exist"],
-        (None, key!("incident.next-damaged"), ADVISES_MEMBER_REMOVAL)),
-    (&["*tocommit(*) is out of range [lastIndex("], (None, key!("incident.next-lost-data"), ADVISES_MEMBER_REMOVAL)),
+        (None, key!("incident.next-damaged"), IS_REMOVAL_ADVICE)),
+    (&["*tocommit(*) is out of range [lastIndex("], (None, key!("incident.next-lost-data"), IS_REMOVAL_ADVICE)),
     // The in-memory freelist was corrupt, but the one on disk may be intact.
     (&["*page * already freed"], (None, key!("incident.next-check-database"), false)),
     (&["*has already been bootstrapped"], (None, key!("incident.next-bootstrapped"), false)),

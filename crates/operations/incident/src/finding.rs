@@ -172,7 +172,7 @@ impl FindingKind {
     }
 
     /// Returns whether the affected members are unavailable to the cluster for the duration of the finding.
-    pub fn makes_unavailable(&self) -> bool {
+    pub fn is_member_outage(&self) -> bool {
         self.properties().2
     }
 
@@ -288,7 +288,7 @@ impl Finding {
         let ((until, earliest), lines) = (episode.end_bounds(), &episode.lines);
         let lines = lines.iter().take(2).chain(lines.last()).copied();
         let finding = Finding::new(what, members, episode.from).with_end(until, earliest);
-        finding.with_lines(lines).with_lines(episode.end_line)
+        finding.with_lines(lines).with_lines(episode.recovery_line)
     }
 
     pub(crate) fn with_end(self, until: Option<Timestamp>, earliest: Option<Timestamp>) -> Finding {
@@ -322,7 +322,7 @@ impl Finding {
     }
 
     /// Returns whether the finding affects `member` at some time in `from..=until`.
-    pub(crate) fn affects(&self, member: usize, from: Timestamp, until: Timestamp) -> bool {
+    pub(crate) fn affects_during(&self, member: usize, from: Timestamp, until: Timestamp) -> bool {
         self.overlaps(from, until) && self.members.contains(&member)
     }
 

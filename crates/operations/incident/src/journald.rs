@@ -5,7 +5,7 @@ use super::stamp::{self, Stamp};
 /// A journald entry whose fields are still being read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct JournalEntry {
-    is_started: bool,
+    has_fields: bool,
     /// The line number and the value of the `MESSAGE` field.
     pub message: Option<(u32, String)>,
     pub stamp: Option<Stamp>,
@@ -25,13 +25,13 @@ impl JournalEntry {
             "__CURSOR" => {}
             "__REALTIME_TIMESTAMP" => self.stamp = stamp::parse_epoch(value),
             // Every entry starts with one of the two fields above.
-            _ if !self.is_started => return false,
+            _ if !self.has_fields => return false,
             "MESSAGE" => self.message = Some((number, value.to_owned())),
             "_HOSTNAME" => self.host = Some(value.to_owned()),
             "SYSLOG_IDENTIFIER" | "_COMM" => value.clone_into(&mut self.program),
             _ => {}
         }
-        self.is_started = true;
+        self.has_fields = true;
         true
     }
 }

@@ -26,7 +26,7 @@ pub struct Leadership<'a> {
     /// times: the leader's step-down, and the first follower's timeout minus the election timeout.
     pub last_contact: Option<Timestamp>,
     /// The time of the next leader's election, if any.
-    pub until: Option<Timestamp>,
+    pub next_elected_at: Option<Timestamp>,
 }
 
 /// Returns the tenure of each leader, in chronological order. `logs_start` is the time of the first log line.
@@ -54,7 +54,7 @@ pub fn find_leaderships(
         (terms[0].from, terms[0].is_election_logged) = (logs_start, false);
     }
     for index in 0..terms.len() {
-        terms[index].until = terms.get(index + 1).map(|next| next.from);
+        terms[index].next_elected_at = terms.get(index + 1).map(|next| next.from);
         terms[index].fill_end_details(logs, election);
     }
     terms
@@ -78,7 +78,7 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
                 step_down_line: None,
                 follower_timeout_line: None,
                 last_contact: None,
-                until: None,
+                next_elected_at: None,
             };
             match line.event {
                 LogEvent::Becomes(LoggedRole::Leader, term) => claims.push(leads(by, term, true)),
@@ -108,7 +108,10 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
 
 impl<'a> Leadership<'a> {
     fn fill_end_details(&mut self, logs: &'a [MemberLog], election: i64) {
-        let (id, until) = (logs[self.leader].id, self.until.unwrap_or(Timestamp::MAX));
+        let (id, until) = (
+            logs[self.leader].id,
+            self.next_elected_at.unwrap_or(Timestamp::MAX),
+        );
         let lines = |log: &'a MemberLog| log.lines_between(self.from, until);
         let mut processes = lines(&logs[self.leader]).split(is_restart);
         let own_lines = processes.next().unwrap_or_default();
@@ -123,7 +126,7 @@ impl<'a> Leadership<'a> {
             event => event == LogEvent::StepsDown,
         });
         let followers = logs.iter().filter(|log| log.id != id);
-        let lost = |log| leader_lost_line(lines(log), (id, self.term));
+        let lost = |log| lost_contact_line(lines(log), (id, self.term));
         let mut lost: Vec<&Record> = followers.clone().filter_map(lost).collect();
         lost.shared_sort_by_key(|line| line.at);
         // A single follower may just be partitioned. The leader is gone once its remaining followers are no quorum.
@@ -133,7 +136,8 @@ impl<'a> Leadership<'a> {
             let continues =
                 |lines: &[Record], us| lines.last().is_some_and(|line| line.at >= last.at + us);
             let watching = followers.filter(|log| continues(&log.records, 0)).count();
-            self.until.is_some() || lost.len() >= watching && !continues(own_lines, 2 * election)
+            self.next_elected_at.is_some()
+                || lost.len() >= watching && !continues(own_lines, 2 * election)
         });
         let Some(gone) = ends.map(|line| line.at).min().or(last.map(|last| last.at)) else {
             return;
@@ -157,7 +161,7 @@ fn is_restart(line: &Record) -> bool {
 
 /// Returns the line in a follower's log that shows its final loss of contact with the leader `led`, given as
 /// `(ID, term)`. Returns `None` if the follower restarted, because a new process always starts without a leader.
-fn leader_lost_line(lines: &[Record], led: (u64, u64)) -> Option<&Record> {
+fn lost_contact_line(lines: &[Record], led: (u64, u64)) -> Option<&Record> {
     let follows =
         |event| matches!(event, LogEvent::Follows { leader, term, .. } if (leader, term) == led);
     let mut since = lines.rsplit(|line| follows(line.event)).next()?.iter();

@@ -20,9 +20,8 @@
 //! doesn't know whether the others have a leader. A missing line is evidence only if the lines around it are present.
 //!
 //! # Unexpected input
-//! No input causes a panic, and unrecognized warnings and errors are quoted: see [`Incident::unrecognized_lines`].
+//! No input causes a panic, and unrecognized warnings and errors are quoted: see [`Incident::unrecognized_groups`].
 
-mod archive;
 mod attribution;
 mod clock_skew;
 mod deprecated;
@@ -36,6 +35,7 @@ mod finding;
 mod journald;
 mod json_fields;
 mod leaders;
+mod line_archive;
 mod line_splitter;
 mod log_event;
 mod log_format;
@@ -65,7 +65,7 @@ pub use reader::{File, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader};
 pub use report::json_report;
 pub use state_timeline::{MemberState, StateInterval, Vote};
 
-use evidence::Evidence;
+use evidence::IndexedLogs;
 use log_event::Symptom;
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
@@ -124,7 +124,7 @@ impl Incident {
     }
 
     /// Returns the first line and the number of occurrences of each kind of unrecognized warning or error.
-    pub fn unrecognized_lines(&self) -> Vec<(LineRef, u32)> {
+    pub fn unrecognized_groups(&self) -> Vec<(LineRef, u32)> {
         let lines = self.quotes.keys().filter_map(|key| {
             let (line, times) = key.split_once('×')?;
             let (file, number) = line.split_once(':')?;
@@ -137,7 +137,7 @@ impl Incident {
     }
 
     /// Returns the name of the file that contains `line`.
-    pub fn file_name(&self, line: LineRef) -> &str {
+    pub fn file_name_of(&self, line: LineRef) -> &str {
         let file = self.files.get(usize::from(line.file));
         file.map_or("", |(name, _)| name)
     }
@@ -158,7 +158,7 @@ impl Reader {
     pub fn finish(&mut self) -> Incident {
         let mut logs = members::collect_logs(self);
         clock_skew::align_clocks(&mut logs);
-        let evidence = Evidence::new(&logs, self);
+        let evidence = IndexedLogs::new(&logs, self);
         let findings = diagnose::collect_findings(&evidence);
         let mut used = vec![false; self.files.len()];
         for record in logs.iter().flat_map(|log| &log.records) {
@@ -217,7 +217,10 @@ impl Reader {
 
 /// Returns the first line and the number of occurrences of each kind of unrecognized warning. At most `MAX_KINDS` kinds
 /// are listed; the occurrences of any others are added to the last entry.
-fn unrecognized_warnings(evidence: &Evidence<'_>, findings: &[Finding]) -> Vec<(LineRef, usize)> {
+fn unrecognized_warnings(
+    evidence: &IndexedLogs<'_>,
+    findings: &[Finding],
+) -> Vec<(LineRef, usize)> {
     const MAX_KINDS: usize = 20;
     let mut lines: Vec<(LineRef, usize)> = Vec::new();
     let mut kinds = evidence.merged_episodes(|symptom| matches!(symptom, Symptom::Unknown(_)));

@@ -8,7 +8,7 @@ use std::io::Write;
 const MAX_LINE_BYTES: usize = 1 << 20;
 
 /// A function that converts two bytes to a UTF-16 code unit, in little- or big-endian order.
-type Utf16Decoder = fn([u8; 2]) -> u16;
+type Utf16UnitFn = fn([u8; 2]) -> u16;
 
 /// The callback that receives each complete line.
 type LineCallback<'a> = &'a mut dyn FnMut(&str);
@@ -19,7 +19,7 @@ pub struct LineSplitter {
     sniff_buffer: Vec<u8>,
     gzip: Option<MultiGzDecoder<Vec<u8>>>,
     /// The text encoding, once detected. The inner `None` means UTF-8.
-    encoding: Option<Option<Utf16Decoder>>,
+    encoding: Option<Option<Utf16UnitFn>>,
     /// The first byte of a UTF-16 code unit that was split between two chunks.
     odd_byte: Vec<u8>,
     partial_line: Vec<u8>,
@@ -194,7 +194,7 @@ fn emit_line(line: &[u8], emit: LineCallback<'_>) {
 }
 
 /// Detects UTF-16 from a byte order mark or from the zero byte of an initial ASCII character. `None` means UTF-8.
-fn detect_encoding(head: &[u8]) -> Option<Utf16Decoder> {
+fn detect_encoding(head: &[u8]) -> Option<Utf16UnitFn> {
     match head {
         [0xff, 0xfe, ..] | [1..=255, 0, ..] => Some(u16::from_le_bytes),
         [0xfe, 0xff, ..] | [0, 1..=255, ..] => Some(u16::from_be_bytes),

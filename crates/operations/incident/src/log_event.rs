@@ -290,7 +290,7 @@ impl LogEvent {
 
 /// The interned strings and etcd settings collected from all logs.
 #[derive(Clone, Debug, Default)]
-pub struct LogMetadata {
+pub struct TextsAndConfig {
     pub texts: TextInterner,
     /// The `--initial-cluster` setting of each process that logged its configuration.
     pub initial_clusters: Vec<InitialCluster>,
@@ -304,7 +304,7 @@ pub struct LogMetadata {
     pub raft_log_length_range: Option<[(Timestamp, u64); 2]>,
 }
 
-impl LogMetadata {
+impl TextsAndConfig {
     /// Records that a member's Raft log had `entries` entries at time `at`.
     pub fn record_raft_log_length(&mut self, at: Timestamp, entries: u64) {
         let [shortest, longest] = self.raft_log_length_range.get_or_insert([(at, entries); 2]);

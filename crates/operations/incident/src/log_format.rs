@@ -24,7 +24,7 @@ pub struct LogMessage<'a> {
     /// The fields of a JSON line. `None` for text lines, which have all details in `text`.
     pub fields: Option<Fields<'a>>,
     /// Whether the message is prefixed with `etcd` or the name of an etcd package.
-    pub has_etcd_tag: bool,
+    pub has_etcd_prefix: bool,
 }
 
 impl LogMessage<'_> {
@@ -32,7 +32,7 @@ impl LogMessage<'_> {
     pub fn is_from_etcd(&self) -> bool {
         let caller = self.fields.and_then(|fields| fields.get_text("caller"));
         let is_known = caller.is_some_and(|caller| is_etcd_package(caller.split('/').next()));
-        self.has_etcd_tag || is_known || self.fields.is_none() && self.text.contains("etcd")
+        self.has_etcd_prefix || is_known || self.fields.is_none() && self.text.contains("etcd")
     }
 
     /// Returns the message text, followed by the `error` field if there is one.
@@ -51,9 +51,9 @@ pub fn parse_line(line: &str, has_etcd_tag: bool) -> Option<LogMessage<'_>> {
         _ if line.starts_with('{') => parse_json(line),
         Some(_) => parse_timestamped(line),
         // Without a timestamp, a leading `raft` may be part of the message, as in `raft.node: …`.
-        None => Some(parse_plain(line)),
+        None => Some(parse_unstamped(line)),
     }?;
-    message.has_etcd_tag |= has_etcd_tag;
+    message.has_etcd_prefix |= has_etcd_tag;
     Some(message)
 }
 
@@ -76,7 +76,7 @@ pub fn parse_timestamped(line: &str) -> Option<LogMessage<'_>> {
             Some(new_message(stamp, parse_level(&rest[1..2]), &rest[5..]))
         }
         // The gRPC library logs local time, even between lines that have a time zone, so its timestamp is dropped.
-        _ if rest.starts_with(" WARNING: ") => Some(parse_plain(&rest[1..])),
+        _ if rest.starts_with(" WARNING: ") => Some(parse_unstamped(&rest[1..])),
         [b'\t', ..] => parse_console_format(stamp, &rest[1..]),
         _ => None,
     }
@@ -86,7 +86,7 @@ fn new_message(stamp: Stamp, level: Level, text: &str) -> LogMessage<'_> {
     LogMessage {
         stamp: Some(stamp),
         level,
-        ..parse_plain(text)
+        ..parse_unstamped(text)
     }
 }
 
@@ -111,7 +111,7 @@ fn parse_json(line: &str) -> Option<LogMessage<'_>> {
         level,
         text: text?,
         fields: Some(fields),
-        has_etcd_tag: false,
+        has_etcd_prefix: false,
     })
 }
 
@@ -130,7 +130,7 @@ fn parse_console_format(stamp: Stamp, rest: &str) -> Option<LogMessage<'_>> {
 }
 
 /// Parses a line without a timestamp, as written by old etcd versions under journald or by a crashing Go runtime.
-fn parse_plain(line: &str) -> LogMessage<'_> {
+fn parse_unstamped(line: &str) -> LogMessage<'_> {
     let package = line.split_once(": ").filter(|(package, _)| {
         let name = package.trim_start_matches("pkg/").split('/').next();
         !package.contains(' ') && is_etcd_package(name)
@@ -147,7 +147,7 @@ fn parse_plain(line: &str) -> LogMessage<'_> {
         },
         text: text.into(),
         fields: None,
-        has_etcd_tag: package.is_some() || is_trace,
+        has_etcd_prefix: package.is_some() || is_trace,
     }
 }
 

@@ -64,7 +64,7 @@ impl Anonymizer {
         let mut originals = self.replacements.iter().map(|(from, _)| &from[..]);
         let has_known = originals.any(|from| line.contains(from));
         let replaced = has_known.then(|| self.replace_known(line));
-        redact_etcd_keys(&mask_addresses(replaced.as_deref().unwrap_or(line)))
+        redact_etcd_keys(&mask_other_ips(replaced.as_deref().unwrap_or(line)))
     }
 
     /// Replaces the members' names and addresses in a single pass, so that a replacement is never replaced again.
@@ -98,7 +98,7 @@ fn url_host(url: &str) -> &str {
 }
 
 /// Replaces the IP addresses of machines that aren't members, such as clients.
-fn mask_addresses(text: &str) -> Cow<'_, str> {
+fn mask_other_ips(text: &str) -> Cow<'_, str> {
     static ADDRESS_REGEX: LazyLock<Regex> = LazyLock::new(|| regex("[0-9A-Fa-f.:]+"));
     ADDRESS_REGEX.replace_all(text, |word: &Captures<'_>| {
         let word = &word[0];

@@ -1,7 +1,7 @@
 //! Identifies the cluster's members (IDs, names and peer URLs) and collects the log records of each.
 
 use super::attribution::{self, LogSegment};
-use super::log_event::{InitialCluster, LogEvent, LogMetadata, Record};
+use super::log_event::{InitialCluster, LogEvent, Record, TextsAndConfig};
 use super::log_format::Level;
 use super::raft_messages::parse_voters;
 use super::reader::{File, LogStream, Reader};
@@ -79,7 +79,7 @@ pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
     parts.shared_sort_by_key(|part| part.records.first().map(|record| record.at));
     names.assign_segment_member_ids(&mut parts, metadata, &reader.files);
     let mut logs: BTreeMap<u64, MemberLog> = BTreeMap::new();
-    for id in &names.ids {
+    for id in &names.known_ids {
         logs.entry(*id).or_default();
     }
     for part in parts {
@@ -218,17 +218,19 @@ impl MemberLog {
 /// The member IDs, names and peer URLs that the logs mention.
 #[derive(Debug, Default)]
 struct MemberDirectory {
-    ids: BTreeSet<u64>,
+    known_ids: BTreeSet<u64>,
     names: BTreeMap<u64, String>,
-    urls: BTreeMap<u64, Vec<String>>,
+    urls_by_id: BTreeMap<u64, Vec<String>>,
 }
 
 impl MemberDirectory {
-    fn scan_records(&mut self, parts: &[LogSegment], metadata: &LogMetadata) {
-        self.ids.extend(parts.iter().map(|part| part.member_id));
-        self.ids.remove(&0);
+    fn scan_records(&mut self, parts: &[LogSegment], metadata: &TextsAndConfig) {
+        self.known_ids
+            .extend(parts.iter().map(|part| part.member_id));
+        self.known_ids.remove(&0);
         for mut record in parts.iter().flat_map(|part| &part.records).copied() {
-            self.ids.extend(record.event.member_ids_mut().map(|id| *id));
+            self.known_ids
+                .extend(record.event.member_ids_mut().map(|id| *id));
             match record.event {
                 LogEvent::Named { id, name } => {
                     self.names.insert(id, metadata.texts.get(name).to_owned());
@@ -236,9 +238,11 @@ impl MemberDirectory {
                 LogEvent::Lives { id, urls, .. } => {
                     let urls = metadata.texts.get(urls).split(['[', ']', '"', ',', ' ']);
                     let urls = urls.filter(|url| !url.is_empty()).map(str::to_owned);
-                    self.urls.insert(id, urls.collect());
+                    self.urls_by_id.insert(id, urls.collect());
                 }
-                LogEvent::Voters(list) => self.ids.extend(parse_voters(metadata.texts.get(list))),
+                LogEvent::Voters(list) => self
+                    .known_ids
+                    .extend(parse_voters(metadata.texts.get(list))),
                 _ => {}
             }
         }
@@ -260,14 +264,15 @@ impl MemberDirectory {
         let tokens = [&cluster.token[..], "etcd-cluster"];
         for (name, urls) in members {
             let mut computed = tokens.iter().map(|token| compute_member_id(&urls, token));
-            let known = computed.find(|id| self.ids.contains(id));
+            let known = computed.find(|id| self.known_ids.contains(id));
             let same = |(_, others): &(&u64, &Vec<String>)| {
                 others.iter().any(|url| urls.contains(&&url[..]))
             };
-            if let Some(id) = known.or_else(|| self.urls.iter().find(same).map(|(id, _)| *id)) {
+            if let Some(id) = known.or_else(|| self.urls_by_id.iter().find(same).map(|(id, _)| *id))
+            {
                 self.names.entry(id).or_insert_with(|| name.to_owned());
                 let owned = || urls.iter().map(|url| (*url).to_owned()).collect();
-                self.urls.entry(id).or_insert_with(owned);
+                self.urls_by_id.entry(id).or_insert_with(owned);
             }
         }
     }
@@ -278,7 +283,7 @@ impl MemberDirectory {
     fn assign_segment_member_ids(
         &mut self,
         parts: &mut [LogSegment],
-        metadata: &LogMetadata,
+        metadata: &TextsAndConfig,
         files: &[File],
     ) {
         let mut owners: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
@@ -311,7 +316,7 @@ impl MemberDirectory {
         for (id, label) in weak {
             self.names.entry(id).or_insert(label.to_owned());
         }
-        self.ids.extend(&ids);
+        self.known_ids.extend(&ids);
         (parts.iter_mut().zip(ids)).for_each(|(part, id)| part.member_id = id);
     }
 
@@ -325,7 +330,7 @@ impl MemberDirectory {
         };
         log.id = id;
         log.member.id = hex;
-        log.member.addresses = self.urls.get(&id).cloned().unwrap_or_default();
+        log.member.addresses = self.urls_by_id.get(&id).cloned().unwrap_or_default();
         log
     }
 }

@@ -37,7 +37,7 @@ impl Incident {
     pub fn outages(&self) -> Outages {
         let mut outages = Outages::default();
         for finding in &self.findings {
-            self.add_outage(finding, &mut outages);
+            self.add_outage_from(finding, &mut outages);
         }
         // Logs with only warnings show no elections, and a single member may have been paused and missed some.
         let logs = self.members.iter().filter(|member| member.has_log).count();
@@ -65,7 +65,7 @@ impl Incident {
         Some(reign.leader)
     }
 
-    fn add_outage(&self, finding: &Finding, outages: &mut Outages) {
+    fn add_outage_from(&self, finding: &Finding, outages: &mut Outages) {
         use FindingKind::*;
         let (election, (start, end), count) = (self.election.0, self.span, finding.members.len());
         let leader = self.leader_at(finding.from_latest);

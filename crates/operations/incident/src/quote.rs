@@ -17,7 +17,7 @@ pub fn summarize_line(line: &str) -> Option<LineSummary> {
     let inner = super::envelope::unwrap_line(line);
     let message = log_format::parse_line(&inner.payload, inner.has_etcd_tag)?;
     let at = message.stamp.or(inner.stamp).map(|stamp| stamp.at);
-    (at.is_some() || message.fields.is_some() || message.has_etcd_tag).then(|| LineSummary {
+    (at.is_some() || message.fields.is_some() || message.has_etcd_prefix).then(|| LineSummary {
         at,
         is_warning: message.level > Level::Info,
         words: message.text_with_error(),

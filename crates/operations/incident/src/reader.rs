@@ -1,11 +1,11 @@
 //! The streaming log reader: takes files in chunks and in any order, and turns their etcd lines into records.
 
-use super::archive::LineArchive;
 use super::envelope::{self, UnwrappedLine};
 use super::journald::JournalEntry;
 use super::json_fields::Fields;
+use super::line_archive::LineArchive;
 use super::line_splitter::LineSplitter;
-use super::log_event::{LogEvent, LogMetadata, Record};
+use super::log_event::{LogEvent, Record, TextsAndConfig};
 use super::log_format::{self, Level, LogMessage};
 use super::stamp::{self, SECOND, Stamp, Timestamp};
 use super::{etcd_messages, raft_messages};
@@ -66,7 +66,7 @@ impl LogStream {
 struct AssembledLine {
     text: String,
     /// The timestamp that the log collector added.
-    stamp: Option<Stamp>,
+    envelope_stamp: Option<Stamp>,
     /// The line number in the file, or that of the first part if the line was wrapped.
     line_number: u32,
     /// Whether the metadata added by the log collector, such as a syslog tag, names etcd as the line's source.
@@ -79,7 +79,7 @@ pub struct Reader {
     pub files: Vec<File>,
     /// The parsed log lines, grouped by file and by the pod, host or container that wrote them.
     pub(crate) streams: Vec<LogStream>,
-    pub(crate) metadata: LogMetadata,
+    pub(crate) metadata: TextsAndConfig,
     /// The current time, used to infer the year of syslog timestamps.
     pub now: Option<Timestamp>,
     bytes_read: u64,
@@ -206,7 +206,7 @@ impl Reader {
         }
         let line = AssembledLine {
             text,
-            stamp: found.stamp,
+            envelope_stamp: found.stamp,
             line_number: number,
             has_etcd_tag: found.has_etcd_tag,
         };
@@ -317,10 +317,10 @@ impl Reader {
         message: &LogMessage<'_>,
         line: &AssembledLine,
     ) {
-        let (stream, outer) = (&mut self.streams[index], line.stamp);
+        let (stream, outer) = (&mut self.streams[index], line.envelope_stamp);
         let (author, event) = etcd_messages::parse_message(message, &mut self.metadata);
         let is_noise = (event, author, message.level) == (LogEvent::Runs, 0, Level::Unknown);
-        if is_noise && !message.has_etcd_tag {
+        if is_noise && !message.has_etcd_prefix {
             return;
         }
         stream.is_etcd |= !stream.is_etcd && message.is_from_etcd();

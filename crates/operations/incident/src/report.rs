@@ -38,7 +38,7 @@ pub fn json_report(incident: &Incident) -> Value {
         let to_json = |(from, to): &(Timestamp, Timestamp)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
         spans.iter().map(to_json).collect()
     };
-    let unknown = incident.unrecognized_lines();
+    let unknown = incident.unrecognized_groups();
     let unknown = unknown.into_iter().map(|(line, times)| {
         let mut value = line_json(incident, line);
         value["times"] = times.into();
@@ -68,7 +68,7 @@ pub fn json_report(incident: &Incident) -> Value {
 }
 
 fn line_json(incident: &Incident, line: LineRef) -> Value {
-    json!({ "file": incident.file_name(line), "line": line.number, "text": incident.quoted_line(line) })
+    json!({ "file": incident.file_name_of(line), "line": line.number, "text": incident.quoted_line(line) })
 }
 
 fn member_name(incident: &Incident, member: usize) -> Option<&str> {
@@ -87,7 +87,7 @@ fn state_name(standing: MemberState) -> &'static str {
 }
 
 /// Returns the start time to report: the earliest possible one for a partition, and otherwise the latest possible one.
-fn reported_start_time(finding: &Finding) -> Timestamp {
+fn finding_start_time(finding: &Finding) -> Timestamp {
     match finding.what {
         // A partition may already have existed when the logs begin.
         FindingKind::CutOff { .. } => finding.from,
@@ -102,7 +102,7 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     let mut value = json!({
         "what": finding.what.name(),
         "members": names(&finding.members),
-        "at": rfc_3339(reported_start_time(finding)),
+        "at": rfc_3339(finding_start_time(finding)),
         "until": finding.until.map(rfc_3339),
         "concluded": !finding.what.is_logged(),
         "lines": lines.collect::<Vec<_>>(),

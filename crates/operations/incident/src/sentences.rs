@@ -10,7 +10,7 @@ use super::finding::{Finding, FindingKind, LeaderChange};
 use super::log_event::PeerError;
 use super::stamp::{self, SECOND, Timestamp, round_to_zone_offset};
 use super::{Incident, IncidentMember};
-use message_keys::{describe_peer_error, duration_key, headline_key, start_time_key};
+use message_keys::{duration_key, headline_key, peer_error_text, start_time_key};
 use quorum_words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 
@@ -399,7 +399,7 @@ fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
         FindingKind::Certificate { address, why } => {
             vec![("address", address.clone()), ("why", why.clone())]
         }
-        FindingKind::Unreachable { why, .. } => vec![("why", describe_peer_error(*why).to_owned())],
+        FindingKind::Unreachable { why, .. } => vec![("why", peer_error_text(*why).to_owned())],
         FindingKind::Stopped { signal } => vec![("signal", signal.clone())],
         FindingKind::SlowRequests { longest, times } => {
             let took = format_duration(*longest);

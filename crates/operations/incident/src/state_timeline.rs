@@ -1,6 +1,6 @@
 //! The data behind an incident's timeline: each member's state over time, and the vote requests and responses.
 
-use super::evidence::Evidence;
+use super::evidence::IndexedLogs;
 use super::finding::{Finding, FindingKind};
 use super::log_event::{Ballot, LogEvent, LoggedRole, VoteReply};
 use super::stamp::{SECOND, Timestamp};
@@ -38,7 +38,7 @@ pub struct StateInterval {
 
 impl StateInterval {
     /// Returns an interval with the state `Unknown` that begins at the start of the logs.
-    fn unknown(evidence: &Evidence<'_>) -> StateInterval {
+    fn unknown(evidence: &IndexedLogs<'_>) -> StateInterval {
         StateInterval {
             from: evidence.from,
             term: 0,
@@ -79,7 +79,7 @@ pub struct Vote {
 }
 
 /// Returns the timeline of each member's states, indexed by member.
-pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateInterval>> {
+pub fn build_lanes(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Vec<StateInterval>> {
     let states = |member| {
         if evidence.has_log(member) {
             logged_states(evidence, member)
@@ -115,7 +115,7 @@ pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateI
 }
 
 /// Returns a member's states according to its own log.
-fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
+fn logged_states(evidence: &IndexedLogs<'_>, member: usize) -> Vec<StateInterval> {
     let (mut lane, id) = (Vec::new(), evidence.logs[member].id);
     for process in &evidence.processes[member] {
         let first = process.first().at;
@@ -153,7 +153,7 @@ fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
 }
 
 /// Returns the states of a member that has no log, as inferred from the other members' logs.
-fn inferred_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
+fn inferred_states(evidence: &IndexedLogs<'_>, member: usize) -> Vec<StateInterval> {
     let mut lane = vec![StateInterval::unknown(evidence)];
     for leadership in &evidence.leaderships {
         let standing = if leadership.leader == member {
@@ -200,7 +200,7 @@ fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Opt
 }
 
 /// Returns all vote requests and responses, sorted by send time.
-pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
+pub fn collect_votes(evidence: &IndexedLogs<'_>) -> Vec<Vote> {
     /// The candidate's member index, and the ballot as the candidate logs it.
     type RequestKey = (usize, Ballot);
     let lines = |by: usize| evidence.logs[by].records.iter().map(move |line| (by, line));

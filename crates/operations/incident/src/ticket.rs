@@ -74,7 +74,7 @@ fn summary_lines(incident: &Incident) -> [String; 2] {
 fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> {
     let quote = |line: &LineRef| {
         let text = incident.quoted_line(*line).unwrap_or_default();
-        format!("{}:{}  {text}", incident.file_name(*line), line.number)
+        format!("{}:{}  {text}", incident.file_name_of(*line), line.number)
     };
     let mut items: Vec<(FindingText, Vec<String>)> = Vec::new();
     for group in sentences::group_findings(incident) {
@@ -88,7 +88,7 @@ fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> 
             what,
             ..FindingText::default()
         };
-        let lines = incident.unrecognized_lines();
+        let lines = incident.unrecognized_groups();
         items.push((heading, lines.iter().map(|(line, _)| quote(line)).collect()));
     }
     items

@@ -43,7 +43,7 @@ fn incident_with_errors() -> Incident {
 fn unrecognised_lines_are_counted_and_shared_masked() {
     let link = mask(&incident_with_errors()).to_link().unwrap();
     let shared = Incident::from_link(&link).unwrap();
-    let unknown = shared.unrecognized_lines();
+    let unknown = shared.unrecognized_groups();
     assert_eq!((unknown.len(), unknown[0].1, unknown[19].1), (20, 2, 12));
     for text in [ticket::markdown(&shared), ticket::html(&shared)] {
         let position = |part: &str| text.find(part).unwrap_or_else(|| panic!("{part}: {text}"));

@@ -220,7 +220,7 @@ fn unattributed_lines_are_quoted_not_dropped() {
     };
     assert_eq!(mixed("store-full").findings[0].what, FindingKind::NoSpace);
     let slow = mixed("slow-disk-of-follower");
-    let (line, times) = slow.unrecognized_lines()[0];
+    let (line, times) = slow.unrecognized_groups()[0];
     assert!(slow.quoted_line(line).unwrap().contains("took too long") && times > 10);
 }
 

@@ -35,7 +35,7 @@ fn posted_logs_match_golden_summaries() {
         if !(answer.quiet.is_empty() && answer.unknown.is_empty()) {
             actual += &format!("  {}{}\n", answer.quiet, answer.unknown);
         }
-        for (line, times) in incident.unrecognized_lines() {
+        for (line, times) in incident.unrecognized_groups() {
             actual += &format!("    {times}× line {}\n", line.number);
         }
     }

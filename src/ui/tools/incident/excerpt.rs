@@ -22,7 +22,7 @@ impl LogExcerpt {
     /// Returns the log excerpt around `line`. For an incident that was saved without its logs, it has only that line.
     pub fn around(reader: &Reader, incident: &Incident, line: LineRef) -> Option<LogExcerpt> {
         let excerpt = LogExcerpt {
-            file_name: incident.file_name(line).to_owned(),
+            file_name: incident.file_name_of(line).to_owned(),
             selected_line: line,
             lines: Vec::new(),
         };

@@ -138,7 +138,7 @@ impl IncidentProps {
     /// Renders the logged warnings and errors that the analysis doesn't recognize. Similar lines are listed only once.
     fn view_unrecognized(&self, heading: String) -> Html {
         const INITIAL_LINE_KINDS: usize = 3;
-        let all = self.view_model.incident.unrecognized_lines();
+        let all = self.view_model.incident.unrecognized_groups();
         let more = all.len().saturating_sub(INITIAL_LINE_KINDS);
         let kinds = all.into_iter();
         let mut lines = kinds.map(|(line, count)| self.view_log_line(line, count));
@@ -176,7 +176,7 @@ impl IncidentProps {
     /// lines, including this one.
     fn view_log_line(&self, line: LineRef, count: u32) -> Html {
         let incident = &self.view_model.incident;
-        let location = format!("{}:{}", incident.file_name(line), line.number);
+        let location = format!("{}:{}", incident.file_name_of(line), line.number);
         let raw = incident.quoted_line(line).unwrap_or_default();
         let text = match summarize_line(raw) {
             Some(gist) => html! {

@@ -2,19 +2,19 @@
 //! defragmentation and membership changes.
 
 use crate::episodes::Episode;
-use crate::evidence::Evidence;
+use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, Record, Symptom};
 use crate::stamp::SECOND;
 
-pub fn find_logged(evidence: &Evidence<'_>) -> Vec<Finding> {
+pub fn find_logged(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     use Symptom::{PeerUnreachable, Slow, SlowReads};
     let is_explicit = |symptom| !matches!(symptom, PeerUnreachable | Slow | SlowReads);
     let episodes = evidence.merged_episodes(is_explicit).into_iter();
     let findings = episodes.filter_map(|episode| to_finding(evidence, &episode));
     let mut found: Vec<Finding> = findings.collect();
-    found.extend(find_mismatched_members(evidence, Symptom::Foreign));
-    found.extend(find_mismatched_members(evidence, Symptom::Ahead));
+    found.extend(find_id_or_clock_mismatch(evidence, Symptom::Foreign));
+    found.extend(find_id_or_clock_mismatch(evidence, Symptom::Ahead));
     found
 }
 
@@ -26,10 +26,10 @@ fn peer_and_duration(line: &Record) -> (u64, i64) {
     }
 }
 
-fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding> {
+fn to_finding(evidence: &IndexedLogs<'_>, episode: &Episode<'_>) -> Option<Finding> {
     let (id, took) = peer_and_duration(episode.lines[0]);
     let (by, last) = (episode.observers[0], episode.last_seen);
-    let ended = episode.end_line.map(|end| end.at);
+    let ended = episode.recovery_line.map(|end| end.at);
     let peers = episode.lines.iter().map(|line| peer_and_duration(line).0);
     let is_named = |member: &usize| peers.clone().any(|id| id == evidence.logs[*member].id);
     let named = || evidence.member_indices().filter(is_named);
@@ -75,8 +75,8 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
 /// Returns findings for cluster ID mismatches or clock drift, as selected by `symptom`. A warning shows only that two
 /// members disagree, not which is wrong, so the finding blames the member that conflicts with more peers. In a tie, the
 /// finding names both, starting with the member that logged the warning.
-fn find_mismatched_members(evidence: &Evidence<'_>, symptom: Symptom) -> Vec<Finding> {
-    let episodes = || evidence.episodes(symptom);
+fn find_id_or_clock_mismatch(evidence: &IndexedLogs<'_>, symptom: Symptom) -> Vec<Finding> {
+    let episodes = || evidence.episodes_of(symptom);
     let reports = |by, of| {
         episodes().any(|episode| (episode.observers[0], episode.subject_member) == (by, Some(of)))
     };

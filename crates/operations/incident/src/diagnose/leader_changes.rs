@@ -1,23 +1,23 @@
 //! Infers the cause of each leader change. A follower's log names the leader that it lost, but not the reason.
 
-use super::quorum_loss::MemberDowntime;
+use super::quorum_loss::DowntimeTable;
 use crate::episodes::Episode;
-use crate::evidence::Evidence;
+use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind, LeaderChange};
 use crate::leaders::Leadership;
 use crate::log_event::{LogEvent, Record, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
 /// Attaches each leader change to the finding in `found` that explains it, or adds a new finding if none does.
-pub fn attach_causes(evidence: &Evidence<'_>, found: &mut Vec<Finding>) {
-    let downtime = &MemberDowntime::new(evidence, found, 0);
+pub fn attach_causes(evidence: &IndexedLogs<'_>, found: &mut Vec<Finding>) {
+    let downtime = &DowntimeTable::new(evidence, found, 0);
     for (index, old) in evidence.leaderships.iter().enumerate() {
         let loss = LeaderLoss {
             evidence,
-            member_downtime: downtime,
+            downtime_table: downtime,
             old_leadership: old,
             next_leadership: evidence.leaderships.get(index + 1),
-            gap_ended_at: old.until.unwrap_or(evidence.to),
+            gap_ended_at: old.next_elected_at.unwrap_or(evidence.to),
         };
         let finding = loss.explain_by_transfer(found);
         let finding = finding.or_else(|| loss.explain_by_finding(found));
@@ -27,8 +27,8 @@ pub fn attach_causes(evidence: &Evidence<'_>, found: &mut Vec<Finding>) {
 
 /// The end of one leadership, and the next leadership if there is one.
 struct LeaderLoss<'a> {
-    evidence: &'a Evidence<'a>,
-    member_downtime: &'a MemberDowntime<'a>,
+    evidence: &'a IndexedLogs<'a>,
+    downtime_table: &'a DowntimeTable<'a>,
     old_leadership: &'a Leadership<'a>,
     next_leadership: Option<&'a Leadership<'a>>,
     /// The time of the next leader's election, or the end of the logs.
@@ -52,7 +52,7 @@ impl LeaderLoss<'_> {
                 || is_out && (next.term == old.term + 1 || next.leader == old.leader)
         };
         let is_blocked = |at| {
-            self.member_downtime
+            self.downtime_table
                 .lacks_quorum(self.gap_ended_at.min(at + election))
         };
         self.next_leadership
@@ -63,7 +63,7 @@ impl LeaderLoss<'_> {
 
     /// Adds the leader change and its log lines to `cause`. `since` is the time when the old leader was lost, if known.
     fn attach_to(&self, mut cause: Finding, since: Option<Timestamp>) -> Finding {
-        let is_out = cause.what.makes_unavailable() || self.old_leadership.step_down_line.is_some();
+        let is_out = cause.what.is_member_outage() || self.old_leadership.step_down_line.is_some();
         let since = since.filter(|since| self.was_certainly_leaderless(*since, is_out));
         let gap = since.map(|since| (self.gap_ended_at - since).max(0));
         cause.change = Some(LeaderChange {
@@ -135,7 +135,7 @@ impl LeaderLoss<'_> {
                 is_lost && cause.overlaps(heard - election, heard + election)
             }
             FindingKind::Paused if !is_lost => false,
-            kind if !kind.makes_unavailable() => false,
+            kind if !kind.is_member_outage() => false,
             _ => window.contains(&cause.from) || window.contains(&cause.from_latest),
         };
         let causes = found
@@ -168,7 +168,7 @@ impl LeaderLoss<'_> {
     fn infer_cause(&self) -> Option<Finding> {
         let (evidence, old) = (self.evidence, self.old_leadership);
         // A follower that rejects its own leader's vote requests must have been paused, and missed what happened.
-        let mut ignored = evidence.episodes(Symptom::Ignored);
+        let mut ignored = evidence.episodes_of(Symptom::Ignored);
         let tenure = old.from..=self.gap_ended_at;
         let woken = ignored
             .find(|votes| votes.subject_member == Some(old.leader) && tenure.contains(&votes.from));
@@ -212,7 +212,7 @@ impl LeaderLoss<'_> {
         let (evidence, end, led) = (self.evidence, self.gap_ended_at, self.old_leadership.from);
         let is_voter =
             |episode: &&Episode<'_>| episode.from <= end && episode.earliest_end() >= end - SECOND;
-        let voters = evidence.episodes(Symptom::Leaderless).filter(is_voter);
+        let voters = evidence.episodes_of(Symptom::Leaderless).filter(is_voter);
         let voter = voters.max_by_key(|voter| (!voter.is_during_startup, voter.from));
         let started = voter.filter(|voter| voter.is_during_startup);
         let start = started.and_then(|voter| evidence.process_at(voter.observers[0], voter.from));

@@ -5,15 +5,15 @@
 //! members lost contact and when, and [`super::sentences`] suggests where to look next.
 
 mod explicit;
-mod latency;
 mod leader_changes;
 mod partitions;
 mod process_exits;
 mod quorum_loss;
+mod slow_operations;
 mod unreachable;
 
 use super::episodes::Episode;
-use super::evidence::Evidence;
+use super::evidence::IndexedLogs;
 use super::finding::{Finding, FindingKind, LeaderChange};
 use super::log_event::{LogEvent, PeerError, Symptom};
 use super::stamp::SECOND;
@@ -22,8 +22,8 @@ use quorum_base::SharedSort;
 use quorum_loss::{find_quorum_losses, infer_leaderless};
 
 /// Returns all findings, most severe first.
-pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
-    type InferenceRule = fn(&Evidence<'_>, &[Finding], &Episode<'_>) -> Option<Finding>;
+pub fn collect_findings(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
+    type InferenceRule = fn(&IndexedLogs<'_>, &[Finding], &Episode<'_>) -> Option<Finding>;
     let apply = |rule: InferenceRule, symptom: Symptom, found: &[Finding]| -> Vec<Finding> {
         let episodes = evidence.merged_episodes(|other| other == symptom);
         let infer = |episode| rule(evidence, found, &episode);
@@ -31,7 +31,7 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
     };
     let mut found = process_exits::find_exits(evidence);
     found.extend(find_partitions(evidence, &found));
-    found.extend(latency::find_slowdowns(evidence, false));
+    found.extend(slow_operations::find_slowdowns(evidence, false));
     found.extend(explicit::find_logged(evidence));
     found.extend(unreachable::find_unreachable(evidence, &found, false));
     leader_changes::attach_causes(evidence, &mut found);
@@ -42,7 +42,7 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
     found.retain(|f| !known.iter().any(|cause| is_cause_of(cause, f, election)));
     // Report minor problems only if there is nothing else, since they may be the reason for the user's question.
     if found.is_empty() {
-        found.extend(latency::find_slowdowns(evidence, true));
+        found.extend(slow_operations::find_slowdowns(evidence, true));
         found.extend(unreachable::find_unreachable(evidence, &[], true));
     }
     found.extend(find_starts(evidence, &found));
@@ -54,7 +54,7 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
 fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
     let (from, until) = (finding.from, finding.until.unwrap_or(finding.from));
     let is_same = || cause.members.iter().any(|m| finding.members.contains(m));
-    let holds_up = cause.what.makes_unavailable() || cause.what.is_slow_member();
+    let holds_up = cause.what.is_member_outage() || cause.what.is_slow_member();
     match finding.what {
         // Peers log the removal itself, and the removed member later logs its exit.
         FindingKind::Removed if cause.what == FindingKind::Removed => {
@@ -77,7 +77,7 @@ fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
 
 /// Returns findings for the members whose logs begin with etcd's startup. A majority starting together is reported as
 /// one cluster start, whose first election is normal. Other starts are reported as restarts with an unknown cause.
-fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
+fn find_starts(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
     let mut boot = Finding::new(FindingKind::Began, Vec::new(), evidence.from);
     let mut starts: Vec<Finding> = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
@@ -92,8 +92,9 @@ fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
             boot.merge(restart.clone());
         }
         let had_data = process.find(|event| matches!(event, LogEvent::Restarts { index: 1.. }));
-        let is_known =
-            |f: &Finding| f.what.makes_unavailable() && f.affects(member, at - near, at + near);
+        let is_known = |f: &Finding| {
+            f.what.is_member_outage() && f.affects_during(member, at - near, at + near)
+        };
         if had_data.is_some() && !found.iter().any(is_known) {
             starts.push(restart);
         }

@@ -1,15 +1,15 @@
 //! Detects network partitions. The sign is a member that keeps starting elections while other members have a leader.
 
-use crate::episodes::{Episode, LOG_REPEAT_US, peer_error, sender_id};
-use crate::evidence::Evidence;
+use crate::episodes::{Episode, LOG_REPEAT_US, heard_from_id, peer_error};
+use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, PeerError, Record, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
 /// Returns one finding for each group of members that was partitioned at the same time. `ended` lists process exits.
-pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Finding> {
+pub fn find_partitions(evidence: &IndexedLogs<'_>, ended: &[Finding]) -> Vec<Finding> {
     let mut groups: Vec<Vec<&Episode<'_>>> = Vec::new();
-    for episode in evidence.episodes(Symptom::Leaderless) {
+    for episode in evidence.episodes_of(Symptom::Leaderless) {
         let has_noticed =
             episode.campaign_times().next().is_some() || episode.has_event(LogEvent::StepsDown);
         if !has_noticed || episode.is_during_startup || !others_had_leader(evidence, episode, ended)
@@ -33,10 +33,11 @@ pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Findin
 }
 
 /// Returns whether other members had a leader during `episode`, a period in which one member had none.
-fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Finding]) -> bool {
+fn others_had_leader(evidence: &IndexedLogs<'_>, episode: &Episode<'_>, ended: &[Finding]) -> bool {
     let (member, from, until) = (episode.observers[0], episode.from, episode.earliest_end());
     // Either the member learns of a leader that was elected without its vote.
-    if let Some(LogEvent::Follows { leader, term, .. }) = episode.end_line.map(|end| end.event) {
+    if let Some(LogEvent::Follows { leader, term, .. }) = episode.recovery_line.map(|end| end.event)
+    {
         let is_vote =
             |event| matches!(event, LogEvent::Answers(vote, _) if !vote.pre && vote.term == term);
         let mut lines = evidence.lines_between(member, from, until);
@@ -47,10 +48,10 @@ fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Fi
     // Or a leader was in office for most of the episode. Another member's lines must confirm that, because a paused
     // process logs nothing either.
     evidence.leaderships.iter().any(|led| {
-        let (first, lost) = (led.from.max(from), led.last_contact.or(led.until));
+        let (first, lost) = (led.from.max(from), led.last_contact.or(led.next_elected_at));
         let is_long = |last: Timestamp| (last.min(until) - first) * 2 > until - from;
         let last = lost.unwrap_or(until).min(until);
-        let is_leader_exit = |end: &&Finding| end.affects(led.leader, led.from + 1, until);
+        let is_leader_exit = |end: &&Finding| end.affects_during(led.leader, led.from + 1, until);
         let vouches = |other: usize| {
             let mut lines =
                 evidence.lines_between(other, first + 1, last - evidence.election_timeout_us);
@@ -67,7 +68,7 @@ fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Fi
 }
 
 fn partition_finding(
-    evidence: &Evidence<'_>,
+    evidence: &IndexedLogs<'_>,
     group: &[&Episode<'_>],
     ended: &[Finding],
 ) -> Finding {
@@ -87,7 +88,7 @@ fn partition_finding(
     // Lines that show renewed contact between the two sides.
     let mut contacts: Vec<&Record> = group
         .iter()
-        .filter_map(|episode| episode.end_line)
+        .filter_map(|episode| episode.recovery_line)
         .collect();
     let mut others: Vec<usize> = Vec::new();
     let led = [from, noticed, last].map(|at| evidence.leader_at(at));
@@ -102,7 +103,11 @@ fn partition_finding(
             .map(|episode| check_vote_delivery(evidence, episode, other));
         let (reached, firsts): (Vec<bool>, Vec<Option<&Record>>) = answers.unzip();
         // A member that is down is unreachable too, but not because of a partition.
-        if reached.contains(&true) || ended.iter().any(|end| end.affects(other, noticed, noticed)) {
+        if reached.contains(&true)
+            || ended
+                .iter()
+                .any(|end| end.affects_during(other, noticed, noticed))
+        {
             continue;
         }
         contacts.extend(firsts.into_iter().flatten());
@@ -146,7 +151,7 @@ fn partition_finding(
 /// Checks whether a candidate's vote requests reached member `other` during the leaderless period `episode`. Returns
 /// whether they arrived regularly, and the first log line that shows a request arriving.
 fn check_vote_delivery<'a>(
-    evidence: &Evidence<'a>,
+    evidence: &IndexedLogs<'a>,
     episode: &Episode<'_>,
     other: usize,
 ) -> (bool, Option<&'a Record>) {
@@ -155,7 +160,7 @@ fn check_vote_delivery<'a>(
         let id = evidence.logs[of].id;
         let is_vote = |event| matches!(event, Answers(..) | Hears(..) | IsBehind { .. });
         let lines = evidence.lines_between(by, episode.from, until);
-        lines.filter(move |line| is_vote(line.event) && sender_id(line.event) == Some(id))
+        lines.filter(move |line| is_vote(line.event) && heard_from_id(line.event) == Some(id))
     };
     let (member, until) = (episode.observers[0], episode.earliest_end());
     let mut answers = lines(other, member, until + SECOND).chain(lines(member, other, until));
@@ -171,13 +176,13 @@ fn check_vote_delivery<'a>(
 /// Returns the log lines in `from..=to` that report a connection timeout between a member of `side` and a member of
 /// `other`. The lines are grouped by dialling member and target.
 fn failed_dials<'a>(
-    evidence: &Evidence<'a>,
+    evidence: &IndexedLogs<'a>,
     [side, other]: [&[usize]; 2],
     from: Timestamp,
     to: Timestamp,
 ) -> Vec<Vec<&'a Record>> {
     let mut dials: Vec<Vec<&'a Record>> = Vec::new();
-    for episode in evidence.episodes(Symptom::PeerUnreachable) {
+    for episode in evidence.episodes_of(Symptom::PeerUnreachable) {
         let is = |by: &[usize], of: &[usize]| {
             by.contains(&episode.observers[0])
                 && of.iter().any(|of| episode.subject_member == Some(*of))
@@ -199,7 +204,7 @@ fn failed_dials<'a>(
 /// Diagnoses why a member campaigned while its peers had a leader, for example a partition. `votes` is the period in
 /// which they ignored its vote requests. Returns `None` if the member's own log or `found` already explains this.
 pub fn infer_from_ignored_votes(
-    evidence: &Evidence<'_>,
+    evidence: &IndexedLogs<'_>,
     found: &[Finding],
     votes: &Episode<'_>,
 ) -> Option<Finding> {
@@ -210,7 +215,8 @@ pub fn infer_from_ignored_votes(
         let mut both = votes.observers.iter().chain([&member]);
         let precedes = |at: Timestamp| (other.from..=at + SECOND).contains(&votes.from);
         other.change.is_some_and(|change| precedes(change.at))
-            || other.what.makes_unavailable() && both.any(|of| other.affects(*of, from, votes.from))
+            || other.what.is_member_outage()
+                && both.any(|of| other.affects_during(*of, from, votes.from))
     };
     let leader = evidence.leader_at(votes.from);
     if evidence.was_leaderless(member, from - LOG_REPEAT_US, until) || found.iter().any(explains) {

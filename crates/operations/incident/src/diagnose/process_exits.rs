@@ -1,8 +1,8 @@
 //! Detects processes that stopped, failed or were killed. The evidence comes from the process itself, the service
 //! manager, the kernel, the next process, and peers whose connections broke.
 
-use crate::episodes::{SHUTDOWN_GRACE_US, peer_error};
-use crate::evidence::Evidence;
+use crate::episodes::{LOG_END_GRACE_US, peer_error};
+use crate::evidence::IndexedLogs;
 use crate::fatal_errors::diagnose_error;
 use crate::finding::{Finding, FindingKind, SnapshotCatchUp};
 use crate::log_event::{LogEvent, PeerError, Record, Symptom};
@@ -11,7 +11,7 @@ use crate::processes::ProcessLog;
 use crate::stamp::SECOND;
 use quorum_base::SharedSort;
 
-pub fn find_exits(evidence: &Evidence<'_>) -> Vec<Finding> {
+pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for (member, processes) in evidence.processes.iter().enumerate() {
         for (index, process) in processes.iter().enumerate() {
@@ -50,7 +50,7 @@ pub fn find_exits(evidence: &Evidence<'_>) -> Vec<Finding> {
 
 /// Returns the log line that gives the reason for a process's exit, if any.
 fn exit_reason_line<'a>(
-    evidence: &Evidence<'_>,
+    evidence: &IndexedLogs<'_>,
     process: &ProcessLog<'a>,
     has_next: bool,
 ) -> Option<&'a Record> {
@@ -80,7 +80,7 @@ fn exit_reason_line<'a>(
     logged.or(warning).or(bare).or(Some(end))
 }
 
-fn classify_exit(evidence: &Evidence<'_>, reason: &Record) -> FindingKind {
+fn classify_exit(evidence: &IndexedLogs<'_>, reason: &Record) -> FindingKind {
     let (words, signal) = (evidence.message_text(reason), String::new());
     let is_clean = reason.event == LogEvent::Stopped || words.contains("status=0/");
     match reason.event {
@@ -96,14 +96,14 @@ fn classify_exit(evidence: &Evidence<'_>, reason: &Record) -> FindingKind {
 ///
 /// If `back` is `None`, the log may just have been cut short, so a kill is inferred only if the peers' logs confirm it.
 fn infer_kill(
-    evidence: &Evidence<'_>,
+    evidence: &IndexedLogs<'_>,
     member: usize,
     last: &Record,
     back: Option<&Record>,
 ) -> Option<Finding> {
     let window = last.at - SECOND / 5..=back.map_or(evidence.to, |back| back.at);
     let (mut observers, mut broken, mut lost) = (Vec::new(), Vec::new(), Vec::new());
-    for episode in evidence.episodes(Symptom::PeerUnreachable) {
+    for episode in evidence.episodes_of(Symptom::PeerUnreachable) {
         let is_break =
             |line: &&&Record| window.contains(&line.at) && peer_error(line) <= PeerError::Refused;
         let since = last.at - episode.from;
@@ -126,7 +126,7 @@ fn infer_kill(
         // earlier.
         let heard = evidence.leaderships.iter().find_map(|led| {
             let heard = led.last_contact.filter(|at| (last.at..back).contains(at))?;
-            (led.leader == member && led.until? - heard < 4 * election).then_some(heard)
+            (led.leader == member && led.next_elected_at? - heard < 4 * election).then_some(heard)
         });
         // Had the process kept running without a quorum, it would soon have logged a campaign or a step-down.
         let is_soon = evidence.lacks_quorum_without(&lost, last.at);
@@ -137,11 +137,11 @@ fn infer_kill(
     };
     // Every running member must have lost its connection, since a single one may have a network problem of its own. And
     // no member may have heard from the process afterwards.
-    let survives = |process: &ProcessLog<'_>| process.last().at > at + SHUTDOWN_GRACE_US;
+    let survives = |process: &ProcessLog<'_>| process.last().at > at + LOG_END_GRACE_US;
     let runs = |other: &usize| evidence.process_at(*other, at).is_some_and(survives);
     let mut others = evidence.member_indices().filter(runs).peekable();
     let is_lost = others.peek().is_some() && others.all(|other| observers.contains(&other));
-    let contact = evidence.first_contact_after(member, at + SECOND / 2);
+    let contact = evidence.first_heard_after(member, at + SECOND / 2);
     (back.is_some() || is_lost && contact.is_none()).then(|| killed(at))
 }
 
@@ -181,7 +181,7 @@ fn merge_simultaneous_kills(mut exits: Vec<Finding>) -> Vec<Finding> {
 }
 
 /// Returns the snapshot that the restarted process `next` received to catch up, if any.
-fn snapshot_catch_up(evidence: &Evidence<'_>, next: &ProcessLog<'_>) -> Option<SnapshotCatchUp> {
+fn snapshot_catch_up(evidence: &IndexedLogs<'_>, next: &ProcessLog<'_>) -> Option<SnapshotCatchUp> {
     let mut had: Option<u64> = None;
     for line in next.records {
         match line.event {

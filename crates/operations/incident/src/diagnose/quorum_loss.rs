@@ -2,7 +2,7 @@
 //! the cluster is unavailable while the remaining members are fewer than a quorum.
 
 use crate::episodes::Episode;
-use crate::evidence::Evidence;
+use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind, LineRef};
 use crate::log_event::{LogEvent, PeerError, Symptom};
 use crate::stamp::{SECOND, Timestamp};
@@ -11,21 +11,21 @@ use std::ops::Range;
 
 /// The intervals in which members certainly acknowledged no writes. Each list entry is
 /// `(member index, interval, log line that proves it)`.
-pub struct MemberDowntime<'a>(&'a Evidence<'a>, Vec<(usize, Range<Timestamp>, LineRef)>);
+pub struct DowntimeTable<'a>(&'a IndexedLogs<'a>, Vec<(usize, Range<Timestamp>, LineRef)>);
 
-impl<'a> MemberDowntime<'a> {
+impl<'a> DowntimeTable<'a> {
     /// Collects the downtime of all members. A leaderless period counts only if it is longer than `min_us`.
-    pub fn new(evidence: &'a Evidence<'a>, found: &[Finding], min_us: i64) -> MemberDowntime<'a> {
+    pub fn new(evidence: &'a IndexedLogs<'a>, found: &[Finding], min_us: i64) -> DowntimeTable<'a> {
         let mut spans = Vec::new();
         for cause in found.iter().filter(|f| f.what != FindingKind::Removed) {
             // A refused connection means that the process isn't running.
-            let is_down = cause.what.makes_unavailable()
+            let is_down = cause.what.is_member_outage()
                 || matches!(cause.what, FindingKind::Unreachable { why, .. } if why == PeerError::Refused);
             let time = cause.from_latest..cause.earliest_end().unwrap_or(Timestamp::MAX);
             let members = cause.members.iter().filter(|_| is_down);
             spans.extend(members.map(|member| (*member, time.clone(), cause.lines[0])));
         }
-        for episode in evidence.episodes(Symptom::Leaderless) {
+        for episode in evidence.episodes_of(Symptom::Leaderless) {
             let (member, until) = (episode.observers[0], episode.earliest_end());
             // The members' logs end at slightly different times.
             let lasts = episode.end_bounds().0.is_none()
@@ -35,7 +35,7 @@ impl<'a> MemberDowntime<'a> {
                 spans.push((member, episode.from..until, episode.lines[0].into()));
             }
         }
-        MemberDowntime(evidence, spans)
+        DowntimeTable(evidence, spans)
     }
 
     fn absent_members_at(&self, at: Timestamp) -> (Vec<usize>, Vec<LineRef>) {
@@ -50,9 +50,9 @@ impl<'a> MemberDowntime<'a> {
     }
 }
 
-pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
+pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {
     // A quorum may need several rounds to elect a leader.
-    let downtime = MemberDowntime::new(evidence, found, 8 * evidence.election_timeout_us);
+    let downtime = DowntimeTable::new(evidence, found, 8 * evidence.election_timeout_us);
     let times = downtime.1.iter().map(|(_, time, _)| [time.start, time.end]);
     let mut moments: Vec<Timestamp> = times.flatten().filter(|at| *at <= evidence.to).collect();
     moments.shared_sort();
@@ -72,11 +72,14 @@ pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Fin
         let middle = from.midpoint(end.min(evidence.to));
         let missing = |is_meant: fn(&FindingKind) -> bool| -> Vec<usize> {
             let causes = found.iter().filter(|f| is_meant(&f.what));
-            let is_missing =
-                |member: &usize| causes.clone().any(|f| f.affects(*member, middle, middle));
+            let is_missing = |member: &usize| {
+                causes
+                    .clone()
+                    .any(|f| f.affects_during(*member, middle, middle))
+            };
             evidence.member_indices().filter(is_missing).collect()
         };
-        let mut members = missing(|what| what.makes_unavailable() && *what != FindingKind::Removed);
+        let mut members = missing(|what| what.is_member_outage() && *what != FindingKind::Removed);
         if !evidence.lacks_quorum_without(&members, from) {
             // A member that is writing log lines isn't missing, even if some peers can't reach it.
             let mut unreached = missing(|what| matches!(what, FindingKind::Unreachable { .. }));
@@ -102,7 +105,7 @@ pub fn find_quorum_losses(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Fin
 
 /// Returns a finding for a period in which a member had no leader, unless a finding in `found` already covers it.
 pub fn infer_leaderless(
-    evidence: &Evidence<'_>,
+    evidence: &IndexedLogs<'_>,
     found: &[Finding],
     episode: &Episode<'_>,
 ) -> Option<Finding> {
@@ -114,7 +117,7 @@ pub fn infer_leaderless(
             other.from <= from + rounds && other.overlaps(until - rounds, until)
         }
         FindingKind::CutOff { .. } | FindingKind::LostContact | FindingKind::Paused
-            if other.affects(episode.observers[0], from - SECOND, until) =>
+            if other.affects_during(episode.observers[0], from - SECOND, until) =>
         {
             true
         }

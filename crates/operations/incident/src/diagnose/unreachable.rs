@@ -2,7 +2,7 @@
 //! exit, as a paused process, or as an unexplained loss of connection.
 
 use crate::episodes::{Episode, LOG_REPEAT_US};
-use crate::evidence::Evidence;
+use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::{PeerError, Symptom};
 use crate::stamp::{SECOND, Timestamp};
@@ -14,7 +14,7 @@ const MAX_ERROR_LOG_DELAY_US: i64 = 12 * SECOND;
 /// Returns findings for the connection failures that no finding in `found` explains. Failures shorter than a second are
 /// included only if `with_minor` is set.
 pub fn find_unreachable(
-    evidence: &Evidence<'_>,
+    evidence: &IndexedLogs<'_>,
     found: &[Finding],
     with_minor: bool,
 ) -> Vec<Finding> {
@@ -25,8 +25,8 @@ pub fn find_unreachable(
         };
         // A reconnection within a second is harmless, unless the outage may have begun before the logs do. A new member
         // is unreachable between being added and being started.
-        let is_harmless = episode.end_line.is_some_and(|end| {
-            if evidence.had_contact_before(member, episode.from) {
+        let is_harmless = episode.recovery_line.is_some_and(|end| {
+            if evidence.was_heard_before(member, episode.from) {
                 return end.at - episode.from < SECOND && !with_minor;
             }
             matches!(&evidence.processes[member][..], [first, ..] if first.is_first_boot())
@@ -66,12 +66,12 @@ fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool
             FindingKind::Foreign if to == member => MAX_ERROR_LOG_DELAY_US,
             FindingKind::Failed { .. } => SECOND,
             FindingKind::Certificate { .. } if episode.first_error() == PeerError::Certificate => 0,
-            _ if cause.what == FindingKind::LostContact || cause.what.makes_unavailable() => {
+            _ if cause.what == FindingKind::LostContact || cause.what.is_member_outage() => {
                 SECOND * i64::from(to == member)
             }
             _ => return false,
         };
-        cause.affects(
+        cause.affects_during(
             to,
             episode.from - MAX_ERROR_LOG_DELAY_US,
             episode.from + later,
@@ -81,14 +81,14 @@ fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool
     has_cause(&member) || episode.observers.iter().all(has_cause)
 }
 
-fn to_finding(evidence: &Evidence<'_>, member: usize, episode: &Episode<'_>) -> Finding {
+fn to_finding(evidence: &IndexedLogs<'_>, member: usize, episode: &Episode<'_>) -> Finding {
     let (from, why) = (episode.from, episode.first_error());
     // The process has exited if its connections broke or were refused, and it then stayed silent for a while. Without
     // any earlier contact, it may never have run.
     let broke = why < PeerError::Refused
-        || why == PeerError::Refused && evidence.had_contact_before(member, from);
-    let heard = evidence.first_contact_after(member, from + SECOND / 2);
-    let end = episode.end_line.map(|end| end.at);
+        || why == PeerError::Refused && evidence.was_heard_before(member, from);
+    let heard = evidence.first_heard_after(member, from + SECOND / 2);
+    let end = episode.recovery_line.map(|end| end.at);
     let is_silent = heard.is_none_or(|heard| end.is_some_and(|end| heard >= end));
     let is_gone = broke && is_silent && end.unwrap_or(episode.observed_until) - from >= SECOND;
     if is_gone && evidence.process_at(member, from).is_none() {
@@ -100,12 +100,18 @@ fn to_finding(evidence: &Evidence<'_>, member: usize, episode: &Episode<'_>) -> 
 
 /// Infers that `member`'s process was paused: it neither responded nor logged anything, and later continued. A running
 /// process would have logged connection errors of its own.
-fn infer_pause(evidence: &Evidence<'_>, member: usize, episode: &Episode<'_>) -> Option<Finding> {
+fn infer_pause(
+    evidence: &IndexedLogs<'_>,
+    member: usize,
+    episode: &Episode<'_>,
+) -> Option<Finding> {
     let records = evidence.process_at(member, episode.from)?.records;
     let (before, after) = records.split_at(records.partition_point(|line| line.at <= episode.from));
     let (before, woke) = (before.last()?, after.first()?);
     let is_silent = woke.at - episode.from > 3 * SECOND && woke.at >= episode.last_seen - SECOND;
-    let end = episode.end_line.map_or(episode.last_seen, |end| end.at);
+    let end = episode
+        .recovery_line
+        .map_or(episode.last_seen, |end| end.at);
     let mut finding = Finding::from_episode(FindingKind::Paused, vec![member], episode)
         .with_end(Some(woke.at.min(end)), None);
     // A connection times out after five seconds.

@@ -58,7 +58,7 @@ impl Describer<'_> {
             FindingKind::Corrupt => key!("incident.next-corrupt"),
             FindingKind::Foreign => key!("incident.next-foreign"),
             FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
-                TlsFailure::BadCertificate => key!("incident.next-certificate"),
+                TlsFailure::BadPeerCertificate => key!("incident.next-certificate"),
                 TlsFailure::RejectedByPeer => key!("incident.next-certificate-remote"),
                 TlsFailure::NoTls => key!("incident.next-no-tls"),
             },

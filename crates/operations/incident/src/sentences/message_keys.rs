@@ -8,7 +8,7 @@ use quorum_words::{Key, key, tr};
 
 /// The reason for a failed TLS handshake.
 pub(super) enum TlsFailure {
-    BadCertificate,
+    BadPeerCertificate,
     /// The remote end rejected this member's certificate.
     RejectedByPeer,
     NoTls,
@@ -17,7 +17,7 @@ pub(super) enum TlsFailure {
 pub(super) fn classify_tls_error(why: &str) -> TlsFailure {
     match PeerError::classify(why) {
         _ if why.contains("remote error") => TlsFailure::RejectedByPeer,
-        PeerError::Certificate => TlsFailure::BadCertificate,
+        PeerError::Certificate => TlsFailure::BadPeerCertificate,
         _ => TlsFailure::NoTls,
     }
 }
@@ -86,7 +86,7 @@ pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
         FindingKind::Foreign if count > 1 => key!("incident.foreign-both"),
         FindingKind::Foreign => key!("incident.foreign"),
         FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
-            TlsFailure::BadCertificate => key!("incident.certificate"),
+            TlsFailure::BadPeerCertificate => key!("incident.certificate"),
             TlsFailure::RejectedByPeer => key!("incident.certificate-remote"),
             TlsFailure::NoTls => key!("incident.no-tls"),
         },
@@ -138,7 +138,7 @@ pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option
 }
 
 /// Returns the localized reason why a peer was unreachable.
-pub(super) fn describe_peer_error(why: PeerError) -> &'static str {
+pub(super) fn peer_error_text(why: PeerError) -> &'static str {
     tr(match why {
         PeerError::Left | PeerError::Ended => key!("incident.trouble-ended"),
         PeerError::Refused => key!("incident.trouble-refused"),

@@ -25,7 +25,7 @@ pub struct IncidentSummary {
 
 pub fn summarize(incident: &Incident) -> IncidentSummary {
     let describer = Describer::new(incident);
-    let unrecognized = incident.unrecognized_lines();
+    let unrecognized = incident.unrecognized_groups();
     let unknown: u64 = unrecognized.iter().map(|(_, n)| u64::from(*n)).sum();
     let mut findings = incident.findings.iter();
     let is_quiet = unknown == 0 && findings.all(|finding| finding.what == FindingKind::Began);
@@ -105,7 +105,7 @@ impl Describer<'_> {
             FindingKind::LostContact
             | FindingKind::Defragmented { .. }
             | FindingKind::SlowRequests { longest: 0, .. } => true,
-            _ => finding.what.makes_unavailable(),
+            _ => finding.what.is_member_outage(),
         };
         let away = incident.findings.iter().filter(blocks_clients);
         let was_slow = incident.findings.iter().any(|f| f.what.is_latency());

@@ -1,20 +1,24 @@
 //! Classifies slow operations as a slow disk, CPU starvation, a paused process or slow requests.
 
 use crate::episodes::{Episode, operation_start};
-use crate::evidence::Evidence;
+use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, Record, SlowOp, Symptom};
 use crate::stamp::SECOND;
 
 /// Returns a finding for each period in which a member logged slow operations. Harmless slowdowns, such as an
 /// occasional slow read, are included only if `with_minor` is set.
-pub fn find_slowdowns(evidence: &Evidence<'_>, with_minor: bool) -> Vec<Finding> {
-    let episodes = [Symptom::Slow, Symptom::SlowReads].map(|symptom| evidence.episodes(symptom));
+pub fn find_slowdowns(evidence: &IndexedLogs<'_>, with_minor: bool) -> Vec<Finding> {
+    let episodes = [Symptom::Slow, Symptom::SlowReads].map(|symptom| evidence.episodes_of(symptom));
     let found = |episode| to_finding(evidence, episode, with_minor);
     episodes.into_iter().flatten().filter_map(found).collect()
 }
 
-fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>, with_minor: bool) -> Option<Finding> {
+fn to_finding(
+    evidence: &IndexedLogs<'_>,
+    episode: &Episode<'_>,
+    with_minor: bool,
+) -> Option<Finding> {
     let of = |kind: SlowOp| {
         let lines = episode.lines.iter().copied();
         lines.filter(move |line| matches!(line.event, LogEvent::Slow(slow, _) if slow == kind))
