@@ -182,7 +182,7 @@ fn check_translations(
 /// Reports each puzzle in `lesson` that can be solved in fewer moves than the author's solution. `runs` is the number
 /// of random attempts per puzzle.
 fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
-    let puzzles = lessons::puzzle_flags(text).into_iter().enumerate();
+    let puzzles = lessons::is_puzzle_by_step(text).into_iter().enumerate();
     let puzzles = puzzles.filter(|(_, is_puzzle)| *is_puzzle && runs > 0);
     let lint = |(step, _)| {
         let search = lessons::find_shorter_solution(lesson, step, runs).ok()?;

@@ -65,7 +65,7 @@ impl TaskGrade {
     }
 
     fn new(homework: &Homework, step: usize, lesson: &Lesson) -> TaskGrade {
-        let grade = homework.submission(step).and_then(|submission| {
+        let grade = homework.step_submission(step).and_then(|submission| {
             let grade = submission.grade(lesson)?;
             let run = &submission.run;
             let actions = run.branches.iter().flat_map(|branch| &branch.actions);

@@ -46,7 +46,7 @@ pub(super) fn parse_responses(text: &str) -> Vec<FormResponse> {
 
 fn responses_from_links(text: &str) -> Vec<FormResponse> {
     let response = |link: String| FormResponse {
-        name: Homework::parse_student_name(&link),
+        name: Homework::student_in_link(&link),
         links: vec![link],
         ..FormResponse::default()
     };
@@ -75,7 +75,7 @@ fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> Fo
         }
     }
     let link = response.links.first();
-    let in_link = link.map_or_else(String::new, |link| Homework::parse_student_name(link));
+    let in_link = link.map_or_else(String::new, |link| Homework::student_in_link(link));
     let mut candidates = [name.join(" "), in_link, response.email.clone()].into_iter();
     response.name = candidates.find(|name| !name.is_empty()).unwrap_or_default();
     response
@@ -186,7 +186,7 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
         let Some(link) = row.iter().flat_map(|cell| find_links(cell)).next() else {
             continue;
         };
-        let author = Homework::parse_student_name(&link);
+        let author = Homework::student_in_link(&link);
         for (cell, (agrees, has_words)) in row.iter().zip(&mut scores) {
             let could_be = cell.contains(char::is_alphabetic) && lowercase_words(cell).len() <= 6;
             if could_be && !is_email(cell) && !is_timestamp(cell) && find_links(cell).is_empty() {

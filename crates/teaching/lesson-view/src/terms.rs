@@ -71,7 +71,7 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
 /// count.
 fn used_terms(prose: &StepProse) -> Vec<&'static Term> {
     let is_prose = |span: &&StyledSpan| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
-    let spans = prose.always_seen.iter().chain(&prose.possibly_missed);
+    let spans = prose.always_seen.iter().chain(&prose.skippable);
     let spans = spans.filter(is_prose);
     let mut terms = Vec::new();
     for (_, term) in spans.flat_map(|span| find_mentions(&span.text)) {

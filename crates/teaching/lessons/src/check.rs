@@ -6,13 +6,13 @@ pub use decision::compare_translated_decisions;
 
 use super::goal_tracker::GoalTracker;
 use super::highlight::UiPart;
+use super::highlight_lints::lint_hidden_highlights;
 use super::lesson::{Lesson, Question, Step, StepExtras};
 use super::lint::Lint;
 use super::play::{
     Highlight, HighlightedText, PlayedLesson, PlayedStep, play, replay_cluster_of_step,
 };
 use super::text::{Link, StyledSpan, Text};
-use super::visibility::lint_hidden_highlights;
 use decision::check_decision;
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
@@ -28,7 +28,7 @@ pub fn check(lesson: &Lesson) -> Vec<Lint> {
 /// Lints a lesson like [`check`]. Also plays every quiz answer that breaks a Raft rule, with that rule disabled. `text`
 /// is the Markdown source of `lesson`.
 pub fn check_with_source(lesson: &Lesson, text: &str) -> Vec<Lint> {
-    lint_lesson(lesson, &Lesson::parse_extras(text))
+    lint_lesson(lesson, &Lesson::parse_step_extras(text))
 }
 
 fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
@@ -47,7 +47,7 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
     let mut lints = Vec::new();
     for (index, (step, played)) in lesson.steps.iter().zip(&run.steps).enumerate() {
         if index > 0
-            && lesson.cluster_start_statement(index) != lesson.cluster_start_statement(index - 1)
+            && lesson.cluster_start_index(index) != lesson.cluster_start_index(index - 1)
             && let Some(next_cluster) = replay_cluster_of_step(lesson, index)
         {
             session = next_cluster;
@@ -106,7 +106,7 @@ fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static 
 /// link labelled "infra2" that highlights infra1.
 fn check_member_references(step: &Step, played: &PlayedStep) -> Vec<Lint> {
     let mut lints = Vec::new();
-    for HighlightedText { text, halos } in played.highlighted_texts(step) {
+    for HighlightedText { text, halos } in played.texts_and_highlights(step) {
         for (index, highlight) in halos.iter().enumerate() {
             let Highlight::Members(members) = highlight else {
                 continue;

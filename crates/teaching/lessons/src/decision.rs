@@ -12,7 +12,7 @@ use quorum_timeline::{Position, RecordedAction, Session};
 /// Returns the [`Moral`] (closing takeaway), if any, of each step in a lesson's Markdown source. The list is empty if
 /// the source has errors.
 pub fn step_takeaways(lesson: &str) -> Vec<Option<Moral>> {
-    let steps = Lesson::parse_extras(lesson);
+    let steps = Lesson::parse_step_extras(lesson);
     steps.into_iter().map(|step| step.decision?.moral).collect()
 }
 
@@ -159,7 +159,7 @@ impl Divergence {
             let is_delivery = matches!(events[first].fact, TraceEventKind::Delivered { .. });
             Some(Divergence {
                 time: event.time,
-                member: acting_member(&event.fact),
+                member: event_actor(&event.fact),
                 common_event_count: first,
                 triggering_delivery: is_delivery.then(|| events[first].clone()),
             })
@@ -181,7 +181,7 @@ impl Divergence {
 }
 
 /// Returns the member that performed a trace event, if any.
-fn acting_member(event: &TraceEventKind) -> Option<NodeId> {
+fn event_actor(event: &TraceEventKind) -> Option<NodeId> {
     match event {
         TraceEventKind::Learned { member, .. }
         | TraceEventKind::Wrote { member, .. }

@@ -3,7 +3,7 @@
 quorum_base::deprecated_aliases! {
     "ForwardLabel" => pub use crate::ForwardLabel as Forward;
     "Grade" => pub type Judged = crate::Grade;
-    "HelpOutcome" => pub use crate::HelpOutcome as Help;
+    "HintOutcome" => pub use crate::HintOutcome as Help;
     "Highlight" => pub use crate::Highlight as Halo;
     "HighlightTarget" => pub use crate::HighlightTarget as Mark;
     "HighlightedText" => pub type Read<'a> = crate::HighlightedText<'a>;
@@ -32,7 +32,7 @@ quorum_base::deprecated_aliases! {
     "find_flaky_puzzles" => pub fn notes(lesson: &crate::Lesson, text: &str) -> Vec<crate::Lint> { crate::find_flaky_puzzles(lesson, text) }
     "find_shorter_solution" => pub fn shorter(lesson: &crate::Lesson, step: usize, runs: usize) -> Result<crate::SolutionSearchResult, quorum_script::Failure> { crate::find_shorter_solution(lesson, step, runs) }
     "play_with_edition_fallback" => pub fn play_text(lesson: &mut crate::Lesson, text: &str) -> Result<(quorum_timeline::Session, crate::PlayedLesson), quorum_script::Failure> { crate::play_with_edition_fallback(lesson, text) }
-    "puzzle_flags" => pub fn puzzles(lesson: &str) -> Vec<bool> { crate::puzzle_flags(lesson) }
+    "is_puzzle_by_step" => pub fn puzzles(lesson: &str) -> Vec<bool> { crate::is_puzzle_by_step(lesson) }
     "script_to_lesson_markdown" => pub fn from_script(script: &str) -> Option<String> { crate::script_to_lesson_markdown(script) }
     "step_epilogues" => pub fn afterwords(lesson: &str) -> Vec<crate::Text> { crate::step_epilogues(lesson) }
 }
@@ -54,7 +54,7 @@ impl crate::Guide {
         "Guide::played_step" => pub fn place(&self) -> &crate::PlayedStep { self.played_step() }
         "Guide::poll" => pub fn watch(&mut self, session: &mut quorum_timeline::Session) -> Option<crate::GuideEvent> { self.poll(session) }
         "Guide::reference_move_count" => pub fn fewest_moves(&self) -> usize { self.reference_move_count() }
-        "Guide::request_help" => pub fn help(&mut self, session: &quorum_timeline::Session) -> crate::HelpOutcome { self.request_help(session) }
+        "Guide::request_hint" => pub fn help(&mut self, session: &quorum_timeline::Session) -> crate::HintOutcome { self.request_hint(session) }
         "Guide::return_to_lesson" => pub fn come_back(&mut self, session: &mut quorum_timeline::Session) { self.return_to_lesson(session) }
         "Guide::reveal_hint" => pub fn hint(&mut self) -> bool { self.reveal_hint() }
         "Guide::revealed_hints" => pub fn hints(&self) -> Vec<crate::HighlightedText<'_>> { self.revealed_hints() }
@@ -71,8 +71,8 @@ impl crate::Guide {
 
 impl crate::Homework {
     quorum_base::deprecated_aliases! {
-        "Homework::parse_student_name" => pub fn named_in(link: &str) -> String { Self::parse_student_name(link) }
-        "Homework::submission" => pub fn proof(&self, step: usize) -> Result<crate::Submission, crate::SubmissionError> { self.submission(step) }
+        "Homework::student_in_link" => pub fn named_in(link: &str) -> String { Self::student_in_link(link) }
+        "Homework::step_submission" => pub fn proof(&self, step: usize) -> Result<crate::Submission, crate::SubmissionError> { self.step_submission(step) }
         "Homework::to_link_unchecked" => pub fn to_text(&self) -> String { self.to_link_unchecked() }
     }
 }
@@ -86,7 +86,7 @@ impl crate::Lesson {
 
 impl crate::PlayedStep {
     quorum_base::deprecated_aliases! {
-        "PlayedStep::highlighted_texts" => pub fn read<'a>(&'a self, step: &'a crate::Step) -> impl Iterator<Item = crate::HighlightedText<'a>> { self.highlighted_texts(step) }
+        "PlayedStep::texts_and_highlights" => pub fn read<'a>(&'a self, step: &'a crate::Step) -> impl Iterator<Item = crate::HighlightedText<'a>> { self.texts_and_highlights(step) }
     }
 }
 

@@ -36,7 +36,7 @@ pub fn find_flaky_puzzles(lesson: &Lesson, text: &str) -> Vec<Lint> {
         if guide.is_puzzle() {
             let results = (0..SIMULATED_STUDENTS)
                 .map(|student| simulate_attempt(student, &guide, &session, step));
-            notes.extend(flakiness_lint(step, &results.collect::<Vec<_>>()));
+            notes.extend(lint_attempts(step, &results.collect::<Vec<_>>()));
         }
     }
     notes
@@ -52,7 +52,7 @@ enum AttemptOutcome {
     SolvedBriefly,
 }
 
-fn flakiness_lint(step: &Step, results: &[AttemptOutcome]) -> Option<Lint> {
+fn lint_attempts(step: &Step, results: &[AttemptOutcome]) -> Option<Lint> {
     let goals = &step.task.as_ref()?.goals;
     let count = |wanted: fn(&AttemptOutcome) -> bool| {
         results.iter().filter(|result| wanted(result)).count()

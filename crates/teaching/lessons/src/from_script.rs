@@ -6,11 +6,11 @@ use std::borrow::Cow;
 
 /// Returns whether `text` is a `.quorum` script rather than Markdown: it begins with `start` and has no code fence.
 pub fn is_script(text: &str) -> bool {
-    extract_script(text).is_some()
+    clean_pasted_script(text).is_some()
 }
 
 /// Returns the script in `text` with copy-and-paste artifacts removed, or `None` if `text` is not a script.
-fn extract_script(text: &str) -> Option<Cow<'_, str>> {
+fn clean_pasted_script(text: &str) -> Option<Cow<'_, str>> {
     let (script, result) = pasted::parse_with_cleanup(text, |text| {
         let starts = first_statement(text).is_some_and(|statement| statement.starts_with("start "));
         let is_script = starts && !text.lines().any(pasted::is_fence);
@@ -30,7 +30,7 @@ fn first_statement(script: &str) -> Option<&str> {
 
 /// Converts a `.quorum` script into the Markdown source of a lesson. Returns `None` if the input is not a script.
 pub fn script_to_lesson_markdown(script: &str) -> Option<String> {
-    let script = extract_script(script)?;
+    let script = clean_pasted_script(script)?;
     let start = first_statement(&script)?;
     let mut lines = script.lines().map(str::trim);
     let header = lines.by_ref().take_while(is_blank_or_comment);

@@ -12,7 +12,7 @@ mod sandbox;
 mod time_freeze;
 
 pub use phase::{ForwardLabel, GuideEvent, StepPhase};
-pub use puzzle::HelpOutcome;
+pub use puzzle::HintOutcome;
 
 use super::decision::PlayedDecision;
 use super::goal_tracker::GoalTracker;
@@ -35,7 +35,7 @@ use time_freeze::TimeFreeze;
 #[derive(Clone, Debug)]
 pub struct Guide {
     lesson: Lesson,
-    played: PlayedLesson,
+    played_lesson: PlayedLesson,
     step: usize,
     phase: StepPhase,
     /// The index of the answer chosen for the current step's quiz question.
@@ -45,13 +45,13 @@ pub struct Guide {
     /// The member whose role the student plays in the current quiz question, if any, and the moment that it decides.
     decision: Option<PlayedDecision>,
     /// The Raft rule that the chosen quiz answer breaks, and the result of replaying the step with that rule disabled.
-    rule_off_step: Option<(Rule, PlayedStep)>,
+    rule_off_replay: Option<(Rule, PlayedStep)>,
     /// The number of times the guide has replaced the session with a different simulation run.
     session_generation: u64,
     /// The most recently replaced session in which the student had acted.
     replaced_session: Option<Box<Session>>,
     /// The hints revealed so far for the task's next goal, as indices into the task's list of hints.
-    revealed_hints: Vec<usize>,
+    hint_indices: Vec<usize>,
     /// Whether the simulation has already paused automatically in this lesson step. It does so just before the cluster
     /// would stop matching the step's text.
     has_auto_paused: bool,
@@ -83,15 +83,15 @@ impl Guide {
         let mut guide = Guide {
             step: step.min(lesson.steps.len() - 1),
             lesson,
-            played,
+            played_lesson: played,
             phase: StepPhase::Reading,
             chosen_answer: None,
             step_extras: Vec::new(),
             decision: None,
-            rule_off_step: None,
+            rule_off_replay: None,
             session_generation: 0,
             replaced_session: None,
-            revealed_hints: Vec::new(),
+            hint_indices: Vec::new(),
             has_auto_paused: false,
             freeze: None,
             sandbox: None,
@@ -113,7 +113,7 @@ impl Guide {
             !self.step_extras.is_empty(),
             self.decision_member_and_rules(),
         );
-        self.step_extras = Lesson::parse_extras(text);
+        self.step_extras = Lesson::parse_step_extras(text);
         if !were_known && self.is_puzzle() {
             self.maybe_freeze(session);
         }
@@ -138,21 +138,21 @@ impl Guide {
         let Ok((_, mut played)) = play(&lesson) else {
             return false;
         };
-        played.branch = self.played.branch;
+        played.branch = self.played_lesson.branch;
         let bounds = |played: &PlayedLesson| -> Vec<(Position, Position)> {
             let steps = played.steps.iter();
             steps.map(|step| (step.from, step.stop)).collect()
         };
-        let is_same = bounds(&played) == bounds(&self.played);
+        let is_same = bounds(&played) == bounds(&self.played_lesson);
         if is_same {
-            (self.lesson, self.played) = (lesson, played);
+            (self.lesson, self.played_lesson) = (lesson, played);
         }
         is_same
     }
 
     /// Returns the result of playing the lesson's script: where each step starts and ends, and what it highlights.
     pub fn played(&self) -> &PlayedLesson {
-        &self.played
+        &self.played_lesson
     }
 
     /// Returns the 0-based index of the current step, or of the last step once the lesson is finished.
@@ -167,9 +167,9 @@ impl Guide {
     /// Returns the result of playing the current lesson step: its positions in the run, actions and highlights. If the
     /// chosen quiz answer breaks a Raft rule, they come from a run with that rule disabled.
     pub fn played_step(&self) -> &PlayedStep {
-        match &self.rule_off_step {
+        match &self.rule_off_replay {
             Some((_, played)) => played,
-            None => &self.played.steps[self.step],
+            None => &self.played_lesson.steps[self.step],
         }
     }
 
@@ -251,7 +251,7 @@ impl Guide {
     /// Returns the highlights of the lesson text, hint or feedback that is currently displayed.
     pub fn highlights(&self) -> Vec<&Highlight> {
         match self.phase {
-            StepPhase::Doing if !self.revealed_hints.is_empty() => {
+            StepPhase::Doing if !self.hint_indices.is_empty() => {
                 let last = self.revealed_hints().pop();
                 last.into_iter().flat_map(|hint| hint.halos).collect()
             }

@@ -52,15 +52,14 @@ impl Lesson {
 
     /// Returns the index of the `start` statement that creates the cluster used by `step`. Returns `None` if the step
     /// uses the initial cluster, which is started above the lesson's first step.
-    pub(super) fn cluster_start_statement(&self, step: usize) -> Option<usize> {
+    pub(super) fn cluster_start_index(&self, step: usize) -> Option<usize> {
         let before = &self.script.statements[..self.steps.get(step)?.story.start];
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
     }
 
     /// Returns whether all steps use the same simulated cluster.
     pub fn has_one_cluster(&self) -> bool {
-        self.cluster_start_statement(0)
-            == self.cluster_start_statement(self.steps.len().saturating_sub(1))
+        self.cluster_start_index(0) == self.cluster_start_index(self.steps.len().saturating_sub(1))
     }
 
     /// Returns the links to other lessons, each as (line number of the step with the link, name of the linked lesson).

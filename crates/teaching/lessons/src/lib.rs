@@ -11,7 +11,7 @@
 //! - `epilogue`, `prose`: extract the text below a step's script, and all prose for glossary checks.
 //! - `play`, `guide`, `goal_tracker`: play a lesson's script, track the student's progress and detect reached goals.
 //! - `decision`: questions that the student answers as one member. A wrong answer plays with a Raft rule disabled.
-//! - `submission`, `legacy_puzzles`: grade the run that solved a task, also against puzzles of earlier releases.
+//! - `submission`, `archived_puzzles`: grade the run that solved a task, also against puzzles of earlier releases.
 //! - `homework`, `explanation`: all of a student's submissions and free-text answers in one link.
 //! - `puzzle`, `solution_search`, `flakiness`: tasks that count moves, and checks for shorter or unreliable solutions.
 //! - `shared_lesson`, `scorm`: export lessons as a link, or as a package for a learning management system.
@@ -25,54 +25,54 @@
 //! A step with its own cluster, or an answer that disables a Raft rule, needs different cluster options and therefore a
 //! different session. The [`Guide`] then replaces the session that it is given.
 
+mod archived_puzzles;
 mod check;
 mod decision;
 mod deprecated;
-mod epilogue;
-mod explanation;
+mod explain_prompt;
 mod flakiness;
 mod from_script;
 mod goal_tracker;
 mod guide;
 mod highlight;
-mod homework;
-mod legacy_puzzles;
+mod highlight_lints;
+mod homework_link;
 mod lesson;
 mod lint;
 mod markdown;
 mod parser;
 mod play;
-mod prose;
+mod prose_extraction;
 mod puzzle;
 mod scorm;
 mod shared_lesson;
 mod solution_search;
-mod source;
+mod source_map;
+mod step_epilogue;
 mod submission;
 mod text;
-mod visibility;
 
 pub use check::{check, check_with_source, compare_translated_decisions, compare_translation};
 pub use decision::{PlayedDecision, step_takeaways};
 pub use deprecated::*;
-pub use epilogue::step_epilogues;
-pub use explanation::{compare_translated_prompts, explain_prompts};
+pub use explain_prompt::{compare_translated_prompts, explain_prompts};
 pub use flakiness::find_flaky_puzzles;
 pub use from_script::{is_script, script_to_lesson_markdown};
-pub use guide::{ForwardLabel, Guide, GuideEvent, HelpOutcome, StepPhase};
+pub use guide::{ForwardLabel, Guide, GuideEvent, HintOutcome, StepPhase};
 pub use highlight::{HighlightTarget, UiPart};
-pub use homework::{Homework, MAX_EXPLANATION_CHARS};
+pub use homework_link::{Homework, MAX_EXPLANATION_CHARS};
 pub use lesson::{Choice, Goal, Lesson, Moral, Question, Step, Task};
 pub use lint::Lint;
 pub use parser::{MAX_HIGHLIGHTS, MAX_LESSON_BYTES};
 pub use play::{
     Highlight, HighlightedText, PlayedLesson, PlayedStep, play, play_with_edition_fallback,
 };
-pub use prose::{StepProse, extract_prose};
-pub use puzzle::{compare_translated_puzzles, puzzle_flags};
+pub use prose_extraction::{StepProse, extract_prose};
+pub use puzzle::{compare_translated_puzzles, is_puzzle_by_step};
 pub use scorm::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
 pub use shared_lesson::{LessonLinkError, SharedLesson};
 pub use solution_search::{SolutionSearchResult, find_shorter_solution};
+pub use step_epilogue::step_epilogues;
 pub use submission::{Grade, Submission, SubmissionError, escape_spreadsheet_cell};
 pub use text::{Block, Link, StyledSpan, Text};
 

@@ -39,7 +39,7 @@ pub(super) fn compare_translated_extras(
     let Ok((lesson, extras)) = Lesson::parse_with_extras(source) else {
         return Vec::new();
     };
-    let others = Lesson::parse_extras(other);
+    let others = Lesson::parse_step_extras(other);
     let pairs = lesson.steps.iter().zip(extras.iter().zip(&others));
     let steps = pairs.filter(|(_, (ours, theirs))| differ(ours, theirs));
     let lints = steps.map(|(step, _)| Lint::at_step(step, message));

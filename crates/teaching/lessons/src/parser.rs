@@ -9,7 +9,7 @@ pub use highlights::MAX_HIGHLIGHTS;
 
 use super::lesson::{Lesson, Question, Step, StepExtras};
 use super::markdown::{Fence, Heading, Section, parse_sections};
-use super::source::Source;
+use super::source_map::Source;
 use super::text::Text;
 use quorum_base::SharedSort;
 use quorum_cluster::EDITION;
@@ -52,7 +52,7 @@ impl Lesson {
     }
 
     /// Parses only the [`StepExtras`] of each step in a lesson. Returns an empty list if the lesson has errors.
-    pub(super) fn parse_extras(text: &str) -> Vec<StepExtras> {
+    pub(super) fn parse_step_extras(text: &str) -> Vec<StepExtras> {
         Lesson::parse_with_extras(text).map_or_else(|_| Vec::new(), |(_, extras)| extras)
     }
 
@@ -105,7 +105,7 @@ impl<'a> Parser<'a> {
             errors: Vec::new(),
         }
     }
-    fn error(&mut self, bytes: Range<usize>, message: &str, help: &str) {
+    fn report(&mut self, bytes: Range<usize>, message: &str, help: &str) {
         self.errors.push(self.source.error(bytes, message, help));
     }
 
@@ -119,14 +119,14 @@ impl<'a> Parser<'a> {
         if let Some(text) = section.first_text_range_after(0) {
             let message = "text must be inside a step, which starts with `## `";
             let help = "put the title in the front matter, between two --- lines";
-            self.error(text, message, help);
+            self.report(text, message, help);
         }
         for fence @ Fence { tag, .. } in &section.fences {
             if tag == "quorum" {
                 self.parse_script(fence);
             } else {
                 let message = format!("`{tag}` must be inside a step, which starts with `## `");
-                self.error(fence.byte_range.clone(), &message, "");
+                self.report(fence.byte_range.clone(), &message, "");
             }
         }
     }
@@ -139,7 +139,7 @@ impl<'a> Parser<'a> {
         }
         self.check_step(heading, section);
         let mut text = Text::default();
-        text.blocks = self.parse_blocks(section, 0..section.script_end(), &mut text.marks);
+        text.blocks = self.parse_blocks(section, 0..section.script_block_end(), &mut text.marks);
         self.check_epilogue(section);
         for fence in section.fences_tagged("look") {
             self.parse_highlight_block(fence, &mut text.marks);
@@ -179,7 +179,7 @@ impl<'a> Parser<'a> {
         let extras = StepExtras {
             puzzle: puzzle.flatten(),
             decision,
-            explain_prompt: explain.map(|fence| self.parse_explain(fence)),
+            explain_prompt: explain.map(|fence| self.parse_explain_prompt(fence)),
         };
         Some((step, extras))
     }
@@ -189,19 +189,19 @@ impl<'a> Parser<'a> {
         let at = heading.byte_range.clone();
         if !heading.is_step {
             let message = "only `## ` headings are allowed; each starts a step";
-            self.error(at.clone(), message, "use bold text if this is not a step");
+            self.report(at.clone(), message, "use bold text if this is not a step");
         }
         if heading.title.trim().is_empty() {
             let help = "for example: ## Leader election";
-            self.error(at.clone(), "a step needs a heading", help);
+            self.report(at.clone(), "a step needs a heading", help);
         }
         if !self.script_parser.has_started() {
             let message = "the first block must be a `quorum` block that starts the cluster";
-            self.error(at, message, "for example: start 5 members seed 7");
+            self.report(at, message, "for example: start 5 members seed 7");
         }
         for image in &section.image_ranges {
             let message = "images are not supported in lessons";
-            self.error(image.clone(), message, "");
+            self.report(image.clone(), message, "");
         }
         const ONE_TASK_ONLY: &str = "a step can have only one question or task";
         const TWO_SCRIPTS_ONLY: &str =
@@ -215,19 +215,19 @@ impl<'a> Parser<'a> {
         ] {
             let help = "start a new step with `## `";
             for fence in section.fences_tagged(tag).skip(max) {
-                self.error(fence.byte_range.clone(), message, help);
+                self.report(fence.byte_range.clone(), message, help);
             }
         }
         if let Some(task) = section.fences_tagged("do").next_back() {
             if section.fences_tagged("ask").next().is_some() {
                 let message = "a step can have `ask` or `do`, but not both";
                 let help = "start a new step with `## ` between them";
-                self.error(task.byte_range.clone(), message, help);
+                self.report(task.byte_range.clone(), message, help);
             }
             if section.fences_tagged("quorum").next().is_none() {
                 let message = "this task needs a solution script for *Show me* to play";
                 let help = "add a `quorum` block below it";
-                self.error(task.byte_range.clone(), message, help);
+                self.report(task.byte_range.clone(), message, help);
             }
         }
         self.check_block_order(section);
@@ -250,14 +250,14 @@ impl<'a> Parser<'a> {
         let text = text.filter(|_| self.deciding_member_range(section).is_none());
         if let Some(late) = text.or(late) {
             let message = "move this above the step's script, since it is shown first";
-            self.error(late, message, "or start a new step with `## `");
+            self.report(late, message, "or start a new step with `## `");
         }
     }
 
     /// Rejects links in the text below a step's script, since the cluster keeps changing while that text is shown.
     fn check_epilogue(&mut self, section: &Section<'_>) {
         section.blocks(section.epilogue_range(), &mut |_, at| {
-            self.error(at, "links are not allowed here", "");
+            self.report(at, "links are not allowed here", "");
             None
         });
     }
@@ -272,7 +272,7 @@ impl<'a> Parser<'a> {
             self.ok_or_report(result);
             if self.script_parser.statement_count() == MAX_STATEMENTS + 1 {
                 let message = format!("a lesson can have at most {MAX_STATEMENTS} statements");
-                return self.error(fence.byte_range.clone(), &message, "");
+                return self.report(fence.byte_range.clone(), &message, "");
             }
         }
     }

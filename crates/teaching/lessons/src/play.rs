@@ -60,7 +60,7 @@ pub struct HighlightedText<'a> {
 
 impl PlayedStep {
     /// Pairs each of the step's texts (main text, quiz question, feedback, hints) with its resolved highlights.
-    pub fn highlighted_texts<'a>(
+    pub fn texts_and_highlights<'a>(
         &'a self,
         step: &'a Step,
     ) -> impl Iterator<Item = HighlightedText<'a>> {
@@ -106,7 +106,7 @@ pub(super) fn play_and_seek_to_step(
     let (mut steps, mut saved) = (Vec::new(), None);
     for (index, step) in lesson.steps.iter().enumerate() {
         let is_over = index > wanted
-            && lesson.cluster_start_statement(index) != lesson.cluster_start_statement(wanted);
+            && lesson.cluster_start_index(index) != lesson.cluster_start_index(wanted);
         if is_over && saved.is_none() {
             saved = Some(session.clone());
         }
@@ -125,9 +125,9 @@ pub(super) fn play_and_seek_to_step(
 
 /// Plays only the part of a lesson's script that runs on the given step's cluster. Returns `None` if the script fails.
 pub(super) fn replay_cluster_of_step(lesson: &Lesson, step: usize) -> Option<Session> {
-    let start = lesson.cluster_start_statement(step);
+    let start = lesson.cluster_start_index(step);
     let mut steps = lesson.steps.iter().enumerate();
-    let (_, last) = steps.rfind(|(other, _)| lesson.cluster_start_statement(*other) == start)?;
+    let (_, last) = steps.rfind(|(other, _)| lesson.cluster_start_index(*other) == start)?;
     let mut session = lesson.script.session(None).ok()?;
     let (script, first) = (lesson.script.clone(), start.unwrap_or(0));
     let mut runner = Runner::new_at_statement(script, first, NameBindings::new());

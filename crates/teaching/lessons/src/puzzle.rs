@@ -6,7 +6,7 @@ use super::markdown::Section;
 use super::parser::step_sections;
 
 /// Returns, for each step in a lesson's Markdown source, whether it is a puzzle.
-pub fn puzzle_flags(lesson: &str) -> Vec<bool> {
+pub fn is_puzzle_by_step(lesson: &str) -> Vec<bool> {
     let is_puzzle = |section: Section<'_>| section.fences_tagged("do").any(|fence| fence.is_puzzle);
     step_sections(lesson).map(is_puzzle).collect()
 }

@@ -4,8 +4,8 @@
 //! A submission link is a saved-run link with three more parameters: `#r=…&lesson=leader-crashes&step=3&by=Ana`. The
 //! app reads such links, but writes all of a student's submissions into one [`Homework`](super::Homework) link.
 
+use super::archived_puzzles::archived_puzzle;
 use super::goal_tracker::GoalTracker;
-use super::legacy_puzzles::legacy_puzzle;
 use super::lesson::Lesson;
 use super::play::{PlayedStep, play_and_seek_to_step};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -181,7 +181,7 @@ impl Submission {
             return latest.map(|(grade, _)| grade);
         }
         let old =
-            legacy_puzzle(&self.lesson).and_then(|lesson| self.grade_against(&lesson, hash).ok());
+            archived_puzzle(&self.lesson).and_then(|lesson| self.grade_against(&lesson, hash).ok());
         match (latest, old) {
             (Ok((latest, ends)), Some((old, old_ends)))
                 if rank(&latest, ends) >= rank(&old, old_ends) =>

@@ -137,7 +137,10 @@ fn submission_link_includes_the_custom_lesson() {
     assert!(is_offered(&mut teacher));
     teacher.send_to_form(FormMessage::CopyLink);
     let link = teacher.tools.lesson.submission_link().unwrap();
-    let submission = Homework::from_link(&link).unwrap().submission(1).unwrap();
+    let submission = Homework::from_link(&link)
+        .unwrap()
+        .step_submission(1)
+        .unwrap();
     let handout = SharedLesson::from_link(&link).unwrap().unwrap();
     assert_eq!(submission.lesson, handout.name());
     let lesson = crate::lessons::Lesson::parse(handout.source_in_language("en")).unwrap();

@@ -3,7 +3,7 @@
 use super::feedback::Feedback;
 use super::rich_text::{plain_text, view_spans, view_text};
 use super::{Message, OpenLesson, State};
-use crate::lessons::{Guide, HelpOutcome, StepPhase, StyledSpan};
+use crate::lessons::{Guide, HintOutcome, StepPhase, StyledSpan};
 use crate::timeline::Session;
 use crate::ui::components::button;
 use crate::ui::player::Player;
@@ -59,7 +59,7 @@ impl State {
         let Some(open) = &mut self.open_lesson else {
             return;
         };
-        self.shows_wait_hint = open.guide.request_help(&player.session) == HelpOutcome::Time;
+        self.shows_wait_hint = open.guide.request_hint(&player.session) == HintOutcome::Time;
         let hints = open.guide.revealed_hints();
         let hint = hints.last().filter(|_| !self.shows_wait_hint);
         self.announcement = match hint {

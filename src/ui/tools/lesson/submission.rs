@@ -54,7 +54,7 @@ pub(super) fn load_homework(name: &str, assignment: &Assignment) -> Homework {
     let mut homework = stored.unwrap_or_default();
     let saved = homework.clone();
     homework.runs.retain(|step, _| {
-        let submission = saved.submission(*step);
+        let submission = saved.step_submission(*step);
         submission.is_ok_and(|submission| submission.passes_grading(&assignment.lesson))
     });
     name.clone_into(&mut homework.lesson);

@@ -18,7 +18,7 @@ impl Guide {
     /// Returns the Raft rule that the chosen answer breaks, if any. The session then plays with that rule disabled, and
     /// afterwards [`Guide::next`] returns to the question.
     pub fn broken_rule(&self) -> Option<Rule> {
-        self.rule_off_step.as_ref().map(|(rule, _)| *rule)
+        self.rule_off_replay.as_ref().map(|(rule, _)| *rule)
     }
 
     /// Returns the takeaway that ends the given step. Only a step in which the student plays a member can have one.
@@ -52,7 +52,7 @@ impl Guide {
 
     /// Returns the position in the run at which the step's text is shown and from which its script plays.
     pub(super) fn start_position(&self) -> Position {
-        match (&self.decision, &self.rule_off_step) {
+        match (&self.decision, &self.rule_off_replay) {
             (Some(decision), None) => decision.moment,
             _ => self.played_step().from,
         }
@@ -77,7 +77,7 @@ impl Guide {
             parsed.and_then(|decision| *decision.broken_rule_by_choice.get(choice)?)
             && let Some(mut run) = self.play_without_rule(rule)
         {
-            self.rule_off_step =
+            self.rule_off_replay =
                 Some((rule, run.remap_played_step(self.step(), self.played_step())));
             self.replace_session(run.session, session);
         }
@@ -89,13 +89,13 @@ impl Guide {
         if let Some(rule) = self.broken_rule()
             && let Some(mut run) = self.play_without_rule(rule)
         {
-            let played = run.remap_played_step(self.step(), &self.played.steps[self.step]);
-            self.rule_off_step = Some((rule, played));
+            let played = run.remap_played_step(self.step(), &self.played_lesson.steps[self.step]);
+            self.rule_off_replay = Some((rule, played));
         }
     }
 
     pub(super) fn play_without_rule(&self, rule: Rule) -> Option<RuleOffRun> {
-        let stop = self.played.steps[self.step].stop;
+        let stop = self.played_lesson.steps[self.step].stop;
         RuleOffRun::play(
             rule,
             stop,

@@ -9,21 +9,21 @@ impl Guide {
     pub fn reveal_hint(&mut self) -> bool {
         let next = self.next_hint_index(|_| false);
         let next = next.filter(|_| self.phase == StepPhase::Doing);
-        self.revealed_hints.extend(next);
+        self.hint_indices.extend(next);
         next.is_some()
     }
 
     /// Returns the index into the task's hints of the next one to reveal, skipping obsolete hints.
     pub(super) fn next_hint_index(&self, is_obsolete: impl Fn(usize) -> bool) -> Option<usize> {
-        let from = self.revealed_hints.last().map_or(0, |last| last + 1);
-        let mut hints = self.next_goal_hint_indices();
+        let from = self.hint_indices.last().map_or(0, |last| last + 1);
+        let mut hints = self.current_goal_hint_range();
         hints.find(|index| *index >= from && !is_obsolete(*index))
     }
 
     /// Returns the hints revealed so far for the task's next goal.
     pub fn revealed_hints(&self) -> Vec<HighlightedText<'_>> {
         let hints = self.task().map_or(&[][..], |task| &task.hints);
-        let revealed = self.revealed_hints.iter().filter_map(|&index| {
+        let revealed = self.hint_indices.iter().filter_map(|&index| {
             Some(HighlightedText {
                 text: hints.get(index)?,
                 halos: self.played_step().hints.get(index)?,
@@ -33,7 +33,7 @@ impl Guide {
     }
 
     /// Returns the index range of the hints for the task's next goal, or for its last goal once all are reached.
-    pub(super) fn next_goal_hint_indices(&self) -> Range<usize> {
+    pub(super) fn current_goal_hint_range(&self) -> Range<usize> {
         let goals = self.task().map_or(&[][..], |task| &task.goals);
         let goal = goals.get(self.goals_reached()).or(goals.last());
         goal.map_or(0..0, |goal| goal.hints.clone())

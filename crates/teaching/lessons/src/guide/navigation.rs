@@ -27,7 +27,7 @@ impl Guide {
             Reading if from < stop => self.start_playback(Playing, from, session),
             Stopped if stop < end => self.start_playback(GoingOn, stop, session),
             Playing | GoingOn | Showing => self.finish_playback(session),
-            Stopped if self.rule_off_step.is_some() => self.open_step(self.step, session),
+            Stopped if self.rule_off_replay.is_some() => self.open_step(self.step, session),
             Finished => {}
             _ => self.open_step(self.step + 1, session),
         }
@@ -53,12 +53,12 @@ impl Guide {
         let last = self.lesson.steps.len() - 1;
         self.previous_attempt_position = self.current_attempt_position(session);
         let previous = std::mem::replace(&mut self.step, step.min(last));
-        let is_new_cluster = self.lesson.cluster_start_statement(previous)
-            != self.lesson.cluster_start_statement(self.step);
-        if self.rule_off_step.take().is_some() || is_new_cluster {
+        let is_new_cluster =
+            self.lesson.cluster_start_index(previous) != self.lesson.cluster_start_index(self.step);
+        if self.rule_off_replay.take().is_some() || is_new_cluster {
             self.rebuild_session(session);
         }
-        (self.chosen_answer, self.revealed_hints, self.solved_run) = (None, Vec::new(), None);
+        (self.chosen_answer, self.hint_indices, self.solved_run) = (None, Vec::new(), None);
         self.phase = match self.step() {
             _ if step > last => Finished,
             current if current.question.is_some() => Asking,
@@ -68,7 +68,7 @@ impl Guide {
         self.locate_decision(session);
         // A finished lesson has no text that describes a particular moment, so the student's own run stays on screen.
         if self.phase != Finished || self.previous_attempt_position.is_none() {
-            self.pause_in_sandbox(session);
+            self.pause_and_fork(session);
         }
     }
 
@@ -121,7 +121,7 @@ impl Guide {
             Finished if self.previous_attempt_position.is_some() => {
                 self.show_previous_attempt(session)
             }
-            _ => self.pause_in_sandbox(session),
+            _ => self.pause_and_fork(session),
         }
     }
 }

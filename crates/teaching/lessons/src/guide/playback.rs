@@ -30,7 +30,7 @@ impl Guide {
             StepPhase::Showing => StepPhase::Done { by_learner: false },
             _ => return self.open_step(self.step + 1, session),
         };
-        self.pause_in_sandbox(session);
+        self.pause_and_fork(session);
         // Update the goals even if the student skipped the rest of *Show me*.
         if matches!(self.phase, StepPhase::Done { .. }) {
             self.update_demo_goals(session);
@@ -50,7 +50,7 @@ impl Guide {
 
     /// Seeks to the position at which the current phase pauses, and forks a branch there. The student can act on this
     /// sandbox branch without changing the lesson's own run.
-    pub(super) fn pause_in_sandbox(&mut self, session: &mut Session) {
+    pub(super) fn pause_and_fork(&mut self, session: &mut Session) {
         self.seek_lesson_run(self.target_position(), session);
         session.fork();
         self.has_auto_paused = false;
@@ -61,7 +61,7 @@ impl Guide {
     /// Switches the session to the lesson's own branch and seeks to `to`. Deletes the branch that was forked for the
     /// student's experiments, unless the student has acted on it.
     pub(super) fn seek_lesson_run(&mut self, to: Position, session: &mut Session) {
-        if session.switch_branch(self.played.branch).is_err() {
+        if session.switch_branch(self.played_lesson.branch).is_err() {
             // The student has deleted the lesson's branch.
             self.rebuild_session(session);
         }
@@ -74,7 +74,7 @@ impl Guide {
     /// Replaces the session with a fresh run of the current step's cluster, replayed from the lesson's script. If the
     /// chosen quiz answer has disabled a Raft rule, the rule stays disabled.
     pub(super) fn rebuild_session(&mut self, session: &mut Session) {
-        let run = match &self.rule_off_step {
+        let run = match &self.rule_off_replay {
             Some((rule, _)) => self.play_without_rule(*rule).map(|run| run.session),
             None => replay_cluster_of_step(&self.lesson, self.step),
         };
@@ -91,7 +91,7 @@ impl Guide {
         if old.branches().count() > 1 + usize::from(is_untouched) {
             self.replaced_session = Some(Box::new(old));
         }
-        self.played.branch = session.current_branch();
+        self.played_lesson.branch = session.current_branch();
         (self.previous_attempt_position, self.session_generation) =
             (None, self.session_generation + 1);
     }

@@ -17,7 +17,7 @@ impl Guide {
         );
         let is_deciding = self.phase == StepPhase::Asking && self.decision.is_some();
         match &self.sandbox {
-            None => branch != self.played.branch || now < from,
+            None => branch != self.played_lesson.branch || now < from,
             // Time must not advance while a decision question is open.
             _ if is_deciding && now != self.start_position() => true,
             Some(sandbox) if now < sandbox.start => true,
@@ -67,19 +67,19 @@ impl Guide {
     /// Updates the reached goals and revealed hints while the student works on a task, and freezes or unfreezes time.
     fn poll_task(&mut self, session: &mut Session) -> Option<GuideEvent> {
         let unfrozen = self.maybe_unfreeze(session);
-        let hints = self.next_goal_hint_indices();
+        let hints = self.current_goal_hint_range();
         let goals = &self.lesson.steps[self.step].task.as_ref()?.goals;
-        let names = &self.played.steps[self.step].names;
+        let names = &self.played_lesson.steps[self.step].names;
         let tracker = &mut self.sandbox.as_mut()?.goal_tracker;
         let before = tracker.reached_count();
         let at = tracker.update(session, goals, names);
         let (reached, all) = (tracker.reached_count(), goals.len());
         // The revealed hints belong to a goal that has now been reached.
-        if self.next_goal_hint_indices() != hints {
-            self.revealed_hints.clear();
+        if self.current_goal_hint_range() != hints {
+            self.hint_indices.clear();
         }
         let needed = |hint: &usize| !self.is_hint_obsolete(*hint, session);
-        self.revealed_hints = self.revealed_hints.iter().copied().filter(needed).collect();
+        self.hint_indices = self.hint_indices.iter().copied().filter(needed).collect();
         let Some(at) = at.filter(|_| reached > before || reached == all) else {
             return unfrozen.then_some(GuideEvent::Moved);
         };
@@ -114,7 +114,7 @@ impl Guide {
     pub(super) fn update_demo_goals(&mut self, session: &Session) {
         let task = self.lesson.steps[self.step].task.as_ref();
         if let (Some(task), Some(demo)) = (task, &mut self.demo_goal_tracker) {
-            let names = &self.played.steps[self.step].names;
+            let names = &self.played_lesson.steps[self.step].names;
             demo.update(session, &task.goals, names);
         }
     }

@@ -10,7 +10,7 @@ const GOAL_LOOKAHEAD_US: u64 = 5_000_000;
 
 /// The result of a student's request for help in a puzzle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum HelpOutcome {
+pub enum HintOutcome {
     /// A new hint was added to [`Guide::revealed_hints`].
     Hint,
     /// No hint is needed: the next goal will be reached once time advances.
@@ -55,14 +55,14 @@ impl Guide {
     }
 
     /// Reveals the puzzle's next hint, unless there is none or waiting alone would reach the next goal.
-    pub fn request_help(&mut self, session: &Session) -> HelpOutcome {
+    pub fn request_hint(&mut self, session: &Session) -> HintOutcome {
         let next = self.next_needed_hint(session);
         match next.filter(|_| self.phase == StepPhase::Doing) {
-            None => HelpOutcome::Nothing,
-            Some(_) if self.waiting_reaches_goal(session) => HelpOutcome::Time,
+            None => HintOutcome::Nothing,
+            Some(_) if self.waiting_reaches_goal(session) => HintOutcome::Time,
             Some(hint) => {
-                self.revealed_hints.push(hint);
-                HelpOutcome::Hint
+                self.hint_indices.push(hint);
+                HintOutcome::Hint
             }
         }
     }

@@ -46,7 +46,7 @@ impl Guide {
         }
         let from = guide.played_step().from;
         if guide.phase == StepPhase::Doing
-            && saved_branch != guide.played.branch
+            && saved_branch != guide.played_lesson.branch
             && saved_position >= from
             && session.switch_branch(saved_branch).is_ok()
             && session.recording().is_same_until(&run, from)

@@ -20,19 +20,19 @@ impl SandboxBranch {
         SandboxBranch {
             branch: session.current_branch(),
             start: session.position(),
-            action_count_at_fork: count_actions(session.current_branch(), session),
+            action_count_at_fork: branch_action_count(session.current_branch(), session),
             goal_tracker: GoalTracker::new(session),
         }
     }
 
     /// Returns whether the student has not acted on the sandbox branch.
     pub(super) fn is_untouched(&self, session: &Session) -> bool {
-        count_actions(self.branch, session) == self.action_count_at_fork
+        branch_action_count(self.branch, session) == self.action_count_at_fork
     }
 
     /// Returns whether the student has acted on the session's current branch, which is the sandbox or a fork of it.
     pub(super) fn has_new_actions(&self, session: &Session) -> bool {
-        count_actions(session.current_branch(), session) > self.action_count_at_fork
+        branch_action_count(session.current_branch(), session) > self.action_count_at_fork
     }
 
     /// Deletes the sandbox branch if it still exists and the student has not acted on it.
@@ -66,7 +66,7 @@ impl SandboxBranch {
 }
 
 /// Returns the number of actions on a branch, or 0 if the branch has been deleted.
-pub(super) fn count_actions(branch: BranchId, session: &Session) -> usize {
+pub(super) fn branch_action_count(branch: BranchId, session: &Session) -> usize {
     let info = session.branches().find(|info| info.id == branch);
     info.map_or(0, |info| info.actions)
 }

@@ -1,6 +1,6 @@
 //! Freezes simulated time in a task until the student has acted.
 
-use super::sandbox::count_actions;
+use super::sandbox::branch_action_count;
 use super::{Guide, StepPhase};
 use quorum_script::Condition;
 use quorum_sim::SimTime;
@@ -31,7 +31,7 @@ impl Guide {
         };
         self.freeze = freezes.then(|| TimeFreeze {
             frozen_at: session.now(),
-            action_count_at_freeze: count_actions(session.current_branch(), session),
+            action_count_at_freeze: branch_action_count(session.current_branch(), session),
         });
     }
 
@@ -43,7 +43,8 @@ impl Guide {
         let has_acted = match self.unfreeze_condition() {
             Some(until) => until.holds(session.moment(), &self.played_step().names),
             None => {
-                count_actions(session.current_branch(), session) > freeze.action_count_at_freeze
+                branch_action_count(session.current_branch(), session)
+                    > freeze.action_count_at_freeze
             }
         };
         let unfreezes = has_acted || session.now() != freeze.frozen_at;

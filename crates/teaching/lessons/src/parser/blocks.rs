@@ -21,7 +21,7 @@ impl Parser<'_> {
     pub(super) fn parse_question(&mut self, fence: &Fence) -> (Question, Vec<AnswerRanges>) {
         let (mut choices, mut answers) = (Vec::new(), Vec::new());
         let errors = self.errors.len();
-        let member = self.decider_range_in_fence(fence);
+        let member = self.member_name_range(fence);
         let first = member.map_or(fence.body_range.start, |member| member.end);
         let mut prompt = first..first;
         for number in self.line_numbers(&fence.body_range) {
@@ -39,17 +39,17 @@ impl Parser<'_> {
                 _ => {
                     let message = "an answer must start with `- `, or with `+ ` if it is correct";
                     let help = "keep an answer and its feedback on one line";
-                    self.error(bytes, message, help);
+                    self.report(bytes, message, help);
                     continue;
                 }
             };
             let Some(bar) = line[indent + 2..].find(FIELD_SEPARATOR) else {
                 let message = "this answer has no feedback; add it after ` | `";
-                self.error(start..bytes.end, message, CHOICE_HELP);
+                self.report(start..bytes.end, message, CHOICE_HELP);
                 continue;
             };
             choices.push(Choice {
-                text: self.parse_inline(start..start + bar),
+                text: self.parse_linkless_spans(start..start + bar),
                 is_right,
                 reply: Text::default(),
             });
@@ -68,7 +68,7 @@ impl Parser<'_> {
             _ => "",
         };
         if is_valid && !problem.is_empty() {
-            self.error(fence.byte_range.clone(), problem, CHOICE_HELP);
+            self.report(fence.byte_range.clone(), problem, CHOICE_HELP);
         }
         (Question { text, choices }, answers)
     }
@@ -88,8 +88,8 @@ impl Parser<'_> {
             match word {
                 "" => {}
                 "show" => show.extend(self.parse_list(rest_bytes, parse_ui_part)),
-                "goal" => goals.push(self.parse_goal(rest_bytes)),
-                "hint" if rest.trim().is_empty() => self.error(bytes, "this hint is empty", ""),
+                "goal" => goals.push(self.parse_goal_line(rest_bytes)),
+                "hint" if rest.trim().is_empty() => self.report(bytes, "this hint is empty", ""),
                 "hint" => {
                     hints.push(self.parse_text(rest_bytes));
                     above.push(goals.len().max(1));
@@ -107,7 +107,7 @@ impl Parser<'_> {
                         Some(skip_if) => *skip_if = condition,
                         None => {
                             let help = "it says when to skip that hint";
-                            self.error(bytes, "`unless` must follow a `hint`", help);
+                            self.report(bytes, "`unless` must follow a `hint`", help);
                         }
                     }
                 }
@@ -131,7 +131,7 @@ impl Parser<'_> {
                     };
                     let message = format!("expected {expected}, found `{word}`");
                     let end = bytes.end - line.len() + (line.len() - text.len()) + word.len();
-                    self.error(end - word.len()..end, &message, &help.unwrap_or_default());
+                    self.report(end - word.len()..end, &message, &help.unwrap_or_default());
                 }
             }
         }
@@ -144,7 +144,7 @@ impl Parser<'_> {
         };
         if !problem.is_empty() {
             let help = "for example: goal value name = joe at all | All members have the key.";
-            self.error(fence.byte_range.clone(), problem, help);
+            self.report(fence.byte_range.clone(), problem, help);
         }
         let goals: Option<Vec<Goal>> = goals.into_iter().collect();
         let mut goals = goals?;
@@ -162,12 +162,12 @@ impl Parser<'_> {
 
     /// Parses an `explain` block (free-text question). Links are errors, because the question is also shown outside its
     /// step, at the end of the lesson.
-    pub(super) fn parse_explain(&mut self, fence: &Fence) -> Text {
+    pub(super) fn parse_explain_prompt(&mut self, fence: &Fence) -> Text {
         let blocks = self.parse_linkless_blocks(fence.body_range.clone());
         if blocks.is_empty() {
             let message = "the question is missing; write it inside the block";
             let help = "for example: Why couldn't the old leader commit?";
-            self.error(fence.byte_range.clone(), message, help);
+            self.report(fence.byte_range.clone(), message, help);
         }
         Text {
             blocks,
@@ -177,10 +177,10 @@ impl Parser<'_> {
 
     /// Parses the `CONDITION | TEXT` of a puzzle's `almost` line, which describes an almost correct attempt.
     fn parse_near_miss(&mut self, goal: usize, bytes: Range<usize>) -> Option<NearMiss> {
-        let parsed = self.parse_goal(bytes.clone())?;
+        let parsed = self.parse_goal_line(bytes.clone())?;
         if parsed.text.is_empty() {
             let help = "for example: almost any is crashed | A crashed member is not enough.";
-            self.error(bytes, "after ` | `, explain why this does not count", help);
+            self.report(bytes, "after ` | `, explain why this does not count", help);
         }
         Some(NearMiss {
             goal_index: goal,
@@ -190,7 +190,7 @@ impl Parser<'_> {
     }
 
     /// Parses the rest of a task's `goal` line: `CONDITION [ | TEXT]`.
-    fn parse_goal(&mut self, bytes: Range<usize>) -> Option<Goal> {
+    fn parse_goal_line(&mut self, bytes: Range<usize>) -> Option<Goal> {
         let line = &self.source.text[bytes.clone()];
         let end = line.find(FIELD_SEPARATOR).unwrap_or(line.len());
         let condition = bytes.start..bytes.start + end;
@@ -198,7 +198,7 @@ impl Parser<'_> {
             self.parse_script_fragment(condition, &line[..end], |words| words.condition());
         let text = (bytes.start + end + FIELD_SEPARATOR.len()).min(bytes.end)..bytes.end;
         Some(Goal {
-            text: self.parse_inline(text),
+            text: self.parse_linkless_spans(text),
             condition: condition?,
             hints: 0..0,
         })
@@ -209,7 +209,7 @@ impl Parser<'_> {
         let mut blocks = Vec::new();
         for section in parse_sections(self.source.text, bytes, &[]) {
             blocks.extend(section.blocks(0..usize::MAX, &mut |_, at| {
-                self.error(at, "links are not allowed here", "");
+                self.report(at, "links are not allowed here", "");
                 None
             }));
         }
@@ -217,7 +217,7 @@ impl Parser<'_> {
     }
 
     /// Parses Markdown text without links and flattens it into one list of spans.
-    fn parse_inline(&mut self, bytes: Range<usize>) -> Vec<StyledSpan> {
+    fn parse_linkless_spans(&mut self, bytes: Range<usize>) -> Vec<StyledSpan> {
         let mut spans = Vec::new();
         for block in self.parse_linkless_blocks(bytes) {
             match block {

@@ -27,7 +27,7 @@ impl Parser<'_> {
     }
 
     /// Returns the byte range of the member name if an `ask` block starts with a line such as `as infra3`.
-    pub(super) fn decider_range_in_fence(&self, ask: &Fence) -> Option<Range<usize>> {
+    pub(super) fn member_name_range(&self, ask: &Fence) -> Option<Range<usize>> {
         let mut lines = self.line_numbers(&ask.body_range);
         let first = lines.find(|number| !self.source.line(*number).trim().is_empty())?;
         self.word_after_keyword("as", self.source.line_range(first))
@@ -35,7 +35,7 @@ impl Parser<'_> {
 
     /// Returns the byte range of `MEMBER` if the step's quiz question starts with the line `as MEMBER`.
     pub(super) fn deciding_member_range(&self, section: &Section<'_>) -> Option<Range<usize>> {
-        self.decider_range_in_fence(section.fences_tagged("ask").next()?)
+        self.member_name_range(section.fences_tagged("ask").next()?)
     }
 
     /// Splits the fields after a quiz answer's text: `[without RULE | ]FEEDBACK`.
@@ -71,17 +71,17 @@ impl Parser<'_> {
                     let message = "after `without`, write one rule, then ` | ` and the feedback";
                     let help =
                         "for example: - Yes. | without one-vote-per-term | Both are elected.";
-                    self.error(answer.feedback.clone(), message, help);
+                    self.report(answer.feedback.clone(), message, help);
                 }
                 continue;
             };
             if decider.is_none() {
                 let message = "`without` needs a member that makes the decision";
                 let help = "begin the question with a line such as: as infra3";
-                self.error(name.clone(), message, help);
+                self.report(name.clone(), message, help);
             } else if choice.is_right {
                 let help = "use `without` only on answers that start with `- `";
-                self.error(name.clone(), "the correct answer cannot break a rule", help);
+                self.report(name.clone(), "the correct answer cannot break a rule", help);
             }
             without.push(
                 self.parse_script_fragment(name.clone(), &source[name], |parser| parser.rule()),
@@ -91,12 +91,12 @@ impl Parser<'_> {
         if !text.marks.is_empty() || !question.text.marks.is_empty() {
             let message =
                 "a decision's text cannot highlight anything, since the cluster view is hidden";
-            self.error(decider.clone(), message, "put highlights in the feedback");
+            self.report(decider.clone(), message, "put highlights in the feedback");
         }
         if section.fences_tagged("quorum").next().is_none() {
             let message = "this decision needs a script that shows its outcome";
             let help = "add a `quorum` block below it";
-            self.error(decider.clone(), message, help);
+            self.report(decider.clone(), message, help);
         }
         let moral = self.parse_moral(section);
         let member = self
@@ -114,7 +114,7 @@ impl Parser<'_> {
         let from = section.fences_tagged("quorum").next_back()?.byte_range.end;
         let at = section.first_text_range_after(from)?;
         let blocks = section.blocks(from..usize::MAX, &mut |_, at| {
-            self.error(at, "links are not allowed here", "");
+            self.report(at, "links are not allowed here", "");
             None
         });
         if let [Block::Paragraph(spans)] = &blocks[..] {
@@ -127,7 +127,7 @@ impl Parser<'_> {
         }
         let message = "end a decision with one paragraph: the rule in bold, then the safety property it protects";
         let help = "for example: **Vote once per term.** Each term has at most one leader.";
-        self.error(at, message, help);
+        self.report(at, message, help);
         None
     }
 }

@@ -28,7 +28,7 @@ impl Parser<'_> {
         let end = (top + 1..=lines).find(|line| is_fence(self.source.line(*line)));
         let (true, Some(end)) = (is_fence(self.source.line(top)), end) else {
             let message = "a lesson must start with front matter";
-            self.error(self.source.line_range(1), message, FRONT_MATTER_HELP);
+            self.report(self.source.line_range(1), message, FRONT_MATTER_HELP);
             return (FrontMatter::default(), 0);
         };
         let mut front = FrontMatter::default();
@@ -45,18 +45,18 @@ impl Parser<'_> {
                 let help =
                     closest_match(name, FIELDS).map(|near| format!("did you mean `{near}`?"));
                 let message = "expected `title:`, `minutes:`, `learn:` or `more:`";
-                self.error(bytes, message, help.as_deref().unwrap_or(FRONT_MATTER_HELP));
+                self.report(bytes, message, help.as_deref().unwrap_or(FRONT_MATTER_HELP));
                 continue;
             }
             missing.retain(|missing| *missing != name);
             match name {
-                _ if value.is_empty() => self.error(bytes, &format!("`{name}` is empty"), ""),
+                _ if value.is_empty() => self.report(bytes, &format!("`{name}` is empty"), ""),
                 "title" => front.title = value.to_owned(),
                 "learn" => front.objective = value.to_owned(),
                 "more" => front.further_practice = Some(value.to_owned()),
                 _ => match value.parse() {
                     Ok(minutes @ 1..=600) => front.minutes = minutes,
-                    _ => self.error(bytes, "`minutes` must be a number from 1 to 600", ""),
+                    _ => self.report(bytes, "`minutes` must be a number from 1 to 600", ""),
                 },
             }
         }
@@ -64,7 +64,7 @@ impl Parser<'_> {
             && self.errors.len() == errors
         {
             let message = format!("the front matter has no `{name}`");
-            self.error(self.source.line_range(end), &message, FRONT_MATTER_HELP);
+            self.report(self.source.line_range(end), &message, FRONT_MATTER_HELP);
         }
         (front, self.source.line_range(end).end)
     }

@@ -178,7 +178,7 @@ impl Parser<'_> {
         });
         if lesson.is_none() {
             let help = "use https://…, #leader for a highlight, or ../keys/en.md for a lesson";
-            self.error(at, "invalid link target", help);
+            self.report(at, "invalid link target", help);
         }
         lesson.map(Link::Lesson)
     }
@@ -198,7 +198,7 @@ impl Parser<'_> {
 
     fn report_too_many_highlights(&mut self, bytes: Range<usize>) {
         let message = format!("this has more than {MAX_HIGHLIGHTS} highlights");
-        self.error(bytes, &message, "remove some, or split the step in two");
+        self.report(bytes, &message, "remove some, or split the step in two");
     }
 }
 

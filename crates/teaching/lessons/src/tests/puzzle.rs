@@ -2,7 +2,7 @@
 
 use super::{assert_next_event, parse, put, run_until_event, start_lesson};
 use crate::{
-    Guide, GuideEvent, HelpOutcome, Lesson, StepPhase, compare_translated_puzzles,
+    Guide, GuideEvent, HintOutcome, Lesson, StepPhase, compare_translated_puzzles,
     find_flaky_puzzles,
 };
 use quorum_cluster::Action;
@@ -112,10 +112,10 @@ fn restart_resets_the_move_count_even_after_resume() {
 #[test]
 fn hints_skip_what_is_already_done() {
     let (mut guide, mut session) = start_puzzle(PUZZLE);
-    assert_eq!(guide.request_help(&session), HelpOutcome::Hint);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
     assert_eq!(guide.revealed_hints().len(), 1);
     assert!(!guide.has_hint(&session));
-    assert_eq!(guide.request_help(&session), HelpOutcome::Nothing);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Nothing);
     crash(&mut session, 1);
     guide.poll(&mut session);
     assert!(guide.revealed_hints().is_empty() && guide.has_hint(&session));
@@ -123,14 +123,14 @@ fn hints_skip_what_is_already_done() {
     // Isolate infra3, so that the write is appended to a log but cannot reach a quorum.
     let groups = vec![vec![NodeId(3)], vec![NodeId(1), NodeId(2)]];
     session.act(Action::Partition { groups }).unwrap();
-    guide.request_help(&session);
+    guide.request_hint(&session);
     assert!(hint_text(&guide).starts_with("Write a name."));
     let leader = session.world().leader().unwrap().id();
     put(&mut session, "name", leader.0);
     session.advance(9_000);
     guide.poll(&mut session);
     assert!(guide.revealed_hints().is_empty(), "the hint is obsolete");
-    assert_eq!(guide.request_help(&session), HelpOutcome::Hint);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
     assert!(hint_text(&guide).starts_with("Write it through"));
 }
 
@@ -145,9 +145,9 @@ fn help_advises_waiting_if_no_move_is_needed() {
     let (mut guide, mut session) = start_puzzle(PUZZLE);
     crash(&mut session, 1);
     guide.poll(&mut session);
-    assert_eq!(guide.request_help(&session), HelpOutcome::Hint);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Hint);
     put(&mut session, "name", 3);
-    assert_eq!(guide.request_help(&session), HelpOutcome::Time);
+    assert_eq!(guide.request_hint(&session), HintOutcome::Time);
     assert_eq!(guide.revealed_hints().len(), 1, "no other hint");
 }
 

@@ -18,7 +18,7 @@ pub fn step_epilogues(lesson: &str) -> Vec<Text> {
 
 impl Section<'_> {
     /// Returns the byte offset at which the step's first script block ends, or `usize::MAX` if it has no script.
-    pub(super) fn script_end(&self) -> usize {
+    pub(super) fn script_block_end(&self) -> usize {
         let script = self.fences_tagged("quorum").next();
         script.map_or(usize::MAX, |script| script.byte_range.end)
     }
@@ -26,7 +26,7 @@ impl Section<'_> {
     /// Returns the byte range in which epilogue text is allowed: everything after a task's script, or the gap between a
     /// quiz question's two script blocks. The range is empty for other steps, which never display an epilogue.
     pub(super) fn epilogue_range(&self) -> Range<usize> {
-        let from = self.script_end();
+        let from = self.script_block_end();
         let rest = self.fences_tagged("quorum").nth(1);
         let to = match rest {
             _ if self.fences_tagged("do").next().is_some() => usize::MAX,

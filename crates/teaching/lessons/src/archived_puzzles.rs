@@ -4,7 +4,7 @@
 use super::lesson::Lesson;
 
 /// Pairs of a lesson name and the Markdown source of its puzzle in an earlier release.
-const LEGACY_PUZZLES: [(&str, &str); 7] = [
+const ARCHIVED_SOURCES: [(&str, &str); 7] = [
     ("back-to-power", include_str!("earlier/back-to-power.md")),
     ("done-unheard", include_str!("earlier/done-unheard.md")),
     ("late-success", include_str!("earlier/late-success.md")),
@@ -15,7 +15,7 @@ const LEGACY_PUZZLES: [(&str, &str); 7] = [
 ];
 
 /// Returns the earlier release's version of the named puzzle lesson, if there is one.
-pub(super) fn legacy_puzzle(name: &str) -> Option<Lesson> {
-    let (_, text) = LEGACY_PUZZLES.iter().find(|(known, _)| *known == name)?;
+pub(super) fn archived_puzzle(name: &str) -> Option<Lesson> {
+    let (_, text) = ARCHIVED_SOURCES.iter().find(|(known, _)| *known == name)?;
     Lesson::parse(text).ok()
 }

@@ -7,7 +7,7 @@ use super::text::Text;
 /// Returns the free-text question (`explain` block), if any, of each step in a lesson's Markdown source. The list is
 /// empty if the source has errors.
 pub fn explain_prompts(lesson: &str) -> Vec<Option<Text>> {
-    let steps = Lesson::parse_extras(lesson);
+    let steps = Lesson::parse_step_extras(lesson);
     steps.into_iter().map(|step| step.explain_prompt).collect()
 }
 

@@ -1,7 +1,7 @@
 //! Extracts all prose of a lesson, step by step, for tools that check its wording.
 
-use super::epilogue::step_epilogues;
 use super::lesson::{Lesson, Step, StepExtras};
+use super::step_epilogue::step_epilogues;
 use super::text::{StyledSpan, Text};
 
 /// The prose of one lesson step, split by whether every student is sure to see it.
@@ -14,7 +14,7 @@ pub struct StepProse {
     pub always_seen: Vec<StyledSpan>,
     /// The text that a student may miss: headings, answers, feedback, goals, hints, and text shown during playback. The
     /// last step also holds the lesson's title and summary.
-    pub possibly_missed: Vec<StyledSpan>,
+    pub skippable: Vec<StyledSpan>,
 }
 
 /// Returns the prose of each step in a lesson's Markdown source. The list is empty if the source has errors.
@@ -31,7 +31,7 @@ pub fn extract_prose(source: &str) -> Vec<StepProse> {
         let spans = front_matter
             .chain(&lesson.more)
             .map(|text| StyledSpan::plain(text));
-        last.possibly_missed.extend(spans);
+        last.skippable.extend(spans);
     }
     steps
 }
@@ -77,6 +77,6 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
     StepProse {
         line: step.line,
         always_seen: essential,
-        possibly_missed: incidental,
+        skippable: incidental,
     }
 }

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 pub const MAX_EXPLANATION_CHARS: usize = 10_000;
 
 /// The URL fragment parameter of a homework link that holds the student's simulation runs and free-text answers.
-const FRAGMENT_KEY: &str = "p";
+const STUDENT_WORK_PARAM: &str = "p";
 
 /// The separator between the entries of a homework link's payload. No entry contains it.
 const SEPARATOR: char = '\0';
@@ -51,7 +51,7 @@ impl Homework {
     ///
     /// # Errors
     /// Fails if the homework has no run for the step, or if the run cannot be decoded.
-    pub fn submission(&self, step: usize) -> Result<Submission, SubmissionError> {
+    pub fn step_submission(&self, step: usize) -> Result<Submission, SubmissionError> {
         let code = self.runs.get(&step).ok_or(SubmissionError::NoTask)?;
         Ok(Submission {
             lesson: self.lesson.clone(),
@@ -72,7 +72,7 @@ impl Homework {
         let by = percent_encode(&sanitize_name(&self.by));
         let lesson = percent_encode(&self.lesson);
         let body = link_codec::write(body.as_bytes());
-        format!("#by={by}&lesson={lesson}&{FRAGMENT_KEY}={body}")
+        format!("#by={by}&lesson={lesson}&{STUDENT_WORK_PARAM}={body}")
     }
 
     /// Encodes the homework as a URL fragment.
@@ -91,13 +91,13 @@ impl Homework {
     /// # Errors
     /// Fails if `link` is neither a valid homework link nor a valid submission link.
     pub fn from_link(link: &str) -> Result<Homework, SubmissionError> {
-        let Some(body) = fragment_param(link, FRAGMENT_KEY) else {
+        let Some(body) = fragment_param(link, STUDENT_WORK_PARAM) else {
             return Submission::from_link(link).map(Homework::from);
         };
         let body = String::from_utf8(link_codec::read(&body)?).map_err(|_| OpenError::Damaged)?;
         let mut homework = Homework {
             lesson: fragment_param(link, "lesson").ok_or(SubmissionError::NoTask)?,
-            by: Homework::parse_student_name(link),
+            by: Homework::student_in_link(link),
             ..Homework::default()
         };
         let entries = body.split(SEPARATOR);
@@ -117,7 +117,7 @@ impl Homework {
     }
 
     /// Returns the student's name from a homework link, even if the link is truncated.
-    pub fn parse_student_name(link: &str) -> String {
+    pub fn student_in_link(link: &str) -> String {
         sanitize_name(&fragment_param(link, "by").unwrap_or_default())
     }
 }
