@@ -3,7 +3,7 @@
 use super::button;
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{MotionKind, view_animated};
-use crate::view::stage::geometry::{Point, format_coord, timer_fraction};
+use crate::view::stage::geometry::{Point, elapsed_fraction, format_coord};
 use crate::view::stage::partition_lines::polyline;
 use crate::view::{RoleView, TimerView};
 use crate::words::tr;
@@ -19,7 +19,7 @@ pub fn leader_crown(radius: f64, scale: f64) -> Html {
 /// Renders the election timer as an arc that starts at 12 o'clock, with a tick mark where the timer expires. `scale`
 /// multiplies the stroke width and the mark's length.
 pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
-    let fires = timer_fraction(timer.started.0, timer.fires.0, timer.scale_us);
+    let fires = elapsed_fraction(timer.started.0, timer.fires.0, timer.scale_us);
     let angle = TAU * fires - FRAC_PI_2;
     let at = Point::on_unit_circle(angle);
     let end = |r: f64| Point::new(r * at.x, r * at.y);

@@ -18,12 +18,12 @@ pub fn status_color_class(tone: WriteTone) -> &'static str {
 pub fn quorum_dots(write: &WriteView) -> Html {
     let copies = tr!(
         "writes.copies",
-        n = write.replica_count,
+        n = write.persisted_count,
         total = write.voter_count
     );
     let dots = (0..write.voter_count).map(|index| {
         let has_tick = index + 1 == write.quorum();
-        html! { <i class={classes!((index < write.replica_count).then_some("filled"), has_tick.then_some("quorum"))}></i> }
+        html! { <i class={classes!((index < write.persisted_count).then_some("filled"), has_tick.then_some("quorum"))}></i> }
     });
     html! { <span class="quorum-dots" role="img" aria-label={copies}>{for dots}</span> }
 }

@@ -1,10 +1,10 @@
-//! Automatic playback speed: advances the simulation event by event, each at the speed that [`SpeedState`] chooses.
+//! Automatic playback speed: advances the simulation event by event, each at the speed that [`SpeedInputs`] chooses.
 
 use super::{PlaybackHold, Player};
 use crate::sim::SimTime;
 use crate::ui::scheduler::MAX_ADVANCE_PER_FRAME_US;
 use crate::view::auto_speed::{
-    SpeedState, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
+    SpeedInputs, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
 };
 
 /// The wall-clock time for which playback holds still after a commit or an election win.
@@ -38,7 +38,7 @@ impl Player {
                 break;
             }
             self.advance_to(until, should_yield);
-            if state.has_election_or_commit(self.session.world()) {
+            if state.elects_or_commits_by(self.session.world()) {
                 self.playback.hold = PlaybackHold::Timed(KEY_EVENT_PAUSE_US);
             }
             if should_yield() {
@@ -51,8 +51,8 @@ impl Player {
     }
 
     /// Sets the automatic playback speed from the cluster's activity at the playhead, and returns that activity.
-    pub(super) fn update_speed_level(&mut self) -> SpeedState {
-        let (session, state) = (&self.session, SpeedState::from_session(&self.session));
+    pub(super) fn update_speed_level(&mut self) -> SpeedInputs {
+        let (session, state) = (&self.session, SpeedInputs::from_session(&self.session));
         let action = session.last_action();
         let action = action.filter(|last| last.time == session.now());
         if action.is_some_and(|last| may_cost_leader_quorum(&last.action, session.world())) {

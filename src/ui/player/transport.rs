@@ -123,7 +123,7 @@ impl Player {
         // The user wants to watch a running workload, so don't speed it up.
         let mut clients = (0..ClientId::COUNT).map(ClientId);
         let has_load = clients.any(|id| world.workload_of(id).is_some());
-        if let Some(idle_us) = kubernetes::controller_wait_us(world).filter(|_| !has_load) {
+        if let Some(idle_us) = kubernetes::worker_grace_us(world).filter(|_| !has_load) {
             self.idle_until = None;
             return self.playback.speed_up_controller_wait(idle_us);
         }

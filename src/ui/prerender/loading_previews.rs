@@ -9,7 +9,7 @@ use crate::ui::components::render_to_string;
 use crate::ui::pages::{IncidentRoute, LessonRoute, Page, Route, SubmissionsRoute, WorkbenchRoute};
 use crate::ui::scheduler::Shared;
 use crate::ui::tools::lesson;
-use crate::view::embed::role_letters;
+use crate::view::embed::roles_url_value;
 use crate::words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
@@ -117,8 +117,10 @@ async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut 
         preview["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();
     } else if page.route.shows_run() {
         let table = format!("previews/ring-{}-{}.json", page.route.name(), members.len());
-        let svg =
-            render_to_string(stage_placeholder::draw_placeholder(&role_letters(&members))).await;
+        let svg = render_to_string(stage_placeholder::draw_placeholder(&roles_url_value(
+            &members,
+        )))
+        .await;
         (preview["placeholder"], preview["layout"]) =
             (parts.split_and_intern(&svg).into(), json!(table));
         files.entry(table).or_insert_with(|| {

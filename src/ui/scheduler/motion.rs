@@ -7,7 +7,7 @@ use crate::sim::SimTime;
 use crate::ui::browser::{self, LinearMotion};
 use crate::view::TimerView;
 use crate::view::names;
-use crate::view::stage::geometry::{Point, arc, flight_fraction, format_coord, timer_fraction};
+use crate::view::stage::geometry::{Point, arc, elapsed_fraction, flight_fraction, format_coord};
 use crate::view::timeline::Window;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -116,7 +116,7 @@ impl MotionKind {
             }
             MotionKind::TimerArc(timer, radius) => {
                 let until = now.0.min(timer.fires.0);
-                let fraction = timer_fraction(timer.started.0, until, timer.scale_us);
+                let fraction = elapsed_fraction(timer.started.0, until, timer.scale_us);
                 return (Some("d"), arc(*radius, fraction));
             }
             MotionKind::Playhead(window, width) => timeline_offset(*window, *width, now),

@@ -28,7 +28,7 @@ pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
     let at = drawn.timestamp(now);
     let incident = &drawn.incident;
     let ids: Vec<NodeId> = (0..incident.members.len()).map(member_id).collect();
-    let names = drawn.names().abbreviated(&ids, MAX_NAME_CHARS);
+    let names = drawn.names().abbreviate_all(&ids, MAX_NAME_CHARS);
     let view = |(index, name)| member_view(drawn, index, name, at);
     let members: Vec<MemberView> = names.into_iter().enumerate().map(view).collect();
     let leader = members

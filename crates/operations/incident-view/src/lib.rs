@@ -35,7 +35,7 @@ use quorum_timeline::{
     RemovalInterval, RunSummary, StatusInterval,
 };
 use quorum_view::Names;
-use quorum_view::timeline::{TimelineView, Window, lay_out, outage_labels};
+use quorum_view::timeline::{TimelineView, Window, lay_out, outage_texts};
 
 /// An incident read from etcd logs, together with the summary that the timeline and the sequence diagram draw.
 #[derive(Debug, Default)]
@@ -102,7 +102,7 @@ impl IncidentViewModel {
 
     /// Lays out the timeline for `window`, `width` pixels wide.
     pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        let names = |outage: &Outage| outage_labels(outage, self.span().1);
+        let names = |outage: &Outage| outage_texts(outage, self.span().1);
         let mut view = lay_out(&self.chronicle, window, width, self.span().1, &names);
         view.axis = axis::tick_labels(self, window, width);
         view.concluded = self.inferred_pixel_ranges(window, width);

@@ -8,7 +8,7 @@ use quorum_incident::stamp::{self, Timestamp};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
 use quorum_view::internal::{DeliveryStatus, LabelPlacer, LabelPriority, MessageArrow};
-use quorum_view::internal::{draw_background, draw_markers};
+use quorum_view::internal::{draw_grid_and_lanes, draw_markers};
 use quorum_view::sequence::{Diagram, LaneView, MAX_LANE_NAME_CHARS, Plot, ShapeStyle, TimeWindow};
 use quorum_view::{MessageLabel, MessageShape};
 use quorum_words::{key, tr, tr_with};
@@ -35,7 +35,7 @@ pub fn sequence(
         ..Diagram::default()
     };
     let summary = &drawn.chronicle;
-    draw_background(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
+    draw_grid_and_lanes(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
     draw_votes(&mut diagram, drawn, &plot, now);
     draw_markers(&mut diagram, summary, timeline_position(now), &plot, false);
     diagram.sort_by_layer();
@@ -44,7 +44,7 @@ pub fn sequence(
 
 fn lane_views(drawn: &IncidentViewModel, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
     let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member_id).collect();
-    let names = drawn.names().abbreviated(&all, MAX_LANE_NAME_CHARS);
+    let names = drawn.names().abbreviate_all(&all, MAX_LANE_NAME_CHARS);
     let lanes = names.into_iter().enumerate().map(|(index, name)| {
         let intervals = &drawn.incident.lanes[index];
         let end = drawn.timestamp(plot.view.to());

@@ -3,7 +3,7 @@
 //! The simulation uses etcd's real timeouts, and no single speed suits both a 10 ms message and a 5 s timeout. So
 //! playback slows down while non-routine messages are in flight, and runs in real time while waiting for a timeout.
 
-use crate::kubernetes::{involves_component, is_keepalive};
+use crate::kubernetes::{has_component_end, is_keepalive_packet};
 use crate::members::{is_running_unpaused, running_nodes};
 use crate::packets::{classify_vote_message, is_heartbeat_or_redundant};
 use crate::reachability::reaches_quorum;
@@ -22,7 +22,7 @@ pub enum SpeedLevel {
     /// The slowest speed, used while a request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
     /// A speed between `SlowMotion` and `RealTime`, used while a message or write is delayed by a slow link or disk.
-    Slow,
+    SlowIo,
     /// Real-time speed, used while the cluster is waiting for a timeout.
     RealTime,
     /// The speed used while the cluster has no work in progress and no timeout to wait for.
@@ -36,7 +36,7 @@ impl SpeedLevel {
         match self {
             SpeedLevel::SlowMotion => 70,
             SpeedLevel::RealTime => 1,
-            SpeedLevel::Slow | SpeedLevel::Idle => 10,
+            SpeedLevel::SlowIo | SpeedLevel::Idle => 10,
         }
     }
 
@@ -44,7 +44,7 @@ impl SpeedLevel {
     fn for_duration(us: u64) -> SpeedLevel {
         match us {
             ..=40_000 => SpeedLevel::SlowMotion,
-            40_001..=300_000 => SpeedLevel::Slow,
+            40_001..=300_000 => SpeedLevel::SlowIo,
             _ => SpeedLevel::RealTime,
         }
     }
@@ -53,7 +53,7 @@ impl SpeedLevel {
 /// The parts of the cluster's state that determine the playback speed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct SpeedState {
+pub struct SpeedInputs {
     speed: SpeedLevel,
     /// The term and the commit index of each leader.
     leader_commits: Vec<(Term, Index)>,
@@ -61,13 +61,13 @@ pub struct SpeedState {
     futile_pre_voters: Vec<NodeId>,
 }
 
-impl SpeedState {
+impl SpeedInputs {
     /// Captures the speed-related state of the cluster at the session's current playback position.
-    pub fn from_session(session: &Session) -> SpeedState {
+    pub fn from_session(session: &Session) -> SpeedInputs {
         let world = session.world();
         let futile = futile_pre_voters(session);
         let commits = leaders(world).map(|node| (node.term(), node.commit_index()));
-        SpeedState {
+        SpeedInputs {
             speed: if is_under_steady_load(session) {
                 SpeedLevel::SlowMotion
             } else {
@@ -84,7 +84,7 @@ impl SpeedState {
 
     /// Returns whether a new leader was elected, or a write was committed, between this state and `later`. Playback
     /// pauses briefly at such moments. Always `false` during background traffic, such as a continuous workload.
-    pub fn has_election_or_commit(&self, later: &World) -> bool {
+    pub fn elects_or_commits_by(&self, later: &World) -> bool {
         let has_progress = |leader: &Node| {
             let mut commits = self.leader_commits.iter();
             let Some((_, before)) = commits.find(|(term, _)| *term == leader.term()) else {
@@ -111,11 +111,11 @@ pub fn next_speed_change_time(session: &Session, us: u64) -> Option<SimTime> {
     if is_under_steady_load(session) {
         return None;
     }
-    let (state, mut found) = (SpeedState::from_session(session), None);
+    let (state, mut found) = (SpeedInputs::from_session(session), None);
     session.look_ahead_within(us, LOOK_AHEAD_STEPS, &mut |world| {
         let changes = || {
             choose_speed(world, &state.futile_pre_voters) != state.speed
-                || state.has_election_or_commit(world)
+                || state.elects_or_commits_by(world)
         };
         if found.is_none() && changes() {
             found = Some(world.now());
@@ -153,9 +153,12 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
             Message::PreVoteResponse { .. } => !futile.contains(&envelope.to),
             // During an outage under load, only the election is worth slow motion.
             _ if has_load => classify_vote_message(&envelope.message).is_some(),
-            _ => !is_heartbeat_or_redundant(world, packet) && !is_keepalive(world, ends, packet),
+            _ => {
+                !is_heartbeat_or_redundant(world, packet)
+                    && !is_keepalive_packet(world, ends, packet)
+            }
         },
-        _ => !has_load && !involves_component(ends),
+        _ => !has_load && !has_component_end(ends),
     };
     let flights = world.messages_in_flight().map(|(_, flight)| flight);
     let flights = flights.filter(|f| f.held.is_none() && matters((f.from, f.to), &f.payload));

@@ -18,7 +18,7 @@ pub(super) fn ballot_views(session: &Session, node: &Node) -> Vec<(NodeId, Ballo
         Role::PreCandidate | Role::Candidate => node.ballots(),
         Role::Leader => winning_ballots(session, node),
     };
-    let view = |(voter, ballot)| (voter, ballot_view(world, node, voter, ballot));
+    let view = |(voter, ballot)| (voter, voter_ballot_view(world, node, voter, ballot));
     known.into_iter().map(view).collect()
 }
 
@@ -66,7 +66,7 @@ fn ballot_from_verdict(verdict: &VoteVerdict) -> Ballot {
     }
 }
 
-fn ballot_view(
+fn voter_ballot_view(
     world: &World,
     candidate: &Node,
     voter: NodeId,

@@ -87,7 +87,7 @@ pub mod wall {
 
     /// Now [`meets_cut`].
     pub fn meets_wall(walls: &[Wall], from: Point, to: Point) -> Option<f64> {
-        first_crossing(walls, from, to)
+        cut_crossing_fraction(walls, from, to)
     }
 }
 
@@ -259,7 +259,7 @@ pub mod deeds {
         way: Direction,
         deed: Deed,
     ) -> Option<Vec<i64>> {
-        let usual = commands::initial_values_if_changed(world, target, way, deed.into())?;
+        let usual = commands::values_to_reset_target(world, target, way, deed.into())?;
         Some(usual.into_iter().map(|(_, value)| value).collect())
     }
 }
@@ -285,6 +285,7 @@ impl crate::settings::Field {
     quorum_base::deprecated_aliases! {
         "Field::copy_value" => pub fn copy(self, from: &quorum_cluster::WorldOptions, to: &mut quorum_cluster::WorldOptions) { self.copy_value(from, to) }
         "Field::format_value" => pub fn written(self, options: &quorum_cluster::WorldOptions) -> String { self.format_value(options) }
+        "Field::label_key" => pub const fn name(self) -> quorum_words::Key { self.label_key() }
     }
 }
 
@@ -357,9 +358,9 @@ impl crate::inspector::why::CopyState {
     }
 }
 
-impl crate::knowledge::MessageHistory {
+impl crate::knowledge::InboxHistory {
     quorum_base::deprecated_aliases! {
-        "MessageHistory::new" => pub fn of(session: &quorum_timeline::Session, member: quorum_raft::NodeId) -> crate::knowledge::MessageHistory { Self::new(session, member) }
+        "MessageHistory::new" => pub fn of(session: &quorum_timeline::Session, member: quorum_raft::NodeId) -> crate::knowledge::InboxHistory { Self::new(session, member) }
         "MessageHistory::sync_to_playhead" => pub fn follow(&mut self, session: &quorum_timeline::Session) { self.sync_to_playhead(session) }
     }
 }
@@ -400,8 +401,8 @@ impl crate::search::SearchQuery {
 impl crate::search::SearchShard {
     quorum_base::deprecated_aliases! {
         "SearchShard::advance" => pub fn go_on(&mut self) -> &crate::search::ShardReport { self.advance() }
-        "SearchShard::from_json" => pub fn read(text: &str) -> Option<crate::search::SearchShard> { Self::from_json(text) }
-        "SearchShard::to_json" => pub fn write(&self) -> String { self.to_json() }
+        "SearchShard::from_task_json" => pub fn read(text: &str) -> Option<crate::search::SearchShard> { Self::from_task_json(text) }
+        "SearchShard::to_task_json" => pub fn write(&self) -> String { self.to_task_json() }
     }
 }
 
@@ -436,9 +437,9 @@ impl crate::sequence::ShapeStyle {
     }
 }
 
-impl crate::settings::Latencies {
+impl crate::settings::OneWayLatencies {
     quorum_base::deprecated_aliases! {
-        "Latencies::uniform" => pub fn even(options: &quorum_cluster::WorldOptions) -> crate::settings::Latencies { Self::uniform(options) }
+        "Latencies::uniform" => pub fn even(options: &quorum_cluster::WorldOptions) -> crate::settings::OneWayLatencies { Self::uniform(options) }
     }
 }
 
@@ -462,14 +463,15 @@ impl crate::stage::CutDraft {
 
 impl crate::stage::geometry::KubernetesLayout {
     quorum_base::deprecated_aliases! {
-        "KubernetesLayout::name_position" => pub fn name(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Point { self.name_position(slab) }
+        "KubernetesLayout::worker_name_position" => pub fn name(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Point { self.worker_name_position(slab) }
         "KubernetesLayout::pod_positions" => pub fn pods(&self, slab: &crate::stage::geometry::Rect, count: usize) -> (Vec<crate::stage::geometry::Point>, f64) { self.pod_positions(slab, count) }
-        "KubernetesLayout::worker_area" => pub fn worker(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Rect { self.worker_area(slab) }
+        "KubernetesLayout::worker_bounds" => pub fn worker(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Rect { self.worker_bounds(slab) }
     }
 }
 
 impl crate::stage::geometry::Rect {
     quorum_base::deprecated_aliases! {
+        "Rect::contains_rect" => pub fn contains(&self, other: &crate::stage::geometry::Rect) -> bool { self.contains_rect(other) }
         "Rect::has_point" => pub fn has(&self, point: crate::stage::geometry::Point) -> bool { self.has_point(point) }
     }
 }
@@ -481,7 +483,7 @@ impl crate::stage::geometry::StageLayout {
         "StageLayout::decoration_scale" => pub fn scale(&self) -> f64 { self.decoration_scale() }
         "StageLayout::first_point_past_names" => pub fn beyond_names(&self, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> crate::stage::geometry::Point { self.first_point_past_names(from, to) }
         "StageLayout::gap_angle_before_member" => pub fn angle_before(&self, index: usize) -> f64 { self.gap_angle_before_member(index) }
-        "StageLayout::label_sides" => pub fn sides(&self, marks: &[crate::stage::geometry::StageMarker], cards: &[crate::stage::geometry::Point]) -> Vec<Option<crate::stage::geometry::LabelSide>> { self.label_sides(marks, cards) }
+        "StageLayout::marker_label_sides" => pub fn sides(&self, marks: &[crate::stage::geometry::StageMarker], cards: &[crate::stage::geometry::Point]) -> Vec<Option<crate::stage::geometry::LabelSide>> { self.marker_label_sides(marks, cards) }
         "StageLayout::label_visible_interval" => pub fn label_times(&self, path: &crate::stage::geometry::Trajectory, others: &[(crate::stage::geometry::Trajectory, Option<crate::stage::geometry::LabelInterval>)], cards: &[crate::stage::geometry::Point]) -> Option<crate::stage::geometry::LabelInterval> { self.label_visible_interval(path, others, cards) }
         "StageLayout::outer_radius" => pub fn rim(&self) -> f64 { self.outer_radius() }
         "StageLayout::place_clients" => pub fn clients(&self, endpoints: &[quorum_raft::NodeId]) -> Vec<crate::stage::geometry::Point> { self.place_clients(endpoints) }
@@ -518,11 +520,11 @@ impl crate::topology::Placement {
         "Placement::from_arrangement" => pub fn arranged(arrangement: crate::topology::Arrangement, members: usize) -> crate::topology::Placement { Self::from_arrangement(arrangement, members) }
         "Placement::from_session" => pub fn of(session: &quorum_timeline::Session) -> Option<crate::topology::Placement> { Self::from_session(session) }
         "Placement::matching_arrangement" => pub fn arrangement(&self) -> Option<crate::topology::Arrangement> { self.matching_arrangement() }
-        "Placement::member_latencies" => pub fn distances(&self, options: &quorum_cluster::WorldOptions) -> Result<crate::settings::Latencies, crate::topology::PlacementError> { self.member_latencies(options) }
+        "Placement::quorum_and_max_latency" => pub fn distances(&self, options: &quorum_cluster::WorldOptions) -> Result<crate::settings::OneWayLatencies, crate::topology::PlacementError> { self.quorum_and_max_latency(options) }
         "Placement::one_way_us" => pub fn way_us(&self, pair: crate::topology::RegionPair) -> Result<u64, String> { self.one_way_us(pair) }
         "Placement::region_pairs" => pub fn pairs(&self) -> Vec<crate::topology::RegionPair> { self.region_pairs() }
         "Placement::resize" => pub fn fit(&mut self, members: usize) { self.resize(members) }
-        "Placement::rtt_text" => pub fn text(&self, pair: crate::topology::RegionPair) -> String { self.rtt_text(pair) }
+        "Placement::rtt_input_text" => pub fn text(&self, pair: crate::topology::RegionPair) -> String { self.rtt_input_text(pair) }
         "Placement::spread_evenly" => pub fn even(locations: &[crate::topology::Location], members: usize) -> crate::topology::Placement { Self::spread_evenly(locations, members) }
     }
 }
@@ -544,7 +546,7 @@ impl crate::what_if::WhatIf {
         "WhatIf::rebuild_for" => pub fn again(&self, session: &quorum_timeline::Session) -> Option<crate::what_if::WhatIf> { self.rebuild_for(session) }
         "WhatIf::report" => pub fn found(&self) -> crate::what_if::ComparisonReport { self.report() }
         "WhatIf::run_task" => pub fn work(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> { Self::run_task(task, emit) }
-        "WhatIf::session_at" => pub fn run_at(&self, moment: crate::what_if::ViolationMoment) -> Option<quorum_timeline::Session> { self.session_at(moment) }
+        "WhatIf::violation_session" => pub fn run_at(&self, moment: crate::what_if::ViolationMoment) -> Option<quorum_timeline::Session> { self.violation_session(moment) }
         "WhatIf::set_seed_count" => pub fn want(&mut self, seeds: usize) { self.set_seed_count(seeds) }
         "WhatIf::share_link" => pub fn link(&self) -> Result<String, String> { self.share_link() }
         "WhatIf::variant_session" => pub fn other(&self, session: &quorum_timeline::Session) -> Option<quorum_timeline::Session> { self.variant_session(session) }
@@ -602,5 +604,11 @@ impl crate::timeline::TimelineView {
 impl crate::topology::Region {
     quorum_base::deprecated_aliases! {
         "Region::name_key" => pub const fn name(self) -> quorum_words::Key { self.name_key() }
+    }
+}
+
+impl crate::topology::LatencyRange {
+    quorum_base::deprecated_aliases! {
+        "LatencyRange::with_jitter" => pub const fn new(least_us: u64, jitter_us: u64) -> crate::topology::LatencyRange { Self::with_jitter(least_us, jitter_us) }
     }
 }

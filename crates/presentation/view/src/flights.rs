@@ -1,9 +1,9 @@
 //! View models of network messages that are in flight or were recently lost.
 
 use super::frame::{FlightView, LossView};
-use super::kubernetes::is_keepalive;
+use super::kubernetes::is_keepalive_packet;
 use super::member_names::Names;
-use super::packets::{endpoints_of, packet_of};
+use super::packets::{event_endpoints, event_packet};
 use super::wording::describe::loss_reason_keys;
 use super::wording::labels::MessageLabel;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
@@ -41,7 +41,7 @@ pub(super) fn default_label(
     names: &Names,
 ) -> MessageLabel {
     let mut label = names.packet_label(packet);
-    if is_keepalive(world, ends, packet) {
+    if is_keepalive_packet(world, ends, packet) {
         label.label.clear();
     }
     label
@@ -79,7 +79,7 @@ fn loss_view(
     let TraceEventKind::Lost { sent, reason, .. } = &event.fact else {
         return None;
     };
-    let (ends, (id, packet)) = (endpoints_of(&event.fact)?, packet_of(&event.fact)?);
+    let (ends, (id, packet)) = (event_endpoints(&event.fact)?, event_packet(&event.fact)?);
     let (key, _) = loss_reason_keys(*reason);
     let label = label(world, ends, packet, names);
     Some(LossView {

@@ -68,7 +68,7 @@ pub(crate) fn build_frame_with_labeller(session: &Session, label: MessageLabelle
         groups,
         links: fault_views::faulty_links(world),
         unstarted,
-        faults: fault_views::fault_views(world, &names),
+        faults: fault_views::timed_fault_views(world, &names),
         flights: world
             .messages_in_flight()
             .map(|flight| labelled_flight(flight, world, &names, label))
@@ -122,7 +122,7 @@ fn cluster_vitals(world: &World) -> Vitals {
         voters: voters.len(),
         reachable,
         revision: revisions.max().unwrap_or(1),
-        modified: super::settings::disabled_rules(world.options()),
+        modified: super::settings::disabled_rule_names(world.options()),
         violated: false,
     }
 }

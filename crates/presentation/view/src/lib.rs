@@ -19,9 +19,9 @@ mod frame;
 mod frame_builder;
 mod member_names;
 mod members;
+mod operation_lookup;
 mod packets;
 mod reachability;
-mod retries;
 mod scene;
 mod status_line;
 #[cfg(test)]
@@ -75,7 +75,7 @@ pub mod internal {
     pub use crate::flights::flight_view;
     pub use crate::members::term_of;
     pub use crate::sequence::labels::{LabelPlacer, LabelPriority};
-    pub use crate::sequence::lanes::{draw_background, draw_markers};
+    pub use crate::sequence::lanes::{draw_grid_and_lanes, draw_markers};
     pub use crate::sequence::messages::{DeliveryStatus, MessageArrow};
     pub use crate::stage::aria_labels::member_label;
     pub use crate::wording::labels::client_letter;

@@ -43,7 +43,7 @@ impl Names {
 
     /// Returns the members' names, abbreviating those that are longer than `width` characters.
     #[doc(hidden)]
-    pub fn abbreviated(&self, ids: &[NodeId], width: usize) -> Vec<String> {
+    pub fn abbreviate_all(&self, ids: &[NodeId], width: usize) -> Vec<String> {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
         let long = names.iter().filter(|name| !fits_width(name, width));
         let long: Vec<&str> = long.map(String::as_str).collect();
@@ -113,7 +113,7 @@ mod tests {
         let names = ["node-a.example.com", "node-b.example.com", "backup"];
         let ids = [1, 2, 3].map(NodeId);
         let members = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
-        let short = members.abbreviated(&ids, 10);
+        let short = members.abbreviate_all(&ids, 10);
         assert_eq!(short, ["node-a", "node-b", "backup"]);
     }
 
@@ -141,7 +141,7 @@ mod tests {
         ] {
             let ids = [1, 2].map(NodeId);
             let members = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
-            assert_eq!(members.abbreviated(&ids, 10), short);
+            assert_eq!(members.abbreviate_all(&ids, 10), short);
         }
     }
 }

@@ -58,7 +58,7 @@ pub(super) fn highest_term_candidate(world: &World) -> Option<&Node> {
 
 /// Returns `(is_paused, ticks_left, id)` for the member whose election timer expires next. A paused member, whose timer
 /// is frozen, is returned only if no other member has a timer.
-pub(super) fn next_election_timeout(world: &World) -> Option<(bool, u64, NodeId)> {
+pub(super) fn next_to_time_out(world: &World) -> Option<(bool, u64, NodeId)> {
     let timers = world.members().filter_map(|member| {
         let timer = member.server()?.node().election_timer()?;
         let ticks = timer.timeout.saturating_sub(timer.elapsed);

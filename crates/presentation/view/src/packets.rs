@@ -14,7 +14,7 @@ pub(super) fn event_timeline_position(event: &TraceEvent) -> Position {
 }
 
 /// Returns the id and packet of the network message in a trace event, or `None` if the event has no message.
-pub(super) fn packet_of(kind: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>)> {
+pub(super) fn event_packet(kind: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>)> {
     match kind {
         TraceEventKind::Sent { flight, packet, .. }
         | TraceEventKind::Delivered { flight, packet, .. }
@@ -26,7 +26,7 @@ pub(super) fn packet_of(kind: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>
 }
 
 /// Returns the sender and receiver of the network message in a trace event, or `None` if the event has no message.
-pub(super) fn endpoints_of(kind: &TraceEventKind) -> Option<(Address, Address)> {
+pub(super) fn event_endpoints(kind: &TraceEventKind) -> Option<(Address, Address)> {
     match kind {
         TraceEventKind::Sent { from, to, .. }
         | TraceEventKind::Delivered { from, to, .. }

@@ -86,7 +86,7 @@ pub trait Scene {
     /// Returns alternative labels for an outage on the timeline, longest first.
     #[doc(alias = "outage_labels")]
     fn outage_names(&self, outage: &Outage) -> Vec<String> {
-        timeline::outage_labels(outage, self.end().time)
+        timeline::outage_texts(outage, self.end().time)
     }
 
     /// Describes a client request and its latency. If the request is still pending at the given time, reports its wait
@@ -128,7 +128,7 @@ fn with_timeline_formatter<S: Scene + ?Sized>(
     f(&TimelineFormatter {
         format_time: &|at| scene.clock(at),
         describe_marker: &|kind| scene.happening_words(kind),
-        outage_labels: &|outage| scene.outage_names(outage),
+        label_outage: &|outage| scene.outage_names(outage),
         end: scene.end().time,
     })
 }

@@ -5,10 +5,10 @@ use super::inspector::checks::describe_violation;
 use super::kubernetes;
 use super::member_names::Names;
 use super::members::{
-    highest_term_candidate, leader_node, log_entry, main_cluster_leader, next_election_timeout,
+    highest_term_candidate, leader_node, log_entry, main_cluster_leader, next_to_time_out,
     running_nodes, term_of, voters,
 };
-use super::packets::endpoints_of;
+use super::packets::event_endpoints;
 use super::reachability::reaches_quorum;
 use super::wording::describe::Arg::{Member as Name, Text};
 use super::wording::describe::{HEADLINE_VISIBLE_US, SpanBuilder};
@@ -73,7 +73,7 @@ fn is_not_kubernetes_traffic(kind: &TraceEventKind) -> bool {
         TraceEventKind::Called { client, .. } | TraceEventKind::Returned { client, .. } => {
             !client.is_kube_component()
         }
-        _ => !endpoints_of(kind).is_some_and(kubernetes::involves_component),
+        _ => !event_endpoints(kind).is_some_and(kubernetes::has_component_end),
     }
 }
 
@@ -340,7 +340,7 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
         out.push_tr(key, &args);
         return out.spans;
     }
-    match next_election_timeout(world) {
+    match next_to_time_out(world) {
         Some((.., id)) => out.push_tr_with_member(key!("said.next-timer"), id),
         None => out.push_tr(key!("said.all-crashed"), &[]),
     }

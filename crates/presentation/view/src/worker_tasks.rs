@@ -6,12 +6,12 @@ use super::what_if::WhatIf;
 use quorum_script::{Runner, Script};
 
 /// Encodes one shard of a randomized search for safety violations as a worker task.
-pub fn search_shard_task(shard: &SearchShard) -> String {
-    format!("hunt {}", shard.to_json())
+pub fn encode_search_task(shard: &SearchShard) -> String {
+    format!("hunt {}", shard.to_task_json())
 }
 
 /// Encodes one part of a what-if comparison as a worker task. See [`WhatIf::worker_tasks`].
-pub fn comparison_task(part: &str) -> String {
+pub fn encode_what_if_task(part: &str) -> String {
     format!("compare {part}")
 }
 
@@ -19,7 +19,7 @@ pub fn comparison_task(part: &str) -> String {
 pub fn run_task(text: &str, emit: &mut dyn FnMut(String)) {
     match text.split_once(' ') {
         Some(("hunt", part)) => {
-            let mut shard = SearchShard::from_json(part);
+            let mut shard = SearchShard::from_task_json(part);
             while let Some(shard) = shard.as_mut().filter(|shard| shard.has_more()) {
                 emit(shard.advance().to_json());
             }
@@ -41,7 +41,7 @@ pub fn run_task(text: &str, emit: &mut dyn FnMut(String)) {
 }
 
 quorum_base::deprecated_aliases! {
-    "comparison_task" => pub fn compare(part: &str) -> String { comparison_task(part) }
+    "encode_what_if_task" => pub fn compare(part: &str) -> String { encode_what_if_task(part) }
     "run_task" => pub fn work(text: &str, emit: &mut dyn FnMut(String)) { run_task(text, emit) }
-    "search_shard_task" => pub fn hunt(hunt: &crate::search::SearchShard) -> String { search_shard_task(hunt) }
+    "encode_search_task" => pub fn hunt(hunt: &crate::search::SearchShard) -> String { encode_search_task(hunt) }
 }

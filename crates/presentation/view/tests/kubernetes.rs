@@ -6,7 +6,7 @@ use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_view::commands::{Command, CommandTarget, Direction, build_action, command_views};
-use quorum_view::kubernetes::{controller_wait_us, kubernetes_view, start_demo};
+use quorum_view::kubernetes::{kubernetes_view, run_demo_startup, worker_grace_us};
 use quorum_view::request_form::ResponseList;
 use quorum_view::settings::Preset;
 use quorum_view::timeline::{Window, timeline};
@@ -27,7 +27,7 @@ fn send_request(session: &mut Session, request: Request) {
 
 fn demo_session(options: WorldOptions) -> Session {
     let mut session = Session::new(options, 4).unwrap();
-    start_demo(&mut session).unwrap();
+    run_demo_startup(&mut session).unwrap();
     session
 }
 
@@ -129,7 +129,7 @@ fn status_texts_track_quorum_loss_and_recovery() {
     press_button(session, WORKER3, Command::Crash);
     press_button(session, CommandTarget::Member(NodeId(1)), Command::Crash);
     assert_eq!(texts_after(session, 100)[1], "No API server running");
-    assert_eq!(controller_wait_us(session.world()), None);
+    assert_eq!(worker_grace_us(session.world()), None);
     for id in [1, 2] {
         press_button(session, CommandTarget::Member(NodeId(id)), Command::Restart);
     }
@@ -139,11 +139,11 @@ fn status_texts_track_quorum_loss_and_recovery() {
         "{sentence}"
     );
     assert_eq!(
-        (&*controllers, controller_wait_us(session.world())),
+        (&*controllers, worker_grace_us(session.world())),
         ("waiting", Some(2_000_000))
     );
     assert!(texts_after(session, 2_000)[0].starts_with("worker3 no longer gets traffic"));
-    assert_eq!(controller_wait_us(session.world()), Some(3_000_000));
+    assert_eq!(worker_grace_us(session.world()), Some(3_000_000));
     while session.world().kubernetes_status().unwrap().serving_pods() < 6 && session.step() {}
     assert_eq!(
         texts_after(session, 20)[0],

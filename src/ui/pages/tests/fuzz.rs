@@ -566,7 +566,7 @@ proptest! {
     ) {
         let mut page = new_page(members);
         if has_kubernetes {
-            crate::view::kubernetes::start_demo(&mut page.player.session).unwrap();
+            crate::view::kubernetes::run_demo_startup(&mut page.player.session).unwrap();
         }
         page.frame_schedule = FrameSchedule::new_throttled(false);
         for choice in choices {

@@ -5,7 +5,7 @@ use crate::ui::components::{customer_icon, pod_icon};
 use crate::ui::prerender::content::{
     ClientOutcome, ClusterState, FaqMember, FaqQuestion, FaqRole, MemberFault, SceneEvent,
 };
-use crate::view::stage::geometry::{Point, format_coord, ring_angle, translate};
+use crate::view::stage::geometry::{Point, format_coord, ring_angle, svg_translate};
 use crate::view::stage::partition_lines::polyline;
 use crate::words::tr;
 use std::collections::BTreeMap;
@@ -168,7 +168,7 @@ impl DiagramLayout {
         let (corner, side) = (format_coord(1.0 - radius), format_coord(2.0 * radius - 2.0));
         html! {
             <g class={classes!("one", role.acts_as_leader().then_some("leads"), member_color_class(member))} data-role={role.name()}
-                transform={translate(self.positions[&id])}>
+                transform={svg_translate(self.positions[&id])}>
                 if role.acts_as_leader() {
                     <circle class="glow" r={format_coord(radius + 12.0)} />
                     <path class="crown" d={format!("M-16 {}l5 -15l11 10l11 -10l5 15z", -radius - 7.0)} />
@@ -355,7 +355,7 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
     let workers = [80.0, 230.0, 380.0].into_iter().zip(1..).map(|(x, number): (f64, u8)| html! {
         <>
             {for [x - 59.0, x + 3.0].map(|x| html! {
-                <g transform={translate(Point::new(x, GROUND_Y)) + " scale(0.82)"}>{pod_icon(true)}{customer_icon(true)}</g>
+                <g transform={svg_translate(Point::new(x, GROUND_Y)) + " scale(0.82)"}>{pod_icon(true)}{customer_icon(true)}</g>
             })}
             <rect class="slab" x={format_coord(x - 69.0)} y={format_coord(GROUND_Y)} width="138" height="6" rx="3" />
             <text class="name" x={format_coord(x)} y={format_coord(GROUND_Y + 27.0)}>{format!("worker{number}")}</text>
@@ -388,7 +388,7 @@ pub(super) fn draw_thumbnail(state: &ClusterState) -> Html {
             _ => "x",
         };
         html! {
-            <g class={classes!(letter, member_color_class(member))} transform={translate(at)}>
+            <g class={classes!(letter, member_color_class(member))} transform={svg_translate(at)}>
                 if letter == "L" { <path class="crown" d="M-10 -30l3 -9 7 6 7 -6 3 9z" /> }
                 <circle r="52" />
                 if letter == "x" { <path d="M-26 -26l52 52m0 -52l-52 52" /> }

@@ -9,7 +9,7 @@ mod tests;
 use crate::ui::player::{Effect, Permission, Player, Tool, ViewId};
 use crate::view::embed::{
     EmbedContent, EmbedFormat, EmbedOptions, POSTER_FILE_NAME, ShareableLesson, poster_svg,
-    role_letters,
+    roles_url_value,
 };
 use crate::view::frame;
 use crate::view::playground::supports_session;
@@ -128,7 +128,7 @@ impl State {
         self.embeds_run = embeds_run;
         self.fits_playground = supports_session(&player.session);
         let now = frame(&player.session);
-        (self.poster_param, self.poster_svg) = (role_letters(&now.members), poster_svg(&now));
+        (self.poster_param, self.poster_svg) = (roles_url_value(&now.members), poster_svg(&now));
         self.lesson = lesson;
         (self.copied, self.scorm_export_result) = (None, None);
     }

@@ -9,7 +9,7 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::member::{
-    DiskView, disk_view, log_on_disk_text, log_range_text, lost_writes_text, synced_index_text,
+    DiskView, disk_view, log_range_text, lost_writes_text, stopped_log_text, synced_index_text,
 };
 use crate::view::{MemberView, Names, RoleView, cluster_export, names};
 use crate::words::{key, tr};
@@ -133,7 +133,7 @@ fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> 
     };
     let is_down = member.role == RoleView::Crashed;
     let log = if is_down {
-        log_on_disk_text(member.log)
+        stopped_log_text(member.log)
     } else {
         log_range_text(member.log, member.commit)
     };

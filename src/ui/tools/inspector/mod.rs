@@ -195,8 +195,7 @@ fn restore_default(command: Command, player: &mut Player) {
     let world = player.session.world();
     let (target, direction) = (player.selection.target, player.selection.direction);
     // A temporary fault may have ended since the button was rendered.
-    let Some(defaults) = commands::initial_values_if_changed(world, target, direction, command)
-    else {
+    let Some(defaults) = commands::values_to_reset_target(world, target, direction, command) else {
         return;
     };
     let action = commands::build_action(world, target, direction, command, &defaults);

@@ -5,7 +5,7 @@ use crate::ui::components::{button, on_click};
 use crate::ui::player::{Player, ViewId};
 use crate::view::Names;
 use crate::view::topology::{
-    FailureDomain, LatencyRange, LatencyTable, Region, RegionLatency, WritePhase, Zone,
+    ClientLatencies, FailureDomain, LatencyRange, LatencyTable, Region, WritePhase, Zone,
     are_region_delays_reset, estimate_latencies, failure_domains, last_write_latency_us,
     restore_delay_actions, write_from_region_actions,
 };
@@ -92,7 +92,8 @@ impl State {
         player: &Player,
     ) -> Html {
         let rows = table.as_ref().map_or(&[][..], |table| &table.rows);
-        let has_members = |row: &&RegionLatency| areas.iter().any(|area| area.region == row.region);
+        let has_members =
+            |row: &&ClientLatencies| areas.iter().any(|area| area.region == row.region);
         let origin = self.client_region;
         let selected = rows.iter().find(|row| Some(row.region) == origin);
         let with_members = rows.iter().filter(has_members);
@@ -177,7 +178,7 @@ fn view_failure_domain(area: &FailureDomain, names: &Names) -> Html {
 
 /// Renders the estimated latency of a write from one region, split into phases. `measured` is the latency of the last
 /// actual write, in microseconds.
-fn view_write_breakdown(row: &RegionLatency, measured: Option<u64>, names: &Names) -> Html {
+fn view_write_breakdown(row: &ClientLatencies, measured: Option<u64>, names: &Names) -> Html {
     let region = tr(row.region.name_key());
     let member = names.member(row.through);
     let legs = row.legs.iter().map(|(leg, time)| {

@@ -3,7 +3,7 @@
 use super::{CROWDED_MEMBER_COUNT, State};
 use crate::cluster::Address;
 use crate::ui::components::{election_timer_arc, leader_crown, role_attribute, term_style};
-use crate::view::knowledge::{Knowledge, Peer, TermSentence};
+use crate::view::knowledge::{Knowledge, Peer, TermColorText};
 use crate::view::stage::geometry::{Point, ring_angle};
 use crate::view::{RoleView, names};
 use crate::words::tr;
@@ -124,7 +124,7 @@ fn view_peer(peer: &Peer) -> Html {
 }
 
 /// Renders a sentence in which the Raft term, if there is one, is shown in that term's color.
-pub(super) fn view_term_colored_sentence(line: &TermSentence) -> Html {
+pub(super) fn view_term_colored_sentence(line: &TermColorText) -> Html {
     html! {
         <>
             {line.before.clone()}

@@ -16,7 +16,7 @@ use crate::sim::SimTime;
 use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::view::knowledge::{
-    Knowledge, MessageHistory, knowledge, seek_member_event, vote_timeline_position,
+    InboxHistory, Knowledge, knowledge, seek_member_event, vote_timeline_position,
 };
 
 /// The cluster size from which there is no longer enough space to show every member's name.
@@ -31,13 +31,13 @@ pub enum Message {
     Seek(SimTime),
 }
 
-/// The cache key of a [`MessageHistory`]: the member, the simulation run's number ([`Player::run_generation`]), the
+/// The cache key of a [`InboxHistory`]: the member, the simulation run's number ([`Player::run_generation`]), the
 /// timeline branch, and the number of edits made to the run.
 type HistoryCacheKey = (NodeId, u64, BranchId, u64);
 
 #[derive(Default)]
 pub struct State {
-    message_history: Option<(HistoryCacheKey, MessageHistory)>,
+    message_history: Option<(HistoryCacheKey, InboxHistory)>,
     /// The displayed member's knowledge, or `None` if the member does not exist at the playhead.
     pub knowledge: Option<Knowledge>,
 }
@@ -80,7 +80,7 @@ impl State {
         let key = (member, player.run_generation, branch, session.edits());
         let cache = &mut self.message_history;
         cache.take_if(|(cached_key, _)| *cached_key != key);
-        let (_, history) = cache.get_or_insert_with(|| (key, MessageHistory::new(session, member)));
+        let (_, history) = cache.get_or_insert_with(|| (key, InboxHistory::new(session, member)));
         history.sync_to_playhead(session);
         self.knowledge = knowledge(session, history, arrival);
     }

@@ -7,8 +7,8 @@ use crate::timeline::Session;
 use crate::ui::components::{button, on_click, on_input, segment_button};
 use crate::ui::player::{Effect, Player, Tool};
 use crate::view::planner::{
-    DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, Split,
-    availability_percent, cluster_with_lost_zone, fault_tolerance, nines, partitioned_cluster,
+    DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, NetworkSplit,
+    availability_percent, fault_tolerance, isolated_zone_cluster, nines, partitioned_cluster,
     splits, yearly_downtime,
 };
 use crate::view::topology::Zone;
@@ -66,7 +66,7 @@ impl Tool for State {
             Message::SetZones(zones) => self.zone_count = zones.clamp(1, MAX_ZONES),
             Message::SimulateZoneLoss(zone) => {
                 let status = tr!("planner.lost", zone = zone.letter());
-                let session = cluster_with_lost_zone(self.member_count, self.zone_count, zone);
+                let session = isolated_zone_cluster(self.member_count, self.zone_count, zone);
                 open_session(session, status, player);
             }
         }
@@ -162,7 +162,7 @@ fn view_splits(members: usize, sides: usize, title: &'static str) -> Html {
     if rows.is_empty() {
         return Html::default();
     }
-    let rows = rows.into_iter().map(|Split { sides, ways, spare }| {
+    let rows = rows.into_iter().map(|NetworkSplit { sides, ways, spare }| {
         let (shape, short) = (format_side_sizes(&sides, " | "), format_side_sizes(&sides, "-"));
         let outcome = match spare {
             None => tr!("planner.none").to_owned(),

@@ -6,7 +6,7 @@ use crate::ui::components::{on_click, on_input, selected_index, status_color_cla
 use crate::ui::player::{Permission, Player, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::RoleView;
-use crate::view::playground::{CLIENT_IDS, ClientCard, TourButton};
+use crate::view::playground::{CLIENT_IDS, ClientCard, TourHighlight};
 use crate::view::replication::truncate;
 use crate::words::tr;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ pub fn view_client_cards(state: &State, player: &Player) -> Html {
         memo(ClientCardProps {
             card: card.clone(),
             members: members.clone().collect(),
-            is_highlighted: state.suggested_button() == Some(TourButton::Write(card.id)),
+            is_highlighted: state.suggested_button() == Some(TourHighlight::Write(card.id)),
             may_write: player.permits(Permission::Write),
         })
     });
@@ -49,12 +49,12 @@ impl Memo for ClientCardProps {
             }
         };
         let (response, tone) = card.response.unzip();
-        let short = truncate(&card.value, 12);
+        let short = truncate(&card.input, 12);
         html! {
             <div class={classes!("pg-client", corner)} role="group" aria-label={name.clone()}>
                 <b>{name}</b>
                 {self.view_endpoint_select()}
-                <input type="text" value={card.value.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
+                <input type="text" value={card.input.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
                     aria-label={tr!("playground.value-label", client = letter)} disabled={!self.may_write}
                     oninput={on_input(move |text| Message::SetValue(id, text))} {onkeydown} />
                 <button type="button" class={classes!("btn", "primary", self.is_highlighted.then_some("suggested"))}

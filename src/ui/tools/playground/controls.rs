@@ -8,7 +8,7 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Permission, Player, Speed, dispatcher};
 use crate::view::names::format_duration;
-use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourButton, TrackSegment};
+use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourHighlight, TrackSegment};
 use crate::view::stage::geometry::format_coord;
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -54,10 +54,10 @@ pub fn view_action_buttons(state: &State, player: &Player) -> Html {
     html! {
         <div class="pg-actions">
             if player.permits(Permission::Crash) {
-                {view_button("crash", class(TourButton::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
+                {view_button("crash", class(TourHighlight::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
             }
             if player.permits(Permission::Partition) {
-                {view_button("network", class(TourButton::Partition), player.frame.member_ids.len() < 2, Message::PartitionOrHeal, network)}
+                {view_button("network", class(TourHighlight::Partition), player.frame.member_ids.len() < 2, Message::PartitionOrHeal, network)}
             }
             {view_play_button(player)}
         </div>

@@ -23,7 +23,7 @@ use crate::ui::player::{
 use crate::ui::scheduler::Shared;
 use crate::view::playground::{
     self, CLIENT_IDS, CLUSTER_SIZES, ClientCard, ClientSettings, CrashButton, KEY, Prompt,
-    RewindTrack, TOUR_CLUSTER_SIZE, Tour, TourButton, WriteTracker, WriteView,
+    RewindTrack, TOUR_CLUSTER_SIZE, Tour, TourHighlight, WriteTracker, WriteView,
 };
 use crate::words::tr;
 use status::StatusLine;
@@ -125,7 +125,7 @@ impl Tool for State {
         let recent = self.write_outcome_cache.1.recent_writes(session);
         self.writes.set_if_changed(recent);
         if !session.is_live() {
-            self.client_settings.sync_endpoints(&self.writes);
+            self.client_settings.follow_pending_writes(&self.writes);
         }
         self.client_settings.fail_over(session.world());
         let (clients, writes) = (&self.client_settings, &self.writes[..]);
@@ -197,8 +197,8 @@ impl State {
     }
 
     /// Returns the button that the status line or the guided tour suggests pressing next.
-    fn suggested_button(&self) -> Option<TourButton> {
-        let retry = self.status.client_to_retry().map(TourButton::Write);
+    fn suggested_button(&self) -> Option<TourHighlight> {
+        let retry = self.status.client_to_retry().map(TourHighlight::Write);
         retry.or(self.tour_prompt.as_ref().and_then(|p| p.highlight))
     }
 

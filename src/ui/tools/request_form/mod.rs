@@ -11,7 +11,7 @@ use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Effect, FastForwardTarget, Player, Tool, ViewId};
 use crate::ui::scheduler::{Shared, memo};
 use crate::view::playground::WriteTracker;
-use crate::view::request_form::{ResponseList, WriteStates, choose_client, request, request_error};
+use crate::view::request_form::{ResponseList, WriteStates, choose_client, kv_error_text, request};
 use crate::view::{OutcomeView, client_views};
 use form::RequestFormProps;
 use responses::ResponseListProps;
@@ -114,7 +114,7 @@ impl State {
     fn send(&self, verb: Verb, player: &mut Player) {
         let request = request(verb, &self.key, &self.value, self.serializable);
         if let Err(error) = request.validate() {
-            player.error = Some((ViewId::Write, request_error(error)));
+            player.error = Some((ViewId::Write, kv_error_text(error)));
             return player.emit(Effect::Focus("#key"));
         }
         let member = player.endpoint;

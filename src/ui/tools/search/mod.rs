@@ -145,7 +145,7 @@ impl State {
         let search = Search::new(query.clone(), WorkerPool::default_size());
         let tasks = search
             .shards()
-            .map(|shard| worker_tasks::search_shard_task(&shard));
+            .map(|shard| worker_tasks::encode_search_task(&shard));
         self.workers = WorkerPool::new(tasks.collect());
         match self.workers {
             Some(_) => (self.search, self.seconds_left) = (Some(Box::new(search)), None),

@@ -16,12 +16,12 @@ use crate::view::Wording;
 use crate::view::commands::CommandTarget;
 use crate::view::kubernetes;
 use crate::view::settings::{
-    Field, Latencies, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm,
+    Field, OneWayLatencies, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm,
     warnings_with_latencies,
 };
 use crate::view::topology::{
     Arrangement, INTRA_REGION_RTT_MS, Placement, PlacementChange, PlacementError, advised_timers,
-    timer_advice,
+    timer_warning,
 };
 use crate::words::tr;
 pub use panel::view;
@@ -258,7 +258,7 @@ impl State {
                 })?;
         }
         if self.has_kubernetes_demo {
-            kubernetes::start_demo(&mut session).map_err(|error| error.wording())?;
+            kubernetes::run_demo_startup(&mut session).map_err(|error| error.wording())?;
         }
         Ok(session)
     }
@@ -293,10 +293,10 @@ impl State {
     }
 
     /// Returns the one-way latencies between members. Fails if a typed round-trip time is invalid.
-    fn member_latencies(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
+    fn member_latencies(&self, options: &WorldOptions) -> Result<OneWayLatencies, PlacementError> {
         match &self.placement {
-            Some(plan) if !self.uses_kubeadm => plan.member_latencies(options),
-            _ => Ok(Latencies::uniform(options)),
+            Some(plan) if !self.uses_kubeadm => plan.quorum_and_max_latency(options),
+            _ => Ok(OneWayLatencies::uniform(options)),
         }
     }
 
@@ -330,9 +330,9 @@ impl State {
     /// Returns the warnings for `options`, taking the latencies between regions into account.
     fn warnings(&self, options: &WorldOptions) -> Vec<String> {
         let distances = self.member_latencies(options);
-        let distances = distances.unwrap_or_else(|_| Latencies::uniform(options));
+        let distances = distances.unwrap_or_else(|_| OneWayLatencies::uniform(options));
         let has_regions = self.placement.is_some() && !self.uses_kubeadm;
-        let too_short = timer_advice(options, &distances).filter(|_| has_regions);
+        let too_short = timer_warning(options, &distances).filter(|_| has_regions);
         let others = warnings_with_latencies(options, &distances);
         too_short.into_iter().chain(others).collect()
     }

@@ -53,7 +53,7 @@ fn view_field(state: &State, option: Field, errors: &FieldErrors) -> Html {
     let message = errors.get(&option).cloned();
     let name = match option {
         Field::ElectionLeast if !state.has_custom_election_range() => key!("set.election"),
-        _ => option.name(),
+        _ => option.label_key(),
     };
     html! {
         <>

@@ -86,7 +86,7 @@ fn view_rtt_input(
     html! {
         <div class="trip">
             <label for={id.clone()}>{format!("{} – {}", tr(pair.0.name_key()), tr(pair.1.name_key()))}</label>
-            {validated_input(id.clone(), "decimal", plan.rtt_text(pair), message.is_some(), change)}
+            {validated_input(id.clone(), "decimal", plan.rtt_input_text(pair), message.is_some(), change)}
             <span>{Unit::Millis.symbol()}</span>
             {error_alert(format!("{id}-error"), message)}
         </div>

@@ -6,7 +6,7 @@ use crate::ui::components::on_click;
 use crate::ui::player::{Navigation, dispatcher};
 use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
 use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{format_coord, translate};
+use crate::view::stage::geometry::{format_coord, svg_translate};
 use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -40,12 +40,12 @@ impl Memo for ClientProps {
             <g class="client" data-client={client.id.to_string()}>
                 <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={format_coord(at.x)} y1={format_coord(at.y)} x2={format_coord(end.x)}
                     y2={format_coord(end.y)} />
-                <g transform={translate(at)} role="button" tabindex="0" {onkeydown}
+                <g transform={svg_translate(at)} role="button" tabindex="0" {onkeydown}
                     onclick={on_click(Navigation::Select(target, false))} aria-label={aria_label(client, &self.names)}>
                     <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)}
                         height={format_coord(height)} rx="6" />
                 </g>
-                <g class="card-text" aria-hidden="true" transform={translate(at)}>
+                <g class="card-text" aria-hidden="true" transform={svg_translate(at)}>
                     <text class="name" y="-4">{client.name.clone()}</text>
                     {view_activity(client)}
                 </g>

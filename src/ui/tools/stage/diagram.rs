@@ -487,7 +487,7 @@ fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rec
     let occupied = [positions.occupied_areas.clone(), meters].concat();
     let sides = positions
         .member_layout
-        .label_sides_avoiding(&markers, occupied);
+        .marker_sides_avoiding(&markers, occupied);
     let losses = losses.into_iter().zip(markers.iter().zip(sides));
     let losses = losses.map(|(loss, (marker, label_side))| {
         let cross = LostMessageProps {

@@ -1,6 +1,6 @@
 //! Badges on a member's circle that show faults of its process, clock, disk and certificates.
 
-use crate::view::stage::geometry::{Point, format_coord, translate};
+use crate::view::stage::geometry::{Point, format_coord, svg_translate};
 use crate::view::{MachineView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     let offset = radius * 0.78 + 4.0 * scale;
     // Shrink the badges on a small member, which they would otherwise hide.
     let size = format_coord(scale.max(0.7));
-    let transform = |x: f64, y: f64| format!("{}scale({size})", translate(Point::new(x, y)));
+    let transform = |x: f64, y: f64| format!("{}scale({size})", svg_translate(Point::new(x, y)));
     let at = |x: f64, y: f64| transform(x * offset, y * offset);
     html! {
         <>

@@ -12,7 +12,7 @@ use crate::ui::scheduler::{Memo, Shared, keyed_memo, memo};
 use crate::view::commands::CommandTarget;
 use crate::view::kubernetes::{ComponentHealth, ComponentStatus, KubernetesView, describe_worker};
 use crate::view::stage::geometry::{
-    KubernetesLayout, POD_SIZE, Point, Rect, format_coord, translate,
+    KubernetesLayout, POD_SIZE, Point, Rect, format_coord, svg_translate,
 };
 use crate::view::{RoleView, client_name};
 use crate::words::tr;
@@ -148,7 +148,7 @@ impl Memo for WorkerNodeProps {
         let (corners, width) = layout.pod_positions(slab, worker.pods.len());
         let scale = width / POD_SIZE.0;
         let pods = worker.pods.iter().zip(&corners).map(|(p, at)| {
-            let transform = format!("{} scale({scale:.3})", translate(*at));
+            let transform = format!("{} scale({scale:.3})", svg_translate(*at));
             html! {
                 <g class="pod" {transform} data-pod={p.number.to_string()} data-runs={p.runs.to_string()}>
                     {pod_icon(p.runs)}
@@ -185,13 +185,13 @@ impl Memo for WorkerNodeProps {
                 data-spoken={self.is_highlighted.to_string()}>
                 <g role="button" tabindex="0" aria-label={describe_worker(worker)} aria-pressed={self.is_selected.to_string()}
                     onclick={on_click(select)} {onkeydown}>
-                    {view_rect("worker-frame", &layout.worker_area(slab), 8.0)}
+                    {view_rect("worker-frame", &layout.worker_bounds(slab), 8.0)}
                     {for pods}
                     {view_rect("slab", slab, (slab.bottom - slab.top) / 2.0)}
                 </g>
                 <g class="card-text" aria-hidden="true">
                     {label}
-                    {view_name(&title, layout.name_position(slab), layout, self.is_highlighted)}
+                    {view_name(&title, layout.worker_name_position(slab), layout, self.is_highlighted)}
                 </g>
             </g>
         }

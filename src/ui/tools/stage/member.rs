@@ -11,7 +11,9 @@ use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::{Command, CommandTarget};
 use crate::view::replication::{truncate, truncate_key};
 use crate::view::stage::aria_labels::member_label;
-use crate::view::stage::geometry::{LabelPlace, MemberPlace, StageLayout, format_coord, translate};
+use crate::view::stage::geometry::{
+    LabelPlace, MemberPlace, StageLayout, format_coord, svg_translate,
+};
 use crate::view::{MemberView, RoleView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -59,7 +61,7 @@ impl Memo for MemberProps {
             let select = Navigation::Select(CommandTarget::Member(member.id), false);
             click_and_key_handlers(select, self.is_selected)
         };
-        let (at, hue) = (translate(pos.at), color_style(member));
+        let (at, hue) = (svg_translate(pos.at), color_style(member));
         let role = role_attribute(member.role);
         let paused = member.machine.paused.to_string();
         let highlighted = self.is_highlighted.to_string();

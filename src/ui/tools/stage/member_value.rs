@@ -4,7 +4,7 @@
 use crate::ui::components::term_style;
 use crate::view::replication::{MemberValue, display_width, truncate};
 use crate::view::stage::geometry::{
-    LabelPlace, MemberPlace, Point, StageLayout, format_coord, translate,
+    LabelPlace, MemberPlace, Point, StageLayout, format_coord, svg_translate,
 };
 use crate::words::tr;
 use yew::prelude::*;
@@ -43,7 +43,7 @@ impl KeyValueProps {
     pub fn view_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
         let sizes = layout.member_metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
-        let shown = truncate(full, sizes.max_value_columns());
+        let shown = truncate(full, sizes.max_value_chars());
         let font = sizes.value_font_size(display_width(&shown));
         let full = truncate(full, MAX_TOOLTIP_CHARS);
         // A new Yew key recreates the element, which restarts the CSS animation that slides it in from the chip.
@@ -63,13 +63,13 @@ impl KeyValueProps {
         };
         let sizes = layout.member_metrics();
         let text = format!("+{}", truncate(&write.value, MAX_CHIP_CHARS));
-        let size = sizes.badge_size(display_width(&text));
+        let size = sizes.text_badge_size(display_width(&text));
         let full = truncate(&write.value, MAX_TOOLTIP_CHARS);
         let title = tr!("value.unapplied", value = full);
         let at = sizes.unapplied_badge_centre(size.0, layout.width - pos.at.x);
         html! {
-            <g class="unapplied" transform={translate(at)} style={term_style(write.term)}
-                data-discarded={write.is_discarded.to_string()}>
+            <g class="unapplied" transform={svg_translate(at)} style={term_style(write.term)}
+                data-discarded={write.was_discarded.to_string()}>
                 <title>{title}</title>
                 {view_centred_rect(size, 5.0)}
                 <text dy="0.34em" font-size={format_coord(sizes.badge_font_size)}>{text}</text>
@@ -89,9 +89,9 @@ impl KeyValueProps {
         let width = text.chars().count() as f64 * 6.0 + 12.0;
         // On a small member, shrink and lower the badge so that it doesn't cover the value.
         let transform = if layout.radius < 24.0 {
-            translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)"
+            svg_translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)"
         } else {
-            translate(Point::new(0.0, layout.radius - 2.0))
+            svg_translate(Point::new(0.0, layout.radius - 2.0))
         };
         html! {
             if is_shown {
@@ -108,7 +108,7 @@ impl KeyValueProps {
 /// Renders the power symbol at the upper left of a member. It shows that a click on the member crashes or restarts it.
 pub fn view_power_icon(radius: f64) -> Html {
     html! {
-        <g class="power" transform={translate(Point::new(-radius * 0.86, -radius * 0.72))}>
+        <g class="power" transform={svg_translate(Point::new(-radius * 0.86, -radius * 0.72))}>
             <circle r="12" /><path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" />
         </g>
     }

@@ -34,7 +34,7 @@ impl MessageLabels {
         let course = |flight: &Shared<FlightView>| {
             let card = layout
                 .member_metrics()
-                .badge_size(display_width(&flight.label));
+                .text_badge_size(display_width(&flight.label));
             let course = to_trajectory(&positions.message_path(flight)?, card, self.reduced_motion);
             let known = before
                 .iter()

@@ -8,7 +8,7 @@ use crate::view::replication::display_width;
 use crate::view::stage::aria_labels::lost_message_label;
 use crate::view::stage::geometry::{
     LABEL_OFFSET_PX, LabelSide, MemberMetrics, Point, StageMarker, flight_fraction, format_coord,
-    translate,
+    svg_translate,
 };
 use crate::view::{FlightView, LossView, MessageShape};
 use yew::prelude::*;
@@ -53,7 +53,9 @@ impl Memo for MessageProps {
                 </div>
             };
         }
-        let card = self.size_metrics.badge_size(display_width(&flight.label));
+        let card = self
+            .size_metrics
+            .text_badge_size(display_width(&flight.label));
         let (width, height) = UNLABELLED_SIZE;
         let unlabelled = (
             width * self.unlabelled_scale,
@@ -137,7 +139,7 @@ impl Memo for LostMessageProps {
             html! { <text x={format_coord(x)} y="4" text-anchor={anchor}>{flight.label.clone()}</text> }
         });
         html! {
-            <g class="loss" transform={translate(self.position)} style={color_style(flight)} role="img" data-testid="loss"
+            <g class="loss" transform={svg_translate(self.position)} style={color_style(flight)} role="img" data-testid="loss"
                 aria-label={lost_message_label(&self.loss)}>
                 <path d="M-6 -6L6 6M6 -6L-6 6" />
                 {name}

@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::ui::player::{Highlights, dispatcher};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{Point, format_coord, translate, wavy_line_path};
+use crate::view::stage::geometry::{Point, format_coord, svg_translate, wavy_line_path};
 use crate::view::stage::partition_lines::{self, polyline};
 use crate::view::{LinkView, Names};
 use crate::words::tr;
@@ -141,7 +141,7 @@ fn view_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Optio
 }
 
 fn view_cross(at: Point) -> Html {
-    html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
+    html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={svg_translate(at)} /> }
 }
 
 /// Returns whether to omit a link's label because the reverse link has the same one. Of the two labels, the one nearer
@@ -202,7 +202,7 @@ fn view_link_faults(
             <path class="lane" d={path.clone()} />
             <path class="arrowhead" d={head} />
             if link.duplicate_ppm > 0 {
-                <path class="lane" d={path} transform={translate(Point::new(-y * 4.0, x * 4.0))} />
+                <path class="lane" d={path} transform={svg_translate(Point::new(-y * 4.0, x * 4.0))} />
             }
             if link.held { <path d={held(3.0)} /><path d={held(8.0)} /> }
             if is_cut { {view_cross(middle)} }

@@ -59,7 +59,7 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     if members.is_empty() || !has_others {
         return player.set_error(&ActionError::OneSided, ViewId::Stage);
     }
-    let groups = partition_lines::split_groups(&frame.partition_sides, members);
+    let groups = partition_lines::split_off_members(&frame.partition_sides, members);
     let is_new = groups.len() > frame.partition_sides.len();
     if !is_new && !partition_lines::has_partial_cuts(&frame.partition_groups, &frame.faulty_links) {
         return player.set_error(&ActionError::AlreadyCut, ViewId::Stage);

@@ -2,7 +2,7 @@
 
 use super::positions::Positions;
 use crate::view::replication::PartitionSide;
-use crate::view::stage::geometry::translate;
+use crate::view::stage::geometry::svg_translate;
 use crate::view::stage::partition_areas::PartitionArea;
 use crate::view::stage::partition_lines::polyline;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub fn view_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
             ("side-label small", title, side.voter_count_text())
         };
         Some(html! {
-            <g {class} transform={translate(at)} data-quorum={side.has_quorum.to_string()}>
+            <g {class} transform={svg_translate(at)} data-quorum={side.has_quorum.to_string()}>
                 <text class="side-title" dy="-0.35em">{title}</text>
                 <text class="side-verdict" dy="0.85em">{detail}</text>
             </g>

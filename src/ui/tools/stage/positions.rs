@@ -186,7 +186,7 @@ impl Positions {
         let card = if self.is_playground {
             layout
                 .member_metrics()
-                .badge_size(display_width(&flight.label))
+                .text_badge_size(display_width(&flight.label))
         } else {
             messages::UNLABELLED_SIZE
         };
@@ -200,7 +200,7 @@ impl Positions {
         // end.
         let end = if is_cut { full_end } else { end };
         let stop = if is_cut {
-            partition_lines::first_crossing(self.partition_lines(), start, end)
+            partition_lines::cut_crossing_fraction(self.partition_lines(), start, end)
                 .unwrap_or(DEFAULT_CUT_FRACTION)
         } else {
             1.0

@@ -3,7 +3,7 @@
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate};
-use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, translate};
+use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
 use crate::view::stage::partition_areas::PartitionLayout;
 use crate::view::{Names, TextSpan};
 use crate::words::tr;
@@ -78,7 +78,7 @@ impl Memo for QuorumMeterProps {
             TextSpan::Member(id, _) => html! { {self.names.member(*id)} },
         });
         html! {
-            <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={translate(self.position)}
+            <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={svg_translate(self.position)}
                 style={term_style(meter.term)} data-state={state} data-shown={self.is_shown.to_string()}
                 role="img" aria-label={label} aria-hidden={(!self.is_shown).then_some("true")}>
                 <title>{tr!("word.quorum")}</title>
@@ -102,7 +102,7 @@ fn view_voter_slots(tally: &Tally, size: QuorumMeterSize, y: f64) -> Html {
         let x = left + i as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
         let member = tally.counted_voters.get(i);
         html! {
-            <g class="slot" transform={translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
+            <g class="slot" transform={svg_translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
                 <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />
                 if let Some(member) = member.filter(|_| size.slot_diameter >= MIN_NUMBERED_SLOT_PX) { <text dy="0.36em">{member.to_string()}</text> }
             </g>

@@ -155,7 +155,7 @@ impl Tool for State {
             branch: player.session.current_branch(),
             summary_version: scene.outline().change_count(),
             edit_count: player.session.edits(),
-            rounded_end_time: timeline::changes_with_time(scene.outline(), end)
+            rounded_end_time: timeline::is_time_dependent(scene.outline(), end)
                 .then_some(end.0 / every_us),
             window,
             width,

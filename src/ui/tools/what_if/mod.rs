@@ -99,7 +99,7 @@ impl Tool for State {
                 if let Some(position) = moment.position_in(original) {
                     self.return_to_original(player);
                     player.emit(Navigation::Seek(position));
-                } else if let Some(other) = what_if.session_at(moment) {
+                } else if let Some(other) = what_if.violation_session(moment) {
                     self.switch_to_run(other, tr!("what-if.watched-broken"), player);
                 }
             }
@@ -215,7 +215,9 @@ impl State {
         }
         if what_if.is_first_seed_done() && !self.is_main_thread_only {
             let tasks = what_if.worker_tasks(WorkerPool::default_size());
-            let tasks = tasks.iter().map(|task| worker_tasks::comparison_task(task));
+            let tasks = tasks
+                .iter()
+                .map(|task| worker_tasks::encode_what_if_task(task));
             self.workers = WorkerPool::new(tasks.collect());
             self.is_main_thread_only = self.workers.is_none();
             return;

@@ -32,7 +32,7 @@ pub fn view(state: &State) -> Html {
                 }
                 if !report.sentence.is_empty() { <p><b>{report.sentence.clone()}</b></p> }
             </div>
-            if let Some(safety) = what_if.and_then(|what_if| what_if.safety_summary()) { <p data-testid="what-if-safety">{safety}</p> }
+            if let Some(safety) = what_if.and_then(|what_if| what_if.no_violation_text()) { <p data-testid="what-if-safety">{safety}</p> }
             if !report.rows.is_empty() { {view_table(&report)} }
             {for report.executed.iter().chain(&report.refused).chain(&report.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
             if is_running {

@@ -10,7 +10,7 @@ pub use scenarios::{FailureScenario, SurvivalCount, scenario_actions};
 use crate::frame::TextSpan;
 use crate::inspector::why::{EntryHistory, entry_history_until_response};
 use crate::member_names::Names;
-use crate::retries::find_operation;
+use crate::operation_lookup::find_operation;
 use crate::wording::labels::{client_name, format_call};
 use crate::wording::names::{format_duration, format_seconds};
 use crate::wording::spans::{text_span, tr_spans};
@@ -168,7 +168,11 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
         ..proposed
     };
     let analysis = scenarios::analyze(session, (index, term), [from, end]);
-    let survival = analysis.survival_counts.last().copied().unwrap_or_default();
+    let survival = analysis
+        .survival_over_time
+        .last()
+        .copied()
+        .unwrap_or_default();
     let (verdict, answer) = describe_outcome(outcome, start, survival);
     let has_returned = request.is_none_or(|request| request.returned.is_some());
     let is_over = match outcome {
@@ -180,14 +184,14 @@ pub fn certainty_diagram(session: &Session, index: Index, term: Term) -> Option<
     Some(CertaintyDiagram {
         is_over,
         about: describe_origin(&history, request, &names, leader),
-        remark: describe_commit_awareness(&marks, verdict, survival),
+        remark: describe_commit_delays(&marks, verdict, survival),
         told: entry_events(&history, outcome, persisted, (request, answered), start),
         command: history.command,
         is_empty: history.is_empty,
         verdict,
         answer,
         futures: analysis.scenarios,
-        shares: analysis.survival_counts,
+        shares: analysis.survival_over_time,
         marks,
         axis: LogScaleTimeAxis {
             begin: start,
@@ -244,7 +248,7 @@ fn describe_outcome(
 
 /// Describes how soon the leader and client learned that an entry was safe from loss, as in
 /// `infra1 knew it 10 ms later, client B 15 ms later.` If the entry was lost or still could be, says that instead.
-fn describe_commit_awareness(
+fn describe_commit_delays(
     marks: &[Milestone],
     status: CertaintyStatus,
     count: SurvivalCount,

@@ -54,7 +54,7 @@ pub(super) struct ScenarioAnalysis {
     /// One scenario for each bare majority that could restart after a power outage. Empty if there are more than
     /// `MAX_LISTED_SCENARIOS`, or if the set of voters changes during the analyzed period.
     pub scenarios: Vec<FailureScenario>,
-    pub survival_counts: Vec<SurvivalCount>,
+    pub survival_over_time: Vec<SurvivalCount>,
     /// The simulation step and time at which each member persisted the entry, oldest first.
     pub persisted_at: Vec<(NodeId, Position)>,
 }
@@ -103,7 +103,7 @@ pub(super) fn analyze(
     }
     ScenarioAnalysis {
         scenarios,
-        survival_counts,
+        survival_over_time: survival_counts,
         persisted_at,
     }
 }

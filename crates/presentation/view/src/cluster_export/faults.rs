@@ -28,7 +28,7 @@ pub(super) struct FaultTranslator<'a> {
     /// The members that were added during the run and have been started.
     joined_members: BTreeSet<NodeId>,
     /// The command lines of members that were relaunched with different flags.
-    restart_commands: BTreeMap<NodeId, String>,
+    relaunch_commands: BTreeMap<NodeId, String>,
     /// Whether the script calls the `signal` shell function.
     needs_signal_helper: bool,
     /// Whether the script calls the `in_network_of`, `block` or `unblock` shell functions.
@@ -49,7 +49,7 @@ impl<'a> FaultTranslator<'a> {
             applied_links: BTreeMap::new(),
             stopped_by_fault: BTreeMap::new(),
             joined_members: BTreeSet::new(),
-            restart_commands: BTreeMap::new(),
+            relaunch_commands: BTreeMap::new(),
             needs_signal_helper: false,
             needs_network_helpers: false,
         }
@@ -86,14 +86,14 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
     pub fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
         let mut events = Vec::new();
         for (number, recorded) in actions.iter().enumerate() {
-            let (_, start, end) = action_with_start_end(recorded);
+            let (_, start, end) = unwrap_timed_action(recorded);
             events.push((start, number, false));
             events.extend(end.map(|end| (end, number, true)));
         }
         events.shared_sort();
         let mut lines: Vec<Option<String>> = vec![None; actions.len()];
         for (time, number, ends) in events {
-            let (action, _, end) = action_with_start_end(actions[number]);
+            let (action, _, end) = unwrap_timed_action(actions[number]);
             let fault = FaultId(number as u64);
             let new = match ends {
                 false => self.start_fault(action, end.map(|_| fault)),
@@ -124,7 +124,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             return None;
         };
         let mut servers = self.members.iter();
-        let owner = servers.find(|server| default_data_dir(server.process_name()) == *directory)?;
+        let owner =
+            servers.find(|server| default_data_dir(server.safe_name_flag()) == *directory)?;
         self.apply_member_fault(owner.id, MemberFault::Wipe, None)
     }
 
@@ -148,7 +149,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             return Some(format!("# {advice}\n# {}\n", sanitize_comment(&line)));
         }
         let line = format!("{line} &\n");
-        self.restart_commands.insert(server.id, line.clone());
+        self.relaunch_commands.insert(server.id, line.clone());
         Some(line)
     }
 
@@ -204,13 +205,13 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             None => {}
         }
         let server = self.find_member(member)?;
-        let (name, process) = (&server.name, server.process_name());
+        let (name, process) = (&server.name, server.safe_name_flag());
         if fault == Join {
             self.joined_members.insert(member);
         }
         Some(match (self.export_target, fault) {
-            (ExportTarget::Procfile, Restart) if self.restart_commands.contains_key(&member) => {
-                self.restart_commands[&member].clone()
+            (ExportTarget::Procfile, Restart) if self.relaunch_commands.contains_key(&member) => {
+                self.relaunch_commands[&member].clone()
             }
             // goreman does not know members that were added later.
             (ExportTarget::Procfile, Restart) if !server.is_added_later => {
@@ -354,7 +355,7 @@ fn netem_command(server: &MemberSpec, options: LinkOptions) -> String {
 }
 
 /// Unwraps `Action::At` and `Action::During`. Returns the inner action, its start time and, for `During`, its end time.
-fn action_with_start_end(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
+fn unwrap_timed_action(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
     let (action, start) = match &recorded.action {
         Action::At { action, time } => (&**action, *time),
         action => (action, recorded.time),

@@ -84,13 +84,13 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
         then
     };
     // Export the flags of each member's first start. `commands.sh` replays later launches.
-    let beginning = at(last_setup_step(&actions));
+    let beginning = at(setup_end_sim_step(&actions));
     let servers: Vec<MemberSpec> = world
         .members()
         .map(|member| {
             let id = member.id();
             let mut server = if is_added_later(world, id) {
-                let mut starts = member_start_steps(&actions, member).map(at);
+                let mut starts = start_sim_steps(&actions, member).map(at);
                 let first = starts.find(|then| then.world().member(id).is_some());
                 member_spec(first.as_ref().map_or(world, Session::world), id)
             } else {
@@ -134,13 +134,13 @@ fn is_setup_action(recorded: &RecordedAction) -> bool {
 }
 
 /// Returns the simulation step of the last action for which [`is_setup_action`] is true, or 0 if there is none.
-fn last_setup_step(actions: &[RecordedAction]) -> u64 {
+fn setup_end_sim_step(actions: &[RecordedAction]) -> u64 {
     let last = actions.iter().rfind(|recorded| is_setup_action(recorded));
     last.map_or(0, |recorded| recorded.step)
 }
 
 /// Returns the simulation step of each action that started `member` or launched etcd on its machine.
-fn member_start_steps<'a>(
+fn start_sim_steps<'a>(
     actions: &'a [RecordedAction],
     member: &Member,
 ) -> impl Iterator<Item = u64> + 'a {
@@ -158,7 +158,7 @@ fn member_start_steps<'a>(
 impl MemberSpec {
     /// Returns the value of the `--name` flag, which identifies the process and its data directory. Falls back to
     /// `self.name` if that value isn't safe to use in a shell command.
-    fn process_name(&self) -> &str {
+    fn safe_name_flag(&self) -> &str {
         let name = flag_value(&self.flags, "--name").unwrap_or_default();
         if is_shell_safe(name) {
             name

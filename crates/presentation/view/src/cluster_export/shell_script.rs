@@ -138,7 +138,7 @@ fn client_command(
             let timeout = world.options().client_timeout_us / 1_000;
             let args = etcdctl_args(request);
             Some(args.map(|args| {
-                let (endpoint, tls_flags) = (shell_quote(address), tls_flags(servers));
+                let (endpoint, tls_flags) = (shell_quote(address), insecure_flags(servers));
                 format!(
                     "etcdctl{tls_flags} --endpoints {endpoint} --command-timeout {timeout}ms {args}"
                 )
@@ -161,7 +161,7 @@ fn uses_tls(servers: &[MemberSpec]) -> bool {
     servers.iter().any(|server| server.uses_tls)
 }
 
-fn tls_flags(servers: &[MemberSpec]) -> &'static str {
+fn insecure_flags(servers: &[MemberSpec]) -> &'static str {
     if uses_tls(servers) {
         SKIP_TLS_VERIFY_FLAGS
     } else {
@@ -276,7 +276,7 @@ fn sanitize_typed_command(
             // Member IDs differ in the real cluster, so look them up by name.
             Some(server) => text.push_str(&format!(
                 "\"$({MEMBER_ID_FN_NAME} {})\"",
-                server.process_name()
+                server.safe_name_flag()
             )),
             None => text.push_str(&shell_quote(word)),
         }
@@ -306,7 +306,7 @@ fn define_member_id_fn(body: &str, servers: &[MemberSpec]) -> String {
     let first = servers.iter().filter(|server| !server.is_added_later);
     let urls = first.filter_map(|server| flag_value(&server.flags, "--advertise-client-urls"));
     let urls: Vec<&str> = urls.collect();
-    let tls_flags = tls_flags(servers);
+    let tls_flags = insecure_flags(servers);
     format!(
         "{MEMBER_ID_FN_NAME}() {{ etcdctl{tls_flags} --endpoints {} member list | sed -n \"s/^\\([0-9a-f]*\\), [a-z]*, $1, .*/\\1/p\"; }}\n",
         shell_quote(&urls.join(","))

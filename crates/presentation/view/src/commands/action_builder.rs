@@ -20,33 +20,33 @@ pub(super) struct ActionBuilder<'a> {
 impl ActionBuilder<'_> {
     /// Returns the entered value of `parameter`, or else its default. Times are in microseconds, and percentages in
     /// ppm.
-    pub fn arg<T: TryFrom<i64> + Default>(&self, parameter: Parameter) -> T {
+    pub fn param<T: TryFrom<i64> + Default>(&self, parameter: Parameter) -> T {
         let given = self.arguments.iter().find(|(other, _)| *other == parameter);
         let value = given.map_or(parameter.knob().usual, |(_, value)| *value);
         T::try_from(value).unwrap_or_default()
     }
 
-    pub fn member_id(&self) -> NodeId {
+    pub fn target_member(&self) -> NodeId {
         match self.target {
             CommandTarget::Member(id) => id,
             _ => NodeId(0),
         }
     }
 
-    pub fn client_id(&self) -> ClientId {
+    pub fn target_client(&self) -> ClientId {
         match self.target {
             CommandTarget::Client(id) => id,
             _ => ClientId(0),
         }
     }
 
-    pub fn machine_id(&self) -> NodeId {
-        let member = self.world.member(self.member_id());
-        member.map_or(self.member_id(), Member::machine)
+    pub fn target_machine(&self) -> NodeId {
+        let member = self.world.member(self.target_member());
+        member.map_or(self.target_member(), Member::machine)
     }
 
     pub fn member_fault(&self, fault: MemberFault) -> Action {
-        fault.action(self.member_id())
+        fault.action(self.target_member())
     }
 
     pub fn link_fault(&self, fault: LinkFault) -> Action {
@@ -61,13 +61,13 @@ impl ActionBuilder<'_> {
     }
 
     pub fn signal_client(&self, signal: Signal) -> Action {
-        let client = self.client_id();
+        let client = self.target_client();
         Action::Signal { client, signal }
     }
 
     /// Returns the action that crashes the selected member or Kubernetes worker node.
     pub fn crash(&self) -> Action {
-        self.member_fault_or_signal(MemberFault::Crash, Signal::Kill)
+        self.fault_or_signal_client(MemberFault::Crash, Signal::Kill)
     }
 
     /// Returns the action that restarts the selected member or Kubernetes worker node.
@@ -79,7 +79,7 @@ impl ActionBuilder<'_> {
     }
 
     /// Returns an action that sends `signal` to the selected client, or injects `fault` into the selected member.
-    pub fn member_fault_or_signal(&self, fault: MemberFault, signal: Signal) -> Action {
+    pub fn fault_or_signal_client(&self, fault: MemberFault, signal: Signal) -> Action {
         match self.target {
             CommandTarget::Client(_) => self.signal_client(signal),
             _ => self.member_fault(fault),
@@ -88,14 +88,14 @@ impl ActionBuilder<'_> {
 
     pub fn slow_disk(&self) -> Action {
         self.member_fault(MemberFault::Disk(DiskOptions {
-            write_us: self.arg(DiskWrite),
-            sync_us: self.arg(DiskSync),
-            jitter_us: self.arg(DiskJitter),
+            write_us: self.param(DiskWrite),
+            sync_us: self.param(DiskSync),
+            jitter_us: self.param(DiskJitter),
         }))
     }
 
     pub fn set_clock_rate(&self) -> Action {
-        let rate = quorum_sim::ClockRate(self.arg(ClockRate));
+        let rate = quorum_sim::ClockRate(self.param(ClockRate));
         self.member_fault(MemberFault::ClockRate(rate))
     }
 
@@ -112,26 +112,26 @@ impl ActionBuilder<'_> {
     }
 
     pub fn set_workload(&self, load: Option<Workload>) -> Action {
-        let client = self.client_id();
+        let client = self.target_client();
         Action::SetLoad { client, load }
     }
 
     pub fn start_workload(&self) -> Action {
         self.set_workload(Some(Workload {
-            per_second: self.arg(RequestRate),
-            keys: self.arg(Keys),
-            reads: self.arg(Reads),
-            swaps: self.arg(Swaps),
-            stale: self.arg(StaleReads),
-            leased: self.arg(LeasedPuts),
+            per_second: self.param(RequestRate),
+            keys: self.param(Keys),
+            reads: self.param(Reads),
+            swaps: self.param(Swaps),
+            stale: self.param(StaleReads),
+            leased: self.param(LeasedPuts),
             ..Workload::default()
         }))
     }
 
     /// Returns the action that starts the member with `--force-new-cluster`, the last resort after losing quorum.
     pub fn force_new_cluster(&self) -> Action {
-        let machine = self.machine_id();
-        let member = self.world.member(self.member_id());
+        let machine = self.target_machine();
+        let member = self.world.member(self.target_member());
         let config = member.and_then(Member::launch_config);
         let default = || Launch::for_machine(machine, self.world.options());
         let launch = Box::new(Launch {
@@ -143,7 +143,7 @@ impl ActionBuilder<'_> {
 
     /// Returns the action that runs `etcdctl move-leader` to make the selected member the leader.
     pub fn transfer_leadership(&self) -> Action {
-        let target = member_id(self.member_id());
+        let target = member_id(self.target_member());
         let members = self.world.members();
         let endpoints = members.map(|member| member.client_url().to_owned());
         Action::Run {

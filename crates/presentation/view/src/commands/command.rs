@@ -3,7 +3,7 @@
 use super::Parameter::{self, *};
 use super::Section::{self, *};
 use super::action_builder::ActionBuilder;
-use super::{CommandTarget, Direction, initial_values_if_changed, is_isolated};
+use super::{CommandTarget, Direction, is_isolated, values_to_reset_target};
 use crate::enum_table::enum_table;
 use crate::members::leader_node;
 use quorum_cluster::{
@@ -32,14 +32,14 @@ enum_table! {
         /// Restarts a crashed member as a single-member cluster (`--force-new-cluster`).
         #[doc(alias = "ForceNewCluster")]
         Alone: (key!("command.alone"), Process, &[], |b| b.force_new_cluster());
-        Pause: (key!("command.pause"), Main, &[], |b| b.member_fault_or_signal(MemberFault::Pause, Signal::Stop));
-        Resume: (key!("command.resume"), Main, &[], |b| b.member_fault_or_signal(MemberFault::Resume, Signal::Continue));
+        Pause: (key!("command.pause"), Main, &[], |b| b.fault_or_signal_client(MemberFault::Pause, Signal::Stop));
+        Resume: (key!("command.resume"), Main, &[], |b| b.fault_or_signal_client(MemberFault::Resume, Signal::Continue));
         Isolate: (key!("command.isolate"), Main, &[], |b| b.link_fault(LinkFault::Cut));
         Rejoin: (key!("command.rejoin"), Main, &[], |b| b.link_fault(LinkFault::Mend));
         TimeOut: (key!("command.time-out"), Main, &[], |b| b.member_fault(MemberFault::TimeOut));
         Transfer: (key!("command.transfer"), Process, &[], |b| b.transfer_leadership());
         Slow: (key!("command.slow"), Process, &[MessageDelay], |b| {
-            b.member_fault(MemberFault::Slow(b.arg(MessageDelay)))
+            b.member_fault(MemberFault::Slow(b.param(MessageDelay)))
         });
         Stall: (key!("command.stall"), Disk, &[], |b| b.member_fault(MemberFault::Stall));
         ResumeDisk: (key!("command.resume-disk"), Disk, &[], |b| b.member_fault(MemberFault::Unstall));
@@ -50,31 +50,31 @@ enum_table! {
         /// Corrupts a record in a member's write-ahead log.
         #[doc(alias = "Corrupt")]
         Damage: (key!("command.damage"), Disk, &[RecordsBack], |b| {
-            b.member_fault(MemberFault::Damage(b.arg(RecordsBack)))
+            b.member_fault(MemberFault::Damage(b.param(RecordsBack)))
         });
         Wipe: (key!("command.wipe"), Disk, &[], |b| b.member_fault(MemberFault::Wipe));
-        Expire: (key!("command.expire"), Disk, &[], |b| MemberFault::Expire.action(b.machine_id()));
-        Renew: (key!("command.renew"), Disk, &[], |b| MemberFault::Renew.action(b.machine_id()));
+        Expire: (key!("command.expire"), Disk, &[], |b| MemberFault::Expire.action(b.target_machine()));
+        Renew: (key!("command.renew"), Disk, &[], |b| MemberFault::Renew.action(b.target_machine()));
         ClockRate: (key!("command.clock-rate"), Clock, &[ClockRate], |b| b.set_clock_rate());
         ClockJump: (key!("command.clock-jump"), Clock, &[ClockJump], |b| {
-            b.member_fault(MemberFault::ClockJump(b.arg(ClockJump)))
+            b.member_fault(MemberFault::ClockJump(b.param(ClockJump)))
         });
         Cut: (key!("command.cut"), Main, &[], |b| b.link_fault(LinkFault::Cut));
         /// Restores a link that was cut.
         #[doc(alias = "RestoreLink")]
         Mend: (key!("command.mend"), Main, &[], |b| b.link_fault(LinkFault::Mend));
-        SlowLink: (key!("command.slow"), Main, &[], |b| b.set_extra_latency(b.arg(Latency)));
+        SlowLink: (key!("command.slow"), Main, &[], |b| b.set_extra_latency(b.param(Latency)));
         /// Resets a link's latency to its initial value.
         #[doc(alias = "ResetLatency")]
         UsualSpeed: (key!("command.usual-speed"), Main, &[], |b| b.set_extra_latency(0));
         Hold: (key!("command.hold"), Main, &[], |b| b.link_fault(LinkFault::Hold));
         Release: (key!("command.release"), Main, &[], |b| b.link_fault(LinkFault::Release));
         Delay: (key!("command.delay"), Traffic, &[Latency, Jitter], |b| {
-            b.link_fault(LinkFault::Delay(b.arg(Latency), b.arg(Jitter)))
+            b.link_fault(LinkFault::Delay(b.param(Latency), b.param(Jitter)))
         });
-        Loss: (key!("command.loss"), Traffic, &[Loss], |b| b.link_fault(LinkFault::Lose(b.arg(Loss))));
+        Loss: (key!("command.loss"), Traffic, &[Loss], |b| b.link_fault(LinkFault::Lose(b.param(Loss))));
         Duplication: (key!("command.duplication"), Traffic, &[Duplication], |b| {
-            b.link_fault(LinkFault::Duplicate(b.arg(Duplication)))
+            b.link_fault(LinkFault::Duplicate(b.param(Duplication)))
         });
         Heal: (key!("command.heal"), Main, &[], |_| Action::Heal);
         Reset: (key!("command.reset"), Main, &[], |_| Action::ResetNetwork);
@@ -137,7 +137,7 @@ impl Command {
         match target {
             CommandTarget::Network => vec![Hold, Release, Heal, Reset, Delay, Loss, Duplication],
             CommandTarget::Link(..) => {
-                let speed = match initial_values_if_changed(world, target, direction, Delay) {
+                let speed = match values_to_reset_target(world, target, direction, Delay) {
                     None => SlowLink,
                     Some(_) => UsualSpeed,
                 };

@@ -102,7 +102,7 @@ pub fn command_views(
             command,
             refused: error.map(|error| names.localize(&error)),
             can_end: action.can_end(),
-            changed: initial_values_if_changed(world, target, direction, command).is_some(),
+            changed: values_to_reset_target(world, target, direction, command).is_some(),
         }
     };
     let offered = Command::available_for(world, target, direction).into_iter();
@@ -146,7 +146,7 @@ pub fn build_action(
 
 /// Returns the parameter values that make `command` restore the target's initial settings. Returns `None` if the
 /// settings are unchanged, or if the command controls no setting.
-pub fn initial_values_if_changed(
+pub fn values_to_reset_target(
     world: &World,
     target: CommandTarget,
     direction: Direction,
@@ -200,6 +200,6 @@ quorum_base::deprecated_aliases! {
     "NumberSpec" => pub type Knob = NumberSpec;
     "build_action" => pub fn action(world: &quorum_cluster::World, target: crate::commands::CommandTarget, direction: crate::commands::Direction, command: crate::commands::Command, values: &[(Parameter, i64)]) -> quorum_cluster::Action { build_action(world, target, direction, command, values) }
     "command_views" => pub fn commands(world: &quorum_cluster::World, target: crate::commands::CommandTarget, direction: crate::commands::Direction) -> Vec<crate::commands::CommandView> { command_views(world, target, direction) }
-    "initial_values_if_changed" => pub fn usual(world: &quorum_cluster::World, target: crate::commands::CommandTarget, way: crate::commands::Direction, command: crate::commands::Command) -> Option<Vec<(Parameter, i64)>> { initial_values_if_changed(world, target, way, command) }
+    "values_to_reset_target" => pub fn usual(world: &quorum_cluster::World, target: crate::commands::CommandTarget, way: crate::commands::Direction, command: crate::commands::Command) -> Option<Vec<(Parameter, i64)>> { values_to_reset_target(world, target, way, command) }
     "parse_number" => pub fn parse_knob(text: &str, spec: &crate::commands::NumberSpec) -> Result<i64, crate::commands::NumberError> { parse_number(text, spec) }
 }

@@ -111,8 +111,7 @@ fn reset_values_restore_initial_settings() {
     ];
     for (target, command) in settings {
         let mut world = new_world(3);
-        let reset =
-            |world: &World| initial_values_if_changed(world, target, Direction::Both, command);
+        let reset = |world: &World| values_to_reset_target(world, target, Direction::Both, command);
         assert_eq!(reset(&world), None, "{command:?}");
         execute(&mut world, target, command);
         let initial = reset(&world).expect("a setting should have changed");

@@ -2,7 +2,7 @@
 
 mod poster;
 
-pub use poster::{poster_svg, role_letters};
+pub use poster::{poster_svg, roles_url_value};
 
 use crate::wording::Wording;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -200,7 +200,7 @@ quorum_base::deprecated_aliases! {
     "POSTER_FILE_NAME" => pub const PICTURE: &str = POSTER_FILE_NAME;
     "ShareableLesson" => pub type Lesson = ShareableLesson;
     "poster_svg" => pub fn picture(frame: &crate::frame::Frame) -> String { poster_svg(frame) }
-    "role_letters" => pub fn letters(members: &[crate::frame::MemberView]) -> String { role_letters(members) }
+    "roles_url_value" => pub fn letters(members: &[crate::frame::MemberView]) -> String { roles_url_value(members) }
 }
 
 #[cfg(test)]

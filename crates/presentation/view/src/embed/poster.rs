@@ -2,7 +2,7 @@
 
 use crate::frame::{Frame, MemberView, RoleView};
 use crate::sequence::term_colour;
-use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, translate};
+use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, svg_translate};
 use crate::stage::partition_lines::polyline;
 use quorum_raft::{NodeId, Term};
 
@@ -11,7 +11,7 @@ const SIZE_PX: (f64, f64) = (800.0, 500.0);
 
 /// Encodes the members' roles as one letter each, such as `fLx` for follower, leader, crashed. The result is the value
 /// of the `poster` URL parameter, which makes an embedded cluster show a preview image.
-pub fn role_letters(members: &[MemberView]) -> String {
+pub fn roles_url_value(members: &[MemberView]) -> String {
     let letters = members.iter().map(|member| role_letter(member.role));
     letters.collect()
 }
@@ -52,13 +52,13 @@ pub fn poster_svg(frame: &Frame) -> String {
             };
             format!(
                 "<g transform=\"{}\">{}{name}</g>",
-                translate(slot.at),
+                svg_translate(slot.at),
                 member_svg(member, layout.radius)
             )
         })
         .collect();
     let (width, height) = SIZE_PX;
-    let middle = translate(layout.centre);
+    let middle = svg_translate(layout.centre);
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" font-family=\"system-ui, sans-serif\" \
          font-size=\"13\" text-anchor=\"middle\">\
@@ -112,7 +112,7 @@ mod tests {
         expected[leader.0 as usize - 1] = 'L';
         expected[others[0].0 as usize - 1] = 'x';
         let expected: String = expected.iter().collect();
-        assert_eq!(role_letters(&connected.members), expected);
+        assert_eq!(roles_url_value(&connected.members), expected);
         let groups = vec![vec![leader], others];
         session.act(Action::Partition { groups }).unwrap();
         let svg = poster_svg(&frame(&session));

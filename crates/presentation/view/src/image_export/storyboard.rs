@@ -150,8 +150,8 @@ pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
         }
         (Some(cause), Some((at, _))) => (cause, *at),
     };
-    let third = advance_to_mid_flight(session, third).min(to);
-    let second = advance_to_mid_flight(session, second).min(third);
+    let third = mid_flight_time(session, third).min(to);
+    let second = mid_flight_time(session, second).min(third);
     [from, second, third, to]
 }
 
@@ -167,7 +167,7 @@ fn campaign_start_time(session: &Session, elected: SimTime) -> SimTime {
 
 /// Advances the time `at` until the messages sent at that time are mid-flight, because the diagram hides a just-sent
 /// message behind its sender. The advance is capped so that the status line still describes the same event.
-fn advance_to_mid_flight(session: &Session, at: SimTime) -> SimTime {
+fn mid_flight_time(session: &Session, at: SimTime) -> SimTime {
     let mut then = session.clone();
     then.seek(at);
     let flights = frame(&then).flights;

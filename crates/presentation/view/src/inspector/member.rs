@@ -84,7 +84,7 @@ pub fn lost_writes_text(writes: usize) -> Option<String> {
 
 /// Describes a stopped member's log, such as `1–8, on disk`. `log` is the first and last index, or `None` if the log is
 /// empty. The text omits the commit index, which is volatile state in Raft.
-pub fn log_on_disk_text(log: Option<(Index, Index)>) -> String {
+pub fn stopped_log_text(log: Option<(Index, Index)>) -> String {
     match log {
         Some((first, last)) => tr!("look.log-on-disk", range = format_index_range(first, last)),
         None => tr!("look.log-empty").to_owned(),
@@ -118,7 +118,7 @@ pub fn synced_index_text(synced: Index) -> String {
 
 quorum_base::deprecated_aliases! {
     "disk_view" => pub fn disk(session: &quorum_timeline::Session, member: quorum_raft::NodeId) -> Option<crate::inspector::member::DiskView> { disk_view(session, member) }
-    "log_on_disk_text" => pub fn log_on_disk(log: Option<(quorum_raft::Index, quorum_raft::Index)>) -> String { log_on_disk_text(log) }
+    "stopped_log_text" => pub fn log_on_disk(log: Option<(quorum_raft::Index, quorum_raft::Index)>) -> String { stopped_log_text(log) }
     "log_range_text" => pub fn log_range(log: Option<(quorum_raft::Index, quorum_raft::Index)>, commit: quorum_raft::Index) -> String { log_range_text(log, commit) }
     "lost_writes_text" => pub fn lost(writes: usize) -> Option<String> { lost_writes_text(writes) }
     "synced_index_text" => pub fn synced(synced: quorum_raft::Index) -> String { synced_index_text(synced) }
@@ -133,8 +133,8 @@ mod tests {
 
     #[test]
     fn log_of_stopped_member_omits_commit_index() {
-        assert_eq!(log_on_disk_text(Some((Index(1), Index(3)))), "1–3, on disk");
-        assert_eq!(log_on_disk_text(None), "empty");
+        assert_eq!(stopped_log_text(Some((Index(1), Index(3)))), "1–3, on disk");
+        assert_eq!(stopped_log_text(None), "empty");
     }
 
     /// Crashes a follower after two synced writes and one unsynced write. Also returns the follower's commit index and

@@ -3,7 +3,7 @@
 
 use crate::frame::MessageShape;
 use crate::member_names::Names;
-use crate::packets::{endpoints_of, packet_of};
+use crate::packets::{event_endpoints, event_packet};
 use crate::wording::labels::{format_call, response_lines};
 use quorum_cluster::{Address, LossReason, Packet, StateSnapshot, TraceEventKind, World};
 use quorum_raft::{Entry, Envelope, Message, ReadRound, SnapshotData, Term, VoteVerdict};
@@ -65,8 +65,8 @@ pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
             }
             _ => return None,
         };
-        let (_, packet) = packet_of(&event.fact).filter(|(flight, _)| *flight == id)?;
-        let ends = endpoints_of(&event.fact)?;
+        let (_, packet) = event_packet(&event.fact).filter(|(flight, _)| *flight == id)?;
+        let ends = event_endpoints(&event.fact)?;
         Some(build_view(id, ends, sent, packet, state, &names))
     })
 }

@@ -3,15 +3,15 @@
 //! This module never reads another member's state or the network, so two runs that differ only in ways that the member
 //! can't observe produce the same [`Knowledge`].
 
+mod inbox_history;
 mod message;
-mod message_history;
 mod navigation;
 mod own_state;
 #[cfg(test)]
 mod tests;
 
-pub use message::{ReceivedMessage, TermSentence};
-pub use message_history::MessageHistory;
+pub use inbox_history::InboxHistory;
+pub use message::{ReceivedMessage, TermColorText};
 pub use navigation::{seek_member_event, vote_timeline_position};
 
 use crate::frame::{LogCell, RoleView, TimerView};
@@ -20,7 +20,7 @@ use crate::log::build_cell;
 use crate::member_names::Names;
 use crate::members::last_index;
 use crate::wording::names::{self, format_duration};
-use message_history::LOOKBACK_US;
+use inbox_history::LOOKBACK_US;
 use quorum_base::CollectByInsert;
 use quorum_cluster::{Member, Server, TICK_US, TraceEvent};
 use quorum_raft::{Index, Node, NodeId, Role, Term};
@@ -32,7 +32,7 @@ use std::collections::BTreeSet;
 const MAX_LOG_ENTRIES: u64 = 4;
 /// The time, in heartbeat intervals, for which the UI keeps showing the last message that a member received. An older
 /// message is replaced by a note on how long ago it arrived.
-const MAX_MESSAGE_AGE_HEARTBEATS: u64 = 3;
+const MESSAGE_VISIBLE_HEARTBEATS: u64 = 3;
 
 /// The state of the cluster as one member knows it at a point in time.
 #[derive(Clone, PartialEq, Debug)]
@@ -82,7 +82,7 @@ pub struct Peer {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OwnStateRow {
     pub name: &'static str,
-    pub line: TermSentence,
+    pub line: TermColorText,
     /// Whether the member has voted in its current term. `None` in all rows but the one about the vote.
     pub has_voted: Option<bool>,
 }
@@ -91,7 +91,7 @@ pub struct OwnStateRow {
 /// `arrival` is an optional extra message delivery, which is shown as received although the member hasn't processed it.
 pub fn knowledge(
     session: &Session,
-    history: &MessageHistory,
+    history: &InboxHistory,
     arrival: Option<&TraceEvent>,
 ) -> Option<Knowledge> {
     let (world, now) = (session.world(), session.now());
@@ -115,7 +115,7 @@ pub fn knowledge(
         .server()
         .filter(|_| role != RoleView::Leader && !member.settings().paused);
     let timer = waiting.and_then(|server| election_timer_view(world, member, server));
-    let max_age_us = MAX_MESSAGE_AGE_HEARTBEATS * world.options().raft.heartbeat_interval * TICK_US;
+    let max_age_us = MESSAGE_VISIBLE_HEARTBEATS * world.options().raft.heartbeat_interval * TICK_US;
     let age_us = |event: &TraceEvent| now.since(event.time);
     let last = history.last_delivery.as_ref();
     let last = last.filter(|last| age_us(last) <= LOOKBACK_US);
@@ -123,7 +123,7 @@ pub fn knowledge(
     let silence = || match (node, last) {
         (None, _) => tr!("know.down").to_owned(),
         (_, Some(last)) => tr!("know.silence", time = format_duration(age_us(last))),
-        _ if history.is_complete(now) => tr!("know.no-message").to_owned(),
+        _ if history.covers_uptime(now) => tr!("know.no-message").to_owned(),
         _ => tr!("know.long-silence", n = LOOKBACK_US / 1_000_000),
     };
     let end = last_index(member).0;
@@ -152,7 +152,7 @@ pub fn knowledge(
 fn known_peers(
     session: &Session,
     member: &Member,
-    history: &MessageHistory,
+    history: &InboxHistory,
     names: &Names,
 ) -> Vec<Peer> {
     let (now, node) = (session.now(), member.server().map(Server::node));
@@ -179,7 +179,7 @@ fn known_peers(
             Some((us, true)) => tr!("know.led-ago", time = format_duration(us)),
             Some((us, false)) => tr!("know.heard", time = format_duration(us)),
             None if node.is_none() => String::new(),
-            None if history.is_complete(now) => tr!("know.not-heard").to_owned(),
+            None if history.covers_uptime(now) => tr!("know.not-heard").to_owned(),
             None => tr!("know.long-not-heard", n = LOOKBACK_US / 1_000_000),
         },
         stored: { node.and_then(|node| node.progress(id)) }
@@ -190,10 +190,10 @@ fn known_peers(
 }
 
 quorum_base::deprecated_aliases! {
-    "MessageHistory" => pub type Mailbox = MessageHistory;
+    "InboxHistory" => pub type Mailbox = InboxHistory;
     "OwnStateRow" => pub type Fact = OwnStateRow;
     "ReceivedMessage" => pub type Received = ReceivedMessage;
-    "TermSentence" => pub type Line = TermSentence;
+    "TermColorText" => pub type Line = TermColorText;
     "seek_member_event" => pub fn next_moment(session: &mut quorum_timeline::Session, member: quorum_raft::NodeId, forward: bool) -> bool { seek_member_event(session, member, forward) }
     "vote_timeline_position" => pub fn vote_moment(session: &quorum_timeline::Session, id: quorum_raft::NodeId) -> Option<quorum_timeline::Position> { vote_timeline_position(session, id) }
 }

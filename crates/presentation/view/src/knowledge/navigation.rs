@@ -1,6 +1,6 @@
 //! Moves the playhead between the trace events that involve one member, and finds the position of its vote.
 
-use super::message_history::is_member_reaction;
+use super::inbox_history::is_member_reaction;
 use crate::packets::{CastVote, event_timeline_position};
 use quorum_cluster::{Address, Server, TraceEvent, TraceEventKind};
 use quorum_raft::{Node, NodeId};

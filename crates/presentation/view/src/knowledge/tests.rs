@@ -9,7 +9,7 @@ use quorum_raft::rules::Rules;
 use quorum_sim::SimTime;
 
 fn knowledge_of(session: &Session, member: NodeId) -> Knowledge {
-    knowledge(session, &MessageHistory::new(session, member), None).unwrap()
+    knowledge(session, &InboxHistory::new(session, member), None).unwrap()
 }
 
 fn own_state_lines(known: &Knowledge) -> Vec<String> {
@@ -83,13 +83,13 @@ fn faults_of_peers_do_not_change_knowledge() {
 fn synced_history_matches_rebuilt_history() {
     for mut session in chaos_sessions() {
         let me = NodeId(2);
-        let mut history = MessageHistory::new(&session, me);
+        let mut history = InboxHistory::new(&session, me);
         let end = session.end().step;
         let jumps = [end / 2, end / 2 - 1, end / 2 - 20, 3, end, end - 5];
         for step in (0..end).step_by(13).chain(jumps) {
             session.seek_step(step);
             history.sync_to_playhead(&session);
-            let new = knowledge(&session, &MessageHistory::new(&session, me), None);
+            let new = knowledge(&session, &InboxHistory::new(&session, me), None);
             assert_eq!(knowledge(&session, &history, None), new, "step {step}");
         }
     }

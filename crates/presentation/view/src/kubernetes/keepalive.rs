@@ -6,13 +6,17 @@ use quorum_cluster::kubernetes::is_lease_key;
 use quorum_cluster::{Address, CallResponseBody, Command, Packet, World};
 use quorum_raft::{Entry, Index, Message, NodeId, Payload};
 
-pub(crate) fn is_keepalive(world: &World, ends: (Address, Address), packet: &Packet) -> bool {
+pub(crate) fn is_keepalive_packet(
+    world: &World,
+    ends: (Address, Address),
+    packet: &Packet,
+) -> bool {
     if !world.has_kubernetes() {
         return false;
     }
     match packet {
         Packet::Raft(envelope) => is_raft_keepalive(world, envelope.from, &envelope.message),
-        _ if !involves_component(ends) => false,
+        _ if !has_component_end(ends) => false,
         Packet::Request { call, .. } => {
             let write = call.request().filter(|request| request.is_write());
             let key = write.and_then(|write| write.key());
@@ -29,7 +33,7 @@ pub(crate) fn is_keepalive(world: &World, ends: (Address, Address), packet: &Pac
 }
 
 /// Returns whether a message's sender or receiver is a Kubernetes worker node or the controllers.
-pub(crate) fn involves_component((from, to): (Address, Address)) -> bool {
+pub(crate) fn has_component_end((from, to): (Address, Address)) -> bool {
     let is_kube = |end: Address| matches!(end, Address::Client(id) if id.is_kube_component());
     is_kube(from) || is_kube(to)
 }

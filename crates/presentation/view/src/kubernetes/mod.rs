@@ -3,7 +3,7 @@
 mod keepalive;
 mod status_line;
 
-pub(crate) use keepalive::{involves_component, is_keepalive};
+pub(crate) use keepalive::{has_component_end, is_keepalive_packet};
 pub(crate) use status_line::status_text;
 
 use crate::client::RESPONSE_VISIBLE_US;
@@ -69,7 +69,7 @@ impl ComponentHealth {
 ///
 /// # Errors
 /// Fails if the session already has a Kubernetes demo.
-pub fn start_demo(session: &mut Session) -> Result<(), ActionError> {
+pub fn run_demo_startup(session: &mut Session) -> Result<(), ActionError> {
     const PODS: u8 = 6;
     const MAX_STEPS: u64 = 20_000;
     session.act(Action::OpenShop {
@@ -130,7 +130,7 @@ fn controllers_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus
 }
 
 fn kubectl_status(session: &Session) -> ComponentStatus {
-    match kubectl_operation(session).map(|command| &command.returned) {
+    match recent_kubectl_request(session).map(|command| &command.returned) {
         None => ComponentHealth::Well.with_text(key!("shop.kubectl-idle")),
         Some(None) => ComponentHealth::Waits.with_text(key!("shop.kubectl-waits")),
         Some(Some((_, Outcome::Answered(_)))) => {
@@ -146,7 +146,7 @@ fn kubectl_status(session: &Session) -> ComponentStatus {
 }
 
 /// Returns kubectl's latest request, if it is pending or has just completed.
-fn kubectl_operation(session: &Session) -> Option<&Operation> {
+fn recent_kubectl_request(session: &Session) -> Option<&Operation> {
     pending_or_recent_operations(session).find(|operation| operation.client == ClientId::KUBECTL)
 }
 
@@ -168,7 +168,7 @@ pub(crate) fn has_user_request(session: &Session) -> bool {
 /// Returns how long the Kubernetes controllers will wait in total, in microseconds, for a crashed worker node to
 /// return. Returns `None` if they aren't waiting, if etcd can't commit writes, or if a client request or an `etcdctl`
 /// command is in progress.
-pub fn controller_wait_us(world: &World) -> Option<u64> {
+pub fn worker_grace_us(world: &World) -> Option<u64> {
     let Controllers::Wait(length_us) = world.kubernetes_status()?.controllers else {
         return None;
     };
@@ -197,8 +197,8 @@ quorum_base::deprecated_aliases! {
     "ComponentHealth" => pub use self::ComponentHealth as Tone;
     "ComponentStatus" => pub type Status = ComponentStatus;
     "KubernetesView" => pub type ShopView = KubernetesView;
-    "controller_wait_us" => pub fn idle_us(world: &quorum_cluster::World) -> Option<u64> { controller_wait_us(world) }
+    "worker_grace_us" => pub fn idle_us(world: &quorum_cluster::World) -> Option<u64> { worker_grace_us(world) }
     "describe_worker" => pub fn worker_words(worker: &quorum_cluster::kubernetes::Worker) -> String { describe_worker(worker) }
     "kubernetes_view" => pub fn shop_view(session: &quorum_timeline::Session) -> Option<crate::kubernetes::KubernetesView> { kubernetes_view(session) }
-    "start_demo" => pub fn open(session: &mut quorum_timeline::Session) -> Result<(), quorum_cluster::ActionError> { start_demo(session) }
+    "run_demo_startup" => pub fn open(session: &mut quorum_timeline::Session) -> Result<(), quorum_cluster::ActionError> { run_demo_startup(session) }
 }

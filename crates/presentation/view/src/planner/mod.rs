@@ -5,7 +5,7 @@
 
 mod zones;
 
-pub use zones::{MAX_ZONES, ZoneLoss, cluster_with_lost_zone, zone_losses};
+pub use zones::{MAX_ZONES, ZoneLoss, isolated_zone_cluster, zone_losses};
 
 use crate::settings::Preset;
 use quorum_cluster::{Action, Member, WorldOptionsError};
@@ -37,7 +37,7 @@ pub fn fault_tolerance(members: usize) -> usize {
 
 /// A network partition of a cluster, described by the sizes of its sides.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Split {
+pub struct NetworkSplit {
     /// The number of members on each side, largest first.
     pub sides: Vec<usize>,
     /// The number of distinct ways to assign the members to sides of these sizes.
@@ -48,11 +48,11 @@ pub struct Split {
 }
 
 /// Returns every partition of `members` members into `sides` non-empty sides, from the most uneven to the most even.
-pub fn splits(members: usize, sides: usize) -> Vec<Split> {
+pub fn splits(members: usize, sides: usize) -> Vec<NetworkSplit> {
     let mut found = Vec::new();
     let mut chosen = Vec::new();
     collect_integer_partitions(members, sides, members, &mut chosen, &mut found);
-    let split = |sides: Vec<usize>| Split {
+    let split = |sides: Vec<usize>| NetworkSplit {
         ways: count_groupings(&sides),
         spare: sides[0].checked_sub(majority(members)),
         sides,
@@ -214,9 +214,10 @@ quorum_base::deprecated_aliases! {
     "FAILURE_RATES_PER_10K" => pub const CHANCES: [u32; 14] = FAILURE_RATES_PER_10K;
     "MAX_CLUSTER_SIZE" => pub const MOST: usize = MAX_CLUSTER_SIZE;
     "MAX_ZONES" => pub const MOST_ZONES: usize = MAX_ZONES;
+    "NetworkSplit" => pub type Split = NetworkSplit;
     "availability_percent" => pub fn available(members: usize, chance: u32) -> String { availability_percent(members, chance) }
-    "cluster_with_lost_zone" => pub fn lose_zone(members: usize, zones: usize, lost: crate::topology::Zone) -> Option<quorum_timeline::Session> { cluster_with_lost_zone(members, zones, lost) }
     "fault_tolerance" => pub fn tolerated(members: usize) -> usize { fault_tolerance(members) }
+    "isolated_zone_cluster" => pub fn lose_zone(members: usize, zones: usize, lost: crate::topology::Zone) -> Option<quorum_timeline::Session> { isolated_zone_cluster(members, zones, lost) }
     "outage_probability" => pub fn outage(members: usize, chance: u32) -> u128 { outage_probability(members, chance) }
     "partitioned_cluster" => pub fn split_cluster(sides: &[usize]) -> Result<quorum_timeline::Session, quorum_cluster::WorldOptionsError> { partitioned_cluster(sides) }
     "yearly_downtime" => pub fn yearly_outage(members: usize, chance: u32) -> crate::planner::Downtime { yearly_downtime(members, chance) }
@@ -347,7 +348,7 @@ mod tests {
     fn split_cluster_has_leader_exactly_when_predicted() {
         assert!(partitioned_cluster(&[0]).is_err());
         for members in 1..=MAX_CLUSTER_SIZE {
-            let unsplit = Split {
+            let unsplit = NetworkSplit {
                 sides: vec![members],
                 ways: 1,
                 spare: Some(fault_tolerance(members)),

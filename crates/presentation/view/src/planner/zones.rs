@@ -47,7 +47,7 @@ pub fn zone_losses(members: usize, zones: usize) -> Vec<ZoneLoss> {
 
 /// Creates a cluster spread over `zones` zones, lets it elect a leader, and isolates the zone `lost`. Returns `None`
 /// unless there are members both inside and outside that zone.
-pub fn cluster_with_lost_zone(members: usize, zones: usize, lost: Zone) -> Option<Session> {
+pub fn isolated_zone_cluster(members: usize, zones: usize, lost: Zone) -> Option<Session> {
     let mut session = Session::new(Preset::default().options_with_members(members), SEED).ok()?;
     let placement = spread_over_zones(members, zones);
     placement.apply_to_session(&mut session).ok()?;
@@ -82,7 +82,7 @@ mod tests {
         for members in 2..=7 {
             for count in 2..=MAX_ZONES {
                 for zone in zone_losses(members, count) {
-                    let mut session = cluster_with_lost_zone(members, count, zone.zone).unwrap();
+                    let mut session = isolated_zone_cluster(members, count, zone.zone).unwrap();
                     session.advance(3_000_000);
                     let has_leader = crate::frame(&session).vitals.leader.is_some();
                     // If neither side has a quorum, the old leader has stepped down.
@@ -91,7 +91,7 @@ mod tests {
                 }
             }
         }
-        assert!(cluster_with_lost_zone(3, 1, Zone::A).is_none());
-        assert!(cluster_with_lost_zone(0, 3, Zone::A).is_none());
+        assert!(isolated_zone_cluster(3, 1, Zone::A).is_none());
+        assert!(isolated_zone_cluster(0, 3, Zone::A).is_none());
     }
 }

@@ -41,7 +41,7 @@ pub struct ClientCard {
     /// The member that the client is connected to.
     pub via: NodeId,
     /// The text in the client's input field.
-    pub value: String,
+    pub input: String,
     /// The response to the client's latest write, and its colour. `None` before the first write.
     pub response: Option<(Response, WriteTone)>,
 }
@@ -114,7 +114,7 @@ impl ClientSettings {
 
     /// Reconnects each client that has a pending write to the member that the write was sent to. This is needed when
     /// the user replays an earlier part of the simulation, in which the client used a different member.
-    pub fn sync_endpoints(&mut self, writes: &[WriteView]) {
+    pub fn follow_pending_writes(&mut self, writes: &[WriteView]) {
         let pending = writes
             .iter()
             .rev()
@@ -163,7 +163,7 @@ impl ClientSettings {
         ClientCard {
             id: client,
             via: self.endpoint(client),
-            value: typed
+            input: typed
                 .or_else(|| Some(waiting?.value.clone()))
                 .or_else(suggestion)
                 .unwrap_or_default(),
@@ -184,10 +184,10 @@ impl ClientSettings {
     /// # Errors
     /// Returns a message for the user if the value is empty or too long, or if the client's member is down.
     pub fn write_action(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
-        if card.value.trim().is_empty() {
+        if card.input.trim().is_empty() {
             return Err(tr!("playground.empty-value", client = card.letter()));
         }
-        if card.value.chars().count() > MAX_VALUE_CHARS {
+        if card.input.chars().count() > MAX_VALUE_CHARS {
             return Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS));
         }
         if world.members().all(|member| member.server().is_none()) {
@@ -200,7 +200,7 @@ impl ClientSettings {
         Ok(Action::Request {
             client: card.id,
             member: card.via,
-            request: Request::put(KEY, card.value.clone()),
+            request: Request::put(KEY, card.input.clone()),
         })
     }
 }

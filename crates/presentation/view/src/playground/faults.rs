@@ -3,7 +3,7 @@
 use super::clients::{CLIENT_IDS, ClientSettings, is_running};
 use crate::members::{connected_groups, leader_node};
 use crate::reachability::is_quorum;
-use crate::replication::entries::past_timeline_markers;
+use crate::replication::entries::markers_newest_first;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::NodeId;
 use quorum_timeline::{MarkerKind, MemberStatus, Session};
@@ -27,7 +27,7 @@ pub enum CrashButton {
 /// 3. Crash the current leader.
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
-    let mut down = past_timeline_markers(session).filter_map(|mark| match mark.what {
+    let mut down = markers_newest_first(session).filter_map(|mark| match mark.what {
         MarkerKind::Crashed(id) if !is_running(world, id) => Some(id),
         _ => None,
     });

@@ -6,7 +6,7 @@
 mod clients;
 mod faults;
 mod outcomes;
-mod rewind;
+mod rewind_track;
 mod status;
 #[cfg(test)]
 mod tests;
@@ -16,10 +16,10 @@ mod writes;
 pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
 pub use faults::{CrashButton, crash_button, is_partitioned, partition_action};
 pub use outcomes::WriteTracker;
-pub use rewind::{RewindTrack, TrackSegment};
+pub use rewind_track::{RewindTrack, TrackSegment};
 pub use status::{PlaygroundStatus, status_line};
-pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourButton};
-pub use writes::{LossCause, Response, WriteState, WriteTone, WriteView};
+pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourHighlight};
+pub use writes::{DropCause, Response, WriteState, WriteTone, WriteView};
 
 use crate::auto_speed::has_workload;
 use crate::frame::{LinkView, MemberView};

@@ -1,13 +1,13 @@
 //! Determines the state of each client write from the members' logs, the messages in flight and the trace.
 
 use super::KEY;
-use super::writes::{LossCause, Response, WriteState, WriteView};
+use super::writes::{DropCause, Response, WriteState, WriteView};
 use crate::members::{last_index, log_entry, persisted_index, running_nodes};
 use crate::reachability::reaches_quorum;
 use crate::replication::entries::{
     committed_index, entries_newest_first, find_commit, written_value,
 };
-use crate::replication::quorum_meter::{acked_members, can_commit};
+use crate::replication::quorum_meter::{acked_members, can_reach_ack_quorum};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{
     Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
@@ -56,7 +56,7 @@ impl WriteTracker {
             let mut proposals = logs.proposals.iter();
             let proposal = proposals.find(|proposal| proposal.operation == operation.id);
             let state = self.write_state(session, &logs, operation, proposal);
-            let is_failed = matches!(state, WriteState::Discarded | WriteState::Lost(_));
+            let is_failed = matches!(state, WriteState::Discarded | WriteState::RequestLost(_));
             let proposal = proposal.filter(|_| !is_failed);
             let mut copies =
                 proposal.map_or_else(Vec::new, |proposal| members_storing_entry(world, proposal));
@@ -69,7 +69,7 @@ impl WriteTracker {
                 sent_at: operation.called,
                 state,
                 response: Response::from_operation(operation),
-                replica_count: copies.len(),
+                persisted_count: copies.len(),
                 voter_count: voters.len(),
                 term: proposal.map(|proposal| proposal.term),
             })
@@ -236,7 +236,9 @@ fn uncommitted_write_state(world: &World, proposal: &Proposal) -> WriteState {
             && nodes_with_entry(world, proposal).any(|node| reaches_quorum(world, node))
     };
     match leader_with_entry(world, proposal) {
-        Some(leader) if can_commit(world, leader, proposal.index) => WriteState::Replicating,
+        Some(leader) if can_reach_ack_quorum(world, leader, proposal.index) => {
+            WriteState::Replicating
+        }
         None if awaits_election() => WriteState::NoLeader,
         _ => WriteState::NoMajority,
     }
@@ -258,7 +260,7 @@ fn state_before_append(world: &World, id: OperationId) -> Option<WriteState> {
     if in_flight(&|packet| packet.carries_request(id)) || running_nodes(world).any(is_unsent) {
         Some(WriteState::Sending)
     } else if world.next_retry_time(id).is_some() || in_flight(&is_refusal) {
-        Some(WriteState::MemberDown)
+        Some(WriteState::Reconnecting)
     } else {
         world.is_write_in_flight(id).then_some(WriteState::NoLeader)
     }
@@ -268,7 +270,7 @@ fn state_before_append(world: &World, id: OperationId) -> Option<WriteState> {
 fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
     let deadline = operation.called.after(session.options().request_timeout_us);
     let events = session.trace().between(operation.called, deadline);
-    let mut state = WriteState::Lost(LossCause::Other);
+    let mut state = WriteState::RequestLost(DropCause::Other);
     let mut receiver = None;
     for event in events {
         match &event.fact {
@@ -276,13 +278,13 @@ fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
                 if packet.carries_request(operation.id) =>
             {
                 receiver = Some(*to);
-                state = WriteState::Lost(LossCause::Other);
+                state = WriteState::RequestLost(DropCause::Other);
             }
             TraceEventKind::Sent { packet, .. } if packet.carries_request(operation.id) => {
                 receiver = None
             }
             TraceEventKind::Held { operation: id, .. } if *id == operation.id => {
-                state = WriteState::Lost(LossCause::NoLeader);
+                state = WriteState::RequestLost(DropCause::NoLeader);
             }
             TraceEventKind::Lost {
                 from: Address::Member(_),
@@ -291,10 +293,10 @@ fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
                 reason,
                 ..
             } if packet.carries_request(operation.id) => {
-                state = WriteState::Lost(match reason {
-                    LossReason::Cut => LossCause::PartitionedLeader(*leader),
-                    LossReason::ReceiverCrashed => LossCause::CrashedLeader(*leader),
-                    _ => LossCause::Other,
+                state = WriteState::RequestLost(match reason {
+                    LossReason::Cut => DropCause::CutLinkToLeader(*leader),
+                    LossReason::ReceiverCrashed => DropCause::SentToDeadLeader(*leader),
+                    _ => DropCause::Other,
                 });
             }
             // The receiver has neither forwarded nor dropped the write, so it must have appended it as the leader.
@@ -307,7 +309,7 @@ fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
                 member,
                 event: Event::Dropped { .. },
             } if receiver == Some(Address::Member(*member))
-                && state != WriteState::Lost(LossCause::NoLeader) =>
+                && state != WriteState::RequestLost(DropCause::NoLeader) =>
             {
                 receiver = None
             }

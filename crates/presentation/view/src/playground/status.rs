@@ -3,12 +3,12 @@
 use super::KEY;
 use super::clients::{CLIENT_IDS, ClientSettings, is_running};
 use super::faults::was_leader_at_crash;
-use super::writes::{LossCause, Response, WriteState, WriteTone, WriteView};
+use super::writes::{DropCause, Response, WriteState, WriteTone, WriteView};
 use crate::frame::TextSpan;
 use crate::inspector::why::Topic;
 use crate::members::{leader_node, running_nodes, term_of};
 use crate::reachability::reaches_quorum;
-use crate::replication::entries::past_timeline_markers;
+use crate::replication::entries::markers_newest_first;
 use crate::replication::{MeterState, MeterSubject, QuorumMeter, ReplicationView, truncate};
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member, World};
@@ -52,8 +52,8 @@ pub fn status_line(
         leader: leader_node(world).filter(|leader| reaches_quorum(world, leader)),
         voter_count: world.conf_state().voters.len(),
     };
-    None.or_else(|| context.commit_status())
-        .or_else(|| context.retry_status(clients))
+    None.or_else(|| context.committed_status())
+        .or_else(|| context.retry_hint_status(clients))
         .or_else(|| context.election_status())
         .or_else(|| context.lost_write_status())
         .or_else(|| context.pending_write_status())
@@ -137,7 +137,7 @@ impl StatusContext<'_> {
 
     /// Returns the status line for a write that a quorum has just acknowledged. Returns `None` if the cluster diagram
     /// no longer shows the acknowledgements, or if the user has acted again since the client got its response.
-    fn commit_status(&self) -> Option<PlaygroundStatus> {
+    fn committed_status(&self) -> Option<PlaygroundStatus> {
         if let Some(meter) = self.find_quorum_meter(MeterState::EarlierTerm) {
             let args = [("term", text_span(meter.term))];
             let write = self.write_for_meter(meter)?;
@@ -156,14 +156,14 @@ impl StatusContext<'_> {
     }
 
     /// Suggests retrying a lost write, if its client is now connected to a member that can reach the leader.
-    fn retry_status(&self, clients: &ClientSettings) -> Option<PlaygroundStatus> {
+    fn retry_hint_status(&self, clients: &ClientSettings) -> Option<PlaygroundStatus> {
         let leader = self.leader?.id();
         let is_settled = |write: &&WriteView| {
             let is_moving = matches!(write.state, WriteState::Sending | WriteState::Replicating);
             !write.state.is_committed() && !is_moving
         };
         let since_success = self.writes.iter().take_while(is_settled);
-        let mut lost = since_success.filter(|it| matches!(it.state, WriteState::Lost(_)));
+        let mut lost = since_success.filter(|it| matches!(it.state, WriteState::RequestLost(_)));
         let write = lost.find(|write| {
             let via = clients.endpoint(write.client);
             CLIENT_IDS.contains(&write.client)
@@ -208,7 +208,7 @@ impl StatusContext<'_> {
 
     fn has_acted_since_election(&self) -> bool {
         let acted = self.session.last_action().map(|action| action.step);
-        let elected = past_timeline_markers(self.session)
+        let elected = markers_newest_first(self.session)
             .find(|mark| matches!(mark.what, MarkerKind::Elected(..)));
         acted > elected.map(|mark| mark.at.step)
     }
@@ -221,10 +221,10 @@ impl StatusContext<'_> {
             .filter(|write| write.response == Response::Waiting);
         waiting.find_map(|write| {
             let (text, leader) = match write.state {
-                WriteState::Lost(LossCause::PartitionedLeader(id)) => {
+                WriteState::RequestLost(DropCause::CutLinkToLeader(id)) => {
                     (key!("status.lost-old-leader"), id)
                 }
-                WriteState::Lost(LossCause::CrashedLeader(id)) => {
+                WriteState::RequestLost(DropCause::SentToDeadLeader(id)) => {
                     (key!("status.lost-crashed-leader"), id)
                 }
                 _ => return None,
@@ -265,7 +265,7 @@ impl StatusContext<'_> {
             }
             WriteState::NoMajority => key!("status.no-majority"),
             WriteState::NoLeader => key!("status.no-leader"),
-            WriteState::MemberDown => key!("status.member-down"),
+            WriteState::Reconnecting => key!("status.member-down"),
             _ => return None,
         };
         Some(self.status_for_write(write, text, &[]))

@@ -21,15 +21,15 @@ pub const TOUR_STEP_COUNT: usize = 5;
 
 const STEP_WRITE: usize = 0;
 const STEP_FAILOVER: usize = 1;
-const STEP_MINORITY: usize = 2;
-const STEP_MAJORITY: usize = 3;
+const STEP_MINORITY_PUT: usize = 2;
+const STEP_MAJORITY_PUT: usize = 3;
 const STEP_HEAL: usize = 4;
 
 /// The user's progress through the playground's guided tour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Tour {
-    is_step_done: [bool; TOUR_STEP_COUNT],
+    done_by_step: [bool; TOUR_STEP_COUNT],
     /// Whether a new leader has been elected while the previous leader was down.
     has_failed_over: bool,
 }
@@ -42,13 +42,13 @@ pub struct Prompt {
     pub step: usize,
     /// The instruction. Text between two `**` is emphasized, and text between `[` and `]` links to the course.
     pub text: Vec<TextSpan>,
-    pub highlight: Option<TourButton>,
+    pub highlight: Option<TourHighlight>,
 }
 
 /// A playground button that the guided tour can highlight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum TourButton {
+pub enum TourHighlight {
     Write(ClientId),
     Crash,
     Partition,
@@ -56,7 +56,7 @@ pub enum TourButton {
 
 impl Tour {
     fn current_step(&self) -> usize {
-        self.is_step_done.iter().take_while(|done| **done).count()
+        self.done_by_step.iter().take_while(|done| **done).count()
     }
 
     pub fn is_finished(&self) -> bool {
@@ -73,12 +73,12 @@ impl Tour {
         let world = session.world();
         let user_writes = &writes[..writes.len().saturating_sub(1)];
         let succeeded = |write: &WriteView| matches!(write.response, Response::Ok(_));
-        self.is_step_done[STEP_WRITE] |= user_writes.iter().any(succeeded);
+        self.done_by_step[STEP_WRITE] |= user_writes.iter().any(succeeded);
 
         let mut members = world.members().map(Member::id);
         self.has_failed_over |= leader_with_quorum(world).is_some()
             && members.any(|id| was_leader_at_crash(session, id));
-        self.is_step_done[STEP_FAILOVER] |= self.has_failed_over
+        self.done_by_step[STEP_FAILOVER] |= self.has_failed_over
             && world.members().all(|member| member.server().is_some())
             && world.is_converged();
 
@@ -87,7 +87,8 @@ impl Tour {
             _ => None,
         });
         if replication.partition_sides.is_empty() {
-            self.is_step_done[STEP_HEAL] |= self.is_step_done[STEP_MAJORITY] && has_settled(world);
+            self.done_by_step[STEP_HEAL] |=
+                self.done_by_step[STEP_MAJORITY_PUT] && has_settled(world);
             return;
         }
         let is_during_partition = |write: &&WriteView| Some(write.sent_at) >= partitioned;
@@ -97,13 +98,13 @@ impl Tour {
             let side = index.map(|index| &replication.partition_sides[index]);
             // The write has either reached every running member of the minority, or can't be replicated there at all.
             side.is_some_and(|side| match write.state {
-                WriteState::NoMajority => write.replica_count >= side.running_voters,
+                WriteState::NoMajority => write.persisted_count >= side.running_voters,
                 WriteState::Sending => false,
                 _ => !side.has_quorum,
             })
         };
-        self.is_step_done[STEP_MINORITY] |= during.clone().any(is_stuck);
-        self.is_step_done[STEP_MAJORITY] |= during.any(succeeded);
+        self.done_by_step[STEP_MINORITY_PUT] |= during.clone().any(is_stuck);
+        self.done_by_step[STEP_MAJORITY_PUT] |= during.any(succeeded);
     }
 
     /// Returns whether playback should pause until the user sends a write. This happens in the tour's third step, right
@@ -111,7 +112,7 @@ impl Tour {
     pub fn awaits_write(&self, session: &Session) -> bool {
         let world = session.world();
         let last = session.last_action().filter(|it| it.time == session.now());
-        self.current_step() == STEP_MINORITY
+        self.current_step() == STEP_MINORITY_PUT
             && last.is_some_and(|it| matches!(it.action, Action::Partition { .. }))
             && leader_node(world).is_some_and(|leader| !reaches_quorum(world, leader))
     }
@@ -138,20 +139,20 @@ impl Tour {
         let (split, button) = (is_partitioned(world), crash_button(session));
         // If the user has partitioned the network early, show the partition steps first.
         let step = match self.current_step() {
-            STEP_WRITE | STEP_FAILOVER if split => (STEP_MINORITY..STEP_HEAL)
-                .find(|step| !self.is_step_done[*step])
+            STEP_WRITE | STEP_FAILOVER if split => (STEP_MINORITY_PUT..STEP_HEAL)
+                .find(|step| !self.done_by_step[*step])
                 .unwrap_or(STEP_HEAL),
             step => step,
         };
         let is_writing = writes.iter().any(|write| match write.state {
             WriteState::Sending | WriteState::Replicating => true,
             WriteState::Committed => write.response == Response::Waiting,
-            WriteState::NoMajority => step == STEP_MINORITY,
+            WriteState::NoMajority => step == STEP_MINORITY_PUT,
             _ => false,
         });
         let write_with =
-            |client: Option<ClientId>| client.filter(|_| !is_writing).map(TourButton::Write);
-        let (crash, network) = (Some(TourButton::Crash), Some(TourButton::Partition));
+            |client: Option<ClientId>| client.filter(|_| !is_writing).map(TourHighlight::Write);
+        let (crash, network) = (Some(TourHighlight::Crash), Some(TourHighlight::Partition));
         let offers_restart = matches!(button, CrashButton::Restart(_));
         let mut client = None;
         let (text, highlight): (Key, _) = match step {
@@ -163,8 +164,8 @@ impl Tour {
             }
             STEP_FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
             STEP_FAILOVER => (key!("tour.crash"), crash),
-            STEP_MINORITY | STEP_MAJORITY if !split => (key!("tour.partition"), network),
-            STEP_MINORITY => {
+            STEP_MINORITY_PUT | STEP_MAJORITY_PUT if !split => (key!("tour.partition"), network),
+            STEP_MINORITY_PUT => {
                 client = client_on(false);
                 let text = match (client, leader) {
                     (None, _) => key!("tour.connect-minority"),
@@ -173,8 +174,8 @@ impl Tour {
                 };
                 (text, write_with(client))
             }
-            STEP_MAJORITY if leader.is_none() => (key!("tour.watch-majority"), None),
-            STEP_MAJORITY => {
+            STEP_MAJORITY_PUT if leader.is_none() => (key!("tour.watch-majority"), None),
+            STEP_MAJORITY_PUT => {
                 client = client_on(true);
                 let text = client.map_or(key!("tour.connect-majority"), |_| {
                     key!("tour.write-majority")

@@ -21,7 +21,7 @@ pub struct WriteView {
     pub response: Response,
     /// The number of voters that have persisted the write. While the leader that appended it is in office, this is that
     /// leader's count of acknowledgements. Afterwards, it is read from the members' disks.
-    pub replica_count: usize,
+    pub persisted_count: usize,
     pub voter_count: usize,
     /// The term of the write's log entry. `None` if it has no entry, or if the entry was discarded.
     pub term: Option<Term>,
@@ -34,7 +34,7 @@ pub enum WriteState {
     /// The write is in flight from the client to a member, or from that member to the leader.
     Sending,
     /// The member that the client sends the write to is down, and the client keeps trying to connect.
-    MemberDown,
+    Reconnecting,
     Replicating,
     /// The members that have the write cannot reach a quorum.
     NoMajority,
@@ -48,17 +48,17 @@ pub enum WriteState {
     /// A leader appended the write, but it can never be committed.
     Discarded,
     /// The write never reached a leader's log.
-    Lost(LossCause),
+    RequestLost(DropCause),
 }
 
 /// The reason why a write never reached a leader's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum LossCause {
+pub enum DropCause {
     /// The write was forwarded to the given leader, which was on the other side of a partition.
-    PartitionedLeader(NodeId),
+    CutLinkToLeader(NodeId),
     /// The write was forwarded to the given leader, which had crashed.
-    CrashedLeader(NodeId),
+    SentToDeadLeader(NodeId),
     /// The request timed out while the member that received it was waiting for a leader.
     NoLeader,
     Other,
@@ -110,7 +110,7 @@ impl WriteView {
         let timed_out = self.response == Response::TimedOut;
         tr(match self.state {
             WriteState::Sending => key!("writes.sending"),
-            WriteState::MemberDown => key!("writes.member-down"),
+            WriteState::Reconnecting => key!("writes.member-down"),
             WriteState::Replicating => key!("writes.replicating"),
             WriteState::NoMajority => key!("writes.no-majority"),
             WriteState::NoLeader => key!("writes.no-leader"),
@@ -120,10 +120,14 @@ impl WriteView {
             WriteState::CommittedLate if timed_out => key!("writes.committed-late"),
             WriteState::CommittedLate => key!("writes.committed-despite-error"),
             WriteState::Discarded => key!("writes.discarded"),
-            WriteState::Lost(LossCause::PartitionedLeader(_)) => key!("writes.lost-old-leader"),
-            WriteState::Lost(LossCause::CrashedLeader(_)) => key!("writes.lost-crashed-leader"),
-            WriteState::Lost(LossCause::NoLeader) => key!("writes.lost-no-leader"),
-            WriteState::Lost(LossCause::Other) => key!("writes.lost"),
+            WriteState::RequestLost(DropCause::CutLinkToLeader(_)) => {
+                key!("writes.lost-old-leader")
+            }
+            WriteState::RequestLost(DropCause::SentToDeadLeader(_)) => {
+                key!("writes.lost-crashed-leader")
+            }
+            WriteState::RequestLost(DropCause::NoLeader) => key!("writes.lost-no-leader"),
+            WriteState::RequestLost(DropCause::Other) => key!("writes.lost"),
         })
     }
 

@@ -47,7 +47,7 @@ pub(crate) fn entries_newest_first(member: &Member) -> impl Iterator<Item = &Ent
 }
 
 /// Returns the timeline markers (elections, crashes and commits) up to the playhead, newest first.
-pub(crate) fn past_timeline_markers(session: &Session) -> impl Iterator<Item = &Marker> {
+pub(crate) fn markers_newest_first(session: &Session) -> impl Iterator<Item = &Marker> {
     let markers = session.summary().markers();
     let past = markers.partition_point(|marker| marker.at.step <= session.steps());
     markers[..past].iter().rev()
@@ -55,7 +55,7 @@ pub(crate) fn past_timeline_markers(session: &Session) -> impl Iterator<Item = &
 
 /// Returns `(new commit index, time)` for each advance of a leader's commit index before the playhead, newest first.
 fn commits_newest_first(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
-    past_timeline_markers(session).filter_map(|marker| match marker.what {
+    markers_newest_first(session).filter_map(|marker| match marker.what {
         MarkerKind::Committed(index) => Some((index, marker.at.time)),
         _ => None,
     })

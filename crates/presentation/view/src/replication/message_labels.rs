@@ -2,14 +2,14 @@
 //! Heartbeats, commit notifications and replies that tell the leader nothing new have no label.
 
 use super::entries::{PutEntry, written_value};
-use super::text::truncate;
+use super::text_width::truncate;
 use crate::flights::default_label;
 use crate::frame::Frame;
 use crate::frame_builder::build_frame_with_labeller;
 use crate::member_names::Names;
 use crate::packets::is_heartbeat_or_redundant;
 use crate::stage::LookAhead;
-use crate::stage::look_ahead::look_ahead_labelled;
+use crate::stage::look_ahead::look_ahead_with;
 use crate::wording::labels::MessageLabel;
 use quorum_cluster::{Address, Packet, World};
 use quorum_raft::{Entry, Message, Payload, VoteVerdict};
@@ -54,7 +54,7 @@ impl<'a> ValueLabeller<'a> {
     /// Predicts the events of the next `us` microseconds like [`crate::stage::look_ahead()`], but labels each message
     /// with the value that it writes.
     pub fn labelled_look_ahead(self, session: &Session, us: u64) -> LookAhead {
-        look_ahead_labelled(session, us, &self.labeller())
+        look_ahead_with(session, us, &self.labeller())
     }
 
     fn labeller(self) -> impl Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel {

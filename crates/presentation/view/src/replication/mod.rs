@@ -11,7 +11,7 @@ mod shown_key;
 mod sides;
 #[cfg(test)]
 mod tests;
-mod text;
+mod text_width;
 mod values;
 
 pub use log::{OverwrittenEntry, log_rows_with_values};
@@ -19,7 +19,7 @@ pub use message_labels::ValueLabeller;
 pub use quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
 pub use shown_key::ShownKey;
 pub use sides::PartitionSide;
-pub use text::{display_width, truncate, truncate_key};
+pub use text_width::{display_width, truncate, truncate_key};
 pub use values::{MemberValue, UnappliedWrite};
 
 use crate::frame::Frame;

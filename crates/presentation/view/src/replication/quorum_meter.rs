@@ -2,7 +2,7 @@
 //!
 //! The counts and the result come from that leader's or candidate's Raft state. The trace only gives the arrival order.
 
-use super::entries::{PutEntry, committed_index, find_commit, past_timeline_markers};
+use super::entries::{PutEntry, committed_index, find_commit, markers_newest_first};
 use crate::frame::{BallotView, MemberView, TextSpan};
 use crate::members::running_nodes;
 use crate::reachability::{is_quorum, reachable_members, reaches_quorum, voter_sets};
@@ -171,7 +171,7 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
             is_recent(at) && leader.term_at(reached) == Some(leader.term())
         })
     });
-    let just_elected = past_timeline_markers(session)
+    let just_elected = markers_newest_first(session)
         .take_while(|mark| is_recent(mark.at.time))
         .any(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
     match (just_committed, pending) {
@@ -185,7 +185,7 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
 /// those components write all the time.
 fn is_user_entry(session: &Session, entry: &Entry) -> bool {
     OperationId::from_payload(&entry.payload).is_some_and(|id| {
-        let operation = crate::retries::find_operation(session.operations(), id);
+        let operation = crate::operation_lookup::find_operation(session.operations(), id);
         operation.is_none_or(|operation| !operation.client.is_kube_component())
     })
 }
@@ -198,7 +198,7 @@ pub(crate) fn acked_members(leader: &Node, index: Index) -> Vec<NodeId> {
 }
 
 /// Returns whether the members that have acknowledged the entry at `index` or are still reachable form a quorum.
-pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
+pub(crate) fn can_reach_ack_quorum(world: &World, leader: &Node, index: Index) -> bool {
     let acked = acked_members(leader, index);
     let possible = [acked, reachable_members(world, leader)].concat();
     is_quorum(leader.conf(), &possible)
@@ -206,7 +206,7 @@ pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
 
 fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -> QuorumMeter {
     let mut counted = acked_members(leader, entry.index);
-    let since_appended = recent_events(session, leader.id()).take_while(
+    let since_appended = member_raft_events(session, leader.id()).take_while(
         |event| !matches!(event, Event::Appended { first, .. } if *first <= entry.index),
     );
     let newest_first: Vec<NodeId> = since_appended
@@ -220,7 +220,7 @@ fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -
         MeterState::Committed
     } else if entry.term < leader.term() && is_quorum(leader.conf(), &counted) {
         MeterState::EarlierTerm
-    } else if can_commit(session.world(), leader, entry.index) {
+    } else if can_reach_ack_quorum(session.world(), leader, entry.index) {
         MeterState::Counting
     } else {
         MeterState::NoQuorum
@@ -236,7 +236,7 @@ fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -
             },
             None => MeterSubject::OtherEntry(entry.index),
         },
-        tallies: tallies(leader.conf(), &counted),
+        tallies: tally_voter_sets(leader.conf(), &counted),
         state,
     }
 }
@@ -246,7 +246,7 @@ fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
     let is_pre_vote = node.role() == Role::PreCandidate;
     let is_start =
         |event: &Event| matches!(event, Event::RoleChanged { role, .. } if *role != Role::Leader);
-    let campaign = recent_events(session, node.id()).take_while(|event| !is_start(event));
+    let campaign = member_raft_events(session, node.id()).take_while(|event| !is_start(event));
     let newest_first: Vec<NodeId> = campaign
         .filter_map(|event| match event {
             Event::VoteCounted {
@@ -272,7 +272,7 @@ fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
         } else {
             MeterSubject::Votes
         },
-        tallies: tallies(node.conf(), &counted),
+        tallies: tally_voter_sets(node.conf(), &counted),
         state,
     }
 }
@@ -302,7 +302,7 @@ fn granted_voters(candidate: &Node) -> Vec<NodeId> {
 }
 
 /// Returns the recent Raft events of a member, newest first.
-fn recent_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
+fn member_raft_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
     let recent = session.trace().iter().rev().take(MAX_SCAN_EVENTS);
     recent.filter_map(move |traced| match &traced.fact {
         TraceEventKind::Learned { member, event } if *member == id => Some(event),
@@ -310,7 +310,7 @@ fn recent_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> 
     })
 }
 
-pub(super) fn tallies(conf: &ConfState, counted: &[NodeId]) -> Vec<Tally> {
+pub(super) fn tally_voter_sets(conf: &ConfState, counted: &[NodeId]) -> Vec<Tally> {
     let tally = |voters: &Vec<NodeId>| Tally {
         counted_voters: { counted.iter().copied() }
             .filter(|id| voters.contains(id))

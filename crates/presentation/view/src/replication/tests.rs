@@ -19,7 +19,7 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
         leader_or_candidate: NodeId(3),
         term: quorum_raft::Term(1),
         subject: MeterSubject::Votes,
-        tallies: quorum_meter::tallies(&conf, &counted),
+        tallies: quorum_meter::tally_voter_sets(&conf, &counted),
         state: MeterState::Counting,
     };
     assert_eq!(meter.caption(true), "2 of 4 + 2 of 3 · needs 3 + 2");

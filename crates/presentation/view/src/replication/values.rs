@@ -38,7 +38,7 @@ pub struct UnappliedWrite {
     pub value: String,
     pub term: Term,
     /// Whether the write's log entry has just been overwritten by a conflicting entry from the leader.
-    pub is_discarded: bool,
+    pub was_discarded: bool,
 }
 
 impl MemberValue {
@@ -48,7 +48,7 @@ impl MemberValue {
             Some(value) => format!("{key} = {value}"),
             None => tr!("value.none").to_owned(),
         };
-        let unapplied = self.unapplied.as_ref().filter(|write| !write.is_discarded);
+        let unapplied = self.unapplied.as_ref().filter(|write| !write.was_discarded);
         let unapplied = unapplied.map(|write| tr!("value.unapplied", value = write.value));
         let stale = self.is_stale || self.is_stale_leader;
         let stale = stale.then(|| tr!("value.stale").to_owned());
@@ -180,7 +180,7 @@ fn unapplied_write(member: &Member, key: &str) -> Option<UnappliedWrite> {
     Some(UnappliedWrite {
         value: put.value,
         term: put.term,
-        is_discarded: false,
+        was_discarded: false,
     })
 }
 
@@ -190,7 +190,7 @@ fn discarded_write(member: NodeId, overwritten: &[OverwrittenEntry]) -> Option<U
         Some(UnappliedWrite {
             value: entry.value.clone()?,
             term: entry.term,
-            is_discarded: true,
+            was_discarded: true,
         })
     })
 }

@@ -26,7 +26,7 @@ pub fn request(verb: Verb, key: &str, value: &str, local: bool) -> Request {
 }
 
 /// Returns etcd's error message for an invalid request, with a hint on how to fix it where there is one.
-pub fn request_error(error: KvError) -> String {
+pub fn kv_error_text(error: KvError) -> String {
     match error {
         KvError::EmptyKey => tr!("write.type-a-key", error = error),
         KvError::TooLarge => tr!("write.too-large", error = error),

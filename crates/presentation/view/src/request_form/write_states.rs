@@ -6,7 +6,7 @@ use crate::frame::OutcomeView;
 use crate::members::leader_node;
 use crate::playground::{WriteState, WriteTracker, WriteView};
 use crate::reachability::reachable_members;
-use crate::settings::disabled_rules;
+use crate::settings::disabled_rule_names;
 use quorum_cluster::{Operation, OperationId, World};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -26,7 +26,7 @@ impl WriteStates {
     pub fn new(session: &Session, tracker: &mut WriteTracker) -> WriteStates {
         let world = session.world();
         // The states rely on Raft's safety properties.
-        if !disabled_rules(world.options()).is_empty() {
+        if !disabled_rule_names(world.options()).is_empty() {
             return WriteStates::default();
         }
         // A rejected write already shows its error, and a workload has too many writes to track.
@@ -42,11 +42,11 @@ impl WriteStates {
         // A write is also in no log while its member or the leader is paused. Don't report that as "no leader".
         writes.retain(|write| {
             write.state != WriteState::NoLeader
-                || write.replica_count > 0
+                || write.persisted_count > 0
                 || has_no_leader(world, write.via)
         });
         let latest = writes.last();
-        let lost = latest.filter(|write| matches!(write.state, WriteState::Lost(_)));
+        let lost = latest.filter(|write| matches!(write.state, WriteState::RequestLost(_)));
         let retry = lost.zip(leader_node(world)).filter(|(write, leader)| {
             world.is_write_available() && reachable_members(world, leader).contains(&write.via)
         });

@@ -48,7 +48,7 @@ impl SearchQuery {
         }
     }
 
-    fn run_seed(&self, seed: u64) -> Outcome {
+    fn simulate_seed(&self, seed: u64) -> Outcome {
         let holds = |moment: Moment<'_>| self.condition_holds(moment);
         let condition = self.condition.as_ref();
         let predicate = condition.map(|_| &holds as FailurePredicate<'_>);
@@ -162,7 +162,7 @@ impl SearchShard {
 
     fn try_next_seed(&mut self) {
         let seed = self.report.next;
-        let outcome = self.query.run_seed(seed);
+        let outcome = self.query.simulate_seed(seed);
         self.report.next += self.seed_stride;
         self.report.tried += 1;
         self.report.steps += outcome.steps;
@@ -181,7 +181,7 @@ impl SearchShard {
     }
 
     /// Serializes the shard's query, next seed and stride, to send to a Web Worker.
-    pub fn to_json(&self) -> String {
+    pub fn to_task_json(&self) -> String {
         let query = &self.query;
         let profile = Profile::ALL.iter().position(|each| *each == query.profile);
         let without = query.without.map(|rule| rule.info().name);
@@ -191,8 +191,8 @@ impl SearchShard {
         serde_json::to_string(&task).unwrap_or_default()
     }
 
-    /// Parses the output of [`SearchShard::to_json`]. Returns `None` if it is invalid.
-    pub fn from_json(text: &str) -> Option<SearchShard> {
+    /// Parses the output of [`SearchShard::to_task_json`]. Returns `None` if it is invalid.
+    pub fn from_task_json(text: &str) -> Option<SearchShard> {
         type TaskTuple = (usize, usize, Option<String>, Option<String>, u64, u64);
         let (members, profile, without, condition, first, stride): TaskTuple =
             serde_json::from_str(text).ok()?;

@@ -16,7 +16,7 @@ fn query(profile: Profile, members: usize) -> SearchQuery {
 /// the finished search and the number of reports.
 fn run_search(query: &SearchQuery, paces: &[usize]) -> (Search, usize) {
     let mut search = Search::new(query.clone(), paces.len());
-    let send = |shard: SearchShard| SearchShard::from_json(&shard.to_json()).unwrap();
+    let send = |shard: SearchShard| SearchShard::from_task_json(&shard.to_task_json()).unwrap();
     let mut shards: Vec<SearchShard> = search.shards().map(send).collect();
     let mut reports = 0;
     while search.has_more() {

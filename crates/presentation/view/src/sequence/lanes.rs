@@ -30,7 +30,7 @@ pub(super) fn draw(
 ) {
     diagram.lanes = lay_out_lanes(session, options, plot);
     let (summary, now) = (session.summary(), session.now());
-    draw_background(diagram, summary, now, plot, TICK_LABEL_HALF_WIDTH);
+    draw_grid_and_lanes(diagram, summary, now, plot, TICK_LABEL_HALF_WIDTH);
     draw_client_lanes(diagram, session, plot);
     draw_markers(diagram, summary, session.position(), plot, true);
 }
@@ -38,7 +38,7 @@ pub(super) fn draw(
 /// Draws the grid lines, network partitions, member lanes and playhead.
 ///
 /// Also removes axis labels less than `half_label` pixels from the left edge, where `6.0 s` could be clipped to `0 s`.
-pub fn draw_background(
+pub fn draw_grid_and_lanes(
     diagram: &mut Diagram,
     summary: &RunSummary,
     now: SimTime,
@@ -81,7 +81,7 @@ fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Ve
     let clients = session.operations().iter().map(|op| op.client);
     let clients: BTreeSet<ClientId> = clients.collect_by_insert();
     let members: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
-    let names = Names::from_world(world).abbreviated(&members, MAX_LANE_NAME_CHARS);
+    let names = Names::from_world(world).abbreviate_all(&members, MAX_LANE_NAME_CHARS);
     let clients = clients
         .into_iter()
         .map(|id| (Address::Client(id), client_name(id)));

@@ -6,7 +6,7 @@ use super::plot::{GUTTER_WIDTH, Plot};
 use super::{Diagram, DiagramOptions, Geometry, HitTarget, Selectable, ShapeStyle};
 use crate::frame::MessageShape;
 use crate::member_names::Names;
-use crate::packets::{endpoints_of, packet_of};
+use crate::packets::{event_endpoints, event_packet};
 use crate::stage::geometry::Point;
 use crate::stage::partition_lines::polyline;
 use crate::wording::labels::MessageLabel;
@@ -80,7 +80,7 @@ fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Pa
             TraceEventKind::Lost { sent, .. } => (sent, DeliveryStatus::Lost),
             _ => continue,
         };
-        let message = endpoints_of(&event.fact).zip(packet_of(&event.fact));
+        let message = event_endpoints(&event.fact).zip(event_packet(&event.fact));
         arrows.extend(message.map(|((from, to), (flight, packet))| {
             let arrow = MessageArrow {
                 message_id: flight,

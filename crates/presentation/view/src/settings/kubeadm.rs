@@ -33,7 +33,7 @@ const SAMPLE_KUBERNETES_OBJECTS: [(&str, &str); 14] = [
 ///
 /// # Errors
 /// Returns the error of the first action that fails, which can happen if the session is not new.
-pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
+pub fn launch_cluster(session: &mut Session) -> Result<(), ActionError> {
     let machines: Vec<NodeId> = session.options().member_ids().collect();
     let launches = machines.iter();
     let launches = launches.map(|machine| Launch::control_plane(*machine, machines.len()));
@@ -87,7 +87,7 @@ mod tests {
     fn every_member_stores_the_objects_after_setup() {
         for members in [1, 3, 7] {
             let mut session = Session::new(WorldOptions::with_members(members), 1).unwrap();
-            set_up(&mut session).unwrap();
+            launch_cluster(&mut session).unwrap();
             session.advance(2_000_000);
             let world = session.world();
             let servers = world.members().map(|member| member.server().unwrap());
@@ -105,7 +105,7 @@ mod tests {
     /// Returns a three-member control plane in which the certificates of machine 2 have just expired.
     fn session_with_expired_certificates() -> Session {
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-        set_up(&mut session).unwrap();
+        launch_cluster(&mut session).unwrap();
         session.advance(2_000_000);
         let certificates = Certificates {
             machine: 2,

@@ -2,7 +2,7 @@
 
 mod deprecated;
 mod kubeadm;
-mod parse;
+mod members_and_seed;
 mod presets;
 #[cfg(test)]
 mod tests;
@@ -11,15 +11,15 @@ mod warnings;
 use super::commands::{NumberError, NumberSpec, Unit, parse_number};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
-pub use kubeadm::set_up as set_up_by_kubeadm;
-pub use parse::{parse_members, parse_seed};
+pub use kubeadm::launch_cluster as set_up_by_kubeadm;
+pub use members_and_seed::{parse_members, parse_seed};
 pub use presets::Preset;
 use quorum_cluster::{MAX_DURATION_US, WorldOptions};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 use quorum_sim::PPM;
 use quorum_words::{Key, key, tr};
-pub use warnings::{Latencies, warnings, warnings_with_latencies};
+pub use warnings::{OneWayLatencies, warnings, warnings_with_latencies};
 
 /// Defines `Section` and `Field` from rows of the form `Variant: catalogue key, input kind, path in WorldOptions;`.
 macro_rules! fields {
@@ -139,7 +139,7 @@ fields! {
 
 impl Field {
     /// Returns the translation key of the field's label.
-    pub const fn name(self) -> Key {
+    pub const fn label_key(self) -> Key {
         self.input().label_key()
     }
 
@@ -266,14 +266,14 @@ impl SetFromU64 for ReadMode {
 }
 
 /// Returns the names of the Raft rules that are disabled in `options`.
-pub fn disabled_rules(options: &WorldOptions) -> Vec<&'static str> {
+pub fn disabled_rule_names(options: &WorldOptions) -> Vec<&'static str> {
     let off = options.raft.rules.switched_off();
     off.map(|rule: Rule| rule.info().name).collect()
 }
 
 quorum_base::deprecated_aliases! {
     "FieldInput" => pub use self::FieldInput as Input;
-    "Latencies" => pub type Distances = Latencies;
-    "disabled_rules" => pub fn modified(options: &quorum_cluster::WorldOptions) -> Vec<&'static str> { disabled_rules(options) }
-    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::settings::Latencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
+    "OneWayLatencies" => pub type Distances = OneWayLatencies;
+    "disabled_rule_names" => pub fn modified(options: &quorum_cluster::WorldOptions) -> Vec<&'static str> { disabled_rule_names(options) }
+    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::settings::OneWayLatencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
 }

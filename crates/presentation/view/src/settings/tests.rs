@@ -164,8 +164,8 @@ fn warns_of_short_client_timeout_and_risky_options() {
 fn warning_names_the_disabled_rule() {
     let rules = WorldOptions::default().raft.rules;
     let options = options_with(|options| options.raft.rules = rules.without(Rule::CommitOwnTerm));
-    assert_eq!(disabled_rules(&options), ["commit-own-term"]);
+    assert_eq!(disabled_rule_names(&options), ["commit-own-term"]);
     let all = warnings(&options);
     assert!(all[0].contains("commit-own-term"), "{all:?}");
-    assert!(disabled_rules(&WorldOptions::default()).is_empty());
+    assert!(disabled_rule_names(&WorldOptions::default()).is_empty());
 }

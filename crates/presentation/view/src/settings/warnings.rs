@@ -19,17 +19,17 @@ fn saturating_sum(parts: &[u64]) -> u64 {
 
 /// The one-way network latencies between members that the timing warnings depend on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Latencies {
+pub struct OneWayLatencies {
     /// The shortest time in which a broadcast from any one member can reach a majority, in microseconds.
     pub nearest_majority_us: u64,
     /// The latency between the two members that are farthest apart, in microseconds.
     pub farthest_us: u64,
 }
 
-impl Latencies {
+impl OneWayLatencies {
     /// Returns the latencies of a cluster in which every link has the network's default latency.
-    pub fn uniform(options: &WorldOptions) -> Latencies {
-        Latencies {
+    pub fn uniform(options: &WorldOptions) -> OneWayLatencies {
+        OneWayLatencies {
             nearest_majority_us: options.network.latency_us,
             farthest_us: options.network.latency_us,
         }
@@ -38,11 +38,11 @@ impl Latencies {
 
 /// Returns localized warnings about `options`, most important first.
 pub fn warnings(options: &WorldOptions) -> Vec<String> {
-    warnings_with_latencies(options, &Latencies::uniform(options))
+    warnings_with_latencies(options, &OneWayLatencies::uniform(options))
 }
 
 /// Returns localized warnings about `options` for a cluster whose links have different latencies.
-pub fn warnings_with_latencies(options: &WorldOptions, latencies: &Latencies) -> Vec<String> {
+pub fn warnings_with_latencies(options: &WorldOptions, latencies: &OneWayLatencies) -> Vec<String> {
     let mut warnings = Vec::new();
     push_timing_warnings(options, latencies, &mut warnings);
     if let Some(silent) = all_heartbeats_lost_ppm(options) {
@@ -81,7 +81,11 @@ pub fn warnings_with_latencies(options: &WorldOptions, latencies: &Latencies) ->
 }
 
 /// Adds warnings for heartbeat intervals and election timeouts that don't suit the network and disk latencies.
-fn push_timing_warnings(options: &WorldOptions, latencies: &Latencies, warnings: &mut Vec<String>) {
+fn push_timing_warnings(
+    options: &WorldOptions,
+    latencies: &OneWayLatencies,
+    warnings: &mut Vec<String>,
+) {
     let (raft, network) = (&options.raft, &options.network);
     let us = |ticks: u64| ticks.saturating_mul(quorum_cluster::TICK_US);
     let (min, max) = (us(raft.election_timeout), us(raft.election_timeout_max));

@@ -4,7 +4,7 @@ use crate::frame::{LinkView, MachineView, TimedFaultView};
 use crate::member_names::Names;
 use crate::members::term_of;
 use crate::wording::describe::SpanBuilder;
-use crate::wording::describe::{format_percent, format_us, format_us_range};
+use crate::wording::describe::{format_jitter_range, format_percent, format_us};
 use quorum_cluster::{Action, Address, Member, World};
 use quorum_sim::{DiskOptions, SimTime};
 use quorum_words::{key, tr, tr_with};
@@ -36,7 +36,7 @@ pub(crate) fn machine_fault_view(world: &World, member: &Member) -> MachineView 
             .stalled
             .then(|| tr!("state.disk-stalled").to_owned()),
         (disk != default).then(|| {
-            let time = format_us_range(min_us(disk), disk.jitter_us);
+            let time = format_jitter_range(min_us(disk), disk.jitter_us);
             tr!("state.disk-needs", time = time)
         }),
         expired.then(|| tr!("state.expired").to_owned()),
@@ -103,7 +103,7 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
                 settings.held.then(|| tr!("state.held").to_owned()),
                 (loss > 0).then(|| tr!("state.loses", share = format_percent(loss))),
                 (twice > 0).then(|| tr!("state.doubles", share = format_percent(twice))),
-                (delay != default).then(|| format_us_range(delay.0, delay.1)),
+                (delay != default).then(|| format_jitter_range(delay.0, delay.1)),
             ];
             let labels: Vec<String> = labels.into_iter().flatten().collect();
             LinkView {
@@ -122,7 +122,7 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
 }
 
 /// Returns the active faults that have an end time, followed by the scheduled actions.
-pub(crate) fn fault_views(world: &World, names: &Names) -> Vec<TimedFaultView> {
+pub(crate) fn timed_fault_views(world: &World, names: &Names) -> Vec<TimedFaultView> {
     let view = |action: &Action, at: SimTime, planned: bool| {
         let term_of = |id| term_of(world, id);
         let mut text = SpanBuilder::new(names, &term_of);

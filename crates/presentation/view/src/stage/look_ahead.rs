@@ -28,10 +28,10 @@ const MAX_STEPS: u64 = 400;
 
 /// Predicts the events of the next `us` microseconds, or of a shorter time if the step limit is reached first.
 pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
-    look_ahead_labelled(session, us, &default_label)
+    look_ahead_with(session, us, &default_label)
 }
 
-pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: MessageLabeller) -> LookAhead {
+pub(crate) fn look_ahead_with(session: &Session, us: u64, label: MessageLabeller) -> LookAhead {
     let (mut look_ahead, names) = (LookAhead::default(), Names::from_world(session.world()));
     let elections = election_states(session.world());
     let progress = indexes_and_pending_requests(session.world());

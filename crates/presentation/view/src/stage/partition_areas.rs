@@ -6,7 +6,7 @@
 //! thus divided by one line, which is straight unless obstructed.
 
 use super::geometry::{Point, Rect, StageLayout};
-use super::partition_lines::{Cut, adjacent_member_blocks, intersect};
+use super::partition_lines::{Cut, adjacent_member_runs, crossing_fraction};
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
@@ -91,7 +91,7 @@ pub fn layout_partition(
     let mut regions: Vec<PartitionArea> = Vec::new();
     for (side, (members, polygons)) in sides.iter().zip(polygons).enumerate().rev() {
         let at = (side < MAX_LABELLED_SIDES).then(|| {
-            let middle = centroid(layout, members);
+            let middle = member_centroid(layout, members);
             let links = link_segments(layout, members, cards);
             best_position(layout, meter, middle, &polygons, &taken, &links)
         });
@@ -107,14 +107,14 @@ pub fn layout_partition(
     let is_roomy = layout.quorum_meter_size(1).has_heading;
     let sizes = &[FULL_LABEL_SIZE, SHORT_LABEL_SIZE][usize::from(!is_roomy)..];
     for (members, region) in sides.iter().zip(&mut regions).take(MAX_LABELLED_SIDES) {
-        let is_left = centroid(layout, members).x < layout.centre.x;
+        let is_left = member_centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
         let (polygons, links) = (&region.polygons, link_segments(layout, members, cards));
         // Omit a label that would cover something. The quorum meter and the status line give the same information.
         let found = sizes.iter().find_map(|&size| {
             let at = best_position(layout, size, corner, polygons, &taken, &links);
             let area = Rect::around(at, size.0, size.1);
-            let is_free = || overlap_area(&area, &taken) < 0.04 * size.0 * size.1;
+            let is_free = || total_overlap(&area, &taken) < 0.04 * size.0 * size.1;
             (contains_box(polygons, at, size) && is_free()).then_some((at, area, size))
         });
         if let Some((at, area, size)) = found {
@@ -191,7 +191,7 @@ impl PartitionLayout {
         let corners = box_corners(middle, (layout.width - size.0, layout.height - size.1));
         corners.into_iter().rev().find(|at| {
             let area = Rect::around(*at, size.0, size.1);
-            overlap_area(&area, &self.occupied_rects) + overlap_area(&area, cards) == 0.0
+            total_overlap(&area, &self.occupied_rects) + total_overlap(&area, cards) == 0.0
         })
     }
 }
@@ -222,7 +222,7 @@ fn side_outlines(
 ) -> (Vec<Cut>, Vec<Polygons>) {
     let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
     for (side, members) in sides.iter().enumerate() {
-        let runs = adjacent_member_blocks(layout, members);
+        let runs = adjacent_member_runs(layout, members);
         wedges.extend(runs.into_iter().map(|run| (side, run)));
     }
     wedges.shared_sort_by_key(|(_, run)| run[0]);
@@ -252,7 +252,7 @@ pub(crate) fn contains_point(polygons: &[Vec<Point>], point: Point) -> bool {
     let outside = Point::new(-10_007.0, -9_001.0);
     polygons.iter().any(|polygon| {
         let edges = polygon.iter().zip(polygon.iter().cycle().skip(1));
-        let crossed = edges.filter(|(a, b)| intersect(**a, **b, outside, point).is_some());
+        let crossed = edges.filter(|(a, b)| crossing_fraction(**a, **b, outside, point).is_some());
         crossed.count() % 2 == 1
     })
 }
@@ -263,7 +263,7 @@ fn contains_box(polygons: &[Vec<Point>], centre: Point, (width, height): (f64, f
     corners.iter().all(|at| contains_point(polygons, *at))
 }
 
-fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
+fn member_centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
     let points = members.iter().filter_map(|id| layout.member(*id));
     let share = 1.0 / members.len() as f64;
     points.fold(Point::default(), |sum, member| {
@@ -301,7 +301,7 @@ fn box_corners(centre: Point, (width, height): (f64, f64)) -> [Point; 4] {
         .map(|(x, y)| centre.moved(x * width, y * height))
 }
 
-fn overlap_area(area: &Rect, taken: &[Rect]) -> f64 {
+fn total_overlap(area: &Rect, taken: &[Rect]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
@@ -334,7 +334,7 @@ fn best_position(
     for at in [wanted].into_iter().chain(grid).map(on_stage) {
         let mut cost = at.distance(wanted);
         if cost < best.0 {
-            cost += 3.0 * overlap_area(&Rect::around(at, width, height), taken);
+            cost += 3.0 * total_overlap(&Rect::around(at, width, height), taken);
         }
         if cost < best.0 {
             // A box at the edge of the stage touches the polygon's outline.
@@ -343,7 +343,7 @@ fn best_position(
             let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
             let crosses = |&(a, b): &(Point, Point)| {
                 let mut diagonals = diagonals.iter();
-                diagonals.any(|&(c, d)| intersect(a, b, c, d).is_some())
+                diagonals.any(|&(c, d)| crossing_fraction(a, b, c, d).is_some())
             };
             if !polygons.is_empty() {
                 cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
@@ -460,7 +460,8 @@ impl<'a> PartitionLineRouter<'a> {
             // A border that crosses the ray from the centre through a member would put that member on the wrong side.
             let members = layout.members.iter();
             let mut rays = members.map(|member| layout.centre.lerp(member.at, 50.0));
-            let cost = if rays.any(|far| intersect(gap, exit, layout.centre, far).is_some()) {
+            let cost = if rays.any(|far| crossing_fraction(gap, exit, layout.centre, far).is_some())
+            {
                 f64::INFINITY
             } else {
                 f64::from(tenth.abs()) * 2.0 + self.segment_cost(gap, exit)
@@ -477,7 +478,7 @@ impl<'a> PartitionLineRouter<'a> {
         let points = (0..=steps as u32).map(|step| from.lerp(to, f64::from(step) / steps));
         let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has_point(*at)));
         let lines = self.lines_to_avoid.iter();
-        let crossed = lines.filter(|(a, b)| intersect(from, to, *a, *b).is_some());
+        let crossed = lines.filter(|(a, b)| crossing_fraction(from, to, *a, *b).is_some());
         covered.count() as f64 * STEP + crossed.count() as f64 * COST_OF_CROSSING
     }
 }
@@ -522,7 +523,7 @@ mod tests {
     fn meter_overlap(layout: &StageLayout, cards: &[ClientRectAndEndpoint], meter: Point) -> f64 {
         let size = layout.quorum_meter_size(1);
         let taken = occupied_areas(layout, cards);
-        overlap_area(&Rect::around(meter, size.width, size.height), &taken)
+        total_overlap(&Rect::around(meter, size.width, size.height), &taken)
     }
 
     #[test]
@@ -543,7 +544,7 @@ mod tests {
     fn a_single_member_has_room_for_a_pod_phase() {
         for size in [(390.0, 148.0), (250.0, 530.0)] {
             let layout = StageLayout::with_large_members(&[NodeId(1)], size, &[]);
-            let columns = layout.member_metrics().max_value_columns();
+            let columns = layout.member_metrics().max_value_chars();
             assert!(columns >= "Running".len(), "{layout:?}");
         }
     }

@@ -81,7 +81,7 @@ pub fn has_partial_cuts(groups: &[Vec<NodeId>], links: &[LinkView]) -> bool {
 
 /// Splits each group into the members that are in `far` and those that aren't. Existing groups keep their indexes, and
 /// the parts that are split off are appended.
-pub fn split_groups(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> {
+pub fn split_off_members(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> {
     let (mut parts, mut split_off) = (Vec::new(), Vec::new());
     for group in groups {
         let is_far = |id: &NodeId| far.contains(id);
@@ -165,7 +165,7 @@ pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Poin
         }
         best
     };
-    member_blocks_to_enclose(layout, groups)
+    member_runs_to_enclose(layout, groups)
         .map(clearest)
         .collect()
 }
@@ -191,7 +191,7 @@ pub fn place_cuts_and_clients(
         };
         let others = [&cards[..index], &cards[index + 1..]].concat();
         let mut free = layout.free_card_positions(member, &others);
-        free.retain(|at| first_crossing(&cuts, member.at, *at).is_none());
+        free.retain(|at| cut_crossing_fraction(&cuts, member.at, *at).is_none());
         let with_detour = |at: &Point| {
             let around = cuts_avoiding(layout, groups, &[&others[..], &[*at]].concat());
             is_card_on_member_side(member, *at, &around).then_some((around, *at))
@@ -214,7 +214,8 @@ pub fn place_cuts_and_clients(
 fn is_card_on_member_side(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
     let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
     let mut points = cuts.iter().flat_map(|cut| &cut.points);
-    !points.any(|point| area.has_point(*point)) && first_crossing(cuts, member.at, card).is_none()
+    !points.any(|point| area.has_point(*point))
+        && cut_crossing_fraction(cuts, member.at, card).is_none()
 }
 
 /// An adjustment to a partition line's default shape, used to route it around obstacles.
@@ -251,21 +252,21 @@ fn cut_shape_candidates() -> impl Iterator<Item = CutShapeAdjustment> {
 /// Like [`cuts`], but without routing the lines around obstacles. The deprecated `walls` function needs this behaviour.
 pub(crate) fn cuts_ignoring_obstacles(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
     let cut = |run: Vec<usize>| cut_around_members(layout, &run, DEFAULT_CUT_SHAPE);
-    member_blocks_to_enclose(layout, groups).map(cut).collect()
+    member_runs_to_enclose(layout, groups).map(cut).collect()
 }
 
 /// Returns the blocks of adjacent members to enclose with a partition line, as indexes into `layout.members`. The first
 /// group is not enclosed.
-fn member_blocks_to_enclose(
+fn member_runs_to_enclose(
     layout: &StageLayout,
     groups: &[Vec<NodeId>],
 ) -> impl Iterator<Item = Vec<usize>> {
     let enclosed = groups.iter().skip(1);
-    enclosed.flat_map(|group| adjacent_member_blocks(layout, group))
+    enclosed.flat_map(|group| adjacent_member_runs(layout, group))
 }
 
 /// Splits `group` into maximal runs of members that are adjacent on the ring, as indexes into `layout.members`.
-pub(super) fn adjacent_member_blocks(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
+pub(super) fn adjacent_member_runs(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
     let count = layout.members.len();
     let inside = |i: usize| group.contains(&layout.members[i % count].id);
     let starts = (0..count).filter(|i| inside(*i) && !inside(i + count - 1));
@@ -334,14 +335,15 @@ fn catmull_rom(points: &[Point]) -> Vec<Point> {
 }
 
 /// Returns the fraction of the way from `from` to `to` at which the segment first crosses a partition line, if any.
-pub fn first_crossing(cuts: &[Cut], from: Point, to: Point) -> Option<f64> {
+pub fn cut_crossing_fraction(cuts: &[Cut], from: Point, to: Point) -> Option<f64> {
     let segments = cuts.iter().flat_map(|cut| cut.points.windows(2));
-    let crossings = segments.filter_map(|segment| intersect(from, to, segment[0], segment[1]));
+    let crossings =
+        segments.filter_map(|segment| crossing_fraction(from, to, segment[0], segment[1]));
     crossings.min_by(f64::total_cmp)
 }
 
 /// Returns the fraction of the way from `a` to `b` at which that segment crosses the segment `c`–`d`, if it does.
-pub(super) fn intersect(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
+pub(super) fn crossing_fraction(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     let denominator = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
     if denominator == 0.0 {
         return None;
@@ -399,7 +401,8 @@ pub fn split_by_stroke(
         layout.members.first()?.at
     };
     let beyond = |at: Point| {
-        let crosses = |ends: &&[Point]| intersect(ends[0], ends[1], reference, at).is_some();
+        let crosses =
+            |ends: &&[Point]| crossing_fraction(ends[0], ends[1], reference, at).is_some();
         line.windows(2).filter(crosses).count() % 2 == 1
     };
     let side = |is_far: bool| {
@@ -415,7 +418,7 @@ mod tests;
 
 quorum_base::deprecated_aliases! {
     "cuts_avoiding" => pub fn cuts_beside(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], cards: &[crate::stage::geometry::Point]) -> Vec<crate::stage::partition_lines::Cut> { cuts_avoiding(layout, groups, cards) }
-    "first_crossing" => pub fn meets_cut(cuts: &[crate::stage::partition_lines::Cut], from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Option<f64> { first_crossing(cuts, from, to) }
+    "cut_crossing_fraction" => pub fn meets_cut(cuts: &[crate::stage::partition_lines::Cut], from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Option<f64> { cut_crossing_fraction(cuts, from, to) }
     "groups_after_drag" => pub fn regrouped(groups: &[Vec<quorum_raft::NodeId>], run: &[quorum_raft::NodeId], behind: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { groups_after_drag(groups, run, behind) }
     "has_partial_cuts" => pub fn has_single_links(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> bool { has_partial_cuts(groups, links) }
     "is_pair_separated" => pub fn separates(isolated: &[Vec<quorum_raft::NodeId>], a: quorum_raft::NodeId, b: quorum_raft::NodeId) -> bool { is_pair_separated(isolated, a, b) }
@@ -423,5 +426,5 @@ quorum_base::deprecated_aliases! {
     "place_cuts_and_clients" => pub fn cuts_and_cards(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], endpoints: &[quorum_raft::NodeId]) -> (Vec<crate::stage::partition_lines::Cut>, Vec<crate::stage::geometry::Point>) { place_cuts_and_clients(layout, groups, endpoints) }
     "points_after_drag" => pub fn dragged(points: &[crate::stage::geometry::Point], grabbed: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Vec<crate::stage::geometry::Point> { points_after_drag(points, grabbed, to) }
     "split_by_stroke" => pub fn sides(layout: &crate::stage::geometry::StageLayout, stroke: &[crate::stage::geometry::Point]) -> Option<(Vec<quorum_raft::NodeId>, Vec<quorum_raft::NodeId>)> { split_by_stroke(layout, stroke) }
-    "split_groups" => pub fn refined(groups: &[Vec<quorum_raft::NodeId>], far: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { split_groups(groups, far) }
+    "split_off_members" => pub fn refined(groups: &[Vec<quorum_raft::NodeId>], far: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { split_off_members(groups, far) }
 }

@@ -3,7 +3,7 @@
 use super::outages::outage_bands;
 use super::{
     OutageView, TimelineFormatter, TimelineView, Window, describe_hover, describe_playhead,
-    lay_out, leaderless_labels, outage_labels,
+    lay_out, leaderless_labels, outage_texts,
 };
 use crate::member_names::Names;
 use crate::wording::names::{known, named};
@@ -23,7 +23,7 @@ pub type VacancyView = OutageView;
 #[deprecated(note = "now `view::Scene::timeline`")]
 pub fn outline(chronicle: &RunSummary, window: Window, width: u32) -> TimelineView {
     let end = window.to();
-    lay_out(chronicle, window, width, end, &|it| outage_labels(it, end))
+    lay_out(chronicle, window, width, end, &|it| outage_texts(it, end))
 }
 
 /// A picture with nothing but the times without a leader.
@@ -58,7 +58,7 @@ fn with_names(names: &Names, end: SimTime, tell: &dyn Fn(&TimelineFormatter) -> 
     tell(&TimelineFormatter {
         format_time: &|at| at.to_string(),
         describe_marker: &|what| names.describe_marker(what),
-        outage_labels: &|outage| outage_labels(outage, end),
+        label_outage: &|outage| outage_texts(outage, end),
         end,
     })
 }

@@ -15,13 +15,13 @@ pub use deprecated::{
 };
 pub(crate) use outages::{OutageLabelsFn, leaderless_labels};
 pub use outages::{OutageView, outage_summary};
-pub use requests::{RequestMark, changes_with_time};
+pub use requests::{RequestMark, is_time_dependent};
 pub(crate) use requests::{describe_request, oldest_pending_request};
 pub(crate) use text::{TimelineFormatter, describe_hover, describe_playhead};
 pub use text::{describe_last_action, leaderless_text};
 pub use window::Window;
 #[doc(hidden)]
-pub use {outages::outage_labels, text::decimal_places};
+pub use {outages::outage_texts, text::decimal_places};
 
 use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
@@ -148,7 +148,7 @@ pub struct BranchView {
 /// Lays out the part of the session's current branch that lies in `window`, for a timeline `width` pixels wide.
 pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     let end = session.end().time;
-    let labels = |outage: &Outage| outage_labels(outage, end);
+    let labels = |outage: &Outage| outage_texts(outage, end);
     let mut view = TimelineView {
         branches: branches(session, window, width),
         ..lay_out(session.summary(), window, width, end, &labels)
@@ -376,7 +376,7 @@ mod tests;
 
 quorum_base::deprecated_aliases! {
     "EventTickView" => pub type TickView = EventTickView;
-    "changes_with_time" => pub fn grows(summary: &quorum_timeline::RunSummary, end: quorum_sim::SimTime) -> bool { changes_with_time(summary, end) }
+    "is_time_dependent" => pub fn grows(summary: &quorum_timeline::RunSummary, end: quorum_sim::SimTime) -> bool { is_time_dependent(summary, end) }
     "describe_last_action" => pub fn last_action_words(session: &quorum_timeline::Session) -> Option<String> { describe_last_action(session) }
     "is_partitioned" => pub fn is_cut(summary: &quorum_timeline::RunSummary, time: quorum_sim::SimTime) -> bool { is_partitioned(summary, time) }
     "leaderless_text" => pub fn vacancy_words(duration_us: u64) -> String { leaderless_text(duration_us) }

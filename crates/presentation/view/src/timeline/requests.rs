@@ -98,7 +98,7 @@ pub(super) fn request_marks(
         let buckets = summary.occupied_latency_buckets(column.clone());
         let mut add = |sign, height| {
             let mark = RequestMark { x, height, sign };
-            marks.add(mark, is_retried(mark, &buckets));
+            marks.add(mark, is_mark_retried(mark, &buckets));
         };
         let highest = [RequestClass::Write, RequestClass::Read]
             .map(|sign| (buckets.bucket_mask(sign).checked_ilog2(), sign));
@@ -124,7 +124,7 @@ pub(super) fn request_marks(
 
 /// Returns whether all requests that a timeline mark represents were later retried. `buckets` holds the latencies of
 /// the requests in the mark's pixel column.
-fn is_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
+fn is_mark_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
     let retried = buckets.bucket_mask(mark.sign) & !buckets.last_attempt_bucket_mask(mark.sign);
     retried & (1 << mark.height.0) != 0
 }
@@ -140,7 +140,7 @@ fn request_index_after_column(summary: &RunSummary, window: Window, width: u32, 
 
 /// Returns whether the timeline changes as time passes, even without new events. It does if an outage is ongoing, or if
 /// a pending request has waited at least `MIN_PENDING_US` by the time `end`.
-pub fn changes_with_time(summary: &RunSummary, end: SimTime) -> bool {
+pub fn is_time_dependent(summary: &RunSummary, end: SimTime) -> bool {
     let all = 0..summary.requests().len();
     let last_outage = summary.outages().last();
     let is_open = last_outage.is_some_and(|outage| outage.to.is_none());
@@ -194,7 +194,7 @@ impl TimelineView {
             .filter(|mark| matches!(mark.sign, RequestClass::Failed | RequestClass::Unknown))
             .filter(|mark| {
                 let column = self.requests_in_column(summary, mark.x);
-                is_retried(*mark, &summary.occupied_latency_buckets(column))
+                is_mark_retried(*mark, &summary.occupied_latency_buckets(column))
             })
             .collect()
     }
@@ -241,7 +241,7 @@ pub(crate) fn oldest_pending_request(summary: &RunSummary, now: SimTime) -> Opti
 /// Describes a request and its latency or, if it is pending at `now`, its wait so far:
 /// `client B: put name joe · 34 ms`.
 pub(crate) fn describe_request(session: &Session, id: OperationId, now: SimTime) -> Option<String> {
-    let operation = crate::retries::find_operation(session.branch_operations(), id)?;
+    let operation = crate::operation_lookup::find_operation(session.branch_operations(), id)?;
     let request = session.summary().request(id)?;
     let client = client_name(operation.client);
     let label = format!("{client}: {}", format_call(&operation.call));

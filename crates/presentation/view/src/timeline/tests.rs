@@ -19,7 +19,7 @@ fn with_formatter(session: &Session, describe: &dyn Fn(&TimelineFormatter) -> St
     describe(&TimelineFormatter {
         format_time: &|at| at.to_string(),
         describe_marker: &|what| Names::default().describe_marker(what),
-        outage_labels: &|outage| outage_labels(outage, end),
+        label_outage: &|outage| outage_texts(outage, end),
         end,
     })
 }
@@ -133,7 +133,7 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     session.advance(3_000_000);
     let summary = |session: &Session| outage_summary(session.summary(), session.end().time);
     assert_eq!(summary(&session), None, "startup is not an outage");
-    assert!(!changes_with_time(session.summary(), session.now()));
+    assert!(!is_time_dependent(session.summary(), session.now()));
     let leader = session.world().leader().unwrap().id();
     let links = Links::Of(leader);
     let window = Window {
@@ -144,7 +144,7 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     session.advance(2_000);
     let last = timeline(&session, window, WIDTH).outages.pop().unwrap();
     assert_eq!((last.to, &*last.label), (WIDTH, ""), "no label fits yet");
-    assert!(changes_with_time(session.summary(), session.now()));
+    assert!(is_time_dependent(session.summary(), session.now()));
     session.advance(98_000);
     let (from, end) = (session.summary().outages()[1].from, session.end().time);
     let lasted = format_duration(end.since(from.time));

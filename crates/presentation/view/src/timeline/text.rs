@@ -36,7 +36,7 @@ pub fn leaderless_text(duration_us: u64) -> String {
 pub(crate) struct TimelineFormatter<'a> {
     pub format_time: &'a dyn Fn(SimTime) -> String,
     pub describe_marker: &'a dyn Fn(MarkerKind) -> String,
-    pub outage_labels: OutageLabelsFn<'a>,
+    pub label_outage: OutageLabelsFn<'a>,
     /// The time at which the timeline's data ends.
     pub end: SimTime,
 }
@@ -50,7 +50,7 @@ impl TimelineFormatter<'_> {
         let outage = outages[..started].last().filter(|outage| !is_over(outage));
         let cut = is_partitioned(summary, time).then(|| tr!("time.cut").to_owned());
         let outage = outage.filter(|it| it.to.is_some() || time <= self.end);
-        let longest = outage.and_then(|it| (self.outage_labels)(it).into_iter().next());
+        let longest = outage.and_then(|it| (self.label_outage)(it).into_iter().next());
         cut.into_iter().chain(longest).collect()
     }
 }
@@ -141,11 +141,11 @@ impl Names {
             lines.push(tr!(
                 "time.difference",
                 member = self.member(difference.member),
-                aspect = attribute_label(difference.aspect),
+                aspect = member_attribute_label(difference.aspect),
                 first = first,
-                here = translate_attribute_value(difference.first.as_deref()),
+                here = member_attribute_text(difference.first.as_deref()),
                 second = second,
-                there = translate_attribute_value(difference.second.as_deref())
+                there = member_attribute_text(difference.second.as_deref())
             ));
         }
         lines
@@ -153,7 +153,7 @@ impl Names {
 }
 
 /// Translates the value of a member attribute, such as `Leader` or `crashed`, into the UI language.
-fn translate_attribute_value(value: Option<&str>) -> &str {
+fn member_attribute_text(value: Option<&str>) -> &str {
     match value.unwrap_or_default() {
         "" => tr!("time.nothing"),
         "running" => tr!("time.value.running"),
@@ -166,7 +166,7 @@ fn translate_attribute_value(value: Option<&str>) -> &str {
     }
 }
 
-fn attribute_label(aspect: MemberAttribute) -> &'static str {
+fn member_attribute_label(aspect: MemberAttribute) -> &'static str {
     match aspect {
         MemberAttribute::Running => tr!("time.aspect.running"),
         MemberAttribute::Role => tr!("time.aspect.role"),

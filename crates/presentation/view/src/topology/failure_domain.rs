@@ -72,11 +72,11 @@ impl FailureDomain {
 
     /// Returns the action that isolates this domain from all other members. Links that are already cut stay cut.
     pub fn isolate_action(&self, session: &Session) -> Action {
-        let Some(mut groups) = partitioned_groups(session) else {
+        let Some(mut groups) = current_partition(session) else {
             let links = self.boundary_links(session.world());
             return Action::CutLinks { links };
         };
-        self.remove_members_from(&mut groups);
+        self.remove_from_groups(&mut groups);
         groups.push(self.members.clone());
         Action::Partition { groups }
     }
@@ -84,12 +84,12 @@ impl FailureDomain {
     /// Returns the action that reconnects this domain, leaving other isolated domains isolated. If the partition was
     /// made by isolating other members from this domain, the action heals the entire partition.
     pub fn reconnect_action(&self, session: &Session) -> Action {
-        let Some(mut groups) = partitioned_groups(session) else {
+        let Some(mut groups) = current_partition(session) else {
             let links = self.boundary_links(session.world());
             return Action::MendLinks { links };
         };
         let before = groups.clone();
-        self.remove_members_from(&mut groups);
+        self.remove_from_groups(&mut groups);
         if groups.is_empty() || groups == before {
             Action::Heal
         } else {
@@ -98,7 +98,7 @@ impl FailureDomain {
     }
 
     /// Removes this domain's members from `groups`, and drops the groups that become empty.
-    fn remove_members_from(&self, groups: &mut Vec<Vec<NodeId>>) {
+    fn remove_from_groups(&self, groups: &mut Vec<Vec<NodeId>>) {
         for group in &mut *groups {
             group.retain(|id| !self.members.contains(id));
         }
@@ -120,7 +120,7 @@ impl FailureDomain {
 
 /// Returns the groups of members that the current network partition separates from the rest of the cluster. Returns
 /// `None` if individual links are also cut: applying a new `Action::Partition` would then undo those cuts.
-fn partitioned_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
+fn current_partition(session: &Session) -> Option<Vec<Vec<NodeId>>> {
     let world = session.world();
     if has_partial_cuts(&connected_groups(world), &faulty_links(world)) {
         return None;

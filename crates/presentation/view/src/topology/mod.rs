@@ -5,22 +5,22 @@
 //! ([`Location::from_member`]). Recordings and share links store actions, so they need no extra field for the topology.
 
 mod failure_domain;
-mod latency;
 mod placement;
 mod region;
+mod request_latency;
 #[cfg(test)]
 mod tests;
 
 pub use failure_domain::{FailureDomain, failure_domains};
-pub use latency::{
-    LatencyRange, LatencyTable, RegionLatency, WritePhase, estimate_latencies,
-    last_write_latency_us, write_from_region_actions,
-};
 pub use placement::{
     Arrangement, Placement, PlacementChange, PlacementError, RegionPair, advised_timers,
-    are_region_delays_reset, restore_delay_actions, timer_advice,
+    are_region_delays_reset, restore_delay_actions, timer_warning,
 };
 pub use region::{INTRA_REGION_RTT_MS, Region};
+pub use request_latency::{
+    ClientLatencies, LatencyRange, LatencyTable, WritePhase, estimate_latencies,
+    last_write_latency_us, write_from_region_actions,
+};
 
 use crate::enum_table::enum_table;
 use quorum_cluster::{Address, Member, World, default_name};
@@ -58,10 +58,10 @@ impl Location {
 
     /// Parses the location from a member's name. Returns `None` if the name does not encode one.
     pub fn from_member(member: &Member) -> Option<Location> {
-        Location::from_name(&member.name())
+        Location::from_member_name(&member.name())
     }
 
-    fn from_name(name: &str) -> Option<Location> {
+    fn from_member_name(name: &str) -> Option<Location> {
         let (_, suffix) = name.split_once('-')?;
         let (region, zone) = suffix.split_once('-').unwrap_or((suffix, Zone::A.letter()));
         let mut zones = Zone::ALL.into_iter();
@@ -83,12 +83,12 @@ pub fn member_locations(world: &World) -> Vec<(NodeId, Location)> {
 fn latency_between(world: &World, from: NodeId, to: NodeId) -> LatencyRange {
     let ends = (Address::Member(from), Address::Member(to));
     let link = world.links().find(|(link, _)| *link == ends);
-    link.map_or_else(LatencyRange::default, |(_, link)| link_latency(link))
+    link.map_or_else(LatencyRange::default, |(_, link)| link_latency_range(link))
 }
 
-fn link_latency(link: &Link) -> LatencyRange {
+fn link_latency_range(link: &Link) -> LatencyRange {
     let options = link.settings().options;
-    LatencyRange::new(options.latency_us, options.jitter_us)
+    LatencyRange::with_jitter(options.latency_us, options.jitter_us)
 }
 
 quorum_base::deprecated_aliases! {
@@ -100,15 +100,15 @@ quorum_base::deprecated_aliases! {
     "Placement" => pub type Plan = Placement;
     "PlacementChange" => pub use self::PlacementChange as PlanChange;
     "PlacementError" => pub use self::PlacementError as PlanError;
-    "RegionLatency" => pub type Cost = RegionLatency;
+    "ClientLatencies" => pub type Cost = ClientLatencies;
     "RegionPair" => pub type Pair = RegionPair;
     "WritePhase" => pub use self::WritePhase as Leg;
     "are_region_delays_reset" => pub fn are_reset(world: &quorum_cluster::World) -> bool { are_region_delays_reset(world) }
     "estimate_latencies" => pub fn costs(world: &quorum_cluster::World) -> Option<crate::topology::LatencyTable> { estimate_latencies(world) }
     "failure_domains" => pub fn areas(world: &quorum_cluster::World) -> Vec<crate::topology::FailureDomain> { failure_domains(world) }
-    "last_write_latency_us" => pub fn measured(session: &quorum_timeline::Session, cost: &crate::topology::RegionLatency) -> Option<u64> { last_write_latency_us(session, cost) }
+    "last_write_latency_us" => pub fn measured(session: &quorum_timeline::Session, cost: &crate::topology::ClientLatencies) -> Option<u64> { last_write_latency_us(session, cost) }
     "member_locations" => pub fn members(world: &quorum_cluster::World) -> Vec<(quorum_raft::NodeId, crate::topology::Location)> { member_locations(world) }
     "restore_delay_actions" => pub fn put_back(session: &quorum_timeline::Session) -> Vec<quorum_cluster::Action> { restore_delay_actions(session) }
-    "timer_advice" => pub fn advice(options: &quorum_cluster::WorldOptions, distances: &crate::settings::Latencies) -> Option<String> { timer_advice(options, distances) }
-    "write_from_region_actions" => pub fn write_from(session: &quorum_timeline::Session, cost: &crate::topology::RegionLatency) -> Vec<quorum_cluster::Action> { write_from_region_actions(session, cost) }
+    "timer_warning" => pub fn advice(options: &quorum_cluster::WorldOptions, distances: &crate::settings::OneWayLatencies) -> Option<String> { timer_warning(options, distances) }
+    "write_from_region_actions" => pub fn write_from(session: &quorum_timeline::Session, cost: &crate::topology::ClientLatencies) -> Vec<quorum_cluster::Action> { write_from_region_actions(session, cost) }
 }

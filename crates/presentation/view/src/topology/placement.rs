@@ -2,7 +2,7 @@
 
 use super::{Location, Region, Zone};
 use crate::enum_table::enum_table;
-use crate::settings::{Latencies, parse_ms};
+use crate::settings::{OneWayLatencies, parse_ms};
 use crate::wording::names::format_decimal;
 use quorum_base::SharedSort;
 use quorum_cluster::{
@@ -162,7 +162,7 @@ impl Placement {
     }
 
     /// Returns the round-trip time between two regions in milliseconds: the typed text, or else the default.
-    pub fn rtt_text(&self, pair: RegionPair) -> String {
+    pub fn rtt_input_text(&self, pair: RegionPair) -> String {
         match self.typed.iter().find(|(known, _)| *known == pair) {
             Some((_, text)) => text.clone(),
             None => pair.0.rtt_ms(pair.1).to_string(),
@@ -196,7 +196,7 @@ impl Placement {
     /// # Errors
     /// Returns a message for the user if the typed round-trip time is invalid.
     pub fn one_way_us(&self, pair: RegionPair) -> Result<u64, String> {
-        Ok(parse_ms(&self.rtt_text(pair), 2 * MAX_DELAY_US)? / 2)
+        Ok(parse_ms(&self.rtt_input_text(pair), 2 * MAX_DELAY_US)? / 2)
     }
 
     fn checked_one_way_us(&self, pair: RegionPair) -> Result<u64, PlacementError> {
@@ -209,7 +209,10 @@ impl Placement {
     ///
     /// # Errors
     /// Fails if a typed round-trip time is invalid.
-    pub fn member_latencies(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
+    pub fn quorum_and_max_latency(
+        &self,
+        options: &WorldOptions,
+    ) -> Result<OneWayLatencies, PlacementError> {
         let mut delays = Vec::new();
         for pair in self.region_pairs() {
             delays.push((pair, self.checked_one_way_us(pair)?));
@@ -235,7 +238,7 @@ impl Placement {
         });
         let within = options.network.latency_us;
         let farthest = delays.iter().map(|(_, delay)| *delay).chain([within]);
-        Ok(Latencies {
+        Ok(OneWayLatencies {
             nearest_majority_us: nearest.min().unwrap_or_default(),
             farthest_us: farthest.max().unwrap_or_default(),
         })
@@ -304,13 +307,13 @@ impl Placement {
 
 /// Returns the `(heartbeat interval, election timeout)`, in ticks, that etcd's tuning guide recommends. The interval is
 /// the longest round trip between members, and the timeout is ten times as long.
-pub fn advised_timers(distances: &Latencies) -> (u64, u64) {
+pub fn advised_timers(distances: &OneWayLatencies) -> (u64, u64) {
     let rtt = (2 * distances.farthest_us).div_ceil(TICK_US).max(1);
     (rtt, 10 * rtt)
 }
 
 /// Returns a warning based on etcd's tuning guide if the Raft timers are too short for the latencies between members.
-pub fn timer_advice(options: &WorldOptions, distances: &Latencies) -> Option<String> {
+pub fn timer_warning(options: &WorldOptions, distances: &OneWayLatencies) -> Option<String> {
     let (heartbeat, timeout) = advised_timers(distances);
     let raft = &options.raft;
     // The guide says that half a round trip is enough for a heartbeat.

@@ -21,7 +21,7 @@ fn advised_options(plan: &Placement) -> WorldOptions {
         request_timeout_us: 40 * SECOND_US,
         ..WorldOptions::with_members(plan.members.len())
     };
-    let (heartbeat, timeout) = advised_timers(&plan.member_latencies(&options).unwrap());
+    let (heartbeat, timeout) = advised_timers(&plan.quorum_and_max_latency(&options).unwrap());
     let raft = &mut options.raft;
     raft.heartbeat_interval = heartbeat.max(raft.heartbeat_interval);
     raft.election_timeout = timeout.max(raft.election_timeout);
@@ -111,7 +111,11 @@ fn remote_client_waits_a_full_round_trip() {
     assert!(far.len() >= 2);
     for row in far {
         let round_trip_us = row.region.rtt_ms(region_of(row.through)) * 1000;
-        assert_eq!(row.local, LatencyRange::new(round_trip_us, 0), "{row:?}");
+        assert_eq!(
+            row.local,
+            LatencyRange::with_jitter(round_trip_us, 0),
+            "{row:?}"
+        );
     }
 }
 
@@ -165,7 +169,7 @@ fn member_names_encode_locations() {
         "infra1-tokyo-d",
         "infra1-tokyo-a-b",
     ] {
-        assert_eq!(Location::from_name(name), None, "{name}");
+        assert_eq!(Location::from_member_name(name), None, "{name}");
     }
 }
 
@@ -290,7 +294,7 @@ fn warns_when_timers_are_too_short_for_rtt() {
         let mut options = advised_options(plan);
         options.raft.heartbeat_interval = 100;
         options.raft.election_timeout = 1_000;
-        timer_advice(&options, &plan.member_latencies(&options).unwrap())
+        timer_warning(&options, &plan.quorum_and_max_latency(&options).unwrap())
     };
     let warning = etcd(&world).unwrap();
     assert!(
@@ -300,8 +304,8 @@ fn warns_when_timers_are_too_short_for_rtt() {
     let continent = Placement::from_arrangement(Arrangement::Continent, 3);
     assert_eq!(etcd(&continent), None);
     let advised = advised_options(&world);
-    let distances = world.member_latencies(&advised).unwrap();
-    assert_eq!(timer_advice(&advised, &distances), None);
+    let distances = world.quorum_and_max_latency(&advised).unwrap();
+    assert_eq!(timer_warning(&advised, &distances), None);
 }
 
 #[test]

@@ -23,14 +23,17 @@ impl MemberMap {
     }
 
     /// Maps `original`, the original run's leader, to the leader of the what-if run `world`. Swaps that leader with the
-    /// current counterpart of `original`, but only if [`Self::can_swap`] is true for both.
+    /// current counterpart of `original`, but only if [`Self::is_remappable`] is true for both.
     pub fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
         let leader = leader_node(world).map(Node::id);
         let (Some(original), Some(leader)) = (original, leader) else {
             return;
         };
         let previous = self.get(original);
-        if previous == leader || !self.can_swap(previous, world) || !self.can_swap(leader, world) {
+        if previous == leader
+            || !self.is_remappable(previous, world)
+            || !self.is_remappable(leader, world)
+        {
             return;
         }
         let mut pairs = self.mapping.iter();
@@ -43,7 +46,7 @@ impl MemberMap {
     /// Returns whether a member can be remapped: it is running, is connected to all others, and is not in
     /// `self.pinned`. A faulty member must keep its mapping, so that a later repair, such as a restart, reaches the
     /// right member.
-    fn can_swap(&self, id: NodeId, world: &World) -> bool {
+    fn is_remappable(&self, id: NodeId, world: &World) -> bool {
         let Some(member) = world.member(id) else {
             return true;
         };

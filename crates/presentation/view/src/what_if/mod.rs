@@ -32,7 +32,7 @@ pub struct WhatIf {
     recording: Recording,
     schedule: ActionSchedule,
     /// The options and seed of the baseline and of the variant.
-    settings: [(WorldOptions, u64); 2],
+    settings_by_side: [(WorldOptions, u64); 2],
     /// The `[baseline, variant]` metrics of each finished seed, keyed by its offset from the first seed. The value is
     /// `None` if a replayed action was invalid in either run.
     metrics_by_seed: BTreeMap<u64, Option<[RunMetrics; 2]>>,
@@ -158,7 +158,7 @@ impl WhatIf {
         Ok(WhatIf {
             recording: run,
             schedule: ActionSchedule::from_session(session),
-            settings: [(options, base_seed), (others, seed)],
+            settings_by_side: [(options, base_seed), (others, seed)],
             metrics_by_seed: BTreeMap::new(),
             seed_count: 1,
             current_replay: None,
@@ -180,7 +180,7 @@ impl WhatIf {
 
     /// Encodes the number of seeds to try and the what-if run's options and seed, as `<count>,<base64url>`.
     pub fn encode(&self) -> String {
-        let (options, seed) = self.settings[1].clone();
+        let (options, seed) = self.settings_by_side[1].clone();
         let settings = Recording {
             options,
             seed,
@@ -193,7 +193,7 @@ impl WhatIf {
 
     /// Starts a new comparison of `session` with the same variant settings, after the original run has been edited.
     pub fn rebuild_for(&self, session: &Session) -> Option<WhatIf> {
-        let (options, seed) = &self.settings[1];
+        let (options, seed) = &self.settings_by_side[1];
         WhatIf::new(session, options, *seed).ok()
     }
 
@@ -243,7 +243,7 @@ impl WhatIf {
             return;
         };
         self.metrics_by_seed
-            .insert(seed, zip_metrics([baseline, replay.metrics()]));
+            .insert(seed, both_metrics([baseline, replay.metrics()]));
         if seed == 0 {
             self.first_seed_variant_run = Some(replay.finish());
         }
@@ -251,7 +251,7 @@ impl WhatIf {
 
     /// Starts replaying the baseline (`side` 0) or the variant (`side` 1), with `seed_offset` added to its seed.
     fn start_replay(&self, seed_offset: u64, side: usize) -> Option<ScheduleReplay> {
-        let (options, seed) = &self.settings[side];
+        let (options, seed) = &self.settings_by_side[side];
         let is_same = (seed_offset, side) == (0, 0);
         ScheduleReplay::new(options.clone(), seed.wrapping_add(seed_offset), is_same)
     }
@@ -284,7 +284,7 @@ impl WhatIf {
                 replay.advance(&what_if.schedule, u64::MAX);
                 Some(replay.metrics())
             };
-            let measured = (seed, zip_metrics([play(0)?, play(1)?]));
+            let measured = (seed, both_metrics([play(0)?, play(1)?]));
             emit(serde_json::to_string(&measured).unwrap_or_default());
         }
         Some(())
@@ -318,7 +318,7 @@ impl WhatIf {
             .as_ref()
             .map_or(0, |run| run.leader_wait_us);
         ComparisonReport {
-            changes: describe_changed_settings(&self.settings),
+            changes: describe_changed_settings(&self.settings_by_side),
             sentence: if compared.is_empty() {
                 self.describe_rejected_actions().unwrap_or_default()
             } else {
@@ -339,7 +339,7 @@ impl WhatIf {
 
     /// Returns a message that says which settings caused no safety violation: the original ones, the changed ones or
     /// both. Returns `None` if both caused violations, or if there are no results yet.
-    pub fn safety_summary(&self) -> Option<&'static str> {
+    pub fn no_violation_text(&self) -> Option<&'static str> {
         let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
         let is_safe = [0, 1].map(|side| {
             let mut runs = compared.iter().map(|both| &both[side]);
@@ -399,7 +399,7 @@ impl WhatIf {
 
     /// Returns the run in which a violation occurred, with the playhead at the violation. The run is simulated again,
     /// unless it is the cached one, which has the changed settings and the first seed.
-    pub fn session_at(&self, moment: ViolationMoment) -> Option<Session> {
+    pub fn violation_session(&self, moment: ViolationMoment) -> Option<Session> {
         let (side, seed_offset) = (moment.comparison_side, moment.seed_offset);
         let mut session = match &self.first_seed_variant_run {
             Some(first) if (side, seed_offset) == (1, 0) => first.session.clone(),
@@ -424,7 +424,7 @@ impl WhatIf {
 }
 
 /// Pairs the metrics of the baseline and the variant, or returns `None` if either is missing.
-fn zip_metrics([baseline, variant]: [Option<RunMetrics>; 2]) -> Option<[RunMetrics; 2]> {
+fn both_metrics([baseline, variant]: [Option<RunMetrics>; 2]) -> Option<[RunMetrics; 2]> {
     Some([baseline?, variant?])
 }
 
@@ -535,7 +535,7 @@ fn describe_changed_settings(
             let name = match field {
                 Field::ElectionMost if one_timeout => continue,
                 Field::ElectionLeast if one_timeout => key!("set.election"),
-                _ => field.name(),
+                _ => field.label_key(),
             };
             let name = format!("{}, {}", tr(section.title()), tr(name));
             let written = [baseline, variant].map(|options| {

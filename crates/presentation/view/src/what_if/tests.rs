@@ -236,7 +236,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
         };
         assert_eq!(link.name, "in the other run:");
         assert_eq!(link.moment.position_in(&session), None);
-        let variant = what_if.session_at(link.moment).unwrap();
+        let variant = what_if.violation_session(link.moment).unwrap();
         assert_eq!(link.text, names::format_seconds(variant.now()));
         let checker = variant.checker();
         assert!(checker.count(link.moment.violation.property).violated > 0);
@@ -277,7 +277,7 @@ fn violation_only_in_baseline_is_reported() {
     let member = quorum_raft::NodeId(1);
     session.act(Action::Crash { member }).unwrap();
     assert_eq!(moment.position_in(&session), None);
-    let then = what_if.session_at(moment).unwrap();
+    let then = what_if.violation_session(moment).unwrap();
     assert_eq!(checks::violated_properties(&then)[0], moment.violation);
 }
 
@@ -301,7 +301,7 @@ fn violation_over_many_seeds_reports_run_count() {
         let link = &violated.places[0];
         let seeds = seeds(link.moment.violation.property);
         assert_eq!(link.text, format!("in {} of {compared} runs", seeds.len()));
-        let variant = what_if.session_at(link.moment).unwrap();
+        let variant = what_if.violation_session(link.moment).unwrap();
         assert_eq!(variant.seed(), session.seed() + seeds[0]);
         assert!(checks::violated_properties(&variant).contains(&link.moment.violation));
     }
@@ -371,7 +371,7 @@ fn encode_and_decode_round_trip() {
     let mut what_if = compare_with(&session, |options| options.disk.sync_us *= 9, 1);
     what_if.set_seed_count(MAX_SEEDS);
     let again = WhatIf::decode(&session, &what_if.encode()).unwrap();
-    assert_eq!(again.settings, what_if.settings);
+    assert_eq!(again.settings_by_side, what_if.settings_by_side);
     assert_eq!(again.seed_count, MAX_SEEDS);
     assert!(WhatIf::decode(&session, "7,nonsense").is_err());
 }

@@ -1,6 +1,6 @@
 //! Short labels for network messages, log entries and etcdctl commands.
 
-use super::localize::Wording;
+use super::engine_messages::Wording;
 use super::names::format_index_range;
 use crate::frame::MessageShape;
 use crate::member_names::Names;

@@ -11,9 +11,9 @@
 //! The strings themselves are in the message catalogue, `crates/presentation/words`.
 
 pub(crate) mod describe;
+mod engine_messages;
 pub(crate) mod labels;
-mod localize;
 pub mod names;
 pub(crate) mod spans;
 
-pub use localize::Wording;
+pub use engine_messages::Wording;

@@ -4,7 +4,7 @@ use super::Message;
 use super::labels::{describe_key_state, describe_lag, lag_symbol, value_format_label};
 use crate::ui::components::{name_value_row, on_click};
 use crate::view::Names;
-use crate::view::inspector::keys::{DifferenceKind, FormattedValue, KeyDetails, KeyState};
+use crate::view::inspector::keys::{DifferenceCause, FormattedValue, KeyDetails, KeyState};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -70,8 +70,8 @@ fn view_differing_replicas(page: &KeyDetails, names: &Names) -> Html {
     }
     let others = page.row.elsewhere.iter().map(|other| {
         let class = match other.lag {
-            DifferenceKind::Conflict => "error",
-            DifferenceKind::Behind | DifferenceKind::Ahead => "warn",
+            DifferenceCause::Conflict => "error",
+            DifferenceCause::Behind | DifferenceCause::Ahead => "warn",
         };
         html! { <li {class}>{format!("{} {}", lag_symbol(other.lag), describe_lag(other, names))}</li> }
     });

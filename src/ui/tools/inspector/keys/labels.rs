@@ -1,15 +1,15 @@
 //! Labels and symbols for the state of a key on a member.
 
 use crate::view::Names;
-use crate::view::inspector::keys::{DifferenceKind, DifferingReplica, KeyState, ValueFormat};
+use crate::view::inspector::keys::{DifferenceCause, DifferingReplica, KeyState, ValueFormat};
 use crate::words::{key, tr, tr_with};
 
 /// Returns the symbol that marks another member's copy of a key as older, newer or conflicting.
-pub fn lag_symbol(lag: DifferenceKind) -> &'static str {
+pub fn lag_symbol(lag: DifferenceCause) -> &'static str {
     match lag {
-        DifferenceKind::Behind => "↓",
-        DifferenceKind::Ahead => "↑",
-        DifferenceKind::Conflict => "✕",
+        DifferenceCause::Behind => "↓",
+        DifferenceCause::Ahead => "↑",
+        DifferenceCause::Conflict => "✕",
     }
 }
 
@@ -27,9 +27,9 @@ pub fn describe_key_state(state: &KeyState) -> String {
 /// Describes how another member's copy of a key differs from the selected member's.
 pub fn describe_lag(other: &DifferingReplica, names: &Names) -> String {
     let key = match other.lag {
-        DifferenceKind::Behind => key!("keys.lag.behind"),
-        DifferenceKind::Ahead => key!("keys.lag.ahead"),
-        DifferenceKind::Conflict => key!("keys.lag.conflict"),
+        DifferenceCause::Behind => key!("keys.lag.behind"),
+        DifferenceCause::Ahead => key!("keys.lag.ahead"),
+        DifferenceCause::Conflict => key!("keys.lag.conflict"),
     };
     let (member, state) = (names.member(other.member), describe_key_state(&other.there));
     tr_with(key, &[("member", &member), ("there", &state)])

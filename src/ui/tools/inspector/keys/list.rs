@@ -7,7 +7,7 @@ use crate::ui::components::on_click;
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::Shared;
 use crate::view::Names;
-use crate::view::inspector::keys::{DifferenceKind, DifferingReplica, KeyRow, KeyState, KeysView};
+use crate::view::inspector::keys::{DifferenceCause, DifferingReplica, KeyRow, KeyState, KeysView};
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
@@ -120,8 +120,8 @@ fn view_lag_badge(replicas: &[DifferingReplica], names: &Names) -> Html {
     let ids: Vec<String> = replicas.iter().map(|r| r.member.to_string()).collect();
     let labels: Vec<String> = replicas.iter().map(|r| describe_lag(r, names)).collect();
     let class = match worst {
-        DifferenceKind::Conflict => "mark error",
-        DifferenceKind::Behind | DifferenceKind::Ahead => "mark warn",
+        DifferenceCause::Conflict => "mark error",
+        DifferenceCause::Behind | DifferenceCause::Ahead => "mark warn",
     };
     html! {
         <em {class} title={labels.join("\n")}>

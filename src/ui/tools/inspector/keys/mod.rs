@@ -12,7 +12,7 @@ use crate::raft::NodeId;
 use crate::timeline::BranchId;
 use crate::ui::player::Player;
 use crate::ui::scheduler::Shared;
-use crate::view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, list_keys};
+use crate::view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, matching_keys};
 use bytes::Bytes;
 use list::ScrollRequest;
 pub use panel::view_panel;
@@ -125,7 +125,7 @@ impl State {
         let (query, open) = (&self.query, self.selected_key.as_ref());
         let cache_key = (session.current_branch(), session.steps(), query.clone());
         if self.cache_key.as_ref() != Some(&cache_key) {
-            self.listed_keys = list_keys(session.world(), query);
+            self.listed_keys = matching_keys(session.world(), query);
         }
         let keys = &self.listed_keys;
         let view = keys_view(session.world(), query, keys, self.row_window, open);

@@ -9,7 +9,7 @@ use super::operations::{conflicting_and_linearized_ops, evidence_position, have_
 use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::member_names::Names;
-use crate::retries::find_operation;
+use crate::operation_lookup::find_operation;
 use crate::rules;
 use crate::wording::labels::client_name;
 use quorum_check::linear::BUDGET;

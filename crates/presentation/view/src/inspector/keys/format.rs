@@ -38,7 +38,9 @@ pub fn escape_bytes(bytes: &[u8]) -> String {
                 '\n' => text.push_str("\\n"),
                 '\t' => text.push_str("\\t"),
                 '\\' => text.push_str("\\\\"),
-                c if is_unprintable(c) => push_hex_escapes(&mut text, c.to_string().as_bytes()),
+                c if is_unprintable_char(c) => {
+                    push_hex_escapes(&mut text, c.to_string().as_bytes())
+                }
                 c => text.push(c),
             }
         }
@@ -48,7 +50,7 @@ pub fn escape_bytes(bytes: &[u8]) -> String {
 }
 
 /// Returns whether `c` is a control character, a zero-width character or a bidirectional text control.
-fn is_unprintable(c: char) -> bool {
+fn is_unprintable_char(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
@@ -93,7 +95,7 @@ pub fn format_value(value: &[u8]) -> FormattedValue {
 }
 
 fn is_text(text: &str) -> bool {
-    let is_allowed = |c| !is_unprintable(c) || matches!(c, '\n' | '\t' | '\r');
+    let is_allowed = |c| !is_unprintable_char(c) || matches!(c, '\n' | '\t' | '\r');
     text.chars().all(is_allowed)
 }
 

@@ -1,7 +1,7 @@
 //! View model of the inspector's key browser: a member's key list, one key's revision history, the leases, and
 //! differences from the other members' stores.
 //!
-//! [`list_keys`] scans the stores once; [`keys_view`] then reads only the visible rows.
+//! [`matching_keys`] scans the stores once; [`keys_view`] then reads only the visible rows.
 
 mod format;
 mod json;
@@ -121,7 +121,7 @@ pub enum KeyState {
 
 /// The reason why another member's version of a key differs from the inspected member's.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DifferenceKind {
+pub enum DifferenceCause {
     /// The other member has not applied the change yet.
     Behind,
     /// The other member has applied a change that the inspected member has not.
@@ -136,7 +136,7 @@ pub struct DifferingReplica {
     pub member: NodeId,
     /// The member's Raft term. The UI colours members by term.
     pub term: Term,
-    pub lag: DifferenceKind,
+    pub lag: DifferenceCause,
     #[doc(alias = "state")]
     pub there: KeyState,
 }
@@ -193,7 +193,7 @@ fn running_stores(world: &World) -> impl Iterator<Item = (NodeId, &Store)> {
 }
 
 /// Returns the sorted keys that match `query` on any running member. Takes time linear in the number of keys.
-pub fn list_keys(world: &World, query: &KeyQuery) -> Vec<Bytes> {
+pub fn matching_keys(world: &World, query: &KeyQuery) -> Vec<Bytes> {
     let Some(local) = member_store(world, query.member) else {
         return Vec::new();
     };
@@ -231,7 +231,7 @@ fn same_version(a: Option<&KeyValue>, b: Option<&KeyValue>) -> bool {
     a == b || !(present(a) || present(b))
 }
 
-/// Builds the key browser's view model. `listed` is the result of [`list_keys`], `rows` is the index of the first
+/// Builds the key browser's view model. `listed` is the result of [`matching_keys`], `rows` is the index of the first
 /// visible row and the number of visible rows, and `open` is the selected key.
 pub fn keys_view(
     world: &World,
@@ -286,7 +286,7 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
         (!same_version(ours, theirs)).then(|| DifferingReplica {
             member,
             term: term_of(world, member),
-            lag: classify_difference((local, ours), (store, theirs)),
+            lag: difference_cause((local, ours), (store, theirs)),
             there: key_state(theirs),
         })
     });
@@ -299,25 +299,25 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
 }
 
 /// Determines why a key differs between two stores. Each argument is a store and its latest version of the key.
-fn classify_difference(
+fn difference_cause(
     local: (&Store, Option<&KeyValue>),
     remote: (&Store, Option<&KeyValue>),
-) -> DifferenceKind {
+) -> DifferenceCause {
     let changed = |kv: Option<&KeyValue>| kv.map_or(0, |kv| kv.mod_revision.0);
     let (mine, theirs) = (changed(local.1), changed(remote.1));
     if mine > theirs && remote.0.revision().0 < mine {
-        DifferenceKind::Behind
+        DifferenceCause::Behind
     } else if theirs > mine && local.0.revision().0 < theirs {
-        DifferenceKind::Ahead
+        DifferenceCause::Ahead
     } else if mine == theirs || local.0.revision() == remote.0.revision() {
-        DifferenceKind::Conflict
+        DifferenceCause::Conflict
     } else if theirs == 0 && remote.0.compact_revision() >= mine as i64 {
         // The remote store has deleted the key and compacted the tombstone.
-        DifferenceKind::Ahead
+        DifferenceCause::Ahead
     } else if mine == 0 && local.0.compact_revision() >= theirs as i64 {
-        DifferenceKind::Behind
+        DifferenceCause::Behind
     } else {
-        DifferenceKind::Conflict
+        DifferenceCause::Conflict
     }
 }
 
@@ -392,7 +392,7 @@ fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
 }
 
 quorum_base::deprecated_aliases! {
-    "DifferenceKind" => pub use self::DifferenceKind as Lag;
+    "DifferenceCause" => pub use self::DifferenceCause as Lag;
     "DifferingReplica" => pub type Elsewhere = DifferingReplica;
     "FormattedValue" => pub type Formatted = FormattedValue;
     "KeyDetails" => pub type KeyPage = KeyDetails;
@@ -402,5 +402,5 @@ quorum_base::deprecated_aliases! {
     "escape_bytes" => pub fn legible(bytes: &[u8]) -> String { escape_bytes(bytes) }
     "format_value" => pub fn formatted(value: &[u8]) -> crate::inspector::keys::FormattedValue { format_value(value) }
     "keys_view" => pub fn page(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery, listed: &[bytes::Bytes], rows: (usize, usize), open: Option<&bytes::Bytes>) -> crate::inspector::keys::KeysView { keys_view(world, query, listed, rows, open) }
-    "list_keys" => pub fn listing(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery) -> Vec<bytes::Bytes> { list_keys(world, query) }
+    "matching_keys" => pub fn listing(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery) -> Vec<bytes::Bytes> { matching_keys(world, query) }
 }

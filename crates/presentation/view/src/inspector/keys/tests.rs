@@ -21,7 +21,7 @@ fn key_query(member: NodeId) -> KeyQuery {
 
 fn build_view(session: &Session, query: &KeyQuery, open: &'static str) -> KeysView {
     let (world, open) = (session.world(), Bytes::from(open));
-    let listed = list_keys(world, query);
+    let listed = matching_keys(world, query);
     keys_view(world, query, &listed, (0, 100), Some(&open))
 }
 
@@ -94,7 +94,7 @@ fn lagging_member_is_flagged_from_both_sides() {
     let lag = |row: &KeyRow| row.elsewhere.first().map(|other| (other.member, other.lag));
     let rows = on_leader.rows.iter();
     let lags: Vec<_> = rows.map(|row| (&row.name[..], lag(row))).collect();
-    let behind = Some((lagging, DifferenceKind::Behind));
+    let behind = Some((lagging, DifferenceCause::Behind));
     assert_eq!(lags, [("a", behind), ("b", None), ("c", behind)]);
     let mut stores = on_leader.stores.iter();
     let store = stores.find(|store| store.member == lagging).unwrap();
@@ -107,7 +107,7 @@ fn lagging_member_is_flagged_from_both_sides() {
     assert!(
         replicas
             .iter()
-            .all(|other| other.lag == DifferenceKind::Ahead)
+            .all(|other| other.lag == DifferenceCause::Ahead)
     );
     let different = KeyQuery {
         filter: Filter::Different,
@@ -165,9 +165,9 @@ fn prefix_filters_and_paging_slices_the_key_list() {
         prefix: prefix.to_owned(),
         ..key_query(leader)
     };
-    assert_eq!(list_keys(world, &prefix("a/")), ["a/1", "a/2"]);
-    assert_eq!(list_keys(world, &prefix("\\x01")), ["\u{1}odd"]);
-    let all = list_keys(world, &prefix(""));
+    assert_eq!(matching_keys(world, &prefix("a/")), ["a/1", "a/2"]);
+    assert_eq!(matching_keys(world, &prefix("\\x01")), ["\u{1}odd"]);
+    let all = matching_keys(world, &prefix(""));
     assert_eq!(all.len(), 4);
     let part = keys_view(world, &prefix(""), &all, (2, 1), None);
     assert_eq!((part.first, part.total), (2, 4));
@@ -189,7 +189,7 @@ fn keys_that_only_some_members_have_are_listed_once_and_in_order() {
         send(&mut session, leader, Request::put(key, "w"));
     }
     for member in [leader, isolated] {
-        let listed = list_keys(session.world(), &key_query(member));
+        let listed = matching_keys(session.world(), &key_query(member));
         assert_eq!(listed, ["a", "b", "c", "d", "e"]);
     }
 }

@@ -1,6 +1,6 @@
 //! Draws the bars of the client operation chart with their labels and descriptions, and builds an operation's details.
 
-use super::lanes::{Lane, OperationBar, is_indeterminate};
+use super::lanes::{KeyLane, OperationBar, is_indeterminate};
 use super::{
     BAR_HEIGHT, OperationChartOptions, ROW_HEIGHT, add_hit_target, conflicting_and_linearized_ops,
     evidence_position,
@@ -9,7 +9,7 @@ use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::inspector::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
-use crate::retries::find_operation;
+use crate::operation_lookup::find_operation;
 use crate::sequence::{Diagram, Geometry, HitTarget, Plot, Selectable, ShapeStyle};
 use crate::stage::geometry::{Point, format_coord};
 use crate::wording::labels::{client_letter, client_name, format_call};
@@ -35,7 +35,7 @@ pub(super) struct BarPainter<'a> {
     /// The operations that contradict each other in a safety violation.
     conflicting: Vec<OperationId>,
     /// For a safety violation, the longest sequence of operations that the checker could still linearize.
-    linearized_operations: Vec<OperationId>,
+    linearized_prefix: Vec<OperationId>,
 }
 
 /// Maps each client operation applied between `from` and `to` to the earliest time at which a member applied it.
@@ -73,11 +73,11 @@ impl<'a> BarPainter<'a> {
             names: Names::from_world(session.world()),
             apply_times: first_apply_times(session, from, plot.view.to()),
             conflicting,
-            linearized_operations: linearized,
+            linearized_prefix: linearized,
         }
     }
 
-    pub fn draw(&self, diagram: &mut Diagram, lanes: &[Lane]) {
+    pub fn draw_lanes(&self, diagram: &mut Diagram, lanes: &[KeyLane]) {
         for lane in lanes {
             for bar in &lane.bars {
                 let y = lane.y + bar.row as f64 * ROW_HEIGHT + (ROW_HEIGHT - BAR_HEIGHT) / 2.0;
@@ -145,7 +145,7 @@ impl<'a> BarPainter<'a> {
             diagram.add_shape(ShapeStyle::Contradiction, outline, None);
         }
         let order = self
-            .linearized_operations
+            .linearized_prefix
             .iter()
             .position(|id| *id == operation.id);
         let label = bar_label(operation, conflicts, order);

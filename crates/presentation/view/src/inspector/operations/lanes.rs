@@ -30,7 +30,7 @@ pub(super) enum LaneKey {
 }
 
 /// A horizontal band of the operation chart, with the operations on one key or key range.
-pub(super) struct Lane {
+pub(super) struct KeyLane {
     pub key: LaneKey,
     pub bars: Vec<OperationBar>,
     /// The y coordinate of the top edge, in pixels.
@@ -52,7 +52,7 @@ pub(super) fn is_indeterminate(operation: &Operation) -> bool {
 }
 
 /// Returns the distinct keys and key ranges that a call accesses, or just `LaneKey::None` if it accesses none.
-pub(super) fn lane_keys(call: &Call) -> Vec<LaneKey> {
+pub(super) fn accessed_keys(call: &Call) -> Vec<LaneKey> {
     let mut keys = Vec::new();
     let mut add = |key: &Bytes, end: &Bytes| {
         let key = LaneKey::Range(key.clone(), end.clone());
@@ -76,8 +76,8 @@ pub(super) fn lane_keys(call: &Call) -> Vec<LaneKey> {
 
 /// Returns whether two calls name the same key or the same key range.
 pub fn have_common_key(a: &Call, b: &Call) -> bool {
-    let keys = lane_keys(a);
-    lane_keys(b).iter().any(|key| keys.contains(key))
+    let keys = accessed_keys(a);
+    accessed_keys(b).iter().any(|key| keys.contains(key))
 }
 
 fn visit_txn_keys(txn: &TxnRequest, add: &mut dyn FnMut(&Bytes, &Bytes)) {
@@ -101,7 +101,7 @@ pub(super) fn build_lanes(
     options: &OperationChartOptions,
     plot: &Plot,
     left_out: &mut usize,
-) -> Vec<Lane> {
+) -> Vec<KeyLane> {
     let mut lanes: BTreeMap<LaneKey, Vec<OperationBar>> = BTreeMap::new();
     let (mut drawn, mut open) = (0, 0);
     for operation in recent_operations(session, plot.view.to()) {
@@ -110,7 +110,7 @@ pub(super) fn build_lanes(
         if early && !(is_indeterminate(operation) && open < MAX_OLD_UNKNOWN_WRITES) {
             continue;
         }
-        let mut keys = lane_keys(&operation.call);
+        let mut keys = accessed_keys(&operation.call);
         keys.retain(|key| has_prefix(key, &options.prefix));
         if keys.is_empty() {
             continue;
@@ -129,7 +129,7 @@ pub(super) fn build_lanes(
             });
         }
     }
-    let lane = |(key, latest_first): (LaneKey, Vec<OperationBar>)| Lane {
+    let lane = |(key, latest_first): (LaneKey, Vec<OperationBar>)| KeyLane {
         key,
         bars: latest_first.into_iter().rev().collect(),
         y: 0.0,
@@ -139,7 +139,9 @@ pub(super) fn build_lanes(
 
 /// Returns whether a call accesses a key that starts with `prefix`.
 pub(super) fn touches_prefix(call: &Call, prefix: &str) -> bool {
-    lane_keys(call).iter().any(|key| has_prefix(key, prefix))
+    accessed_keys(call)
+        .iter()
+        .any(|key| has_prefix(key, prefix))
 }
 
 fn has_prefix(key: &LaneKey, prefix: &str) -> bool {
@@ -172,7 +174,7 @@ fn count_invoked_until(session: &Session, time: SimTime) -> usize {
     low
 }
 
-impl Lane {
+impl KeyLane {
     /// Assigns the lane's operations to rows so that their bars don't overlap, and returns the number of rows. The
     /// open-ended bar of a write with an unknown outcome reserves space only up to the time of the error response.
     pub fn assign_rows(&mut self, plot: &Plot) -> usize {

@@ -22,7 +22,7 @@ use super::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
 use crate::members::term_of;
 use crate::packets::event_timeline_position;
-use crate::sequence::lanes::{TICK_LABEL_HALF_WIDTH, draw_background, draw_markers};
+use crate::sequence::lanes::{TICK_LABEL_HALF_WIDTH, draw_grid_and_lanes, draw_markers};
 use crate::sequence::{
     Diagram, Geometry, HitTarget, LaneView, Plot, Selectable, ShapeStyle, TimeWindow,
 };
@@ -43,11 +43,11 @@ const MEMBER_ROW_PX: f64 = 15.0;
 const ROW_HEIGHT: f64 = 19.0;
 const BAR_HEIGHT: f64 = 14.0;
 /// The gap between two lanes, in pixels.
-const LANE_GAP: f64 = 9.0;
+const KEY_LANE_GAP: f64 = 9.0;
 /// In clusters larger than this, the chart omits members that are followers throughout the visible time range.
 const MAX_MEMBER_ROWS: usize = 7;
 /// The maximum number of characters in a lane's label.
-const MAX_LANE_LABEL_CHARS: usize = 40;
+const MAX_KEY_LABEL_CHARS: usize = 40;
 
 /// Options for drawing the chart of client operations.
 #[derive(Clone, PartialEq, Debug)]
@@ -83,49 +83,53 @@ pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram
         y += MEMBER_ROW_PX;
     }
     draw_action_markers(&mut chart, session, &plot, top + 4.0, &names);
-    y += LANE_GAP;
+    y += KEY_LANE_GAP;
     let mut lanes = build_lanes(session, options, &plot, &mut chart.left_out);
     for lane in &mut lanes {
         let height = lane.assign_rows(&plot) as f64 * ROW_HEIGHT;
         chart.lanes.push(LaneView {
-            name: lane_label(&lane.key),
+            name: key_label(&lane.key),
             y: y + height / 2.0,
             ..LaneView::default()
         });
-        let edge = format!("M0 {}H{}", (y - LANE_GAP / 2.0) as i64, plot.width as i64);
+        let edge = format!(
+            "M0 {}H{}",
+            (y - KEY_LANE_GAP / 2.0) as i64,
+            plot.width as i64
+        );
         chart.add_shape(ShapeStyle::Grid, Geometry::Path(edge), None);
         lane.y = y;
-        y += height + LANE_GAP;
+        y += height + KEY_LANE_GAP;
     }
-    chart.height = y + LANE_GAP;
+    chart.height = y + KEY_LANE_GAP;
     // Lines that cross all lanes extend to the bottom of the last lane.
     let (width, height) = options.size;
     let plot = Plot::new(options.view, (width, height.max(chart.height)));
     let (summary, now) = (session.summary(), session.position());
     chart.axis = plot.axis();
-    draw_background(&mut chart, summary, now.time, &plot, TICK_LABEL_HALF_WIDTH);
+    draw_grid_and_lanes(&mut chart, summary, now.time, &plot, TICK_LABEL_HALF_WIDTH);
     draw_markers(&mut chart, summary, now, &plot, false);
-    BarPainter::new(session, options, &plot).draw(&mut chart, &lanes);
+    BarPainter::new(session, options, &plot).draw_lanes(&mut chart, &lanes);
     chart.sort_by_layer();
     chart
 }
 
-fn lane_label(key: &LaneKey) -> String {
+fn key_label(key: &LaneKey) -> String {
     let LaneKey::Range(key, end) = key else {
         return "–".to_owned();
     };
     let text = |bytes: &[u8], max_chars| clipped(&escape_bytes(bytes), max_chars);
     if end.is_empty() {
-        text(key, MAX_LANE_LABEL_CHARS)
+        text(key, MAX_KEY_LABEL_CHARS)
     } else if *end == quorum_kv::prefix_end(key) && !key.is_empty() {
-        format!("{}*", text(key, MAX_LANE_LABEL_CHARS))
+        format!("{}*", text(key, MAX_KEY_LABEL_CHARS))
     } else if end[..] == [0] {
-        format!("≥ {}", text(key, MAX_LANE_LABEL_CHARS))
+        format!("≥ {}", text(key, MAX_KEY_LABEL_CHARS))
     } else {
         format!(
             "{}…{}",
-            text(key, MAX_LANE_LABEL_CHARS / 2),
-            text(end, MAX_LANE_LABEL_CHARS / 2)
+            text(key, MAX_KEY_LABEL_CHARS / 2),
+            text(end, MAX_KEY_LABEL_CHARS / 2)
         )
     }
 }

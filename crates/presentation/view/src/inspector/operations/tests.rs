@@ -87,7 +87,7 @@ fn transactions_and_ranges_are_in_the_lanes_of_their_keys() {
         })],
     };
     let spans = |call: &quorum_cluster::Call| -> Vec<String> {
-        lanes::lane_keys(call).iter().map(lane_label).collect()
+        lanes::accessed_keys(call).iter().map(key_label).collect()
     };
     let call = |request| quorum_cluster::Call::Store(request);
     assert_eq!(spans(&call(Request::Txn(txn))), ["a", "b", "c"]);

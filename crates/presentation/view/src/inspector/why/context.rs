@@ -5,7 +5,7 @@ use super::{Explanation, Reason, RuleView, Topic};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
 use crate::members::term_of;
-use crate::packets::{endpoints_of, event_timeline_position};
+use crate::packets::{event_endpoints, event_timeline_position};
 use crate::rules;
 use crate::wording::spans::tr_spans;
 use quorum_cluster::{
@@ -26,7 +26,7 @@ pub(super) const MAX_SCAN_EVENTS: usize = 50_000;
 /// The maximum number of network partitions examined when looking for the cause of a cut link.
 const MAX_SCAN_PARTITIONS: usize = 100;
 
-/// The maximum distance, in simulated microseconds, that a trace search goes back from `Context::scan_end`, if set.
+/// The maximum distance, in simulated microseconds, that a trace search goes back from `Context::latest_time`, if set.
 const LOOKBACK_US: u64 = 30_000_000;
 
 /// Read access to a simulation run up to the playhead, for building *Why?* explanations.
@@ -35,7 +35,7 @@ pub(super) struct Context<'a> {
     pub world: &'a World,
     pub names: Rc<Names>,
     /// The time at which backward searches of the trace start, or `None` for the playhead.
-    scan_end: Option<SimTime>,
+    latest_time: Option<SimTime>,
 }
 
 // Searching the trace.
@@ -46,15 +46,15 @@ impl<'a> Context<'a> {
             session,
             world: session.world(),
             names: Rc::new(Names::from_world(session.world())),
-            scan_end: None,
+            latest_time: None,
         }
     }
 
     /// Returns a context whose trace searches cover only the `LOOKBACK_US` microseconds up to position `at`. This
     /// avoids a slow scan of the whole trace when the time of an event is already known.
-    pub fn with_scan_end(&self, at: Position) -> Context<'a> {
+    pub fn with_latest_time(&self, at: Position) -> Context<'a> {
         Context {
-            scan_end: Some(at.time),
+            latest_time: Some(at.time),
             names: self.names.clone(),
             ..*self
         }
@@ -68,7 +68,7 @@ impl<'a> Context<'a> {
             _ => None,
         });
         Context {
-            scan_end: answered.or(self.scan_end),
+            latest_time: answered.or(self.latest_time),
             names: self.names.clone(),
             ..*self
         }
@@ -136,7 +136,7 @@ impl<'a> Context<'a> {
     /// Returns the trace events in this context's search range, latest first.
     pub fn events_rev(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let trace = self.session.trace();
-        let events = match self.scan_end {
+        let events = match self.latest_time {
             None => trace.iter(),
             Some(at) => {
                 let first = SimTime(at.0.saturating_sub(LOOKBACK_US));
@@ -212,7 +212,7 @@ impl<'a> Context<'a> {
         let ends = (Address::Member(from), Address::Member(to));
         self.find_recent_event(&|kind| match kind {
             TraceEventKind::Lost { packet, .. } => {
-                endpoints_of(kind) == Some(ends) && raft_envelope(packet).is_some_and(pred)
+                event_endpoints(kind) == Some(ends) && raft_envelope(packet).is_some_and(pred)
             }
             _ => false,
         })
@@ -246,7 +246,7 @@ impl Context<'_> {
     }
 
     /// Creates a sentence of an explanation from the i18n message `key`, whose only placeholder is the member's name.
-    pub fn member_reason(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
+    pub fn reason_naming(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
         new_reason(at, key, &[("member", self.name_span(member))])
     }
 
@@ -320,7 +320,7 @@ impl Context<'_> {
             return Some(self.event_reason(ended)?.with_topic(Topic::Start(id)));
         }
         let at = self.last_marker_position(&|kind| *kind == MarkerKind::Crashed(id))?;
-        let ctx = self.with_scan_end(at);
+        let ctx = self.with_latest_time(at);
         self.event_reason(ctx.last_event(
             &|kind| matches!(kind, TraceEventKind::Crashed { member, .. } if *member == id),
         )?)
@@ -353,7 +353,7 @@ impl Context<'_> {
         let mut past = lane.stretches.iter().rev();
         let now = past.find(|interval| interval.from.step <= self.world.steps())?;
         let is_known = now.standing == MemberStatus::Paused;
-        is_known.then(|| self.member_reason(id, Some(now.from), key!("why.paused")))
+        is_known.then(|| self.reason_naming(id, Some(now.from), key!("why.paused")))
     }
 
     /// Returns a reason saying that the member can't send messages until its disk write completes, if that is the case.
@@ -364,7 +364,7 @@ impl Context<'_> {
         let write = self.find_recent_event(
             &|kind| matches!(kind, TraceEventKind::Wrote { member, .. } if *member == id),
         );
-        Some(self.member_reason(
+        Some(self.reason_naming(
             id,
             write.map(event_timeline_position),
             key!("why.awaits-disk"),
@@ -379,7 +379,7 @@ impl Context<'_> {
         let stall = self.find_recent_event(
             &|kind| matches!(as_action(kind), Some(Action::StallDisk { member }) if *member == id),
         );
-        Some(self.member_reason(id, stall.map(event_timeline_position), key!("why.stalled")))
+        Some(self.reason_naming(id, stall.map(event_timeline_position), key!("why.stalled")))
     }
 }
 

@@ -7,7 +7,7 @@ use super::history::{
 use super::{Explanation, OutcomeTone, Reason, Topic, leader};
 use crate::frame::TextSpan;
 use crate::members::{self, log_entry};
-use crate::packets::{event_timeline_position, packet_of};
+use crate::packets::{event_packet, event_timeline_position};
 use crate::wording::describe::format_us;
 use crate::wording::spans::text_span;
 use quorum_base::SharedSort;
@@ -142,7 +142,7 @@ impl Explanation {
             let is_election = |kind: &TraceEventKind| {
                 leader::as_role_change(kind).is_some_and(|(_, role, _)| role == Role::Leader)
             };
-            self.add_event(ctx, ctx.with_scan_end(at).last_event(&is_election));
+            self.add_event(ctx, ctx.with_latest_time(at).last_event(&is_election));
         }
         self.explain_final_outcome(ctx, history);
     }
@@ -255,7 +255,7 @@ impl Explanation {
         self.add_text(elected, key!("why.entry.leader-lacks"), &args);
         for copy in history.copies.iter().filter(|copy| copy.state.is_present()) {
             self.chain
-                .push(ctx.member_reason(copy.member, None, key!("why.entry.will-drop")));
+                .push(ctx.reason_naming(copy.member, None, key!("why.entry.will-drop")));
             self.add(ctx.unreachable_reason(leader.id(), copy.member));
         }
     }
@@ -350,7 +350,7 @@ fn missing_ack_reason(
             key!("why.entry.copy-lost")
         };
         let mut reason = new_reason(Some(event_timeline_position(lost)), key, &[member]);
-        reason.topic = packet_of(&lost.fact).map(|(id, _)| Topic::Message(id));
+        reason.topic = event_packet(&lost.fact).map(|(id, _)| Topic::Message(id));
         return Some(reason);
     }
     if let Some(reason) = ctx.disk_wait_reason(sender) {

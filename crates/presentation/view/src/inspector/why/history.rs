@@ -2,8 +2,8 @@
 
 use super::context::Context;
 use crate::members::{last_index, log_entry, persisted_index, term_of};
+use crate::operation_lookup::find_operation;
 use crate::packets::event_timeline_position;
-use crate::retries::find_operation;
 use crate::wording::labels::{format_call, format_etcdctl_command};
 use quorum_cluster::{self as cluster, Member, Operation, OperationId, TraceEventKind};
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};

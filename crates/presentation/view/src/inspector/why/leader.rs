@@ -4,7 +4,7 @@ use super::context::{Context, MAX_SCAN_EVENTS, new_reason};
 use super::{Explanation, OutcomeTone, Reason, Topic};
 use crate::fault_tolerance::best_connected_voters;
 use crate::members::{
-    highest_term_candidate, leader_node, next_election_timeout, unsynced_write_event, voters,
+    highest_term_candidate, leader_node, next_to_time_out, unsynced_write_event, voters,
 };
 use crate::packets::event_timeline_position;
 use crate::wording::spans::text_span;
@@ -38,7 +38,7 @@ fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     let mut why = question_only_explanation(ctx);
     // The election may have been long ago, so the search starts at its marker.
     let elected = ctx.last_marker_position(&|kind| *kind == MarkerKind::Elected(id, term));
-    let ctx = &ctx.with_scan_end(elected.unwrap_or(ctx.session.position()));
+    let ctx = &ctx.with_latest_time(elected.unwrap_or(ctx.session.position()));
     let campaign =
         |kind: &TraceEventKind| as_role_change(kind) == Some((id, Role::Candidate, term));
     let votes = |kind: &TraceEventKind| match kind {
@@ -111,7 +111,7 @@ fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason
     let heartbeat_us = raft.heartbeat_interval * TICK_US;
     let is_long = |start: &Position| campaign.time.since(start.time) >= heartbeat_us;
     let start = start.filter(is_long)?;
-    Some(ctx.member_reason(leader, Some(start), key!("why.leader.silent")))
+    Some(ctx.reason_naming(leader, Some(start), key!("why.leader.silent")))
 }
 
 /// Returns the member, its new role and its term if the trace event is a role change.
@@ -132,7 +132,7 @@ fn explain_no_leader(ctx: &Context) -> Explanation {
         return why;
     }
     match highest_term_candidate(ctx.world) {
-        Some(candidate) => why.explain_campaign(ctx, candidate),
+        Some(candidate) => why.explain_missing_votes(ctx, candidate),
         None => why.explain_election_timers(ctx),
     }
     why
@@ -149,13 +149,13 @@ impl Explanation {
         let as_election = |kind: &TraceEventKind| {
             as_role_change(kind).filter(|(_, role, _)| *role == Role::Leader)
         };
-        let election_ctx = ctx.with_scan_end(at);
+        let election_ctx = ctx.with_latest_time(at);
         let elected = election_ctx.last_event(&|kind| as_election(kind).is_some());
         let leader = elected.and_then(|event| as_election(&event.fact));
         self.add_event(ctx, elected);
         if let (Some((leader, ..)), Some(at)) = (leader, ctx.leaderless_since()) {
             let is_end = |kind: &TraceEventKind| ends_leadership(kind, leader);
-            let ended = ctx.with_scan_end(at).last_event(&is_end);
+            let ended = ctx.with_latest_time(at).last_event(&is_end);
             self.add_event(ctx, ended);
         }
     }
@@ -196,7 +196,7 @@ impl Explanation {
     }
 
     /// Explains an election or pre-vote in progress, with a reason for each vote that the candidate lacks.
-    fn explain_campaign(&mut self, ctx: &Context, candidate: &Node) {
+    fn explain_missing_votes(&mut self, ctx: &Context, candidate: &Node) {
         let (id, pre) = (candidate.id(), candidate.role() == Role::PreCandidate);
         let start = ctx.last_event(&|kind| {
             as_role_change(kind)
@@ -257,7 +257,7 @@ impl Explanation {
                 if *reason == RoleReason::ElectionLost)
         });
         self.add_event(ctx, split);
-        if let Some((false, ticks, id)) = next_election_timeout(ctx.world) {
+        if let Some((false, ticks, id)) = next_to_time_out(ctx.world) {
             let args = [("member", ctx.name_span(id)), ("ms", text_span(ticks))];
             self.add_text(None, key!("why.leader.timer"), &args);
         }

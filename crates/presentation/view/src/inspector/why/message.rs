@@ -4,7 +4,9 @@ use super::context::{Context, raft_envelope};
 use super::vote::MessageFate;
 use super::{Explanation, OutcomeTone, Topic};
 use crate::frame::TextSpan;
-use crate::packets::{classify_vote_message, endpoints_of, event_timeline_position, packet_of};
+use crate::packets::{
+    classify_vote_message, event_endpoints, event_packet, event_timeline_position,
+};
 use crate::wording::spans::text_span;
 use quorum_cluster::{Address, LossReason, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::Message;
@@ -19,7 +21,7 @@ pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
     let is_sending = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Sent { flight: id, .. } | TraceEventKind::Duplicated { flight: id, .. } if *id == flight);
     let fate = MessageFate::from_send(ctx, ctx.find_recent_event(&is_sending));
     let sent = fate.send_event.map(|sent| &sent.fact);
-    let message = sent.and_then(|sent| Some((endpoints_of(sent)?, packet_of(sent)?)));
+    let message = sent.and_then(|sent| Some((event_endpoints(sent)?, event_packet(sent)?)));
     let Some(((from, to), (_, packet))) = message else {
         return Explanation::new(OutcomeTone::Open, key!("why.message.none"), &[]);
     };
@@ -102,7 +104,7 @@ impl Explanation {
         for event in learned.iter().rev().take(MAX_EFFECTS_SHOWN) {
             self.add_event(ctx, Some(event));
         }
-        let arrived = packet_of(&arrival.fact).and_then(|(_, packet)| raft_envelope(packet));
+        let arrived = event_packet(&arrival.fact).and_then(|(_, packet)| raft_envelope(packet));
         if learned.is_empty() && arrived.is_some() {
             self.add_text(
                 Some(event_timeline_position(arrival)),

@@ -9,7 +9,7 @@ mod discarded;
 mod entry;
 mod history;
 mod leader;
-mod leader_lease;
+mod lease_read;
 mod message;
 mod operation;
 mod start_failure;

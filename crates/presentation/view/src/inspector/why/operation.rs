@@ -3,11 +3,11 @@
 use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envelope};
 use super::history::{CopyState, EntryCopy, EntryHistory, any_member_has, build_history};
 use super::vote::MessageFate;
-use super::{Explanation, OutcomeTone, Reason, Topic, leader, leader_lease};
+use super::{Explanation, OutcomeTone, Reason, Topic, leader, lease_read};
 use crate::frame::TextSpan;
 use crate::members::leader_node;
-use crate::packets::{carries_operation, event_timeline_position, packet_of};
-use crate::retries::{find_operation, is_retried};
+use crate::operation_lookup::{find_operation, is_retried};
+use crate::packets::{carries_operation, event_packet, event_timeline_position};
 use crate::wording::labels::format_call;
 use crate::wording::names::format_duration;
 use crate::wording::spans::{text_span, tr_spans};
@@ -83,7 +83,7 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     let stale = explain_stale_read(ctx, operation, &events);
     let mut why = question_for_outcome(ctx, operation, stale.is_some());
     if let Some(stale) = &stale {
-        why.chain.extend(stale.before_read.iter().cloned());
+        why.chain.extend(stale.prior_reasons.iter().cloned());
     }
     let find =
         |pred: fn(&TraceEventKind) -> bool| events.iter().copied().find(|event| pred(&event.fact));
@@ -95,7 +95,7 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
         why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Request { .. }));
     why.add_event(ctx, held);
     if let Some(stale) = stale {
-        why.chain.extend(stale.during_read);
+        why.chain.extend(stale.read_reasons);
         why.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
     } else if arrived {
         if operation.call.is_write() {
@@ -112,7 +112,7 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     }
     why.add_event(ctx, returned);
     if is_retried(ctx.session, operation) {
-        why.explain_retry(ctx, operation);
+        why.explain_retry_outcome(ctx, operation);
     } else if let Some(Outcome::Failed(error)) = outcome {
         why.explain_failure(ctx, operation, *error, &events);
     } else if let Some(history) = &history {
@@ -134,7 +134,7 @@ fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEven
             *operation == id
         }
         TraceEventKind::Applied { operation, .. } => *operation == Some(id),
-        kind => packet_of(kind).is_some_and(|(_, packet)| carries_operation(packet, id)),
+        kind => event_packet(kind).is_some_and(|(_, packet)| carries_operation(packet, id)),
     };
     ctx.events_since_last_match(&called, &about)
 }
@@ -187,7 +187,7 @@ impl Explanation {
             let entry = new_reason(at, key!("why.operation.entry"), &args);
             self.explain_forwarding(ctx, proposed);
             self.add(Some(entry.with_topic(Topic::Entry(index, term))));
-            if overwriting_member(ctx, operation, history).is_some() {
+            if member_with_conflict(ctx, operation, history).is_some() {
                 return;
             }
             if !history.is_committed {
@@ -214,7 +214,7 @@ impl Explanation {
             } else {
                 key!("why.operation.not-applied")
             };
-            let reason = ctx.member_reason(operation.member, applied, key);
+            let reason = ctx.reason_naming(operation.member, applied, key);
             self.chain.push(reason);
             if applied.is_none() {
                 self.add(ctx.down_reason(operation.member));
@@ -263,7 +263,7 @@ impl Explanation {
     /// If the client's endpoint forwarded the write to the leader, adds a sentence that says so.
     fn explain_forwarding(&mut self, ctx: &Context, proposed: MessageFate) {
         let found = proposed.send_event.and_then(|sent| {
-            let (_, packet) = packet_of(&sent.fact)?;
+            let (_, packet) = event_packet(&sent.fact)?;
             Some((event_timeline_position(sent), raft_envelope(packet)?))
         });
         if let Some((at, envelope)) = found {
@@ -278,7 +278,7 @@ impl Explanation {
     /// Explains a read: a serializable read is served locally, and a linearizable one waits for a quorum.
     fn explain_read(&mut self, ctx: &Context, operation: &Operation) {
         if is_serializable(operation) {
-            let local = ctx.member_reason(operation.member, None, key!("why.operation.local"));
+            let local = ctx.reason_naming(operation.member, None, key!("why.operation.local"));
             return self.chain.push(local);
         }
         self.rule = ctx.rule_view(Rule::ReadFreshRound);
@@ -313,7 +313,7 @@ impl Explanation {
 
     /// If another entry was committed in place of an acknowledged write, explains how the write was lost.
     fn explain_lost_write(&mut self, ctx: &Context, operation: &Operation, history: &EntryHistory) {
-        let Some(member) = overwriting_member(ctx, operation, history) else {
+        let Some(member) = member_with_conflict(ctx, operation, history) else {
             return;
         };
         let command = [("command", TextSpan::Code(format_call(&operation.call)))];
@@ -339,7 +339,7 @@ impl Explanation {
     }
 
     /// Explains a failed operation that the client retries, by reporting the outcome of the latest retry.
-    fn explain_retry(&mut self, ctx: &Context, attempt: &Operation) {
+    fn explain_retry_outcome(&mut self, ctx: &Context, attempt: &Operation) {
         // `session.operations()` excludes retries after the playhead.
         let retries = ctx.session.summary().retries_of_request(attempt.id);
         let retries = retries.map_while(|id| find_operation(ctx.session.operations(), id));
@@ -357,7 +357,7 @@ impl Explanation {
         let called = events.find(
             |event| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last.id),
         );
-        let retry = ctx.member_reason(last.member, called.map(event_timeline_position), key);
+        let retry = ctx.reason_naming(last.member, called.map(event_timeline_position), key);
         self.add(Some(retry.with_topic(Topic::Operation(last.id))));
     }
 
@@ -407,7 +407,11 @@ impl Explanation {
 
 /// Returns a member that has committed a different entry at the index of an acknowledged write. This can happen only
 /// after a safety violation.
-fn overwriting_member(ctx: &Context, write: &Operation, history: &EntryHistory) -> Option<NodeId> {
+fn member_with_conflict(
+    ctx: &Context,
+    write: &Operation,
+    history: &EntryHistory,
+) -> Option<NodeId> {
     if !matches!(write.returned, Some((_, Outcome::Answered(_)))) {
         return None;
     }
@@ -430,9 +434,9 @@ fn entry_history_for_write(ctx: &Context, write: OperationId) -> Option<EntryHis
 
 struct StaleReadReasons {
     /// The reasons that describe what happened before the read was invoked.
-    before_read: Vec<Reason>,
+    prior_reasons: Vec<Reason>,
     /// The reasons that describe how the member served the read.
-    during_read: Vec<Reason>,
+    read_reasons: Vec<Reason>,
     rule: Option<Rule>,
 }
 
@@ -474,10 +478,10 @@ fn explain_stale_read(
             if matches!(**packet, Packet::Response { .. }))
     });
     let answered = answered.map(|event| event_timeline_position(event));
-    let scoped = answered.map(|at| ctx.with_scan_end(at));
-    let lease = scoped.and_then(|scoped| leader_lease::explain(&scoped, operation, called));
+    let scoped = answered.map(|at| ctx.with_latest_time(at));
+    let lease = scoped.and_then(|scoped| lease_read::explain(&scoped, operation, called));
     if let Some(lease) = &lease {
-        before.extend(lease.before_read.iter().cloned());
+        before.extend(lease.prior_reasons.iter().cloned());
     }
     before.shared_sort_by_key(|reason| reason.at);
     let args = args_for(operation.member, response.revision());
@@ -487,7 +491,7 @@ fn explain_stale_read(
             let reason = new_reason(None, key!("why.operation.local"), &args[..1]);
             (vec![reason], None)
         }
-        Some(lease) => (lease.during_read, Some(lease.blamed_rule)),
+        Some(lease) => (lease.read_reasons, Some(lease.blamed_rule)),
         None => {
             let reason = new_reason(None, key!("why.operation.must-be-fresh"), &args[..1]);
             (vec![reason], Some(Rule::ReadFreshRound))
@@ -495,8 +499,8 @@ fn explain_stale_read(
     };
     during.push(new_reason(answered, key!("why.operation.behind"), &args));
     Some(StaleReadReasons {
-        before_read: before,
-        during_read: during,
+        prior_reasons: before,
+        read_reasons: during,
         rule,
     })
 }

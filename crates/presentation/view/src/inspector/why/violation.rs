@@ -1,11 +1,11 @@
 //! The *Why?* explanation for a safety violation: the contradicting observations and the likely causes.
 
 use super::context::{Context, as_action, new_reason};
-use super::leader_lease::{self, LeaseReadReasons};
+use super::lease_read::{self, LeaseReadReasons};
 use super::{Explanation, OutcomeTone, Reason, RuleView};
 use crate::inspector::checks::{EvidenceView, evidence_views};
 use crate::inspector::operations::evidence_position;
-use crate::retries::find_operation;
+use crate::operation_lookup::find_operation;
 use crate::rules;
 use crate::wording::spans::text_span;
 use quorum_cluster::{Action, TraceEventKind, Violation};
@@ -16,7 +16,7 @@ use quorum_words::key;
 fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
     let of_step = |marker: &&Marker| marker.at.step == step && marker.what == MarkerKind::Violated;
     let marker = ctx.session.summary().markers().iter().find(of_step)?;
-    let events = ctx.with_scan_end(marker.at).events_in_step(step);
+    let events = ctx.with_latest_time(marker.at).events_in_step(step);
     let violations = events.filter_map(|event| match &event.fact {
         TraceEventKind::Violated(violation) => Some((**violation).clone()),
         _ => None,
@@ -29,7 +29,7 @@ fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
 fn explain_lease_read(ctx: &Context, evidence: &[EvidenceView]) -> Option<LeaseReadReasons> {
     let read = find_operation(ctx.session.operations(), evidence.last()?.operation?)?;
     let is_call = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == read.id);
-    leader_lease::explain(ctx, read, ctx.last_event(&is_call)?.step)
+    lease_read::explain(ctx, read, ctx.last_event(&is_call)?.step)
 }
 
 pub(super) fn question_only_explanation(ctx: &Context, step: u64) -> Explanation {
@@ -50,11 +50,11 @@ pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
     };
     let evidence = evidence_views(ctx.session, &violation);
     let lease = explain_lease_read(
-        &ctx.with_scan_end(evidence_position(&violation.later)),
+        &ctx.with_latest_time(evidence_position(&violation.later)),
         &evidence,
     );
     let (before, relied) = lease
-        .map(|lease| (lease.before_read, lease.during_read))
+        .map(|lease| (lease.prior_reasons, lease.read_reasons))
         .unwrap_or_default();
     let claims = evidence.into_iter().map(|evidence| {
         let claim = [("claim", text_span(evidence.claim))];

@@ -4,7 +4,7 @@ use super::context::{Context, new_reason, raft_envelope};
 use super::leader::find_vote_refusal;
 use super::{Explanation, OutcomeTone, Topic};
 use crate::frame::TextSpan;
-use crate::packets::{CastVote, classify_vote_message, event_timeline_position, packet_of};
+use crate::packets::{CastVote, classify_vote_message, event_packet, event_timeline_position};
 use crate::wording::describe::format_us;
 use crate::wording::spans::text_span;
 use quorum_cluster::{Member, Packet, TraceEvent, TraceEventKind};
@@ -69,7 +69,7 @@ pub(super) fn explain(
     let mut why = Explanation::new(OutcomeTone::Open, key, &args);
     let request = vote_message_fate(ctx, candidate, voter, term, (true, pre));
     why.add_event(ctx, request.send_event);
-    why.explain_candidate_log(ctx, request);
+    why.add_candidate_log_end(ctx, request);
     if let Some((event, reason)) = refused {
         why.tone = OutcomeTone::Bad;
         why.explain_refusal(ctx, (candidate, voter), event, reason);
@@ -104,8 +104,8 @@ pub(super) struct MessageFate<'a> {
 
 impl<'a> MessageFate<'a> {
     pub fn from_send(ctx: &Context<'a>, sent: Option<&'a TraceEvent>) -> MessageFate<'a> {
-        let flight = sent.and_then(|sent| Some(packet_of(&sent.fact)?.0));
-        let is_about = |kind: &TraceEventKind| packet_of(kind).map(|(id, _)| id) == flight;
+        let flight = sent.and_then(|sent| Some(event_packet(&sent.fact)?.0));
+        let is_about = |kind: &TraceEventKind| event_packet(kind).map(|(id, _)| id) == flight;
         let end = flight.and_then(|_| ctx.last_event(&is_about));
         let is_end = |event: &&TraceEvent| {
             !matches!(
@@ -144,8 +144,8 @@ fn vote_message_fate<'a>(
 
 impl Explanation {
     /// Adds the last index and term of the candidate's log, as given in its vote request.
-    fn explain_candidate_log(&mut self, ctx: &Context, fate: MessageFate) {
-        let request = fate.send_event.and_then(|sent| packet_of(&sent.fact));
+    fn add_candidate_log_end(&mut self, ctx: &Context, fate: MessageFate) {
+        let request = fate.send_event.and_then(|sent| event_packet(&sent.fact));
         let Some(request) = request.and_then(|(_, packet)| raft_envelope(packet)) else {
             return;
         };
@@ -313,7 +313,7 @@ impl Explanation {
         if let Some(end) = fate.last_event {
             let mut reason = ctx.event_reason(end);
             if let Some(reason) = &mut reason {
-                reason.topic = packet_of(&sent.fact).map(|(id, _)| Topic::Message(id));
+                reason.topic = event_packet(&sent.fact).map(|(id, _)| Topic::Message(id));
             }
             self.add(reason);
         } else if let TraceEventKind::Sent { arrives, .. } = sent.fact {

@@ -4,7 +4,7 @@ mod random;
 mod scenarios;
 
 use super::*;
-use crate::auto_speed::{SpeedLevel, SpeedState};
+use crate::auto_speed::{SpeedInputs, SpeedLevel};
 use crate::member_names::Names;
 use crate::replication::ReplicationView;
 use quorum_cluster::ClientId;
@@ -106,5 +106,5 @@ impl Fixture {
 }
 
 fn speed(fixture: &Fixture) -> SpeedLevel {
-    SpeedState::from_session(&fixture.session).speed()
+    SpeedInputs::from_session(&fixture.session).speed()
 }

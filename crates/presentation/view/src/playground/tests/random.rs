@@ -135,10 +135,13 @@ impl Oracle {
             assert_eq!(write.state.is_committed(), is_committed, "{write:?}");
             match write.state {
                 WriteState::Discarded => assert!(self.appended.contains(&id), "{write:?}"),
-                WriteState::Lost(_) => assert!(!self.appended.contains(&id), "{write:?}"),
+                WriteState::RequestLost(_) => assert!(!self.appended.contains(&id), "{write:?}"),
                 _ => assert!(!self.failed.contains(&id), "{write:?}"),
             }
-            if matches!(write.state, WriteState::Discarded | WriteState::Lost(_)) {
+            if matches!(
+                write.state,
+                WriteState::Discarded | WriteState::RequestLost(_)
+            ) {
                 self.failed.insert(id);
             }
             self.seen_states.insert(write.state_text().to_owned());

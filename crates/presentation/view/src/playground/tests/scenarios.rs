@@ -18,7 +18,7 @@ fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
         let button = crash_button(&fixture.session);
         assert!(matches!(button, CrashButton::Crash(_)));
         let card = fixture.card(A);
-        assert_eq!((card.value, card.response), ("ann".to_owned(), None));
+        assert_eq!((card.input, card.response), ("ann".to_owned(), None));
     }
     let text = Fixture::new(5).status_text();
     assert_eq!(
@@ -80,13 +80,13 @@ fn field_keeps_its_value_until_the_response() {
     fixture.clients.set_value(A, "日本".to_owned());
     fixture.write(A).unwrap();
     fixture.step_until_state("日本", WriteState::Committed);
-    assert!(fixture.card(A).is_waiting() && fixture.card(A).value == "日本");
+    assert!(fixture.card(A).is_waiting() && fixture.card(A).input == "日本");
     fixture.step_until(|it| !it.card(A).is_waiting());
-    assert_eq!(fixture.card(A).value, "ann");
+    assert_eq!(fixture.card(A).input, "ann");
     for expected in ["eve", "max", "liz", "sam", "ida", "ann2"] {
         fixture.write(A).unwrap();
         fixture.session.advance(200_000);
-        assert_eq!(fixture.card(A).value, expected);
+        assert_eq!(fixture.card(A).input, expected);
     }
 }
 
@@ -209,10 +209,10 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     fixture.write(B).unwrap();
     fixture.step_until_state(
         "ann",
-        WriteState::Lost(LossCause::PartitionedLeader(NodeId(3))),
+        WriteState::RequestLost(DropCause::CutLinkToLeader(NodeId(3))),
     );
     fixture.assert_status_starts_with("infra5 forwarded ann to the old leader");
-    fixture.step_until(|it| it.find_write("bob").replica_count == 2);
+    fixture.step_until(|it| it.find_write("bob").persisted_count == 2);
     assert_eq!(fixture.find_write("bob").state_text(), "No majority");
     assert_eq!(
         fixture.replication().quorum_meters[0].state,
@@ -243,7 +243,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
         .replication()
         .member_value(overwritten[0].member)
         .cloned();
-    assert!(member.unwrap().unapplied.unwrap().is_discarded);
+    assert!(member.unwrap().unapplied.unwrap().was_discarded);
     assert_eq!(overwritten[0].index, Index(3));
     assert_eq!(overwritten[0].value.as_deref(), Some("bob"));
     let rows = replication::log_rows_with_values(
@@ -325,12 +325,12 @@ fn playback_is_slow_for_messages_and_real_time_for_timeouts() {
     fixture.write(A).unwrap();
     let mut holds = 0;
     while fixture.card(A).is_waiting() {
-        let state = SpeedState::from_session(&fixture.session);
+        let state = SpeedInputs::from_session(&fixture.session);
         let now = fixture.session.now();
         assert_eq!(state.speed(), SpeedLevel::SlowMotion);
         let predicted = next_speed_change_time(&fixture.session, 100_000).unwrap();
         fixture.session.step();
-        if state.has_election_or_commit(fixture.session.world()) {
+        if state.elects_or_commits_by(fixture.session.world()) {
             holds += 1;
             assert!(now < predicted && predicted == fixture.session.now());
         }
@@ -364,10 +364,10 @@ fn continuous_load_keeps_one_speed_and_never_pauses() {
     let load = Some(Workload::default());
     fixture.act(Action::SetLoad { client: A, load });
     for _ in 0..500 {
-        let state = SpeedState::from_session(&fixture.session);
+        let state = SpeedInputs::from_session(&fixture.session);
         fixture.session.step();
         assert_eq!(state.speed(), SpeedLevel::SlowMotion);
-        assert!(!state.has_election_or_commit(fixture.session.world()));
+        assert!(!state.elects_or_commits_by(fixture.session.world()));
     }
 }
 

@@ -93,13 +93,13 @@ impl KubernetesLayout {
     }
 
     /// Returns the midpoint of the baseline of a worker node's name.
-    pub fn name_position(&self, slab: &Rect) -> Point {
+    pub fn worker_name_position(&self, slab: &Rect) -> Point {
         let middle = (slab.bottom - self.border) / 2.0;
         Point::new((slab.left + slab.right) / 2.0, middle + self.letters * 0.33)
     }
 
     /// Returns the bounding box of a worker node, including its Pods, their caption and its name.
-    pub fn worker_area(&self, slab: &Rect) -> Rect {
+    pub fn worker_bounds(&self, slab: &Rect) -> Rect {
         Rect {
             top: slab.top - self.pod_width * POD_SIZE.1 / POD_SIZE.0 - self.letters * 1.8,
             bottom: -self.border - 2.0,
@@ -127,7 +127,7 @@ mod tests {
             for slab in &layout.slabs {
                 let is_in_order = right < slab.left && slab.right < size.0;
                 assert!(is_in_order, "{size:?} {slab:?}");
-                assert!(layout.worker_area(slab).top >= -layout.height);
+                assert!(layout.worker_bounds(slab).top >= -layout.height);
                 right = slab.right;
                 for count in 1..=12 {
                     let (pods, width) = layout.pod_positions(slab, count);

@@ -16,7 +16,7 @@ const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member's role is shown below its name, in pixels.
 const MIN_RADIUS_FOR_ROLE_LABEL: f64 = 30.0;
 /// The height of the stage (cluster diagram) below which the quorum meter (vote counter) shrinks, as on a phone.
-const COMPACT_HEIGHT_THRESHOLD_PX: f64 = 200.0;
+const COMPACT_METER_THRESHOLD_PX: f64 = 200.0;
 /// The largest width-to-height ratio of the ring of members.
 const MAX_ASPECT: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
@@ -28,7 +28,7 @@ pub fn fits_full_client_cards((width, height): (f64, f64)) -> bool {
 }
 
 /// Returns whether a stage (cluster diagram) is large enough for secondary text, such as the members' roles.
-fn fits_secondary_text(size: (f64, f64)) -> bool {
+fn stage_fits_details(size: (f64, f64)) -> bool {
     fits_full_client_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
 
@@ -62,7 +62,7 @@ impl MemberMetrics {
     }
 
     /// Returns the number of monospace columns that fit into the member's circle at the smallest font size.
-    pub fn max_value_columns(&self) -> usize {
+    pub fn max_value_chars(&self) -> usize {
         ((self.radius * 1.7 / (self.min_value_font_size() * CHAR_WIDTH_EM)) as usize).max(3)
     }
 
@@ -79,7 +79,7 @@ impl MemberMetrics {
     }
 
     /// Returns the width and height of a badge with `columns` characters, such as the label of a message.
-    pub fn badge_size(&self, columns: usize) -> (f64, f64) {
+    pub fn text_badge_size(&self, columns: usize) -> (f64, f64) {
         let height = self.badge_font_size * 1.7;
         let width = (columns as f64 * CHAR_WIDTH_EM + 1.0) * self.badge_font_size;
         (width.max(height), height)
@@ -140,7 +140,7 @@ impl StageLayout {
         let named = (0..).map(|step| largest - 2.0 * f64::from(step));
         let named = named.take_while(|radius| *radius > MIN_MEMBER_RADIUS);
         let named = named.map(|radius| {
-            if radius >= MIN_RADIUS_FOR_ROLE_LABEL && fits_secondary_text(size) {
+            if radius >= MIN_RADIUS_FOR_ROLE_LABEL && stage_fits_details(size) {
                 (radius, LabelPlace::Below)
             } else {
                 (radius, LabelPlace::Name)
@@ -153,7 +153,7 @@ impl StageLayout {
             for margin in margins {
                 for aspect in aspects.into_iter().chain([MAX_ASPECT]) {
                     let layout = fit_ring(ids, size, member, *margin, aspect);
-                    if layout.is_clear_of(reserved) {
+                    if layout.members_avoid(reserved) {
                         return layout;
                     }
                 }
@@ -169,8 +169,8 @@ impl StageLayout {
 
     /// Returns the size of a quorum meter (vote or acknowledgement counter) with `rows` rows of one slot per voter.
     pub fn quorum_meter_size(&self, rows: usize) -> QuorumMeterSize {
-        let has_heading = fits_secondary_text((self.width, self.height));
-        let is_low = self.height < COMPACT_HEIGHT_THRESHOLD_PX;
+        let has_heading = stage_fits_details((self.width, self.height));
+        let is_low = self.height < COMPACT_METER_THRESHOLD_PX;
         let (slot, gap) = match (has_heading, self.members.len()) {
             (true, count) if count > SMALL_CLUSTER_MAX => (8.0, 2.0),
             (false, count) if count > SMALL_CLUSTER_MAX => (5.0, 1.0),
@@ -235,7 +235,7 @@ impl StageLayout {
             _ => sizes.name_font_size * 3.4,
         };
         let (width, height) = if self.fits_unapplied_badges() {
-            sizes.badge_size(4)
+            sizes.text_badge_size(4)
         } else {
             (0.0, 0.0)
         };
@@ -268,7 +268,7 @@ impl StageLayout {
         points.find(is_free).unwrap_or(from)
     }
 
-    fn is_clear_of(&self, reserved: &[Rect]) -> bool {
+    fn members_avoid(&self, reserved: &[Rect]) -> bool {
         let mut taken = reserved.to_vec();
         self.members.iter().all(|member| {
             let areas = self.member_part_areas(member);

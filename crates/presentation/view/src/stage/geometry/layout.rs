@@ -105,7 +105,7 @@ impl StageLayout {
         ids: &[NodeId],
         size: (f64, f64),
     ) -> StageLayout {
-        let arrange = |(radius, labels): (f64, LabelMode)| {
+        let arrange = |(radius, labels): (f64, MemberLabelMode)| {
             let arranged = |below| {
                 StageLayout::with_member_radius(
                     (controls, min_margin, below),
@@ -116,19 +116,23 @@ impl StageLayout {
                 )
             };
             let layout = arranged(false);
-            if layout.overlaps_controls() {
+            if layout.controls_cover_member() {
                 arranged(true)
             } else {
                 layout
             }
         };
-        let places = [LabelMode::Below, LabelMode::Beside, LabelMode::NameOnly];
+        let places = [
+            MemberLabelMode::Below,
+            MemberLabelMode::Beside,
+            MemberLabelMode::NameOnly,
+        ];
         let named = [34.0, 30.0, 27.0, 24.0, 21.0, 18.0].into_iter();
         let named = named.flat_map(|radius| places.map(|labels| (radius, labels)));
-        let bare = [18.0, 16.0, 14.0, 12.0, 10.0].map(|radius| (radius, LabelMode::None));
+        let bare = [18.0, 16.0, 14.0, 12.0, 10.0].map(|radius| (radius, MemberLabelMode::None));
         let mut all = named.chain(bare).map(arrange);
         let legible = all.find(StageLayout::fits_cleanly);
-        legible.unwrap_or_else(|| arrange((MIN_MEMBER_RADIUS, LabelMode::None)))
+        legible.unwrap_or_else(|| arrange((MIN_MEMBER_RADIUS, MemberLabelMode::None)))
     }
 
     pub fn member(&self, id: NodeId) -> Option<&MemberPlace> {
@@ -164,7 +168,7 @@ impl StageLayout {
     }
 
     /// Returns whether the corner controls cover any member.
-    fn overlaps_controls(&self) -> bool {
+    fn controls_cover_member(&self) -> bool {
         let (reach, middle) = (self.timer_radius(), self.width / 2.0);
         self.members.iter().any(|member| {
             let aside = (member.at.x - middle).abs() + reach;
@@ -179,7 +183,7 @@ impl StageLayout {
         ids: &[NodeId],
         (width, height): (f64, f64),
         radius: f64,
-        labels: LabelMode,
+        labels: MemberLabelMode,
     ) -> Self {
         let angles: Vec<f64> = (0..ids.len()).map(|i| ring_angle(i, ids.len())).collect();
         let place = |angle: &f64| labels.placement(*angle);
@@ -309,10 +313,10 @@ impl StageLayout {
         let areas: Vec<Vec<Rect>> = self
             .members
             .iter()
-            .map(|m| self.member_and_label_rects(m))
+            .map(|m| self.rects_of_member(m))
             .collect();
-        let stage = self.bounds();
-        let inside = areas.iter().flatten().all(|area| stage.contains(area));
+        let stage = self.stage_rect();
+        let inside = areas.iter().flatten().all(|area| stage.contains_rect(area));
         let apart = areas.iter().enumerate().all(|(i, own)| {
             let mut others = areas[i + 1..].iter().flatten();
             others.all(|other| own.iter().all(|area| area.overlap(other) == 0.0))
@@ -320,7 +324,7 @@ impl StageLayout {
         inside && apart
     }
 
-    pub(super) fn bounds(&self) -> Rect {
+    pub(super) fn stage_rect(&self) -> Rect {
         Rect {
             left: 0.0,
             top: 0.0,
@@ -331,7 +335,7 @@ impl StageLayout {
 
     /// Returns the areas of the controls in the two upper corners of the stage.
     pub(super) fn control_areas(&self) -> [Rect; 2] {
-        let stage = self.bounds();
+        let stage = self.stage_rect();
         let bottom = CORNER_CONTROLS_SIZE.1;
         let (left, right) = (self.width - self.controls, self.controls);
         let [start, end] = [Rect { right, ..stage }, Rect { left, ..stage }];
@@ -372,7 +376,7 @@ impl StageLayout {
     }
 
     /// Returns the areas that a member covers: its circle with election timer and crown, and its label.
-    pub(super) fn member_and_label_rects(&self, member: &MemberPlace) -> Vec<Rect> {
+    pub(super) fn rects_of_member(&self, member: &MemberPlace) -> Vec<Rect> {
         let (at, radius, scale) = (member.at, self.radius, self.decoration_scale());
         let size = 2.0 * (self.timer_radius() + 3.0 * scale);
         let circle = Rect::around(at.moved(0.0, -4.0 * scale), size, size + 8.0 * scale);
@@ -393,20 +397,20 @@ impl StageLayout {
 
 /// The strategy for placing the labels of all members.
 #[derive(Clone, Copy)]
-enum LabelMode {
+enum MemberLabelMode {
     Below,
     Beside,
     NameOnly,
     None,
 }
 
-impl LabelMode {
+impl MemberLabelMode {
     fn placement(self, angle: f64) -> LabelPlace {
         match self {
-            LabelMode::Below => LabelPlace::Below,
-            LabelMode::NameOnly => LabelPlace::Name,
-            LabelMode::None => LabelPlace::Hidden,
-            LabelMode::Beside => match Point::on_unit_circle(angle).x {
+            MemberLabelMode::Below => LabelPlace::Below,
+            MemberLabelMode::NameOnly => LabelPlace::Name,
+            MemberLabelMode::None => LabelPlace::Hidden,
+            MemberLabelMode::Beside => match Point::on_unit_circle(angle).x {
                 x if x.abs() < 0.2 => LabelPlace::Below,
                 x if x < 0.0 => LabelPlace::Left,
                 _ => LabelPlace::Right,

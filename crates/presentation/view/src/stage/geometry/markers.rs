@@ -42,12 +42,16 @@ impl StageMarker {
 impl StageLayout {
     /// Returns the side on which to draw each marker's label, or `None` if neither is free. A label must lie within the
     /// stage and cover no member, client card, marker or earlier label.
-    pub fn label_sides(&self, marks: &[StageMarker], cards: &[Point]) -> Vec<Option<LabelSide>> {
-        self.label_sides_avoiding(marks, self.obstacles(cards))
+    pub fn marker_label_sides(
+        &self,
+        marks: &[StageMarker],
+        cards: &[Point],
+    ) -> Vec<Option<LabelSide>> {
+        self.marker_sides_avoiding(marks, self.obstacles(cards))
     }
 
-    /// Like [`Self::label_sides`], but avoids the `taken` areas instead of the members and client cards.
-    pub fn label_sides_avoiding(
+    /// Like [`Self::marker_label_sides`], but avoids the `taken` areas instead of the members and client cards.
+    pub fn marker_sides_avoiding(
         &self,
         marks: &[StageMarker],
         mut taken: Vec<Rect>,
@@ -60,7 +64,7 @@ impl StageLayout {
             let side = sides.into_iter().find(|side| {
                 let name = mark.label_rect(*side);
                 let is_free = taken.iter().all(|area| area.overlap(&name) == 0.0);
-                is_free && self.bounds().contains(&name)
+                is_free && self.stage_rect().contains_rect(&name)
             })?;
             taken.push(mark.label_rect(side));
             Some(side)

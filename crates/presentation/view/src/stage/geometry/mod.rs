@@ -5,17 +5,17 @@
 //! [`crate::stage::partition_lines`].
 
 mod kubernetes;
+mod label_timing;
 mod large_members;
 mod layout;
 mod markers;
-mod message_labels;
 mod placement;
 
 pub use kubernetes::{KubernetesLayout, POD_SIZE};
+pub use label_timing::{LabelInterval, Trajectory};
 pub use large_members::{MemberMetrics, QuorumMeterSize, fits_full_client_cards};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
 pub use markers::{LABEL_OFFSET_PX, LabelSide, StageMarker};
-pub use message_labels::{LabelInterval, Trajectory};
 pub use placement::CLIENT_CARD_SIZE;
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
@@ -88,7 +88,7 @@ impl Rect {
     }
 
     /// Returns whether `other` lies entirely inside the rectangle.
-    pub fn contains(&self, other: &Rect) -> bool {
+    pub fn contains_rect(&self, other: &Rect) -> bool {
         self.left <= other.left
             && self.top <= other.top
             && self.right >= other.right
@@ -103,7 +103,7 @@ pub fn ring_angle(i: usize, count: usize) -> f64 {
 }
 
 /// Returns the filled fraction of an election timer's circle: `(now - started) / scale`, clamped to `0..=1`.
-pub fn timer_fraction(started: u64, now: u64, scale: u64) -> f64 {
+pub fn elapsed_fraction(started: u64, now: u64, scale: u64) -> f64 {
     (now.saturating_sub(started) as f64 / scale.max(1) as f64).min(1.0)
 }
 
@@ -188,7 +188,7 @@ pub fn arc(radius: f64, fraction: f64) -> String {
 }
 
 /// Returns the SVG `transform` value that moves the origin to `at`.
-pub fn translate(at: Point) -> String {
+pub fn svg_translate(at: Point) -> String {
     format!("translate({} {})", format_coord(at.x), format_coord(at.y))
 }
 
@@ -212,7 +212,9 @@ quorum_base::deprecated_aliases! {
     "StageMarker" => pub type Mark = StageMarker;
     "Trajectory" => pub type Course = Trajectory;
     "distance_to_segment" => pub fn off_the_way(point: crate::stage::geometry::Point, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> f64 { distance_to_segment(point, from, to) }
+    "elapsed_fraction" => pub fn timer_fraction(started: u64, now: u64, scale: u64) -> f64 { elapsed_fraction(started, now, scale) }
     "format_coord" => pub fn tenths(value: f64) -> String { format_coord(value) }
     "message_path" => pub fn lane(arg0: (crate::stage::geometry::Point, f64), arg1: (crate::stage::geometry::Point, f64), card: (f64, f64)) -> (crate::stage::geometry::Point, crate::stage::geometry::Point) { message_path(arg0, arg1, card) }
+    "svg_translate" => pub fn translate(at: crate::stage::geometry::Point) -> String { svg_translate(at) }
     "wavy_line_path" => pub fn wave(from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> String { wavy_line_path(from, to) }
 }

@@ -40,7 +40,7 @@ impl StageLayout {
     ) -> Vec<Point> {
         let taken = [self.obstacles(others), self.link_obstacle_rects()].concat();
         let is_free =
-            |(_, at): &(f64, Point)| overlap_area(*at, CLIENT_CARD_SIZE, &taken) < MAX_OVERLAP;
+            |(_, at): &(f64, Point)| total_overlap(*at, CLIENT_CARD_SIZE, &taken) < MAX_OVERLAP;
         let spots = self.candidate_positions((member.at, self.outer_radius()), CLIENT_CARD_SIZE);
         let mut free: Vec<(f64, Point)> = spots.filter(is_free).collect();
         free.shared_sort_by(|a, b| a.0.total_cmp(&b.0));
@@ -77,7 +77,7 @@ impl StageLayout {
         cards: &[Point],
     ) -> Option<Point> {
         let (at, taken) = self.best_label_position(line, size, cards);
-        (overlap_area(at, size, &taken) < MAX_OVERLAP).then_some(at)
+        (total_overlap(at, size, &taken) < MAX_OVERLAP).then_some(at)
     }
 
     /// Returns the best centre for a line's label, and the areas that the label should avoid.
@@ -126,7 +126,7 @@ impl StageLayout {
 
     /// Returns the areas covered by all members and their labels.
     pub(in crate::stage) fn all_member_areas(&self) -> Vec<Rect> {
-        let areas = |member| self.member_and_label_rects(member);
+        let areas = |member| self.rects_of_member(member);
         self.members.iter().flat_map(areas).collect()
     }
 
@@ -147,7 +147,7 @@ impl StageLayout {
         taken: &[Rect],
     ) -> (f64, Point) {
         let spots = self.candidate_positions(anchor, size);
-        let costs = spots.map(|(far, at)| (10.0 * overlap_area(at, size, taken) + far, at));
+        let costs = spots.map(|(far, at)| (10.0 * total_overlap(at, size, taken) + far, at));
         let cheapest = costs.min_by(|a, b| a.0.total_cmp(&b.0));
         cheapest.unwrap_or((f64::INFINITY, anchor.0))
     }
@@ -190,7 +190,7 @@ impl StageLayout {
 }
 
 /// Returns the total overlap between a box centred at `at` and the `taken` areas, in square pixels.
-fn overlap_area(at: Point, size: (f64, f64), taken: &[Rect]) -> f64 {
+fn total_overlap(at: Point, size: (f64, f64), taken: &[Rect]) -> f64 {
     let rect = Rect::around(at, size.0, size.1);
     taken.iter().map(|area| area.overlap(&rect)).sum()
 }

@@ -85,7 +85,7 @@ fn box_stays_on_the_stage_and_off_its_member() {
                 let at = layout.box_beside((member.at, layout.outer_radius()), size, &[]);
                 let area = Rect::around(at, size.0, size.1);
                 let case = format!("{count} on {width}×{height}");
-                assert!(layout.bounds().contains(&area), "{case}");
+                assert!(layout.stage_rect().contains_rect(&area), "{case}");
                 let centre = Rect::around(member.at, 12.0, 12.0);
                 assert_eq!(area.overlap(&centre), 0.0, "{case}");
             }
@@ -109,7 +109,7 @@ fn the_label_of_a_line_lies_beside_it() {
                 let line: Vec<Point> = (0..=100u32).map(sample).collect();
                 let at = layout.label_beside(&line, (170.0, 18.0), &[]);
                 let area = Rect::around(at, 170.0, 18.0);
-                assert!(layout.bounds().contains(&area), "{case}");
+                assert!(layout.stage_rect().contains_rect(&area), "{case}");
                 let touches = |point: &Point| area.overlap(&Rect::around(*point, 1.0, 1.0)) > 0.0;
                 let is_touched = line.iter().any(touches);
                 assert!(!is_touched, "{case}: {from:?} to {to:?}, {at:?}");
@@ -132,7 +132,7 @@ fn marker_labels_cover_neither_members_nor_each_other() {
                 side: LabelSide::Left,
             };
             let marks: Vec<StageMarker> = others.map(mark).collect();
-            let sides = layout.label_sides(&marks, &[]);
+            let sides = layout.marker_label_sides(&marks, &[]);
             let names = marks.iter().zip(&sides).filter_map(|(mark, side)| {
                 let off = match (*side)? {
                     LabelSide::Left => -LABEL_OFFSET_PX - 30.0,
@@ -167,7 +167,7 @@ fn marker_label_flips_or_hides_without_space() {
     // The first marker is only 50 pixels from the left edge. The second has the edge on its left, and the first
     // marker's label on its right. Nothing obstructs the third.
     let marks = [mark(50.0, 300.0), mark(50.0, 309.0), mark(200.0, 300.0)];
-    let sides = layout.label_sides(&marks, &[]);
+    let sides = layout.marker_label_sides(&marks, &[]);
     assert_eq!(sides, [Some(LabelSide::Right), None, Some(LabelSide::Left)]);
     let nameless = StageMarker {
         name: 0.0,
@@ -180,7 +180,10 @@ fn marker_label_flips_or_hides_without_space() {
             ..marks[0]
         },
     ];
-    assert_eq!(layout.label_sides(&taken, &[])[1], Some(LabelSide::Left));
+    assert_eq!(
+        layout.marker_label_sides(&taken, &[])[1],
+        Some(LabelSide::Left)
+    );
 }
 
 #[test]
@@ -213,7 +216,7 @@ fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
             let case = format!("{count} on {width}×{height}");
             for card in layout.place_clients(&[NodeId(1), NodeId(count as u64)]) {
                 let area = Rect::around(card, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
-                assert!(layout.bounds().contains(&area), "{case}");
+                assert!(layout.stage_rect().contains_rect(&area), "{case}");
                 for member in &layout.members {
                     let circle = Rect::around(member.at, 20.0, 20.0);
                     assert_eq!(area.overlap(&circle), 0.0, "{case}");
@@ -240,11 +243,11 @@ fn client_cards_avoid_the_link_between_two_members() {
 
 #[test]
 fn a_timer_fills_its_circle_at_the_longest_timeout() {
-    assert_eq!(timer_fraction(100, 100, 300), 0.0);
-    assert_eq!(timer_fraction(100, 250, 300), 0.5);
-    assert_eq!(timer_fraction(100, 400, 300), 1.0);
-    assert_eq!(timer_fraction(100, 900, 300), 1.0);
-    assert_eq!(timer_fraction(400, 100, 300), 0.0);
+    assert_eq!(elapsed_fraction(100, 100, 300), 0.0);
+    assert_eq!(elapsed_fraction(100, 250, 300), 0.5);
+    assert_eq!(elapsed_fraction(100, 400, 300), 1.0);
+    assert_eq!(elapsed_fraction(100, 900, 300), 1.0);
+    assert_eq!(elapsed_fraction(400, 100, 300), 0.0);
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn every_link_between_the_sides_crosses_a_cut() {
             for a in &groups[0] {
                 for b in &groups[1] {
                     let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                    assert!(first_crossing(&cuts, a, b).is_some(), "{groups:?}");
+                    assert!(cut_crossing_fraction(&cuts, a, b).is_some(), "{groups:?}");
                 }
             }
         }
@@ -50,7 +50,7 @@ fn no_link_within_the_majority_crosses_a_cut() {
         for a in &groups[0] {
             for b in &groups[0] {
                 let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                let crossing = first_crossing(&cuts, a, b);
+                let crossing = cut_crossing_fraction(&cuts, a, b);
                 assert_eq!(crossing, None, "{count} members, {a:?} {b:?}");
             }
         }
@@ -92,10 +92,10 @@ fn group_is_isolated_only_if_cut_in_both_directions() {
 #[test]
 fn second_stroke_splits_existing_groups() {
     let groups = [group(&[1, 2, 3]), group(&[4, 5])];
-    let parts = split_groups(&groups, &group(&[3, 4]));
+    let parts = split_off_members(&groups, &group(&[3, 4]));
     let expected = [group(&[1, 2]), group(&[5]), group(&[3]), group(&[4])];
     assert_eq!(parts, expected, "the first two keep their indexes");
-    assert_eq!(split_groups(&groups, &group(&[4, 5])), groups);
+    assert_eq!(split_off_members(&groups, &group(&[4, 5])), groups);
 }
 
 #[test]
@@ -302,7 +302,7 @@ fn cut_avoids_members_even_with_many_clients() {
                 for a in &sides[0] {
                     for b in &sides[1] {
                         let [a, b] = [a, b].map(|id| layout.member(*id).unwrap().at);
-                        let crossing = first_crossing(&cuts, a, b);
+                        let crossing = cut_crossing_fraction(&cuts, a, b);
                         assert!(crossing.is_some(), "{sides:?}, {cards:?}");
                     }
                 }
@@ -333,7 +333,7 @@ fn client_card_stays_on_the_side_of_its_isolated_member() {
             assert_eq!(cards[0], initial[0], "the other card must not move");
             let card = Rect::around(cards[1], CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1);
             let member = layout.member(isolated).unwrap().at;
-            let is_parted = first_crossing(&cuts, member, cards[1]).is_some();
+            let is_parted = cut_crossing_fraction(&cuts, member, cards[1]).is_some();
             let is_crossed = cuts[0].points.iter().any(|point| card.has_point(*point));
             assert!(!is_parted && !is_crossed, "{width}×{height}");
             let covers =

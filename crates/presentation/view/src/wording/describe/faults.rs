@@ -190,7 +190,7 @@ impl SpanBuilder<'_> {
             MemberFault::Unstall => key!("said.disk-resumed"),
             MemberFault::Disk(disk) => {
                 let min = disk.write_us.saturating_add(disk.sync_us);
-                number = format_us_range(min, disk.jitter_us);
+                number = format_jitter_range(min, disk.jitter_us);
                 key!("said.disk-needs")
             }
             // The remaining faults expand to other actions, which have their own descriptions.
@@ -206,7 +206,7 @@ impl SpanBuilder<'_> {
             LinkFault::Mend => (key!("said.links-mended"), String::new()),
             LinkFault::Hold => (key!("said.links-held"), String::new()),
             LinkFault::Release => (key!("said.links-released"), String::new()),
-            LinkFault::Delay(min, jitter) => (key!("said.delay"), format_us_range(min, jitter)),
+            LinkFault::Delay(min, jitter) => (key!("said.delay"), format_jitter_range(min, jitter)),
             LinkFault::Lose(0) => (key!("said.no-loss"), String::new()),
             LinkFault::Lose(ppm) => (key!("said.loss"), format_percent(ppm)),
             LinkFault::Duplicate(0) => (key!("said.no-duplication"), String::new()),
@@ -311,7 +311,7 @@ pub(crate) fn format_us(us: u64) -> String {
 }
 
 /// Formats a latency and its jitter as a range, such as `20 ms to 30 ms`, or just `20 ms` without jitter.
-pub(crate) fn format_us_range(min_us: u64, jitter_us: u64) -> String {
+pub(crate) fn format_jitter_range(min_us: u64, jitter_us: u64) -> String {
     match jitter_us {
         0 => format_us(min_us),
         more => tr!(

@@ -3,12 +3,12 @@
 mod faults;
 mod raft_events;
 
-pub(crate) use faults::{format_percent, format_us, format_us_range};
+pub(crate) use faults::{format_jitter_range, format_percent, format_us};
 
 use super::labels::{client_name, format_call, response_lines};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
-use crate::packets::{endpoints_of, packet_of};
+use crate::packets::{event_endpoints, event_packet};
 use quorum_cluster::{
     Action, Address, Links, LossReason, Outcome, Packet, TraceEvent, TraceEventKind,
 };
@@ -58,8 +58,9 @@ impl Names {
             outcome: Outcome::Failed(error),
             ..
         } = &event.fact
-            && let Some(attempt) = crate::retries::find_operation(session.operations(), *operation)
-            && crate::retries::is_retried(session, attempt)
+            && let Some(attempt) =
+                crate::operation_lookup::find_operation(session.operations(), *operation)
+            && crate::operation_lookup::is_retried(session, attempt)
         {
             let mut out = SpanBuilder::new(self, &term_of);
             let args = [
@@ -113,7 +114,7 @@ use Arg::{Code, Member, MemberOrClient, Members, Text};
 /// A builder for localized rich text, as a list of [`TextSpan`]s.
 pub(crate) struct SpanBuilder<'a> {
     names: &'a Names,
-    term_of: &'a dyn Fn(NodeId) -> Term,
+    member_term: &'a dyn Fn(NodeId) -> Term,
     pub(crate) spans: Vec<TextSpan>,
 }
 
@@ -121,7 +122,7 @@ impl<'a> SpanBuilder<'a> {
     pub(crate) fn new(names: &'a Names, term_of: &'a dyn Fn(NodeId) -> Term) -> Self {
         SpanBuilder {
             names,
-            term_of,
+            member_term: term_of,
             spans: Vec::new(),
         }
     }
@@ -161,7 +162,8 @@ impl<'a> SpanBuilder<'a> {
     }
 
     fn push_member(&mut self, id: NodeId) {
-        self.spans.push(TextSpan::Member(id, (self.term_of)(id)));
+        self.spans
+            .push(TextSpan::Member(id, (self.member_term)(id)));
     }
 
     /// Appends a comma-separated list of member names.
@@ -181,7 +183,8 @@ impl<'a> SpanBuilder<'a> {
 
     /// Appends the localized text `key`, filled in with the sender, receiver and label of the packet in `kind`.
     pub(crate) fn push_tr_with_packet(&mut self, key: Key, kind: &TraceEventKind) {
-        let (Some((from, to)), Some((_, packet))) = (endpoints_of(kind), packet_of(kind)) else {
+        let (Some((from, to)), Some((_, packet))) = (event_endpoints(kind), event_packet(kind))
+        else {
             return;
         };
         let label = self.names.packet_label(packet);

@@ -142,7 +142,7 @@ impl CriticalPath<'_> {
                     start
                 }
                 // A slow process handles the completion of its disk write late.
-                _ if let Some((since, until)) = self.last_busy_interval(first, member) => {
+                _ if let Some((since, until)) = self.last_queue_wait(first, member) => {
                     let until = until.min(now);
                     self.breakdown
                         .attribute(since, until, Cause::Process(member));
@@ -181,7 +181,7 @@ impl CriticalPath<'_> {
 
     /// Finds the last message before `events[before]` that had to wait because `member` was paused or busy. Returns the
     /// start and end of that wait.
-    fn last_busy_interval(&self, before: usize, member: NodeId) -> Option<(SimTime, SimTime)> {
+    fn last_queue_wait(&self, before: usize, member: NodeId) -> Option<(SimTime, SimTime)> {
         let at = self.last_event_index_before(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { to, reason: WaitReason::Paused | WaitReason::Busy, .. }
                 if *to == Address::Member(member))

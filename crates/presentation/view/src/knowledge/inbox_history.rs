@@ -1,4 +1,4 @@
-//! [`MessageHistory`]: the messages that a member has received, and its latest reaction, read from the trace.
+//! [`InboxHistory`]: the messages that a member has received, and its latest reaction, read from the trace.
 
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Event, Message, NodeId, Term};
@@ -8,17 +8,17 @@ use std::collections::BTreeMap;
 
 /// The age beyond which messages are ignored, so that a long trace never has to be read in full.
 pub(super) const LOOKBACK_US: u64 = 10_000_000;
-/// The age, in microseconds, of the older copy that a new `MessageHistory` saves to make short rewinds cheap.
+/// The age, in microseconds, of the older copy that a new `InboxHistory` saves to make short rewinds cheap.
 const CHECKPOINT_AGE_US: u64 = 300_000;
 
 /// A summary of the messages that one member has received up to the playhead. Invalid once the run's past is rewritten.
 #[derive(Clone, Debug)]
-pub struct MessageHistory {
+pub struct InboxHistory {
     pub(super) member: NodeId,
     /// The number of trace events processed so far.
     processed_event_count: usize,
     /// A slightly earlier copy of the history, used as the starting point when the playhead moves back.
-    checkpoint: Option<Box<MessageHistory>>,
+    checkpoint: Option<Box<InboxHistory>>,
     /// The time at which the member last started or crashed. `None` if the processed trace events include neither.
     last_start_or_crash: Option<SimTime>,
     pub(super) contacts: BTreeMap<NodeId, PeerContact>,
@@ -36,28 +36,28 @@ pub(super) struct PeerContact {
     pub(super) was_leader: bool,
 }
 
-impl MessageHistory {
+impl InboxHistory {
     /// Builds the member's message history as of the playhead.
-    pub fn new(session: &Session, member: NodeId) -> MessageHistory {
+    pub fn new(session: &Session, member: NodeId) -> InboxHistory {
         let trace = session.trace();
         let before = |us: u64| SimTime(session.now().0.saturating_sub(us));
         let checkpoint_at = before(CHECKPOINT_AGE_US);
         let read = trace.len() - trace.between(checkpoint_at, SimTime(u64::MAX)).count();
-        let mut checkpoint = MessageHistory::empty(member, read);
+        let mut checkpoint = InboxHistory::empty(member, read);
         let older = trace.between(before(CHECKPOINT_AGE_US + LOOKBACK_US), checkpoint_at);
         older.for_each(|event| checkpoint.record_event(event));
-        MessageHistory::from_checkpoint(checkpoint, session)
+        InboxHistory::from_checkpoint(checkpoint, session)
     }
 
-    fn from_checkpoint(checkpoint: MessageHistory, session: &Session) -> MessageHistory {
+    fn from_checkpoint(checkpoint: InboxHistory, session: &Session) -> InboxHistory {
         let mut history = checkpoint.clone();
         history.read_new_events(session);
         history.checkpoint = Some(Box::new(checkpoint));
         history
     }
 
-    fn empty(member: NodeId, read: usize) -> MessageHistory {
-        MessageHistory {
+    fn empty(member: NodeId, read: usize) -> InboxHistory {
+        InboxHistory {
             member,
             processed_event_count: read,
             checkpoint: None,
@@ -71,7 +71,7 @@ impl MessageHistory {
     /// Updates the history after the playhead has moved; short moves are cheap. Build a new history instead if the
     /// timeline has branched, as it does when the user rewinds and then acts.
     pub fn sync_to_playhead(&mut self, session: &Session) {
-        let is_shortly_before = |history: &MessageHistory| {
+        let is_shortly_before = |history: &InboxHistory| {
             let last = session
                 .trace()
                 .get(history.processed_event_count.saturating_sub(1));
@@ -81,8 +81,8 @@ impl MessageHistory {
             return self.read_new_events(session);
         }
         *self = match self.checkpoint.take().filter(|it| is_shortly_before(it)) {
-            Some(checkpoint) => MessageHistory::from_checkpoint(*checkpoint, session),
-            None => MessageHistory::new(session, self.member),
+            Some(checkpoint) => InboxHistory::from_checkpoint(*checkpoint, session),
+            None => InboxHistory::new(session, self.member),
         };
     }
 
@@ -93,7 +93,7 @@ impl MessageHistory {
     }
 
     /// Returns whether the history covers every message since the member's process started.
-    pub(super) fn is_complete(&self, now: SimTime) -> bool {
+    pub(super) fn covers_uptime(&self, now: SimTime) -> bool {
         matches!(self.last_start_or_crash, Some(at) if now.since(at) <= LOOKBACK_US)
     }
 
@@ -103,7 +103,7 @@ impl MessageHistory {
             TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. }
                 if *member == self.member =>
             {
-                *self = MessageHistory::empty(self.member, self.processed_event_count);
+                *self = InboxHistory::empty(self.member, self.processed_event_count);
                 self.last_start_or_crash = Some(event.time);
             }
             TraceEventKind::Delivered {

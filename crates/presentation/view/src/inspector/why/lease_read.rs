@@ -30,9 +30,9 @@ const LEASE_RULES: [Rule; 4] = [
 /// The reasons that explain a read served under a leader lease.
 pub(super) struct LeaseReadReasons {
     /// The events before the read: clock jumps, and the election of another leader.
-    pub before_read: Vec<Reason>,
+    pub prior_reasons: Vec<Reason>,
     /// A sentence saying that the leader relied on its lease, then one for each voter whose clock ran too fast.
-    pub during_read: Vec<Reason>,
+    pub read_reasons: Vec<Reason>,
     /// The Raft rule to blame for the stale read: the first of `LEASE_RULES` that is off, or else `Rule::BoundedLease`.
     pub blamed_rule: Rule,
 }
@@ -81,8 +81,8 @@ pub(super) fn explain(ctx: &Context, read: &Operation, called: u64) -> Option<Le
     let elected = last_election_before(ctx, called).filter(|(new, _)| *new != leader);
     before.extend(elected.and_then(|(_, reason)| reason));
     Some(LeaseReadReasons {
-        before_read: before,
-        during_read,
+        prior_reasons: before,
+        read_reasons: during_read,
         blamed_rule: off.unwrap_or(Rule::BoundedLease),
     })
 }
@@ -96,7 +96,7 @@ fn last_election_before(ctx: &Context, step: u64) -> Option<(NodeId, Option<Reas
         _ => None,
     })?;
     let is_election = |kind: &TraceEventKind| as_role_change(kind) == Some(elected);
-    let event = ctx.with_scan_end(at).last_event(&is_election);
+    let event = ctx.with_latest_time(at).last_event(&is_election);
     Some((elected.0, event.and_then(|event| ctx.event_reason(event))))
 }
 

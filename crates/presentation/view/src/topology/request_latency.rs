@@ -1,6 +1,6 @@
 //! Estimates of read and write latency for a client in each region, from link delays, quorum round trips and disks.
 
-use super::{Location, Region, latency_between, link_latency, member_locations};
+use super::{Location, Region, latency_between, link_latency_range, member_locations};
 use crate::members::{is_running_unpaused, leader_node};
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Address, ClientId, Links, Outcome, World};
@@ -21,7 +21,7 @@ pub struct LatencyRange {
 
 impl LatencyRange {
     /// Creates the range from `least_us` to `least_us + jitter_us`.
-    pub const fn new(least_us: u64, jitter_us: u64) -> LatencyRange {
+    pub const fn with_jitter(least_us: u64, jitter_us: u64) -> LatencyRange {
         let most_us = least_us.saturating_add(jitter_us);
         LatencyRange { least_us, most_us }
     }
@@ -51,7 +51,7 @@ pub enum WritePhase {
 
 /// The estimated request latencies for a client in one region.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct RegionLatency {
+pub struct ClientLatencies {
     pub region: Region,
     /// The client's endpoint: the nearest member that is connected to the leader.
     #[doc(alias = "endpoint")]
@@ -79,7 +79,7 @@ pub struct LatencyTable {
     #[doc(alias = "leader_location")]
     pub at: Location,
     /// One row per region. Regions that have members come first.
-    pub rows: Vec<RegionLatency>,
+    pub rows: Vec<ClientLatencies>,
 }
 
 /// Estimates request latencies from every region, given the current link and disk settings and no other load. Returns
@@ -96,15 +96,18 @@ pub fn estimate_latencies(world: &World) -> Option<LatencyTable> {
         .filter(|(id, _)| is_connected_to_leader(world, *id, leader))
         .collect();
     let row = |region: Region| {
-        let delays = reachable
-            .iter()
-            .map(|member| (client_latency(world, &located, region, *member), member.0));
+        let delays = reachable.iter().map(|member| {
+            (
+                client_link_latency(world, &located, region, *member),
+                member.0,
+            )
+        });
         let (one_way, through) =
             delays.min_by_key(|(delay, id)| (delay.least_us, *id != leader, *id))?;
         let client = one_way + one_way;
         let forwarded =
             latency_between(world, through, leader) + latency_between(world, leader, through);
-        Some(RegionLatency {
+        Some(ClientLatencies {
             region,
             through,
             way: one_way,
@@ -126,7 +129,7 @@ pub fn estimate_latencies(world: &World) -> Option<LatencyTable> {
 
 /// Returns the one-way latency from a client in region `from` to `member`. If `member` is in another region, uses the
 /// latency to it from a member in `from`, or half of [`Region::rtt_ms`] if `from` has no members.
-fn client_latency(
+fn client_link_latency(
     world: &World,
     located: &[(NodeId, Location)],
     from: Region,
@@ -134,11 +137,11 @@ fn client_latency(
 ) -> LatencyRange {
     let near = world.options().client_network;
     if from == location.region {
-        return LatencyRange::new(near.latency_us, near.jitter_us);
+        return LatencyRange::with_jitter(near.latency_us, near.jitter_us);
     }
     match located.iter().find(|(_, at)| at.region == from) {
         Some((other, _)) => latency_between(world, *other, member),
-        None => LatencyRange::new(from.rtt_ms(location.region) * 500, 0),
+        None => LatencyRange::with_jitter(from.rtt_ms(location.region) * 500, 0),
     }
 }
 
@@ -154,7 +157,8 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
     let voters = crate::members::voters(world);
     let disk = |id: NodeId| {
         let disk = world.member(id)?.settings().disk;
-        let write = LatencyRange::new(disk.write_us.saturating_add(disk.sync_us), disk.jitter_us);
+        let write =
+            LatencyRange::with_jitter(disk.write_us.saturating_add(disk.sync_us), disk.jitter_us);
         Some(if with_disk {
             write
         } else {
@@ -183,11 +187,11 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
 
 /// Returns the actions that send a `put` from a client in `row.region`. A client's location is simulated by its link
 /// delay, so a `SetDelay` action comes first unless the client already has that region's delay.
-pub fn write_from_region_actions(session: &Session, row: &RegionLatency) -> Vec<Action> {
+pub fn write_from_region_actions(session: &Session, row: &ClientLatencies) -> Vec<Action> {
     let world = session.world();
     let member = Address::Member(row.through);
     let delays = world.links().filter_map(|((from, to), link)| match from {
-        Address::Client(id) => Some((id, to, link_latency(link))),
+        Address::Client(id) => Some((id, to, link_latency_range(link))),
         Address::Member(_) => None,
     });
     let delays: Vec<(ClientId, Address, LatencyRange)> = delays.collect();
@@ -202,7 +206,9 @@ pub fn write_from_region_actions(session: &Session, row: &RegionLatency) -> Vec<
     let unused = || clients().find(|id| delays.iter().all(|(client, ..)| client != id));
     let client = existing.or_else(unused).unwrap_or(ClientId(0));
     let mut actions = Vec::new();
-    if existing.is_none() && row.way != LatencyRange::new(default.latency_us, default.jitter_us) {
+    if existing.is_none()
+        && row.way != LatencyRange::with_jitter(default.latency_us, default.jitter_us)
+    {
         actions.push(Action::SetDelay {
             links: Links::between(Address::Client(client), member),
             latency_us: row.way.least_us,
@@ -219,7 +225,7 @@ pub fn write_from_region_actions(session: &Session, row: &RegionLatency) -> Vec<
 
 /// Returns the measured latency of the latest write from the region of `row`. Returns `None` if there is no such write
 /// or it has received no response.
-pub fn last_write_latency_us(session: &Session, row: &RegionLatency) -> Option<u64> {
+pub fn last_write_latency_us(session: &Session, row: &ClientLatencies) -> Option<u64> {
     /// The number of recent operations to search. The write of interest has only just been issued.
     const MAX_OPERATIONS_SEARCHED: usize = 200;
     let (world, operations) = (session.world(), session.operations());
@@ -229,7 +235,7 @@ pub fn last_write_latency_us(session: &Session, row: &RegionLatency) -> Option<u
         let ends = (Address::Client(operation.client), endpoint);
         let is_in_region = || {
             let link = world.links().find(|(link, _)| *link == ends);
-            link.is_some_and(|(_, link)| link_latency(link) == row.way)
+            link.is_some_and(|(_, link)| link_latency_range(link) == row.way)
         };
         operation.member == row.through && operation.call.is_write() && is_in_region()
     })?;

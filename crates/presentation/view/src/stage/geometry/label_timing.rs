@@ -77,7 +77,7 @@ impl StageLayout {
                     Rect::around(at, size.0 + 4.0, size.1 + 4.0).overlap(&label) > 0.0
                 })
             };
-            self.bounds().contains(&label)
+            self.stage_rect().contains_rect(&label)
                 && taken.iter().all(|area| area.overlap(&label) == 0.0)
                 && !others.iter().any(collides)
         };
