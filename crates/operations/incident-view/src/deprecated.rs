@@ -4,7 +4,7 @@ quorum_base::deprecated_aliases! {
     "AdaptiveSpeed" => pub type Pace = crate::AdaptiveSpeed;
     "IncidentPlayback" => pub use crate::IncidentPlayback as Replay;
     "IncidentViewModel" => pub type DrawnIncident = crate::IncidentViewModel;
-    "format_timestamp" => pub fn clock(at: quorum_base::calendar::Timestamp) -> String { crate::format_timestamp(at) }
+    "format_datetime" => pub fn clock(at: quorum_base::calendar::Timestamp) -> String { crate::format_datetime(at) }
     "member_id" => pub fn member(index: usize) -> quorum_raft::NodeId { crate::member_id(index) }
 }
 

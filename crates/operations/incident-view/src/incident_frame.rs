@@ -1,7 +1,7 @@
 //! Builds the `Frame` that the stage (cluster diagram) draws for one moment of an incident. It contains only what the
 //! etcd logs show, so members have no Raft log and no timers.
 
-use super::sequence::{VOTE_LOOKBACK_US, vote_label, votes_between};
+use super::sequence::{MAX_VOTE_FLIGHT_US, vote_label, votes_between};
 use super::{IncidentViewModel, member_id};
 use quorum_base::SharedSort;
 use quorum_cluster::Address;
@@ -22,7 +22,7 @@ const MAX_NAME_CHARS: usize = 16;
 /// The time for which a lost vote message stays visible, in microseconds of log time.
 const LOST_MESSAGE_VISIBLE_US: i64 = 3_000;
 /// The maximum age of a vote message that counts as part of the current election.
-const MAX_VOTE_AGE_US: i64 = 200_000;
+const ELECTION_WINDOW_US: i64 = 200_000;
 
 pub fn frame(drawn: &IncidentViewModel, now: SimTime) -> Frame {
     let at = drawn.timestamp(now);
@@ -137,7 +137,7 @@ fn candidate_ballots(
         if voter == candidate {
             return BallotView::Granted;
         }
-        let between = votes_between(drawn, at - MAX_VOTE_AGE_US, at).map(|(_, vote)| vote);
+        let between = votes_between(drawn, at - ELECTION_WINDOW_US, at).map(|(_, vote)| vote);
         let between = between.filter(|vote| {
             (vote.from, vote.to) == (candidate, voter) || (vote.from, vote.to) == (voter, candidate)
         });
@@ -203,7 +203,7 @@ fn flights_and_losses(
     at: Timestamp,
 ) -> (Vec<FlightView>, Vec<LossView>) {
     let (mut flights, mut losses) = (Vec::new(), Vec::new());
-    for (id, vote) in votes_between(drawn, at - VOTE_LOOKBACK_US, at) {
+    for (id, vote) in votes_between(drawn, at - MAX_VOTE_FLIGHT_US, at) {
         let arrives = vote.arrived.unwrap_or(vote.sent + LOST_MESSAGE_VISIBLE_US);
         if arrives < at {
             continue;

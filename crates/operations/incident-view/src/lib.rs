@@ -17,7 +17,7 @@ mod speed;
 #[cfg(test)]
 mod tests;
 
-pub use axis::format_timestamp;
+pub use axis::format_datetime;
 pub use deprecated::*;
 pub use incident_frame::frame;
 pub use scene::{IncidentPlayback, IncidentScene};
@@ -129,7 +129,7 @@ impl IncidentViewModel {
     }
 
     fn timeline_position(&self, at: Timestamp) -> Position {
-        timeline_position(self.sim_time(at))
+        sim_time_to_position(self.sim_time(at))
     }
 
     fn build_run_summary(&self) -> RunSummary {
@@ -161,7 +161,7 @@ impl IncidentViewModel {
                 lane.push(StatusInterval {
                     from,
                     term: Term(interval.term),
-                    standing: member_status(interval.standing),
+                    standing: state_to_status(interval.standing),
                 });
             }
             lanes.push(MemberTimeline {
@@ -200,11 +200,11 @@ impl IncidentViewModel {
 
 /// Converts `time` to a `Position`, which pairs a time with a simulation step number. Real logs have no steps, so the
 /// time in microseconds also serves as the step number.
-fn timeline_position(time: SimTime) -> Position {
+fn sim_time_to_position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }
 
-fn member_status(state: MemberState) -> MemberStatus {
+fn state_to_status(state: MemberState) -> MemberStatus {
     match state {
         MemberState::Unknown | MemberState::Follower => MemberStatus::Follower,
         MemberState::Candidate => MemberStatus::Candidate,

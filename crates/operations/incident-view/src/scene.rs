@@ -1,6 +1,6 @@
 //! Implements `Scene` for an incident, so that the timeline and the playback controls work on real etcd logs.
 
-use super::{AdaptiveSpeed, IncidentViewModel, axis, frame, sequence, timeline_position};
+use super::{AdaptiveSpeed, IncidentViewModel, axis, frame, sequence, sim_time_to_position};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
@@ -77,11 +77,11 @@ impl IncidentPlayback for IncidentScene {
 
 impl Scene for IncidentScene {
     fn position(&self) -> Position {
-        timeline_position(self.now)
+        sim_time_to_position(self.now)
     }
 
     fn end(&self) -> Position {
-        timeline_position(self.drawn.span().1)
+        sim_time_to_position(self.drawn.span().1)
     }
 
     fn whole(&self) -> Window {
@@ -152,6 +152,6 @@ impl Scene for IncidentScene {
     }
 
     fn clock(&self, at: SimTime) -> String {
-        axis::format_timestamp(self.drawn.timestamp(at))
+        axis::format_datetime(self.drawn.timestamp(at))
     }
 }

@@ -15,7 +15,7 @@ use quorum_words::tr;
 const MAX_MEMBERS: usize = 25;
 /// The time limit for including a finding (diagnosed problem) in the script: it must start less than this long before
 /// or after the most severe finding.
-const MAX_FINDING_DISTANCE_US: i64 = 90 * SECOND;
+const NEARBY_FINDINGS_US: i64 = 90 * SECOND;
 /// The time that the script waits before the first fault.
 const LEAD_IN_US: i64 = 2 * SECOND;
 /// The time that the script runs on after the last fault has ended.
@@ -24,12 +24,12 @@ const LEAD_OUT_US: i64 = 5 * SECOND;
 const MAX_FAULT_US: i64 = 60 * SECOND;
 
 /// Returns the findings (diagnosed problems) to simulate, in time order: the most severe one, and all that start within
-/// `MAX_FINDING_DISTANCE_US` of its start. Findings that can't be simulated are ignored.
+/// `NEARBY_FINDINGS_US` of its start. Findings that can't be simulated are ignored.
 fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
     let mut all: Vec<&Finding> = incident.findings.iter().collect();
     all.retain(|finding| fault_statement(finding, incident.members.len()).is_some());
     let worst = all.first().map_or(0, |worst| worst.from);
-    all.retain(|finding| (finding.from - worst).abs() < MAX_FINDING_DISTANCE_US);
+    all.retain(|finding| (finding.from - worst).abs() < NEARBY_FINDINGS_US);
     all.shared_sort_by_key(|finding| finding.from);
     all
 }
@@ -95,7 +95,7 @@ pub fn script(drawn: &IncidentViewModel) -> Option<String> {
         until.min(finding.from + MAX_FAULT_US)
     });
     let end = ends.max()?;
-    let max_us = MAX_FINDING_DISTANCE_US * 2 + MAX_FAULT_US;
+    let max_us = NEARBY_FINDINGS_US * 2 + MAX_FAULT_US;
     let total_ms = (end - first + LEAD_IN_US + LEAD_OUT_US).min(max_us) / 1_000;
     lines.push(format!("wait {}ms", total_ms - now));
     Some(lines.join("\n") + "\n")
@@ -147,7 +147,7 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
 
 /// Runs a script to its end and rewinds the session to the start. Returns `None` if the script is invalid.
 pub fn simulate(script: &str) -> Option<Session> {
-    let mut session = run_script(script, None)?;
+    let mut session = execute_script(script, None)?;
     session.seek_position(Position::START);
     Some(session)
 }
@@ -156,7 +156,7 @@ pub fn simulate(script: &str) -> Option<Session> {
 /// rewound to the incident's start, and a description of how the simulation differs from the real logs. Returns `None`
 /// if the incident can't be simulated.
 pub fn replay(drawn: &IncidentViewModel, per_second: u64) -> Option<(Session, String)> {
-    let mut session = run_script(&script(drawn)?, Some(per_second))?;
+    let mut session = execute_script(&script(drawn)?, Some(per_second))?;
     let actions = session.recording().actions;
     let mut plans = actions.iter();
     let first_plan = plans.find(|recorded| matches!(recorded.action, Action::At { .. }));
@@ -223,7 +223,7 @@ fn describe_differences(
 
 /// Runs a simulation script to its end. If `per_second` is set, a client sends that many writes per second, starting
 /// when the script reaches its first `after` statement (which schedules a fault).
-fn run_script(script: &str, per_second: Option<u64>) -> Option<Session> {
+fn execute_script(script: &str, per_second: Option<u64>) -> Option<Session> {
     let plans = script.find("after ").unwrap_or(script.len());
     let start = script.lines().next()?;
     let before = Script::parse(&script[..plans]).ok()?;

@@ -1,7 +1,7 @@
 //! The sequence diagram of an incident, which shows the vote requests and responses found in the etcd logs.
 
 use super::axis::tick_times;
-use super::{IncidentViewModel, member_id, timeline_position};
+use super::{IncidentViewModel, member_id, sim_time_to_position};
 use quorum_cluster::Address;
 use quorum_incident::Vote;
 use quorum_incident::stamp::{self, Timestamp};
@@ -18,7 +18,7 @@ const MAX_MESSAGES: usize = 400;
 const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
 /// The length of time to search back from the start of the visible window for vote messages that are still in flight.
 /// Only a network partition can delay a message for longer than this.
-pub(super) const VOTE_LOOKBACK_US: i64 = 30 * stamp::SECOND;
+pub(super) const MAX_VOTE_FLIGHT_US: i64 = 30 * stamp::SECOND;
 
 pub fn sequence(
     drawn: &IncidentViewModel,
@@ -37,7 +37,13 @@ pub fn sequence(
     let summary = &drawn.chronicle;
     draw_grid_and_lanes(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
     draw_votes(&mut diagram, drawn, &plot, now);
-    draw_markers(&mut diagram, summary, timeline_position(now), &plot, false);
+    draw_markers(
+        &mut diagram,
+        summary,
+        sim_time_to_position(now),
+        &plot,
+        false,
+    );
     diagram.sort_by_layer();
     diagram
 }
@@ -82,7 +88,7 @@ pub(super) fn votes_between(
 fn draw_votes(diagram: &mut Diagram, drawn: &IncidentViewModel, plot: &Plot, now: SimTime) {
     let start = plot.view.start();
     let last = drawn.timestamp(plot.view.to().min(now));
-    let visible = votes_between(drawn, drawn.timestamp(start) - VOTE_LOOKBACK_US, last);
+    let visible = votes_between(drawn, drawn.timestamp(start) - MAX_VOTE_FLIGHT_US, last);
     let visible =
         visible.filter(|(_, vote)| drawn.sim_time(vote.arrived.unwrap_or(vote.sent)) >= start);
     let visible: Vec<(usize, &Vote)> = visible.collect();
