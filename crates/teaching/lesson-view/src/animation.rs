@@ -47,7 +47,7 @@ const MAX_VALUE_CHARS: usize = 9;
 struct Scene {
     /// The output lines that set the cluster's state at the start of the scene. The first scene lists the complete
     /// state, and later scenes only the changes.
-    initial_rows: Vec<String>,
+    initial_state_rows: Vec<String>,
     timed_state_rows: Vec<(SimTime, String)>,
     flights: Vec<FlightView>,
     lost_flights: BTreeSet<FlightId>,
@@ -67,7 +67,7 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
         // Omit client requests from the setup script, which the viewer has not seen.
         let is_client = |row: &String| row.starts_with("asks") || row.starts_with("gets");
         if is_first {
-            scene.initial_rows.retain(|row| !is_client(row));
+            scene.initial_state_rows.retain(|row| !is_client(row));
         }
         scene.append_rows_to(&mut rows);
         // Omit the link if the run is too long to fit in a URL.
@@ -87,7 +87,7 @@ fn record_scene(
 ) -> Scene {
     let mut scene = Scene::default();
     let mut cursor = session.trace().len();
-    scene.initial_rows = changed_rows(session, last_rows);
+    scene.initial_state_rows = changed_rows(session, last_rows);
     while session.steps() < end.step && session.step() {
         let now = session.now();
         let changed = changed_rows(session, last_rows).into_iter();
@@ -106,7 +106,7 @@ fn record_scene(
 /// previous states, and is updated.
 fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> Vec<String> {
     let mut rows = Vec::new();
-    for (prefix, row) in state_rows(&frame(session), last_rows) {
+    for (prefix, row) in encode_state(&frame(session), last_rows) {
         if last_rows.get(&prefix) != Some(&row) {
             rows.push(format!("{prefix}{row}"));
             last_rows.insert(prefix, row);
@@ -117,7 +117,7 @@ fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> 
 
 /// Describes the cluster state in `frame` as animation output lines. Each is split into `(subject, state)`, such as
 /// `("member 2 ", "follower 1")`.
-fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(String, String)> {
+fn encode_state(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(String, String)> {
     let mut rows: Vec<(String, String)> = Vec::new();
     for (member, log) in frame.members.iter().zip(&frame.log.rows) {
         let (role, term) = (role_keyword(member, frame), member.term);
@@ -298,7 +298,7 @@ impl Scene {
     fn append_rows_to(self, rows: &mut String) {
         let clock = TimeMap::new(&self);
         let mut timed: Vec<(u64, String)> = Vec::new();
-        timed.extend(self.initial_rows.iter().map(|row| (0, row.clone())));
+        timed.extend(self.initial_state_rows.iter().map(|row| (0, row.clone())));
         for (time, row) in &self.timed_state_rows {
             timed.push((clock.animation_ms(*time), row.clone()));
         }

@@ -1,6 +1,6 @@
 //! The key table shown in lessons, which compares the key-value stores of all members side by side.
 
-use super::{LessonPage, PageText};
+use super::{LessonPage, Passage};
 use quorum_cluster::World;
 use quorum_kv::Revision;
 use quorum_lessons::{Highlight, Link, UiPart};
@@ -25,7 +25,7 @@ pub struct KeyTable {
     pub more: usize,
 }
 
-pub fn stored_keys(world: &World) -> KeyTable {
+pub fn build_key_table(world: &World) -> KeyTable {
     let members = || world.visible_members();
     let count = members().count();
     let mut keys = BTreeMap::new();
@@ -82,7 +82,7 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
     if links.is_empty() {
         return MentionedRows::default();
     }
-    let table = stored_keys(world).keys.into_iter().map(|(key, _)| key);
+    let table = build_key_table(world).keys.into_iter().map(|(key, _)| key);
     let mut keys: Vec<String> = table.collect();
     // ASCII case only: the Unicode case tables would add 4 kB to every lesson.
     let is_named = |row: &str| links.iter().any(|link| link.contains(row));
@@ -103,7 +103,7 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
 }
 
 /// Returns the lowercased text of each link in `prose` that highlights the key table.
-fn key_link_texts(prose: &PageText) -> Vec<String> {
+fn key_link_texts(prose: &Passage) -> Vec<String> {
     let links = prose.text.spans().filter(|span| match span.link {
         Some(Link::Mark(index)) => prose.halos.get(index) == Some(&Highlight::Part(UiPart::Keys)),
         _ => false,
@@ -114,7 +114,7 @@ fn key_link_texts(prose: &PageText) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page;
+    use crate::step_page;
     use quorum_cluster::{Action, ClientId, WorldOptions};
     use quorum_kv::Request;
     use quorum_lessons::{Guide, Lesson, play};
@@ -139,7 +139,7 @@ mod tests {
         let (mut session, played) = play(&Lesson::parse(&text).unwrap()).unwrap();
         let since = newest_revision(session.world());
         let guide = Guide::new(Lesson::parse(&text).unwrap(), played, &mut session);
-        let page = page(&guide, &session);
+        let page = step_page(&guide, &session);
         put(&mut session, NodeId(1), "colour", "blue");
         let found = mentioned_rows(&page, session.world(), since);
         (found.keys, found.revision)
@@ -174,7 +174,7 @@ mod tests {
         let groups = vec![vec![away]];
         session.act(Action::Partition { groups }).unwrap();
         put_name("ann", &mut session);
-        let stored = stored_keys(session.world());
+        let stored = build_key_table(session.world());
         let (key, values) = &stored.keys[0];
         assert_eq!((&key[..], stored.keys.len(), stored.more), ("name", 1, 0));
         for ((member, _, revision), value) in stored.members.iter().zip(values) {

@@ -5,7 +5,7 @@
 
 mod animation;
 mod deprecated;
-mod faq;
+mod faq_lints;
 mod key_table;
 mod page;
 mod rule_impact;
@@ -15,9 +15,9 @@ mod url;
 
 pub use animation::{SCENE_HEADER, animation_rows};
 pub use deprecated::*;
-pub use faq::lint_faq;
-pub use key_table::{KeyTable, MentionedRows, mentioned_rows, newest_revision, stored_keys};
-pub use page::{LessonPage, PageText, page, step_script, visible_script};
+pub use faq_lints::lint_faq;
+pub use key_table::{KeyTable, MentionedRows, build_key_table, mentioned_rows, newest_revision};
+pub use page::{LessonPage, Passage, spoiler_free_script, step_page, step_script};
 pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
 pub use terms::{TermIntroduction, introduced_terms, introductions, premature_terms};
 pub use timeline::{LeaderBar, LeaderChange, LessonTimeline, leader_changes, timeline};

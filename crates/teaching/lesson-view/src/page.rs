@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// A passage of lesson text, and the UI elements that its links highlight.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct PageText {
+pub struct Passage {
     pub text: Text,
     /// The UI elements that the links in `text` highlight. A `Link::Mark(i)` in `text` refers to element `i`.
     #[doc(alias = "highlights")]
@@ -29,21 +29,21 @@ pub struct LessonPage {
     /// The heading of the current step.
     pub heading: String,
     /// The step's main text, which precedes any quiz question.
-    pub text: PageText,
+    pub text: Passage,
     /// The step's quiz question and its answer choices.
-    pub question: Option<(PageText, Vec<Vec<StyledSpan>>)>,
+    pub question: Option<(Passage, Vec<Vec<StyledSpan>>)>,
     /// The index of the answer that the student chose.
     pub answer: Option<usize>,
     /// The feedback on the chosen quiz answer, and whether that answer is correct.
     #[doc(alias = "feedback")]
-    pub reply: Option<(PageText, bool)>,
+    pub reply: Option<(Passage, bool)>,
     /// The index of the correct quiz answer, or `None` until the feedback is shown.
     #[doc(alias = "correct_answer")]
     pub right: Option<usize>,
     /// The goals of the step's task, and the number that the student has reached.
     pub goals: (Vec<Vec<StyledSpan>>, usize),
     /// The hints revealed so far.
-    pub hints: Vec<PageText>,
+    pub hints: Vec<Passage>,
     pub phase: StepPhase,
     /// The label of the button that advances the lesson.
     pub forward: ForwardLabel,
@@ -56,8 +56,8 @@ pub struct LessonPage {
     pub end: (String, Option<String>),
 }
 
-fn page_text(source: HighlightedText<'_>, lit: bool) -> PageText {
-    PageText {
+fn to_passage(source: HighlightedText<'_>, lit: bool) -> Passage {
+    Passage {
         text: source.text.clone(),
         halos: source.halos.to_vec(),
         lit,
@@ -65,7 +65,7 @@ fn page_text(source: HighlightedText<'_>, lit: bool) -> PageText {
 }
 
 /// Builds the view model of the current lesson step. `guide` tracks the student's progress through the lesson.
-pub fn page(guide: &Guide, session: &Session) -> LessonPage {
+pub fn step_page(guide: &Guide, session: &Session) -> LessonPage {
     let (phase, lesson) = (guide.phase(), guide.lesson());
     let hints = guide.revealed_hints();
     let is_exploring = guide.is_exploring(session);
@@ -81,13 +81,13 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
             text: &question.text,
             halos: &guide.played_step().question,
         };
-        (page_text(source, lit), choices.collect())
+        (to_passage(source, lit), choices.collect())
     });
     let reply = guide.feedback().map(|reply| {
         let answer = guide.chosen_answer();
         let chosen = answer.and_then(|index| guide.question()?.choices.get(index));
         let is_right = chosen.is_some_and(|choice| choice.is_right);
-        (page_text(reply, !is_exploring), is_right)
+        (to_passage(reply, !is_exploring), is_right)
     });
     let right = reply.as_ref().and_then(|_| {
         let mut choices = guide.question()?.choices.iter();
@@ -96,12 +96,12 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     let goals = guide.task().map_or(&[][..], |task| &task.goals);
     let goals = goals.iter().map(|goal| goal.text.clone());
     let (last, is_doing) = (hints.len(), phase == StepPhase::Doing && !is_exploring);
-    let hint_text = |(index, hint)| page_text(hint, is_doing && index + 1 == last);
+    let hint_text = |(index, hint)| to_passage(hint, is_doing && index + 1 == last);
     LessonPage {
         title: lesson.title.clone(),
         step: (guide.step_index() + 1, lesson.steps.len()),
         heading: guide.step().title.clone(),
-        text: page_text(guide.text(), lit),
+        text: to_passage(guide.text(), lit),
         question,
         answer: guide.chosen_answer(),
         reply,
@@ -131,7 +131,7 @@ pub fn step_script(text: &str, lesson: &Lesson, step: usize) -> String {
 
 /// Returns the current step's script as the student may see it. Until the task is done or the quiz question is
 /// answered, a comment replaces the statements that would give away the solution.
-pub fn visible_script(text: &str, guide: &Guide) -> String {
+pub fn spoiler_free_script(text: &str, guide: &Guide) -> String {
     let comment = match guide.phase() {
         StepPhase::Doing | StepPhase::Showing => tr!("lesson.script-after-task"),
         StepPhase::Asking => tr!("lesson.script-after-answer"),
@@ -195,14 +195,14 @@ Words.
         let lesson = Lesson::parse(LESSON).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
-        let asked = page(&guide, &session);
+        let asked = step_page(&guide, &session);
         let (question, choices) = asked.question.unwrap();
         assert!(question.lit && choices.len() == 2 && asked.reply.is_none());
         assert_eq!(asked.right, None);
         guide.choose_answer(0, &mut session);
         session.advance(200_000);
         guide.poll(&mut session);
-        let stopped = page(&guide, &session);
+        let stopped = step_page(&guide, &session);
         assert!(!stopped.question.unwrap().0.lit);
         let (reply, is_right) = stopped.reply.unwrap();
         assert!(reply.lit && !is_right);
@@ -215,11 +215,11 @@ Words.
         let lesson = Lesson::parse(LESSON).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
-        let asked = visible_script(LESSON, &guide);
+        let asked = spoiler_free_script(LESSON, &guide);
         assert!(asked.starts_with("start 2"), "{asked}");
         assert!(!asked.contains("crash old"), "{asked}");
         guide.choose_answer(0, &mut session);
-        assert!(visible_script(LESSON, &guide).contains("crash old"));
+        assert!(spoiler_free_script(LESSON, &guide).contains("crash old"));
     }
 
     #[test]

@@ -5,7 +5,7 @@ use super::{OpenLesson, State};
 use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
 use crate::ui::components::button;
 use crate::ui::player::{Navigation, Player};
-use crate::view::lesson::{ClientExchange, PageText};
+use crate::view::lesson::{ClientExchange, Passage};
 use crate::view::rules;
 use crate::words::tr;
 use yew::prelude::*;
@@ -150,5 +150,5 @@ pub fn view_rule_summary(state: &State) -> Html {
 }
 
 fn view_spans(spans: &[StyledSpan]) -> Html {
-    super::rich_text::view_spans(spans, &PageText::default(), "")
+    super::rich_text::view_spans(spans, &Passage::default(), "")
 }

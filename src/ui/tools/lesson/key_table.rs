@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 pub fn view_key_table(state: &State, player: &Player) -> Html {
     let world = player.session.world();
-    let stored = lesson::stored_keys(world);
+    let stored = lesson::build_key_table(world);
     let is_highlighted = player.highlights.has_ui_part(UiPart::Keys);
     let page = state.step_view_model.as_ref().filter(|_| is_highlighted);
     let mentioned = page.map_or_else(lesson::MentionedRows::default, |page| {

@@ -220,7 +220,7 @@ impl Tool for State {
             return self.highlights.set_if_changed(Highlights::default());
         };
         let (guide, session) = (&open.guide, &player.session);
-        let mut page = view::page(guide, session);
+        let mut page = view::step_page(guide, session);
         let highlights = self.pacer.highlights(guide);
         let highlights = highlights.unwrap_or_else(|| text_highlights(guide, &page));
         let played = guide.played_step();

@@ -149,7 +149,7 @@ impl State {
         open.rule_violation = is_over
             .then(|| view::rule_impact(guide, &player.session))
             .flatten();
-        self.announcement = rich_text::announcement(&view::page(guide, &player.session))
+        self.announcement = rich_text::announcement(&view::step_page(guide, &player.session))
             + &decision::outcome_announcement(open);
     }
 }

@@ -8,7 +8,7 @@ use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback}
 use crate::raft::NodeId;
 use crate::ui::player::{Highlights, Player};
 use crate::ui::scheduler::Shared;
-use crate::view::lesson::{self as view, LessonPage, PageText};
+use crate::view::lesson::{self as view, LessonPage, Passage};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -50,7 +50,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
         });
         let decision = guide.decision();
         PrintedStep {
-            content: view_step(&view::page(&guide, &session), &open.url_id),
+            content: view_step(&view::step_page(&guide, &session), &open.url_id),
             explanation_prompt: explain.unwrap_or_default(),
             player,
             has_question: guide.step().question.is_some(),
@@ -76,7 +76,7 @@ fn view_step(page: &LessonPage, locator: &str) -> Html {
         if goal.is_empty() {
             html! { <li>{tr!("lesson.goal")}</li> }
         } else {
-            html! { <li>{view_spans(goal, &PageText::default(), locator)}</li> }
+            html! { <li>{view_spans(goal, &Passage::default(), locator)}</li> }
         }
     });
     html! {

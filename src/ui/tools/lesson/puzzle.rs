@@ -7,7 +7,7 @@ use crate::lessons::{Guide, HintOutcome, StepPhase, StyledSpan};
 use crate::timeline::Session;
 use crate::ui::components::button;
 use crate::ui::player::Player;
-use crate::view::lesson::{LessonPage, PageText};
+use crate::view::lesson::{LessonPage, Passage};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -121,7 +121,7 @@ pub fn view_puzzle_feedback(
             <div class="lesson-hint" data-testid="hint">
                 if let Some(hint) = hint { {view_text(hint, &open.url_id)} }
                 {for notes.map(|note| html! { <p>{note}</p> })}
-                if let Some(why) = &puzzle.near_miss_feedback { <p data-testid="almost">{view_spans(why, &PageText::default(), &open.url_id)}</p> }
+                if let Some(why) = &puzzle.near_miss_feedback { <p data-testid="almost">{view_spans(why, &Passage::default(), &open.url_id)}</p> }
             </div>
         </Feedback>
     }

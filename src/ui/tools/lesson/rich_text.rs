@@ -7,12 +7,12 @@ use crate::ui::components::{CopyableCommand, on_click};
 use crate::ui::player::Navigation;
 use crate::view::commands::CommandTarget;
 use crate::view::embed::EmbedContent;
-use crate::view::lesson::{LessonPage, PageText, linked_lesson_name};
+use crate::view::lesson::{LessonPage, Passage, linked_lesson_name};
 use yew::prelude::*;
 
 /// Renders a lesson's paragraphs, lists, tables and code. Links are relative to the lesson whose name or path is
 /// `from`.
-pub fn view_text(rich: &PageText, from: &str) -> Html {
+pub fn view_text(rich: &Passage, from: &str) -> Html {
     let blocks = rich.text.blocks.iter().map(|block| match block {
         Block::Paragraph(line) => html! { <p>{view_spans(line, rich, from)}</p> },
         Block::List(start, items) => {
@@ -34,14 +34,14 @@ pub fn view_text(rich: &PageText, from: &str) -> Html {
 /// Renders lesson text that highlights nothing in the UI. Links are relative to the lesson whose name or path is
 /// `from`.
 pub fn view_unhighlighted(text: Text, from: &str) -> Html {
-    let rich = PageText {
+    let rich = Passage {
         text,
-        ..PageText::default()
+        ..Passage::default()
     };
     view_text(&rich, from)
 }
 
-fn view_table(rows: &[Vec<Vec<StyledSpan>>], rich: &PageText, from: &str) -> Html {
+fn view_table(rows: &[Vec<Vec<StyledSpan>>], rich: &Passage, from: &str) -> Html {
     let Some((head, rows)) = rows.split_first() else {
         return Html::default();
     };
@@ -53,7 +53,7 @@ fn view_table(rows: &[Vec<Vec<StyledSpan>>], rich: &PageText, from: &str) -> Htm
 }
 
 /// Renders one line of styled lesson text. Links are relative to the lesson whose name or path is `from`.
-pub fn view_spans(line: &[StyledSpan], rich: &PageText, from: &str) -> Html {
+pub fn view_spans(line: &[StyledSpan], rich: &Passage, from: &str) -> Html {
     const PUNCTUATION: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
     let (mut taken, mut terms) = (0, Vec::new());
     let parts = line.iter().enumerate().map(|(index, span)| {
@@ -84,7 +84,7 @@ pub fn view_spans(line: &[StyledSpan], rich: &PageText, from: &str) -> Html {
     parts.collect()
 }
 
-fn view_link(text: Html, link: &Link, rich: &PageText, from: &str) -> Html {
+fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
     match link {
         Link::Lesson(name) => {
             let lesson = EmbedContent::Lesson(linked_lesson_name(from, name), 1);

@@ -15,7 +15,7 @@ use crate::lessons::{StepPhase, StyledSpan};
 use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, site_root};
 use crate::ui::components::{button, close_glossary_tooltip, on_click, view_symbols};
 use crate::view::embed::EmbedContent;
-use crate::view::lesson::{LessonPage, PageText, glossary_url, visible_script};
+use crate::view::lesson::{LessonPage, Passage, glossary_url, spoiler_free_script};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -78,7 +78,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
             if state.shows_step_script && !is_deciding {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
-                    visible_script(&open.source, &open.guide)
+                    spoiler_free_script(&open.source, &open.guide)
                 }</code></pre>
             }
             if page.phase == StepPhase::GoingOn {
@@ -190,7 +190,7 @@ fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
     if goals.is_empty() {
         return Html::default();
     }
-    let nothing = PageText::default();
+    let nothing = Passage::default();
     let goals = goals.iter().enumerate().map(|(index, goal)| {
         let is_reached = index < *reached;
         let sign = if is_reached { "✓" } else { "" };
