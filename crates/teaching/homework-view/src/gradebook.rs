@@ -12,14 +12,14 @@ use std::collections::BTreeMap;
 const PLAYBACK_LEAD_IN_US: u64 = 30_000;
 /// The maximum number of batches that the submissions are graded in. Each batch re-renders the grade table, and one
 /// render takes longer than grading one submission.
-const MAX_BATCHES: usize = 20;
+const MAX_GRADING_PASSES: usize = 20;
 
 /// The homework submissions of a class, their grades, and the lessons that they are graded against.
 #[derive(Default)]
 pub struct Gradebook {
     pub(super) responses: Vec<FormResponse>,
     /// The homework in each submitted link, or the error from parsing the link.
-    pub(super) homework_by_link: BTreeMap<String, Result<GradedHomework, SubmissionError>>,
+    pub(super) homework_by_link: BTreeMap<String, Result<SubmittedHomework, SubmissionError>>,
     pub(super) assignments: Vec<Assignment>,
     /// The load status of each lesson that a submission refers to.
     lesson_statuses: BTreeMap<String, LessonStatus>,
@@ -29,7 +29,7 @@ pub struct Gradebook {
 }
 
 /// One submitted homework and its grading state.
-pub(super) struct GradedHomework {
+pub(super) struct SubmittedHomework {
     pub homework: Homework,
     /// The index into `Gradebook::assignments`, or `None` until the homework is graded.
     pub assignment_index: Option<usize>,
@@ -107,7 +107,7 @@ impl Gradebook {
 
     /// Parses a submitted link, and registers the lesson embedded in it, if any. Appends that lesson's name, which is
     /// based on a hash, to its title. Otherwise a student could pass off an easier lesson as the real one.
-    fn parse_link(&mut self, link: &str) -> Result<GradedHomework, SubmissionError> {
+    fn parse_link(&mut self, link: &str) -> Result<SubmittedHomework, SubmissionError> {
         let homework = Homework::from_link(link)?;
         let name = &homework.lesson;
         let status = self.lesson_statuses.get(name);
@@ -120,7 +120,7 @@ impl Gradebook {
             self.set_lesson_status(name, LessonStatus::Loaded(index));
             self.retry_unmatched();
         }
-        Ok(GradedHomework {
+        Ok(SubmittedHomework {
             homework,
             assignment_index: None,
             grades: BTreeMap::new(),
@@ -192,7 +192,7 @@ impl Gradebook {
 
     /// Returns the first ungraded link that isn't waiting for its lesson.
     fn next_ungraded(&self) -> Option<&String> {
-        let is_due = |graded: &GradedHomework| {
+        let is_due = |graded: &SubmittedHomework| {
             let is_loading =
                 self.lesson_statuses.get(&graded.homework.lesson) == Some(&LessonStatus::Loading);
             graded.assignment_index.is_none() && !graded.needs_lesson && !is_loading
@@ -205,7 +205,8 @@ impl Gradebook {
 
     /// Grades the next few submissions by replaying their simulation runs.
     pub fn grade_batch(&mut self) {
-        (0..self.homework_by_link.len().div_ceil(MAX_BATCHES)).for_each(|_| self.grade_next());
+        (0..self.homework_by_link.len().div_ceil(MAX_GRADING_PASSES))
+            .for_each(|_| self.grade_next());
     }
 
     fn grade_next(&mut self) {

@@ -8,7 +8,7 @@
 mod assignment;
 mod deprecated;
 mod gradebook;
-mod links;
+mod link_scanner;
 mod responses;
 mod table;
 #[cfg(test)]
@@ -19,6 +19,6 @@ pub use assignment::{Assignment, Column, completion_text};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
 pub use gradebook::{Gradebook, TaskGrade};
-pub use links::has_submissions;
+pub use link_scanner::has_submissions;
 pub use table::{Cell, GradeTable, StudentRow, build_grade_tables};
 pub use tsv::to_tsv;

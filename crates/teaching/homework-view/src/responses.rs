@@ -1,6 +1,6 @@
 //! Parses the teacher's pasted text (spreadsheet rows, a form's CSV export or emails) into students and their links.
 
-use super::links::find_links;
+use super::link_scanner::find_links;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use quorum_lessons::Homework;
 

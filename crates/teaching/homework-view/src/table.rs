@@ -1,7 +1,7 @@
 //! The teacher's grade table, with a row for each student and a column for each task.
 
 use super::assignment::{Assignment, Column, completion_text};
-use super::gradebook::{Gradebook, GradedHomework, TaskGrade};
+use super::gradebook::{Gradebook, SubmittedHomework, TaskGrade};
 use super::responses::{FormResponse, lowercase_words, names_overlap};
 use quorum_lessons::{Homework, SubmissionError};
 use quorum_view::wording::Wording;
@@ -61,7 +61,7 @@ pub struct Cell {
 pub fn build_grade_tables(book: &Gradebook) -> Vec<GradeTable> {
     let students = group_by_student(&book.responses);
     let has = |student: &[&FormResponse], index: usize| {
-        student_homework(book, student).any(|work| work.assignment_index == Some(index))
+        valid_submissions(book, student).any(|work| work.assignment_index == Some(index))
     };
     let count = |index: usize| students.iter().filter(|rows| has(rows, index)).count();
     let assignments = 0..book.assignments.len();
@@ -118,25 +118,25 @@ fn display_name(response: &FormResponse) -> String {
     }
 }
 
-fn student_links<'a>(
+fn link_parse_results<'a>(
     book: &'a Gradebook,
     student: &'a [&FormResponse],
-) -> impl Iterator<Item = &'a Result<GradedHomework, SubmissionError>> {
+) -> impl Iterator<Item = &'a Result<SubmittedHomework, SubmissionError>> {
     let links = student.iter().flat_map(|response| &response.links);
     links.filter_map(|link| book.homework_by_link.get(link))
 }
 
-fn student_homework<'a>(
+fn valid_submissions<'a>(
     book: &'a Gradebook,
     student: &'a [&FormResponse],
-) -> impl Iterator<Item = &'a GradedHomework> {
-    student_links(book, student).flatten()
+) -> impl Iterator<Item = &'a SubmittedHomework> {
+    link_parse_results(book, student).flatten()
 }
 
 /// Builds a student's row for the assignment at `index`. If the student submitted several times, each step shows the
 /// latest written explanation and the latest simulation run, preferring runs that meet the goal.
 fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>) -> StudentRow {
-    let graded: Vec<&GradedHomework> = student_homework(book, student)
+    let graded: Vec<&SubmittedHomework> = valid_submissions(book, student)
         .filter(|work| index.is_some() && work.assignment_index == index)
         .collect();
     let (mut all, mut earlier) = (Homework::default(), Vec::new());
@@ -195,9 +195,9 @@ fn meets_goal(run: Option<&(String, TaskGrade)>) -> bool {
 
 /// Returns the text that explains why a student has no grade in a table.
 fn no_result_reason(book: &Gradebook, student: &[&FormResponse]) -> &'static str {
-    let is_open = |work: &GradedHomework| work.assignment_index.is_none() && !work.needs_lesson;
-    match student_links(book, student).last() {
-        _ if student_homework(book, student).any(is_open) => tr!("proofs.plays"),
+    let is_open = |work: &SubmittedHomework| work.assignment_index.is_none() && !work.needs_lesson;
+    match link_parse_results(book, student).last() {
+        _ if valid_submissions(book, student).any(is_open) => tr!("proofs.plays"),
         None => tr!("proofs.no-proof"),
         Some(Ok(work)) if !work.needs_lesson => tr!("proofs.other-lesson"),
         Some(_) => tr!("proofs.not-judged"),
@@ -208,10 +208,10 @@ fn no_result_reason(book: &Gradebook, student: &[&FormResponse]) -> &'static str
 fn link_remarks(
     book: &Gradebook,
     student: &[&FormResponse],
-    graded: &[&GradedHomework],
+    graded: &[&SubmittedHomework],
 ) -> Vec<String> {
     let name = &student[student.len() - 1].name;
-    let remark = |link: &Result<GradedHomework, SubmissionError>| match link {
+    let remark = |link: &Result<SubmittedHomework, SubmissionError>| match link {
         Err(error) => Some(error.wording()),
         Ok(work) if work.needs_lesson => Some(tr!("proofs.no-lesson", name = work.homework.lesson)),
         Ok(work) => {
@@ -220,7 +220,9 @@ fn link_remarks(
             is_other.then(|| tr!("proofs.other-name", who = author))
         }
     };
-    let mut remarks: Vec<String> = student_links(book, student).filter_map(remark).collect();
+    let mut remarks: Vec<String> = link_parse_results(book, student)
+        .filter_map(remark)
+        .collect();
     remarks.dedup();
     if graded.len() > 1 {
         remarks.push(tr!("proofs.several", n = graded.len()));
