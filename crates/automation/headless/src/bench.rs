@@ -54,19 +54,19 @@ pub(super) fn run(options: &BenchOptions, out: &mut impl Write) -> ExitResult {
     for in_flight in [1, 64] {
         for members in [3, 5, 7, 9] {
             let benchmarks = cluster_benchmarks(members, in_flight, options.deliveries);
-            options.measure(out, benchmarks)?;
+            options.measure_all(out, benchmarks)?;
         }
     }
     #[cfg_attr(not(feature = "comparison"), expect(unused_mut))]
     let mut benchmarks = analysis_benchmarks();
     #[cfg(feature = "comparison")]
     benchmarks.push(tikv_benchmark(5, 1, options.deliveries));
-    options.measure(out, benchmarks)?;
+    options.measure_all(out, benchmarks)?;
     let run = |minutes| {
         let name = format!("run of {minutes} simulated minutes, 20 writes per second");
         Benchmark::new(name, move || vec![("events/s", simulate_minutes(minutes))])
     };
-    options.measure(out, [1, 10].map(run).into())?;
+    options.measure_all(out, [1, 10].map(run).into())?;
     Ok(0)
 }
 
@@ -164,7 +164,7 @@ fn cluster_benchmarks(members: u64, in_flight: u64, deliveries: u64) -> Vec<Benc
 impl BenchOptions {
     /// Runs the benchmarks that match the filter and prints their rates. Iterations are interleaved, so that other load
     /// on the machine affects all benchmarks alike.
-    fn measure(&self, out: &mut impl Write, mut benchmarks: Vec<Benchmark>) -> io::Result<()> {
+    fn measure_all(&self, out: &mut impl Write, mut benchmarks: Vec<Benchmark>) -> io::Result<()> {
         benchmarks.retain(|bench| bench.name.contains(&self.filter));
         // Warm up.
         for bench in &mut benchmarks {

@@ -1,6 +1,6 @@
 //! `quorum-headless lesson`: lints lesson files by running their steps in the simulator and comparing translations.
 
-use super::{EXIT_BAD_INPUT, ExitResult, course, display_name, faq, read_text};
+use super::{EXIT_BAD_INPUT, ExitResult, display_name, faq_lint, glossary_order, read_text};
 use quorum_base::pasted;
 use quorum_cluster::EDITION;
 use quorum_lessons::{self as lessons, Lesson, Lint, MAX_LESSON_BYTES};
@@ -65,7 +65,7 @@ pub(super) fn run(
             let status = check_translations(&files, options, input, out, err)?;
             worst = worst.max(status);
         }
-        for note in course::check_glossary_order(path).unwrap_or_else(|note| vec![note]) {
+        for note in glossary_order::check_glossary_order(path).unwrap_or_else(|note| vec![note]) {
             writeln!(err, "{note}")?;
         }
     }
@@ -150,7 +150,7 @@ fn check_translations(
             // These checks don't depend on the language, so only the first file needs them.
             None => {
                 lints.extend(check_shorter_solutions(&lesson, &text, options.search));
-                lints.extend(faq::check_page(&lesson, path, options.story));
+                lints.extend(faq_lint::lint_page(&lesson, path, options.story));
                 for Lint { line, message } in lessons::find_flaky_puzzles(&lesson, &text) {
                     writeln!(err, "{name}:{line}: note: {message}")?;
                 }

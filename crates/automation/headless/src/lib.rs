@@ -13,9 +13,9 @@ mod chaos;
 mod check_history;
 #[cfg(feature = "comparison")]
 mod comparison;
-mod course;
 mod etcdctl;
-mod faq;
+mod faq_lint;
+mod glossary_order;
 mod incident;
 mod lesson;
 mod package;

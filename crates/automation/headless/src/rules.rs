@@ -91,12 +91,12 @@ impl RulesOptions {
         let rules = Rules::all().without(rule);
         match scenario_for_rule(rule) {
             Some(script) => (0..self.seeds).find_map(|seed| Some((seed + 1, script(seed, rules)?))),
-            None => self.run_campaigns(rules, profile_for(rule)),
+            None => self.run_until_failure(rules, profile_for(rule)),
         }
     }
 
     /// Runs randomized simulations until one fails. Returns `None` if none has failed after `self.seeds` seeds.
-    fn run_campaigns(&self, rules: Rules, profile: Profile) -> Option<Counterexample> {
+    fn run_until_failure(&self, rules: Rules, profile: Profile) -> Option<Counterexample> {
         let mut seeds = 0;
         let mut start = 0;
         while seeds < self.seeds {

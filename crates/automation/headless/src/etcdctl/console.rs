@@ -2,9 +2,9 @@
 //! Commands can run in the foreground or the background.
 
 use super::normalise::{KnownIds, Normaliser, intern_id};
-use super::recorded_cluster::client_endpoint;
+use super::recorded_defaults::client_endpoint;
 use super::running_command::{RunningCommand, record_output};
-use super::session::{CommandRecord, Item, SourceLine, TranscriptItem};
+use super::session::{CommandRecord, SessionItem, SourceLine, TranscriptItem};
 use quorum_cluster::{
     Action, CLUSTER_ID, CallResponseBody, ClientId, ClientSubcommand, DataChange, ProcessId,
     Program, ProgramEvent, TraceEventKind, World, WorldOptions, default_data_dir, default_name,
@@ -24,7 +24,7 @@ pub(super) struct Console {
     seed: u64,
     pub(super) shell: Shell,
     normaliser: Normaliser,
-    ids: KnownIds,
+    seen_ids: KnownIds,
     foreground: Option<RunningCommand>,
     background: Vec<(String, RunningCommand)>,
     /// Timeout for the next command, in seconds, if `@expect-timeout` has set one.
@@ -51,7 +51,7 @@ const WATCH_DRAIN_US: u64 = 300_000;
 const COMMAND_TIMEOUT_S: u64 = 120;
 /// Maximum wait, in seconds, for an interrupted command to exit. Also limits the wait for a background command, such as
 /// a watch, to finish starting up.
-const GRACE_PERIOD_S: u64 = 10;
+const START_STOP_WAIT_S: u64 = 10;
 /// Threshold for slow commands: if a command takes at least this long, the transcript shows a `[took …]` line.
 const SLOW_COMMAND_US: u64 = 4_500_000;
 
@@ -63,7 +63,7 @@ impl Console {
             seed,
             shell: Shell::new(),
             normaliser: Normaliser::new(),
-            ids: KnownIds::default(),
+            seen_ids: KnownIds::default(),
             foreground: None,
             background: Vec::new(),
             next_timeout_s: None,
@@ -76,20 +76,20 @@ impl Console {
 
     /// Replaces IDs, times and sizes in a transcript item with placeholders.
     pub fn normalise(&mut self, record: &mut TranscriptItem) -> Result<(), String> {
-        self.normaliser.apply(record, &self.ids)
+        self.normaliser.apply(record, &self.seen_ids)
     }
 
     /// Runs one command, directive or comment from a session file. Returns the entry to add to the transcript, and an
     /// error message if `item` could not be run.
-    pub fn run_item(&mut self, item: &Item) -> (TranscriptItem, Option<String>) {
+    pub fn run_item(&mut self, item: &SessionItem) -> (TranscriptItem, Option<String>) {
         match item {
-            Item::Comment(line) => (TranscriptItem::Plain(line.clone()), None),
-            Item::Command(source) => {
+            SessionItem::Comment(line) => (TranscriptItem::Plain(line.clone()), None),
+            SessionItem::Command(source) => {
                 let (record, error) = self.run_command(source);
                 let error = with_line_number(source, error);
                 (TranscriptItem::Command(record), error)
             }
-            Item::Directive(source) => match self.run_directive(source) {
+            SessionItem::Directive(source) => match self.run_directive(source) {
                 Ok(record) => (record, None),
                 Err(error) => {
                     let record = TranscriptItem::Plain(format!("@{}", source.text));
@@ -121,8 +121,8 @@ impl Console {
         let world = World::new(self.world_options.clone(), self.seed);
         self.world = Some(world.expect("the options are valid"));
         self.max_member_number = self.world_options.members as u64;
-        self.ids.clusters = vec![CLUSTER_ID];
-        self.ids.members = self.world_options.member_ids().map(member_id).collect();
+        self.seen_ids.clusters = vec![CLUSTER_ID];
+        self.seen_ids.members = self.world_options.member_ids().map(member_id).collect();
     }
 
     /// Creates the cluster with every member down and without a data directory, as if none had ever run.
@@ -134,7 +134,7 @@ impl Console {
             self.act(Action::Data { change })?;
         }
         if self.is_kubeadm {
-            self.ids = KnownIds::default();
+            self.seen_ids = KnownIds::default();
         }
         Ok(())
     }
@@ -248,10 +248,10 @@ impl Console {
             ids.extend(members.iter().map(|member| member.id));
         }
         for id in ids.into_iter().filter(|id| *id != 0) {
-            intern_id(id, &mut self.ids.members);
+            intern_id(id, &mut self.seen_ids.members);
         }
         if answer.header.cluster_id != 0 {
-            intern_id(answer.header.cluster_id, &mut self.ids.clusters);
+            intern_id(answer.header.cluster_id, &mut self.seen_ids.clusters);
         }
     }
 
@@ -260,7 +260,7 @@ impl Console {
         let limit = self.next_timeout_s.take();
         let input = self.stdin_text(source);
         let mut record = CommandRecord {
-            heading: format!("$ {}", source.text),
+            first_line: format!("$ {}", source.text),
             command: source.text.clone(),
             stdin: source.stdin.clone().unwrap_or_default(),
             ..CommandRecord::default()
@@ -297,7 +297,7 @@ impl Console {
                     if !in_time {
                         self.interrupt_foreground();
                         self.shell.abort_line();
-                        self.wait_until(GRACE_PERIOD_S, |console| console.foreground_exited());
+                        self.wait_until(START_STOP_WAIT_S, |console| console.foreground_exited());
                     }
                     if let Some(running) = self.foreground.take() {
                         if running.exit_code.is_none() {
@@ -361,7 +361,7 @@ impl Console {
 
     /// Runs `@watch-begin`: starts `command` in the background under `name`, and waits until it has finished starting
     /// up or has exited.
-    pub(super) fn watch_begin(
+    pub(super) fn begin_watch(
         &mut self,
         source: &SourceLine,
         name: &str,
@@ -376,12 +376,12 @@ impl Console {
         }
 
         let header = CommandRecord {
-            heading: format!("@{}", source.text),
+            first_line: format!("@{}", source.text),
             stdin: source.stdin.clone().unwrap_or_default(),
             ..CommandRecord::default()
         };
         let record = CommandRecord {
-            heading: format!("@watch-end {name}"),
+            first_line: format!("@watch-end {name}"),
             command: command.to_owned(),
             ..CommandRecord::default()
         };
@@ -393,7 +393,7 @@ impl Console {
                 self.background.push((name.to_owned(), running));
                 self.dispatch_events();
                 let at = self.background.len() - 1;
-                self.wait_until(GRACE_PERIOD_S, |console| {
+                self.wait_until(START_STOP_WAIT_S, |console| {
                     let (_, running) = &console.background[at];
                     running.has_finished_startup || running.exit_code.is_some()
                 });
@@ -413,7 +413,7 @@ impl Console {
     }
 
     /// Runs `@watch-end`: interrupts the background command `name` and returns its output.
-    pub(super) fn watch_end(&mut self, name: &str) -> Result<TranscriptItem, String> {
+    pub(super) fn end_watch(&mut self, name: &str) -> Result<TranscriptItem, String> {
         self.world();
         self.advance_by(WATCH_DRAIN_US);
         let found = self.background.iter().position(|(known, _)| known == name);
@@ -425,7 +425,7 @@ impl Console {
         debug_assert!(previous.is_none());
         if !self.foreground_exited() {
             self.interrupt_foreground();
-            self.wait_until(GRACE_PERIOD_S, |console| console.foreground_exited());
+            self.wait_until(START_STOP_WAIT_S, |console| console.foreground_exited());
         }
         let ended = self.foreground.take().expect("it was set above");
         Ok(TranscriptItem::Command(ended.into_record()))
@@ -469,7 +469,7 @@ impl Console {
         let mut missing = None;
         let text = name.replace_all(line, |found: &Captures| {
             let (known, width) = match &found[1] {
-                "ID" => (&self.ids.members[..], 0),
+                "ID" => (&self.seen_ids.members[..], 0),
                 _ => (&self.normaliser.leases[..], 16),
             };
             let number: usize = found[2].parse().unwrap_or(0);

@@ -1,8 +1,8 @@
 //! Directives of session files: lines such as `@kill 1` that change the cluster or the console between commands.
 
 use super::console::{Console, SECOND_US};
-use super::member_ops::parse_member;
-use super::recorded_cluster::client_endpoint;
+use super::member_directives::parse_member;
+use super::recorded_defaults::client_endpoint;
 use super::session::{SourceLine, TranscriptItem};
 use quorum_cluster::{
     Action, ClientSubcommand, Links, MemberInfo, default_name, default_peer_url, member_id,
@@ -26,7 +26,7 @@ impl Console {
                 self.act(Action::Crash { member })?;
             }
             "start" => self.start_member(rest)?,
-            "members" => self.set_member_count(rest)?,
+            "members" => self.set_initial_size(rest)?,
             "kubernetes" => self.start_kubeadm()?,
             "launch" => return self.launch_members(line, rest),
             "latency" => self.set_latency(rest)?,
@@ -44,9 +44,9 @@ impl Console {
                 let Some((name, command)) = rest.split_once(' ') else {
                     return Err("@watch-begin takes a name and a command".to_owned());
                 };
-                return self.watch_begin(source, name, command.trim());
+                return self.begin_watch(source, name, command.trim());
             }
-            "watch-end" => return self.watch_end(rest),
+            "watch-end" => return self.end_watch(rest),
             _ => return Err(format!("unknown directive @{name}")),
         }
         Ok(record)
@@ -107,7 +107,7 @@ impl Console {
             "all" => (1..=self.max_member_number).collect(),
             "leader" | "follower" => {
                 let member = self.resolve_member(spec)?;
-                vec![self.member_number(member)]
+                vec![self.number_in_name(member)]
             }
             list => list
                 .split(',')
@@ -153,7 +153,7 @@ impl Console {
     }
 
     /// Returns the N in a member's name `infraN`, or its node ID if it has another name.
-    fn member_number(&mut self, member: NodeId) -> u64 {
+    fn number_in_name(&mut self, member: NodeId) -> u64 {
         let world = self.world();
         let name = world.member(member).map(|member| member.name().to_owned());
         let number = name.and_then(|name| name.strip_prefix("infra")?.parse().ok());
@@ -194,7 +194,7 @@ impl Console {
             Action::Restart { member }
         };
         self.act(action)?;
-        self.max_member_number = self.max_member_number.max(self.member_number(member));
+        self.max_member_number = self.max_member_number.max(self.number_in_name(member));
         self.wait_until(15, |console| console.has_caught_up(member));
         // In a real cluster, the peers take a while to reconnect to the member.
         self.advance_by(2 * SECOND_US);

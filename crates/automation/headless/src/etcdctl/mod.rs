@@ -2,9 +2,9 @@
 
 mod console;
 mod directives;
-mod member_ops;
+mod member_directives;
 mod normalise;
-mod recorded_cluster;
+mod recorded_defaults;
 mod running_command;
 mod session;
 
@@ -68,7 +68,7 @@ pub fn transcript(
     for item in items {
         let (record, error) = console.run_item(&item);
         errors.extend(error);
-        for record in [record].into_iter().chain(console.report_exits()) {
+        for record in [record].into_iter().chain(console.take_exit_items()) {
             let mut normalised = record.clone();
             errors.extend(console.normalise(&mut normalised).err());
             let shown = if comparable { normalised } else { record };

@@ -1,6 +1,6 @@
 //! State of a running console command: its client processes in the simulation, its output and its exit code.
 
-use super::recorded_cluster::swap_cluster_token;
+use super::recorded_defaults::swap_cluster_token;
 use super::session::{CommandRecord, split_lines};
 use quorum_cluster::{Action, ClientId, DataChange, ProcessId, World};
 use quorum_etcdctl::{Output, Process, ProcessEffects, Shell, Stream, was_interrupted};

@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 /// A comment, directive or shell command in a session file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Item {
+pub(super) enum SessionItem {
     /// A comment line, including its `#`.
     Comment(String),
     /// A line that controls the cluster or the console, such as `@kill 1`, without its `@`.
@@ -28,9 +28,9 @@ pub(super) struct SourceLine {
 ///
 /// # Errors
 /// Returns a message with the line number if a here-document is not terminated.
-pub(super) fn parse(text: &str) -> Result<Vec<Item>, String> {
+pub(super) fn parse(text: &str) -> Result<Vec<SessionItem>, String> {
     let (_, cleaned) = pasted::parse_with_cleanup(text, |text| {
-        let is_clean = |items: &Vec<Item>| !items.iter().any(has_paste_artifacts);
+        let is_clean = |items: &Vec<SessionItem>| !items.iter().any(has_paste_artifacts);
         parse_items(text).ok().filter(is_clean).ok_or(())
     });
     cleaned.or_else(|()| parse_items(text))
@@ -38,15 +38,15 @@ pub(super) fn parse(text: &str) -> Result<Vec<Item>, String> {
 
 /// Returns whether `item` has copy-and-paste artifacts that would stop it from running: a code fence, `>` quoting,
 /// unusual space characters or ANSI escapes.
-fn has_paste_artifacts(item: &Item) -> bool {
+fn has_paste_artifacts(item: &SessionItem) -> bool {
     let is_odd = |c: char| is_odd_space(c) || c == '\u{1b}';
     match item {
-        Item::Comment(_) => false,
-        Item::Directive(source) => {
+        SessionItem::Comment(_) => false,
+        SessionItem::Directive(source) => {
             let mut words = source.text.split(' ').take(2);
             words.any(|word| word.contains(is_odd))
         }
-        Item::Command(SourceLine { text: line, .. }) => {
+        SessionItem::Command(SourceLine { text: line, .. }) => {
             let trimmed = line.trim_start_matches([' ', '\t']);
             let program = trimmed.split([' ', '=']).next();
             let is_quoted = line.starts_with("> etcd") || line.starts_with("> @");
@@ -55,18 +55,18 @@ fn has_paste_artifacts(item: &Item) -> bool {
     }
 }
 
-fn parse_items(text: &str) -> Result<Vec<Item>, String> {
+fn parse_items(text: &str) -> Result<Vec<SessionItem>, String> {
     let mut items = Vec::new();
     let mut lines = text.lines().enumerate().map(|(at, line)| (at + 1, line));
     while let Some((line_number, line)) = lines.next() {
         if line.starts_with('#') {
-            items.push(Item::Comment(line.to_owned()));
+            items.push(SessionItem::Comment(line.to_owned()));
             continue;
         }
         if line.trim().is_empty() {
             continue;
         }
-        let (line, end) = split_heredoc(line);
+        let (line, end) = split_heredoc_marker(line);
         let input = match end {
             None => None,
             Some(end) => {
@@ -97,15 +97,15 @@ fn parse_items(text: &str) -> Result<Vec<Item>, String> {
             stdin: input,
         };
         items.push(match directive {
-            Some(_) => Item::Directive(source),
-            None => Item::Command(source),
+            Some(_) => SessionItem::Directive(source),
+            None => SessionItem::Command(source),
         });
     }
     Ok(items)
 }
 
 /// Splits a trailing here-document marker off a line: `cat <<EOF` gives `("cat", Some("EOF"))`.
-fn split_heredoc(line: &str) -> (&str, Option<&str>) {
+fn split_heredoc_marker(line: &str) -> (&str, Option<&str>) {
     let Some((before, end)) = line.rsplit_once("<<") else {
         return (line, None);
     };
@@ -131,7 +131,7 @@ pub(super) enum TranscriptItem {
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) struct CommandRecord {
     /// First line of the record, such as `$ etcdctl get a` or `@watch-end w`. Omitted if empty.
-    pub heading: String,
+    pub first_line: String,
     /// The shell command that produced the output.
     pub command: String,
     pub stdin: Vec<String>,
@@ -154,8 +154,8 @@ impl TranscriptItem {
             }
             TranscriptItem::Command(record) => record,
         };
-        if !record.heading.is_empty() {
-            let _ = writeln!(text, "{}", record.heading);
+        if !record.first_line.is_empty() {
+            let _ = writeln!(text, "{}", record.first_line);
         }
         for (prefix, lines) in [
             ("<", &record.stdin),
@@ -197,7 +197,7 @@ pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
         let plain = line.starts_with('#') || line.starts_with('@');
         let command = |heading: &str, line: &str| {
             TranscriptItem::Command(CommandRecord {
-                heading: heading.to_owned(),
+                first_line: heading.to_owned(),
                 command: line.to_owned(),
                 ..CommandRecord::default()
             })
@@ -259,13 +259,13 @@ mod tests {
         assert_eq!(items.len(), 5);
         assert_eq!(
             items[2],
-            Item::Command(SourceLine {
+            SessionItem::Command(SourceLine {
                 line_number: 4,
                 text: "etcdctl put k".to_owned(),
                 stdin: Some(vec!["a".to_owned(), String::new()]),
             })
         );
-        let Item::Directive(source) = &items[3] else {
+        let SessionItem::Directive(source) = &items[3] else {
             panic!()
         };
         assert_eq!(source.text, "watch-begin i etcdctl watch -i");

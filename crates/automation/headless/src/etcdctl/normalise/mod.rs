@@ -29,7 +29,7 @@ pub(super) struct Normaliser {
     api_version: String,
     word_regex: Regex,
     hash_regex: Regex,
-    replacements: Vec<(Regex, String)>,
+    regex_replacements: Vec<(Regex, String)>,
 }
 
 /// Numeric fields whose values differ between runs, as `(regex for the field name, placeholder for the value)`. They
@@ -93,7 +93,7 @@ impl Normaliser {
             api_version: "3".to_owned(),
             word_regex: regex("[0-9A-Za-z]+"),
             hash_regex: regex(r#"("[Hh]ash"(?::| : ))(\d+)"#),
-            replacements: numbers.into_iter().chain(values).collect(),
+            regex_replacements: numbers.into_iter().chain(values).collect(),
         }
     }
 
@@ -260,7 +260,7 @@ impl Normaliser {
 
     /// Masks the values in `line` that differ between runs. `any_member` also masks the responding member's ID.
     fn replace_values(&mut self, mut line: String, any_member: bool) -> String {
-        for (pattern, to) in &self.replacements {
+        for (pattern, to) in &self.regex_replacements {
             line = pattern.replace_all(&line, to).into_owned();
         }
         let hashes = &mut self.hashes;

@@ -47,13 +47,13 @@ pub(super) fn sort_output(lines: &mut Vec<String>, command: &CommandLineInfo, ap
     }
     sort_json_arrays(lines, list);
     for line in lines {
-        sort_between(line, "ETCD_INITIAL_CLUSTER=\"", ",", "\"");
-        sort_between(line, "attached keys([", " ", "])");
+        sort_inline_list(line, "ETCD_INITIAL_CLUSTER=\"", ",", "\"");
+        sort_inline_list(line, "attached keys([", " ", "])");
     }
 }
 
 /// Sorts the `separator`-delimited items between `start` and `end`, if the line ends with `end`.
-fn sort_between(line: &mut String, start: &str, separator: &str, end: &str) {
+fn sort_inline_list(line: &mut String, start: &str, separator: &str, end: &str) {
     if let Some((before, rest)) = line.split_once(start)
         && let Some(items) = rest.strip_suffix(end)
     {

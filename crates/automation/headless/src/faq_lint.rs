@@ -8,7 +8,7 @@ use std::path::Path;
 /// checks that the file has the current keyframes of the page's animation. `update` writes the file instead.
 ///
 /// Does nothing for an ordinary lesson (one outside the FAQ folder, with no `story.txt`), unless `update` is set.
-pub(super) fn check_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint> {
+pub(super) fn lint_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint> {
     // Standard input has no folder for a `story.txt`.
     if path == Path::new("-") {
         return Vec::new();

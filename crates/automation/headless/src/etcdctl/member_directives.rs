@@ -1,7 +1,7 @@
 //! Session file directives, such as `@launch` and `@wipe`, that start or stop members or change their data directories.
 
 use super::console::{Console, SECOND_US};
-use super::recorded_cluster::{RECORDED_CLUSTER_TOKEN, swap_cluster_token};
+use super::recorded_defaults::{RECORDED_CLUSTER_TOKEN, swap_cluster_token};
 use super::session::{CommandRecord, TranscriptItem};
 use quorum_cluster::{
     Action, DataChange, DataCopy, Launch, LogCut, default_data_dir, default_name,
@@ -17,7 +17,7 @@ const SETTLE_TIME_S: u64 = 3;
 impl Console {
     /// Runs `@members N`, which sets the cluster size. `@members 0` sets up three members but does not start them, so
     /// they have no data directories.
-    pub(super) fn set_member_count(&mut self, spec: &str) -> Result<(), String> {
+    pub(super) fn set_initial_size(&mut self, spec: &str) -> Result<(), String> {
         if self.has_started() {
             return Err("@members must come before the first command".to_owned());
         }
@@ -133,7 +133,7 @@ impl Console {
     }
 
     /// Returns a transcript item for each etcd process that `@launch` started and that has newly exited.
-    pub(super) fn report_exits(&mut self) -> Vec<TranscriptItem> {
+    pub(super) fn take_exit_items(&mut self) -> Vec<TranscriptItem> {
         let mut records = Vec::new();
         for machine in std::mem::take(&mut self.machines_reported_running) {
             let world = self.world();
@@ -226,7 +226,7 @@ impl Console {
 /// Returns a transcript item that lists process statuses under `heading`.
 fn process_status_item(heading: String, stdout: Vec<String>) -> TranscriptItem {
     TranscriptItem::Command(CommandRecord {
-        heading,
+        first_line: heading,
         stdout,
         ..CommandRecord::default()
     })
