@@ -3,7 +3,7 @@
 //! Each value goes to session storage, so that tabs don't overwrite each other, and to local storage for later visits.
 
 use crate::ui::browser::{load_session_or_local, now_ms, save_session_and_local};
-use crate::ui::pages::{Page, SavedPosition, checksum};
+use crate::ui::pages::{Page, SavedPosition, run_checksum};
 use crate::words::tr;
 use std::rc::Rc;
 
@@ -126,7 +126,7 @@ impl Autosave {
             page.player.status = Some(tr!("recording.full").to_owned());
         }
         self.is_storage_full = !fits;
-        self.run_checksum = checksum(&code).to_owned();
+        self.run_checksum = run_checksum(&code).to_owned();
         // The position must be written again, with the new run's checksum.
         self.last_saved_position = None;
         self.next_position_save_ms = 0.0;

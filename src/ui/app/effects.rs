@@ -3,7 +3,7 @@
 
 use super::{App, AppMessage, send_after};
 use crate::ui::browser::{self, HostPage, download_text, fetch_text, focus};
-use crate::ui::pages::HostSnapshot;
+use crate::ui::pages::ReportedState;
 use crate::ui::player::Effect;
 use crate::ui::tools::lesson;
 use gloo_timers::callback::Timeout;
@@ -19,7 +19,7 @@ impl App {
             match (effect, &self.host) {
                 (Effect::Fetch(url, on_load), _) => fetch_text(&url, on_load),
                 (Effect::PushQuery(query), _) => browser::push_query(&query),
-                (Effect::OpenInNewTab(link), _) => browser::open_in_new_tab(&link),
+                (Effect::OpenInNewTab(link), _) => browser::open_app_in_new_tab(&link),
                 (Effect::Download(name, text), _) => download_text(&name, &text),
                 (Effect::SaveLocal(key, text), _) => browser::save_local(&key, &text),
                 (Effect::RespondToHost(id, answer), Some(host)) if host.is_connected() => {
@@ -47,7 +47,7 @@ impl App {
         });
         if let Some(selectors) = selectors {
             focus(selectors);
-            lesson::scroll_after_focus(selectors);
+            lesson::scroll_lesson_text(selectors);
         }
     }
 
@@ -62,7 +62,7 @@ impl App {
 
     /// Schedules the next slice of background work (searches, comparisons, grading). Input is handled between slices.
     pub(super) fn schedule_background(&mut self, ctx: &Context<Self>) {
-        let work = self.page.next_background_message();
+        let work = self.page.next_tool_work_message();
         if let Some((_, delay_ms)) = work.filter(|_| self.background_timer.is_none()) {
             self.background_timer = Some(send_after(ctx, delay_ms, AppMessage::RunBackgroundWork));
         }
@@ -90,7 +90,7 @@ impl App {
         let Some(host) = self.host.as_ref().filter(|host| host.is_connected()) else {
             return;
         };
-        let now = HostSnapshot::capture(self.page);
+        let now = ReportedState::capture(self.page);
         for (event, details) in self.reported_to_host.diff_events(&now) {
             host.send_event(event, details);
         }

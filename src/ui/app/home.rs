@@ -24,7 +24,7 @@ impl App {
     /// Handles the latest click on a button in the static HTML of `index.html`. Returns `false` if no click is pending,
     /// or if the click must wait until the initial lesson has loaded.
     pub(super) fn handle_static_click(&mut self) -> bool {
-        if self.page.tools.lesson.is_initial_load() {
+        if self.page.tools.lesson.is_awaiting_lesson() {
             return false;
         }
         let Some(name) = browser::take_static_click() else {
@@ -42,7 +42,7 @@ impl App {
     /// Replaces the prerendered HTML shown during startup with the live app. Does so only once, and not before the
     /// initial lesson, if any, has loaded.
     pub(super) fn replace_preview(&mut self, ctx: &Context<Self>) {
-        if !self.page.tools.lesson.is_initial_load()
+        if !self.page.tools.lesson.is_awaiting_lesson()
             && !std::mem::replace(&mut self.has_replaced_preview, true)
         {
             ctx.link().send_message(AppMessage::StaticClick);

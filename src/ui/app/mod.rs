@@ -17,7 +17,7 @@ use super::browser::{
 };
 use super::layout;
 use super::pages::{
-    self, FocusKind, HostSnapshot, LessonRoute, Page, SubmissionsRoute, decode_saved_run,
+    self, FocusKind, LessonRoute, Page, ReportedState, SubmissionsRoute, decode_saved_run,
 };
 use super::player::Chunk;
 use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
@@ -79,14 +79,14 @@ pub struct App {
     is_hidden: bool,
     /// The host page, if the app runs in an iframe.
     host: Option<HostPage>,
-    reported_to_host: HostSnapshot,
+    reported_to_host: ReportedState,
     height_timer: Option<Timeout>,
     background_timer: Option<Timeout>,
     /// The timer that sends [`AppMessage::Announce`]. The flag is `true` if the timer was started during playback.
     announce_timer: Option<(Timeout, bool)>,
     /// Whether the URL still encodes a shared simulation run. `clear_stale_link` removes the run from the URL.
     has_run_link: bool,
-    preferences: preferences::PreferenceStore,
+    preferences: preferences::PreferenceWriter,
     autosave: Autosave,
     autosave_timer: Option<Timeout>,
     /// The time of the last key press while an element had the focus.
@@ -128,12 +128,12 @@ impl Component for App {
             frame_clock: FrameClock::new(ctx.link().callback(AppMessage::Tick), reduced),
             is_hidden: false,
             host: HostPage::new(browser::query_param("host"), move |call| on_call.emit(call)),
-            reported_to_host: HostSnapshot::default(),
+            reported_to_host: ReportedState::default(),
             height_timer: None,
             background_timer: None,
             announce_timer: None,
             has_run_link: false,
-            preferences: preferences::PreferenceStore::default(),
+            preferences: preferences::PreferenceWriter::default(),
             autosave: Autosave::new(lesson.is_some()),
             autosave_timer: None,
             last_keydown_ms: f64::NEG_INFINITY,
@@ -182,7 +182,7 @@ impl Component for App {
         app.run_effects();
         app.clear_stale_link();
         app.remove_static_home();
-        app.preferences = preferences::PreferenceStore::new(app.page);
+        app.preferences = preferences::PreferenceWriter::new(app.page);
         app.sync_frame_clock(true);
         app
     }
@@ -218,7 +218,7 @@ impl Component for App {
             }
             AppMessage::KeyDown(event) => self.on_keydown(&event),
             AppMessage::HostCall(call) => {
-                self.page.handle_host_call(call);
+                self.page.enqueue_host_call(call);
                 true
             }
             AppMessage::ChunkLoaded(chunk) => {
@@ -245,7 +245,7 @@ impl Component for App {
             }
             AppMessage::RunBackgroundWork => {
                 self.background_timer = None;
-                if let Some((next, _)) = self.page.next_background_message() {
+                if let Some((next, _)) = self.page.next_tool_work_message() {
                     self.page.update(next);
                 }
                 true
@@ -288,7 +288,7 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         self.frame_clock
             .after_render(&mut self.page.frame_schedule, is_first);
-        self.page.render_slots.mark_rendered();
+        self.page.render_slots.after_page_render();
         self.schedule_height_report(ctx);
         self.load_chunks(ctx);
         open_dialog("dialog.help");
@@ -327,7 +327,7 @@ impl App {
                 .frame_clock
                 .carry_over_lag(left_us, browser::now_ms() - start_ms);
             let playback = &mut self.page.player.playback;
-            playback.record_speed_sample(us.saturating_sub(left_us), lost_us);
+            playback.record_wall_time(us.saturating_sub(left_us), lost_us);
         }
     }
 
@@ -382,7 +382,7 @@ impl App {
                         return 0;
                     }
                     let change_ms = player.next_speed_change_ms().map(|ms| ms.ceil() as u32);
-                    let frame_ms = schedule.next_delay_ms(rate, player.next_changes());
+                    let frame_ms = schedule.next_delay_ms(rate, player.time_until_changes());
                     frame_ms.min(change_ms.unwrap_or(u32::MAX))
                 };
                 (rate, player.playback.is_playing.then(delay_ms))
@@ -420,7 +420,7 @@ impl App {
             || self.page.is_playground()
             || self.page.tools.share.replay_progress().is_some()
             || self.page.tools.share.has_last_visit_run()
-            || self.page.tools.lesson.is_initial_load()
+            || self.page.tools.lesson.is_awaiting_lesson()
             || (is_scheduled && !force)
         {
             return;

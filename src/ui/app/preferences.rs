@@ -66,9 +66,9 @@ fn is_dark_theme() -> bool {
 pub fn restore(page: &mut Page) {
     page.is_dark = is_dark_theme();
     let was_open =
-        |name| should_persist(name) && load_local(name).is_some_and(|value| value == "open");
+        |name| should_save_key(name) && load_local(name).is_some_and(|value| value == "open");
     page.layout.sidebar_open = was_open(SIDEBAR_KEY);
-    page.layout.log_open = !should_persist(LOG_OPEN_KEY)
+    page.layout.log_open = !should_save_key(LOG_OPEN_KEY)
         || load_local(LOG_OPEN_KEY).is_none_or(|value| value != "closed");
     page.layout.inspector_open = was_open(INSPECTOR_KEY);
     let lesson = &mut page.tools.lesson;
@@ -80,7 +80,7 @@ pub fn restore(page: &mut Page) {
 
 /// Returns whether the preference `name` should be saved at the current window size. Small windows don't save which
 /// panels are open, because panels are only temporary overlays there.
-fn should_persist(name: &str) -> bool {
+fn should_save_key(name: &str) -> bool {
     match name {
         LOG_OPEN_KEY => media_matches(TABLET_QUERY) && !is_in_iframe(),
         SIDEBAR_KEY | INSPECTOR_KEY => is_desktop(),
@@ -138,24 +138,24 @@ fn storage_entries(page: &Page) -> StorageEntries {
 
 /// Writer of changed preferences to local storage. It also follows theme changes made outside the app.
 #[derive(Default)]
-pub struct PreferenceStore {
+pub struct PreferenceWriter {
     entries: StorageEntries,
     /// A copy of `Page::is_dark`, shared with the event listener that detects theme changes made outside the app.
     is_dark: Rc<Cell<bool>>,
     _theme_listener: Option<Listener>,
 }
 
-impl PreferenceStore {
-    pub fn new(page: &Page) -> PreferenceStore {
+impl PreferenceWriter {
+    pub fn new(page: &Page) -> PreferenceWriter {
         let dark = Rc::new(Cell::new(page.is_dark));
         let is_dark = dark.clone();
         // `start/follow.js` fires this event when the operating system or the host page changes the theme.
         let theme = Listener::new(&window(), "quorum-theme", move |_: Event| {
             if is_dark.get() != is_dark_theme() {
-                Message::callback().emit(layout::Message::ToggleTheme.into());
+                Message::root_callback().emit(layout::Message::ToggleTheme.into());
             }
         });
-        PreferenceStore {
+        PreferenceWriter {
             entries: storage_entries(page),
             is_dark: dark,
             _theme_listener: Some(theme),
@@ -167,7 +167,7 @@ impl PreferenceStore {
         self.is_dark.set(page.is_dark);
         let before = std::mem::replace(&mut self.entries, storage_entries(page));
         let changes = self.entries.iter().zip(before);
-        let changes = changes.filter(|(now, before)| *now != before && should_persist(now.0));
+        let changes = changes.filter(|(now, before)| *now != before && should_save_key(now.0));
         let mut is_new_language = false;
         for ((name, text), _) in changes {
             // If the document already has this theme, the app only followed it. Don't save that as the user's choice.

@@ -27,7 +27,7 @@ impl App {
     /// Opens the content that the URL links to: an incident (parsed etcd logs), a homework submission, a simulation run
     /// or a lesson. Returns whether to re-render.
     pub(super) fn open_url(&mut self) -> bool {
-        if self.sync_incident_route() || self.open_submission() {
+        if self.follow_incident_url() || self.open_submission() {
             return true;
         }
         if let Some(link) = browser::linked_run() {
@@ -45,11 +45,11 @@ impl App {
 
     /// Enters or leaves the incident (log analysis) route to match the URL, after back/forward navigation or a URL
     /// edit. If the URL links to a different incident, opens that one. Returns whether the URL change has been handled.
-    fn sync_incident_route(&mut self) -> bool {
+    fn follow_incident_url(&mut self) -> bool {
         let page = &mut *self.page;
         let wants_incident = browser::query_param("incident").is_some();
         let shows_incident = page.route.name() == IncidentRoute.name();
-        let current = page.tools.incident.source_link();
+        let current = page.tools.incident.url_fragment();
         let wanted = linked_incident();
         match (shows_incident, wants_incident) {
             (_, true) if wanted.as_deref() != current => self.open_incident(),
@@ -67,7 +67,7 @@ impl App {
         if let Some(code) = linked_incident() {
             self.page
                 .update(incident::Message::OpenFromLink(code).into());
-        } else if self.page.tools.incident.source_link().is_some() {
+        } else if self.page.tools.incident.url_fragment().is_some() {
             self.page.update(incident::Message::CloseIncident.into());
         }
     }
@@ -91,12 +91,12 @@ impl App {
     /// current run. Cancelling the load doesn't remove the link. A link to an incident (log analysis) is removed once
     /// the incident is closed.
     pub(super) fn clear_stale_link(&mut self) {
-        let shown = self.page.tools.incident.source_link();
+        let shown = self.page.tools.incident.url_fragment();
         if linked_incident().is_some_and(|code| shown != Some(&code)) {
             clear_linked_incident();
         }
         let share = &self.page.tools.share;
-        let is_over = share.error().is_some() || !self.page.player.is_untouched();
+        let is_over = share.error().is_some() || !self.page.player.is_unedited_first_run();
         if self.has_run_link && is_over && share.replay_progress().is_none() {
             self.has_run_link = false;
             browser::clear_linked_run();

@@ -41,7 +41,7 @@ pub fn take_static_click() -> Option<String> {
 }
 
 /// Simulates a click on the static `index.html` button with the given name.
-pub(crate) fn emit_static_click(name: &str) {
+pub(crate) fn click_static_button(name: &str) {
     set_root_attribute("data-pressed", name);
     dispatch_event(STATIC_CLICK_EVENT);
 }

@@ -1,14 +1,13 @@
 //! Thin wrappers around the browser APIs that the UI needs. The rest of the UI calls these instead of `web_sys`.
 
-mod animation;
 mod clipboard;
-mod course;
 mod fetch;
 mod file_stream;
 mod files;
 mod focus;
 mod home;
 mod host;
+mod lesson_list;
 mod listener;
 mod scroll;
 mod size;
@@ -16,11 +15,10 @@ mod storage;
 mod svg_export;
 mod url;
 mod visibility;
+mod web_animations;
 mod worker_pool;
 
-pub use animation::{LinearMotion, animate, with_view_transition};
 pub use clipboard::{copy_element_text, copy_field};
-pub use course::{ListedLesson, listed_lessons};
 pub use fetch::fetch_text;
 pub use file_stream::{AbortHandle, FileEvent, stream_files};
 pub use files::{DropTarget, download_bytes, download_text, read_text_file, take_selected_files};
@@ -29,8 +27,9 @@ pub use home::{
     PlaygroundUrlKind, STATIC_CLICK_EVENT, playground_url_kind, remove_static_home,
     take_static_click,
 };
-pub(crate) use home::{dispatch_ready_event, emit_static_click, previewed_step};
+pub(crate) use home::{click_static_button, dispatch_ready_event, previewed_step};
 pub use host::{HostCall, HostPage};
+pub use lesson_list::{ListedLesson, listed_lessons};
 pub use listener::Listener;
 pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
@@ -41,10 +40,11 @@ pub use svg_export::{capture_svgs, download_image, svg_data_url};
 pub(crate) use url::reload;
 pub use url::{
     base_url, clear_linked_incident, clear_linked_run, has_run_or_lesson, is_localhost_or_file,
-    linked_incident, linked_lesson, linked_run, linked_submission, open_in_new_tab, push_query,
-    query_param, query_params, site_root,
+    linked_incident, linked_lesson, linked_run, linked_submission, open_app_in_new_tab, push_query,
+    query_param, query_params, static_pages_url,
 };
 pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
+pub use web_animations::{LinearMotion, animate, with_view_transition};
 pub use worker_pool::{WorkerPool, run_worker};
 
 use web_sys::js_sys::Date;

@@ -138,7 +138,7 @@ pub(crate) fn reload(link: Option<&str>) {
 /// Returns the site's root URL, for links to the static pages of lessons and FAQ entries. Returns `None` if the app was
 /// built as a single HTML file, which has no static pages. Also returns `None` in an iframe, where links must stay
 /// inside the app.
-pub fn site_root() -> Option<String> {
+pub fn static_pages_url() -> Option<String> {
     let home = base_url();
     if has_window() {
         release_id().filter(|_| !is_in_iframe())?;
@@ -155,7 +155,7 @@ pub fn is_localhost_or_file() -> bool {
 }
 
 /// Opens the app in a new tab, with `link` (a query or fragment) appended to its base URL.
-pub fn open_in_new_tab(link: &str) {
+pub fn open_app_in_new_tab(link: &str) {
     // A sandboxed iframe may not be allowed to open tabs.
     let _ = window().open_with_url_and_target(&(base_url() + link), "_blank");
 }

@@ -10,7 +10,7 @@ use web_sys::{Event, IntersectionObserver, IntersectionObserverEntry};
 
 /// An observer of whether the app is visible. It disconnects when dropped.
 pub struct VisibilityObserver {
-    _listener: Listener,
+    _tab_listener: Listener,
     observer: Option<IntersectionObserver>,
     _callback: Closure<dyn FnMut(Array)>,
 }
@@ -43,7 +43,7 @@ impl VisibilityObserver {
             Some(observer)
         });
         VisibilityObserver {
-            _listener: hidden,
+            _tab_listener: hidden,
             observer,
             _callback: report,
         }

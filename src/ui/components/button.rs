@@ -58,7 +58,7 @@ pub fn close_button<R: Dispatch + Clone>(id: &'static str, request: R) -> Html {
 }
 
 /// Renders a button whose icon is the 14×14 SVG `path`. `name` is its tooltip and accessible name.
-pub fn svg_button<R: Dispatch + Clone>(
+pub fn svg_icon_button<R: Dispatch + Clone>(
     class: &'static str,
     name: Key,
     path: &'static str,
@@ -84,5 +84,5 @@ pub fn play_button<R: Dispatch + Clone>(is_playing: bool, request: R) -> Html {
     } else {
         (key!("play.play"), "M3 1l10 6-10 6z")
     };
-    svg_button("btn play", name, path, request)
+    svg_icon_button("btn play", name, path, request)
 }

@@ -5,22 +5,22 @@ use crate::words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct CopyFieldProps {
+pub struct AutoCopyFieldProps {
     pub id: &'static str,
     pub aria_label: &'static str,
     pub text: String,
     /// Whether copying to the clipboard succeeded. If `None`, the field tries to copy its text when it is rendered.
-    pub copied: Option<bool>,
+    pub succeeded: Option<bool>,
     /// Called with `true` if copying succeeded, and `false` if not.
-    pub on_copy: Callback<bool>,
+    pub on_result: Callback<bool>,
     #[prop_or_default]
     pub is_multiline: bool,
 }
 
 /// A read-only field that copies its text to the clipboard when rendered, or selects it if the browser forbids that.
 #[function_component]
-pub fn CopyField(props: &CopyFieldProps) -> Html {
-    let (id, copied, on_copy) = (props.id, props.copied, props.on_copy.clone());
+pub fn AutoCopyField(props: &AutoCopyFieldProps) -> Html {
+    let (id, copied, on_copy) = (props.id, props.succeeded, props.on_result.clone());
     use_effect_with((props.text.clone(), copied), move |_| {
         if copied.is_none() {
             on_copy.emit(copy_field(&format!("#{id}")));

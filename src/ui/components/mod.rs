@@ -9,7 +9,7 @@ mod entry_history;
 mod field;
 mod glossary_tooltip;
 mod legend;
-mod log_cell;
+mod log_cell_text;
 mod member;
 mod member_select;
 mod pod;
@@ -21,14 +21,14 @@ mod term_color;
 mod text_widgets;
 mod timeline_viewport;
 mod violation;
-mod write_state;
+mod write_progress;
 
 pub use action_bar::{command_button, is_action_bar_command, target_name, view_action_bar};
 pub use button::{
     STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, close_button, icon_button, on_click,
-    play_button, resume_button, segment_button, svg_button, tab_button,
+    play_button, resume_button, segment_button, svg_icon_button, tab_button,
 };
-pub use copy_field::{CopyField, copy_status_text};
+pub use copy_field::{AutoCopyField, copy_status_text};
 pub use dialog::{Dialog, DialogProps};
 pub use entry_history::entry_history_table;
 pub use field::{
@@ -40,7 +40,7 @@ pub use glossary_tooltip::{
     DefinitionTooltip, close_glossary_tooltip, glossary_term_button, with_glossary_tooltip,
 };
 pub use legend::{LegendSymbol, legend_button, view_legend, view_symbols};
-pub use log_cell::{cell_aria_label, cell_state_attribute, cell_text};
+pub use log_cell_text::{cell_aria_label, cell_state_attribute, cell_text};
 pub use member::{election_timer_arc, leader_crown, member_view_button, role_attribute};
 pub use member_select::{endpoint_select, member_select};
 pub use pod::{customer_icon, pod_icon};
@@ -52,4 +52,4 @@ pub use term_color::term_style;
 pub use text_widgets::{autoscroll_list, error_alert, name_value_row};
 pub use timeline_viewport::TimelineViewport;
 pub use violation::violation_item;
-pub(crate) use write_state::{quorum_dots, status_color_class};
+pub(crate) use write_progress::{quorum_dots, status_color_class};

@@ -5,7 +5,7 @@ use yew::prelude::*;
 const SHOP_WALL_PATH: &str = "M5 0V-44H63V0";
 const AWNING_PATH: &str = "M4 -62H64L68 -42a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0z";
 /// The SVG path of the dark parts of the Pod icon, which is a storefront: the door and alternate stripes of the awning.
-const DOOR_AND_STRIPES_PATH: &str =
+const SHOP_DOOR_AND_STRIPES_PATH: &str =
     "M41 0V-29h14V0zM4 -62h15L17 -42a8.5 8.5 0 0 1 -17 0zM34 -62h15L51 -42a8.5 8.5 0 0 1 -17 0z";
 const STOPPED_POD_PATH: &str = "M4 0V-62H64V0";
 const CUSTOMER_PATH: &str = "M13 0V-9a8 8 0 0 1 16 0V0zM21 -19.5a5.5 5.5 0 1 1 0.01 0z";
@@ -13,7 +13,7 @@ const CUSTOMER_PATH: &str = "M13 0V-9a8 8 0 0 1 16 0V0zM21 -19.5a5.5 5.5 0 1 1 0
 /// Renders a running Pod as a shop, and a stopped one as an outline.
 pub fn pod_icon(is_running: bool) -> Html {
     if is_running {
-        html! { <><path class="pod-wall" d={SHOP_WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={DOOR_AND_STRIPES_PATH} /></> }
+        html! { <><path class="pod-wall" d={SHOP_WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={SHOP_DOOR_AND_STRIPES_PATH} /></> }
     } else {
         html! { <path class="pod-gone" d={STOPPED_POD_PATH} /> }
     }

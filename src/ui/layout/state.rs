@@ -27,7 +27,7 @@ pub struct Layout {
     pub is_phone: bool,
     pub overlay: Option<ViewId>,
     /// The page area that is open as an overlay on top of the cluster diagram, if any. Applies only in small windows.
-    pub sheet: Option<PageArea>,
+    pub sheet_area: Option<PageArea>,
 }
 
 impl Default for Layout {
@@ -45,21 +45,21 @@ impl Default for Layout {
             sidebar_ignores_escape: false,
             is_phone: false,
             overlay: None,
-            sheet: None,
+            sheet_area: None,
         }
     }
 }
 
 /// Comma-separated selectors of the elements to try focusing, or `None` to leave the focus alone.
-type FocusTarget = Option<&'static str>;
+type FocusSelectors = Option<&'static str>;
 
-fn focus_target(selectors: &'static str) -> FocusTarget {
+fn non_empty_selectors(selectors: &'static str) -> FocusSelectors {
     Some(selectors).filter(|selectors| !selectors.is_empty())
 }
 
 impl Layout {
     /// Opens the UI panel `view`, and returns the selectors of the element to focus.
-    pub fn open(&mut self, view: ViewId) -> FocusTarget {
+    pub fn open(&mut self, view: ViewId) -> FocusSelectors {
         self.close_storyboard_for(view.info().area);
         match view.info().area {
             PageArea::Stage => {
@@ -69,26 +69,26 @@ impl Layout {
             }
             PageArea::Log => {
                 self.log_open = true;
-                self.sheet = Some(PageArea::Log);
+                self.sheet_area = Some(PageArea::Log);
             }
             PageArea::Dock => {
                 self.dock_view = view;
                 self.overlay = None;
-                self.sheet = Some(PageArea::Dock);
+                self.sheet_area = Some(PageArea::Dock);
             }
             PageArea::Inspector => {
                 self.inspector_tab = view;
                 self.inspector_open = true;
-                self.sheet = Some(PageArea::Inspector);
+                self.sheet_area = Some(PageArea::Inspector);
             }
             PageArea::Sidebar => {
                 self.sidebar_tab = view;
                 self.sidebar_open = true;
-                self.sheet = None;
+                self.sheet_area = None;
             }
             PageArea::Overlay => self.overlay = Some(view),
         }
-        focus_target(view.info().focus_selector)
+        non_empty_selectors(view.info().focus_selector)
     }
 
     /// Returns whether a view would be visible in a large window.
@@ -113,7 +113,7 @@ impl Layout {
 
     /// Closes the UI panel `view`. Returns the selectors of the button that opens the panel, which should get the
     /// focus.
-    pub fn close(&mut self, view: ViewId) -> FocusTarget {
+    pub fn close(&mut self, view: ViewId) -> FocusSelectors {
         match view.info().area {
             PageArea::Stage => self.stage_view = ViewId::Stage,
             PageArea::Sidebar => self.sidebar_open = false,
@@ -121,15 +121,15 @@ impl Layout {
             area @ (PageArea::Log | PageArea::Dock | PageArea::Inspector) => {
                 self.log_open &= area != PageArea::Log;
                 self.inspector_open &= area != PageArea::Inspector;
-                self.sheet.take_if(|sheet| *sheet == area);
+                self.sheet_area.take_if(|sheet| *sheet == area);
             }
         }
-        focus_target(view.info().opener_selector)
+        non_empty_selectors(view.info().opener_selector)
     }
 
     /// Returns the area to show when only one fits, as on a phone.
     pub fn active_phone_area(&self) -> PageArea {
-        match self.sheet {
+        match self.sheet_area {
             _ if self.is_open(ViewId::Cut) => PageArea::Overlay,
             Some(sheet) => sheet,
             None if self.sidebar_open => PageArea::Sidebar,
@@ -139,7 +139,7 @@ impl Layout {
 
     /// Closes the open dialog, and any panel that covers the cluster diagram in a small window.
     pub fn close_overlays(&mut self) {
-        (self.overlay, self.sheet) = (None, None);
+        (self.overlay, self.sheet_area) = (None, None);
     }
 
     /// Makes space for `area` by closing the storyboard (still images of the run), if necessary. The storyboard
@@ -154,7 +154,7 @@ impl Layout {
         self.close_storyboard_for(area);
         self.overlay.take_if(|panel| *panel == ViewId::Cut);
         self.log_open |= area == PageArea::Log;
-        self.sheet = Some(area).filter(|area| self.sheet != Some(*area));
+        self.sheet_area = Some(area).filter(|area| self.sheet_area != Some(*area));
     }
 }
 
@@ -175,7 +175,7 @@ mod tests {
         assert_eq!(layout.stage_view, ViewId::Stage);
     }
 
-    fn toggle(layout: &mut Layout, view: ViewId) -> FocusTarget {
+    fn toggle(layout: &mut Layout, view: ViewId) -> FocusSelectors {
         if layout.is_open(view) {
             layout.close(view)
         } else {
@@ -189,7 +189,7 @@ mod tests {
         assert_eq!(layout.open(ViewId::Console), Some("#console-line"));
         assert!(layout.is_open(ViewId::Console) && !layout.is_open(ViewId::Write));
         layout.open(ViewId::Keys);
-        assert_eq!(layout.sheet, Some(PageArea::Inspector));
+        assert_eq!(layout.sheet_area, Some(PageArea::Inspector));
         assert!(layout.is_open(ViewId::Console), "other areas are unchanged");
         toggle(&mut layout, ViewId::Sequence);
         assert_eq!(layout.stage_view, ViewId::Sequence);
@@ -224,14 +224,14 @@ mod tests {
         let mut layout = Layout::default();
         layout.toggle_sheet(PageArea::Log);
         layout.toggle_sheet(PageArea::Dock);
-        assert_eq!(layout.sheet, Some(PageArea::Dock));
+        assert_eq!(layout.sheet_area, Some(PageArea::Dock));
         layout.open(ViewId::Planner);
-        assert_eq!(layout.sheet, None);
+        assert_eq!(layout.sheet_area, None);
         layout.toggle_sheet(PageArea::Dock);
         layout.toggle_sheet(PageArea::Dock);
-        assert_eq!(layout.sheet, None);
+        assert_eq!(layout.sheet_area, None);
         layout.open(ViewId::Log);
         layout.close(ViewId::Log);
-        assert_eq!(layout.sheet, None, "closing a view closes its sheet");
+        assert_eq!(layout.sheet_area, None, "closing a view closes its sheet");
     }
 }

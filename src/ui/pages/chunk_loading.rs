@@ -1,8 +1,8 @@
 //! Lazy loading of Wasm chunks: defers the messages that need a chunk, and shows loading and retry notices.
 
-use super::{EmbedRoute, Page, Route, ViewPlacement};
+use super::{EmbedRoute, Page, Route, TargetRoute};
 use crate::lessons::{UiPart, is_script};
-use crate::ui::browser::emit_static_click;
+use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, Navigation, ViewId};
@@ -40,10 +40,10 @@ fn is_navigation(message: &Message) -> bool {
 
 impl Page {
     /// Returns the Wasm chunks that must be loaded before `message` can be handled.
-    fn required_chunks(&self, message: &Message) -> &'static [Chunk] {
+    fn chunks_for_message(&self, message: &Message) -> &'static [Chunk] {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
-            ViewPlacement::Workbench => Chunk::FOR_WORKBENCH,
-            ViewPlacement::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
+            TargetRoute::Workbench => Chunk::FOR_WORKBENCH,
+            TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
             _ => &[],
         };
         match message {
@@ -80,7 +80,7 @@ impl Page {
 
     /// Returns the message if its Wasm chunks are loaded. Otherwise queues it and returns `None`.
     pub(super) fn defer_unless_loaded(&mut self, message: Message) -> Option<Message> {
-        if filter_unloaded(self.required_chunks(&message))
+        if filter_unloaded(self.chunks_for_message(&message))
             .next()
             .is_none()
         {
@@ -99,7 +99,7 @@ impl Page {
     /// Returns the unloaded Wasm chunks that the current route or a deferred message needs.
     fn blocking_chunks(&self) -> Vec<Chunk> {
         let deferred = self.chunk_queue.deferred_messages.iter();
-        let per_message = deferred.map(|message| self.required_chunks(message));
+        let per_message = deferred.map(|message| self.chunks_for_message(message));
         let needed = std::iter::once(self.route.required_chunks()).chain(per_message);
         needed.flat_map(filter_unloaded).collect()
     }
@@ -138,7 +138,7 @@ impl Page {
         }
         self.refresh();
         for message in std::mem::take(&mut self.chunk_queue.deferred_messages) {
-            match filter_unloaded(self.required_chunks(&message)).next() {
+            match filter_unloaded(self.chunks_for_message(&message)).next() {
                 Some(_) => self.chunk_queue.deferred_messages.push(message),
                 None => self.update(message),
             }
@@ -173,7 +173,7 @@ impl Page {
                 <>
                     <p>{tr!("chunk.failed")}</p>
                     {button("btn", tr!("chunk.again"), layout::Message::RetryChunks)}
-                    <button type="button" class="btn" onclick={|_| emit_static_click("reload")}>{tr!("chunk.reload")}</button>
+                    <button type="button" class="btn" onclick={|_| click_static_button("reload")}>{tr!("chunk.reload")}</button>
                 </>
             }
         } else {

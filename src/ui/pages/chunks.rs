@@ -204,7 +204,7 @@ impl Page {
 
     /// Returns the message that continues a UI panel's background work (such as a search), and the milliseconds to wait
     /// before sending it. Returns `None` if there is no such work.
-    pub fn next_background_message(&self) -> Option<(Message, u32)> {
+    pub fn next_tool_work_message(&self) -> Option<(Message, u32)> {
         let mut loaded = TOOL_HOOKS.iter().filter(|hooks| hooks.chunk.is_loaded());
         loaded.find_map(|hooks| (hooks.next_background_message)(&self.tools))
     }

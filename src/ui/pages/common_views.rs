@@ -82,7 +82,7 @@ impl Page {
     /// nothing.
     fn exportable_image(&self) -> ImageSource {
         let is_lesson = self.route.is_lesson();
-        let shows_summary = is_lesson && self.tools.lesson.shows_rule_summary();
+        let shows_summary = is_lesson && self.tools.lesson.shows_rules_table();
         match self.layout.stage_view {
             _ if shows_summary || self.route.viewed_member(self).is_some() => {
                 ImageSource::Unavailable

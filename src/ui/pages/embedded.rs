@@ -1,6 +1,6 @@
 //! The route for iframes: the cluster diagram, the status line, and the UI panels that the host page requests.
 
-use super::{Page, Route, ViewPlacement, chunks};
+use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, ViewId};
@@ -53,12 +53,12 @@ impl Route for EmbedRoute {
         }
     }
 
-    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
         let shown = [ViewId::Stage, ViewId::Cut];
         if shown.contains(&view) || page.layout.embed_views.contains(&view) {
-            ViewPlacement::ThisRoute
+            TargetRoute::ThisRoute
         } else {
-            ViewPlacement::Unavailable
+            TargetRoute::Unavailable
         }
     }
 }

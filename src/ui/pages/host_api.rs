@@ -24,7 +24,7 @@ const METHODS: [&str; 9] = [
 ];
 
 /// A function that returns the error of the last attempt to load a lesson or a run.
-type LoadErrorGetter = fn(&Page) -> Option<&str>;
+type PageLoadErrorFn = fn(&Page) -> Option<&str>;
 
 /// Calls from the host page that have no response yet.
 #[derive(Default)]
@@ -32,7 +32,7 @@ pub struct HostCallQueue {
     /// The calls not yet started, oldest first.
     pending: VecDeque<HostCall>,
     /// The id of the `load` call in progress, and the function that returns its error.
-    load_in_progress: Option<(f64, LoadErrorGetter)>,
+    load_in_progress: Option<(f64, PageLoadErrorFn)>,
 }
 
 impl HostCallQueue {
@@ -59,7 +59,7 @@ fn is_run_link_or_script(argument: &str) -> bool {
 
 impl Page {
     /// Queues a call from the host page. Its response is pushed to [`Page::effects`], immediately or later.
-    pub fn handle_host_call(&mut self, call: HostCall) {
+    pub fn enqueue_host_call(&mut self, call: HostCall) {
         if missing_chunk(&call).is_some() {
             self.retry_failed_chunks();
         }
@@ -158,20 +158,20 @@ impl Page {
 
 /// The app state that is compared between updates to generate events for the host page.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct HostSnapshot {
+pub struct ReportedState {
     leader: Option<(String, u64)>,
     commit_index: u64,
     has_violation: bool,
     is_playing: bool,
     /// The current lesson step, as the JSON payload of the `step`, `goal` and `end` events.
-    lesson_step: Option<Value>,
+    step_payload: Option<Value>,
     is_answer_right: Option<bool>,
     lesson_phase: Option<StepPhase>,
     load_error: Option<String>,
 }
 
-impl HostSnapshot {
-    pub fn capture(page: &Page) -> HostSnapshot {
+impl ReportedState {
+    pub fn capture(page: &Page) -> ReportedState {
         let (frame, lesson) = (&page.player.frame, &page.tools.lesson);
         let vitals = &frame.vitals;
         let leader = vitals.leader.map(|id| frame.names.member(id));
@@ -186,12 +186,12 @@ impl HostSnapshot {
                 "asking": guide.lesson().interactive_step_count(),
             })
         });
-        HostSnapshot {
+        ReportedState {
             leader: leader.map(|name| (name, vitals.term.0)),
             commit_index: commits.max().unwrap_or_default(),
             has_violation: vitals.violated,
             is_playing: page.player.playback.is_playing,
-            lesson_step: step,
+            step_payload: step,
             is_answer_right: lesson.is_answer_correct(),
             lesson_phase: lesson.phase(),
             load_error: { lesson.error().or(page.tools.share.error()) }.map(str::to_owned),
@@ -199,7 +199,7 @@ impl HostSnapshot {
     }
 
     /// Returns the name and JSON payload of each host event caused by the change from `self` to `now`.
-    pub fn diff_events(&self, now: &HostSnapshot) -> Vec<(&'static str, Value)> {
+    pub fn diff_events(&self, now: &ReportedState) -> Vec<(&'static str, Value)> {
         let mut events = Vec::new();
         if self.is_playing != now.is_playing {
             events.push(("play", json!({ "playing": now.is_playing })));
@@ -215,8 +215,8 @@ impl HostSnapshot {
             events.push(("violation", json!({})));
         }
         // `step` precedes `answer`, so that a host page that connects late knows which question was answered.
-        if self.lesson_step != now.lesson_step
-            && let Some(step) = &now.lesson_step
+        if self.step_payload != now.step_payload
+            && let Some(step) = &now.step_payload
         {
             events.push(("step", step.clone()));
         }
@@ -225,7 +225,7 @@ impl HostSnapshot {
         {
             events.push(("answer", json!({ "right": right })));
         }
-        if let Some(step) = &now.lesson_step {
+        if let Some(step) = &now.step_payload {
             let entered =
                 |phase| self.lesson_phase != now.lesson_phase && now.lesson_phase == Some(phase);
             if entered(StepPhase::Done { by_learner: true }) {
@@ -250,7 +250,7 @@ mod tests {
     use crate::timeline::Session;
 
     fn send_call(page: &mut Page, id: f64, method: &str, argument: &str) {
-        page.handle_host_call(HostCall {
+        page.enqueue_host_call(HostCall {
             id,
             method: method.to_owned(),
             argument: argument.to_owned(),
@@ -269,7 +269,7 @@ mod tests {
         let mut page = Page::new(Session::new(WorldOptions::with_members(3), 7).unwrap());
         page.player.session.advance(3_000_000);
         page.refresh();
-        let before = HostSnapshot::capture(&page);
+        let before = ReportedState::capture(&page);
         send_call(&mut page, 1.0, "act", "crash leader");
         send_call(&mut page, 2.0, "act", "crush leader");
         send_call(&mut page, 3.0, "seek", "soon");
@@ -283,7 +283,7 @@ mod tests {
         assert!(error(1).contains("crash"), "{}", error(1));
         assert!(error(2).contains("1.5") && error(4).contains("recording"));
         assert!(matches!(&answers[3].1, Ok(Value::String(link)) if link.starts_with("#r=")));
-        let events = before.diff_events(&HostSnapshot::capture(&page));
+        let events = before.diff_events(&ReportedState::capture(&page));
         let leader = events.iter().find(|(event, _)| *event == "leader").unwrap();
         assert_eq!(leader.1["member"], Value::Null);
     }

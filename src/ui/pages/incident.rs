@@ -1,7 +1,7 @@
 //! The incident route: shows an analysis of a real etcd cluster's logs, and replays the logged events in the cluster
 //! diagram and on the timeline.
 
-use super::{Page, Route, ViewPlacement, chunks};
+use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::layout::view_plain_topbar;
 use crate::ui::player::{Chunk, PageArea, ViewId};
 use crate::ui::tools::{incident, status_line, timeline};
@@ -44,11 +44,11 @@ impl Route for IncidentRoute {
         Chunk::FOR_INCIDENT
     }
 
-    fn route_for_view(&self, _: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
         if view.info().area == PageArea::Stage || view == ViewId::Help {
-            ViewPlacement::ThisRoute
+            TargetRoute::ThisRoute
         } else {
-            ViewPlacement::Unavailable
+            TargetRoute::Unavailable
         }
     }
 

@@ -1,6 +1,6 @@
 //! The lesson route: the lesson's text, the controls for its tasks, the cluster diagram and the playback controls.
 
-use super::{Page, Route, ViewPlacement, chunks};
+use super::{Page, Route, TargetRoute, chunks};
 use crate::kv::Request;
 use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
@@ -25,7 +25,7 @@ const ALWAYS_AVAILABLE_VIEWS: [ViewId; 6] = [
 ];
 
 /// The CSS selector of the button that opens the top bar's menu on phones.
-const MENU_BUTTON_SELECTOR: &str = ".topbar .more";
+const MORE_BUTTON_SELECTOR: &str = ".topbar .more";
 
 pub struct LessonRoute;
 
@@ -39,11 +39,11 @@ impl LessonRoute {
                 <header class="topbar">
                     {view_brand()}
                     {lesson::view_picker(state)}
-                    {page.view_lesson_menu()}
+                    {page.view_overflow_menu()}
                 </header>
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
-                        {lesson::view_text_pane(state, page.view_lesson_tool(UiPart::Write, Page::view_write_form))}
+                        {lesson::view_text_pane(state, page.view_input_panel(UiPart::Write, Page::view_write_form))}
                         if is_why_open { {page.view_inline_explanation()} }
                         {stage::view_partition_panel(&page.tools.stage, player)}
                         {stage::view_error(player)}
@@ -51,7 +51,7 @@ impl LessonRoute {
                     </section>
                     {lesson::view_footer(state)}
                     {match LessonRoute.viewed_member(page) {
-                        Some(_) => page.view_lesson_decision(),
+                        Some(_) => page.view_member_decision(),
                         None => page.view_lesson_simulation(),
                     }}
                 </main>
@@ -81,13 +81,13 @@ impl Route for LessonRoute {
         // While the student explores a failure scenario, the stage needs the space.
         let has_scenarios =
             state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
-        let has_console = page.has_lesson_tool(UiPart::Console);
+        let has_console = page.shows_input_panel(UiPart::Console);
         // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
         let is_about_console =
             has_console && page.player.kubernetes.is_none() && !shows(UiPart::Write);
-        let reads = state.any_step_sends_request(|request| matches!(request, Request::Range(_)));
+        let reads = state.has_request_matching(|request| matches!(request, Request::Range(_)));
         let deletes =
-            state.any_step_sends_request(|request| matches!(request, Request::DeleteRange(_)));
+            state.has_request_matching(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
             "lesson",
             state.step_css_kind(),
@@ -106,7 +106,7 @@ impl Route for LessonRoute {
             deletes.then_some("deletes"),
             page.player.kubernetes.is_some().then_some("with-shop"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
-            state.shows_rule_summary().then_some("with-morals"),
+            state.shows_rules_table().then_some("with-morals"),
         )
     }
 
@@ -120,20 +120,20 @@ impl Route for LessonRoute {
 
     /// Returns the route on which `view` (a panel) opens: the lesson route if the current step offers the view, and
     /// otherwise the workbench (the full simulator).
-    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
         let shows = |part| page.tools.lesson.shows_ui_part(part);
         let is_available = match view {
             ViewId::Log => shows(UiPart::Log),
             ViewId::Write => shows(UiPart::Write),
             ViewId::Console => shows(UiPart::Console),
             // The lesson text is always visible, so there is nothing to open.
-            ViewId::Lesson => return ViewPlacement::Unavailable,
+            ViewId::Lesson => return TargetRoute::Unavailable,
             _ => ALWAYS_AVAILABLE_VIEWS.contains(&view),
         };
         if is_available {
-            ViewPlacement::ThisRoute
+            TargetRoute::ThisRoute
         } else {
-            ViewPlacement::Workbench
+            TargetRoute::Workbench
         }
     }
 
@@ -175,18 +175,18 @@ impl Route for LessonRoute {
 impl Page {
     /// Renders the top bar's buttons, which collapse into a menu on phones. The menu doesn't use the HTML `popover`
     /// attribute, because older phones don't support it.
-    fn view_lesson_menu(&self) -> Html {
+    fn view_overflow_menu(&self) -> Html {
         let toggle = |_| {
-            if !close_menu(MENU_BUTTON_SELECTOR)
-                && let Some(button) = query_selector(MENU_BUTTON_SELECTOR)
+            if !close_menu(MORE_BUTTON_SELECTOR)
+                && let Some(button) = query_selector(MORE_BUTTON_SELECTOR)
             {
                 let _ = button.set_attribute("aria-expanded", "true");
                 // Safari doesn't focus a clicked button, but the Escape handler needs the focus.
-                focus(MENU_BUTTON_SELECTOR);
+                focus(MORE_BUTTON_SELECTOR);
             }
         };
         let escape = |event: KeyboardEvent| {
-            if event.key() == "Escape" && close_menu(MENU_BUTTON_SELECTOR) {
+            if event.key() == "Escape" && close_menu(MORE_BUTTON_SELECTOR) {
                 event.prevent_default();
             }
         };
@@ -195,9 +195,9 @@ impl Page {
                 <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
                     aria-label={tr!("command.more")} title={tr!("command.more")}
                     onclick={toggle} onkeydown={escape}>{"•••"}</button>
-                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MENU_BUTTON_SELECTOR)} onkeydown={escape}>
+                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MORE_BUTTON_SELECTOR)} onkeydown={escape}>
                     {view_lesson_workbench_toggle(true)}
-                    {share::view_button(self.layout.is_open(ViewId::Share))}
+                    {share::view_panel_toggle(self.layout.is_open(ViewId::Share))}
                     {view_language_button()}
                     {view_theme_button(self.is_dark)}
                 </div>
@@ -214,8 +214,8 @@ impl Page {
         html! {
             <>
                 <div class="lesson-picture">
-                    if state.shows_rule_summary() {
-                        {lesson::view_rule_summary(state)}
+                    if state.shows_rules_table() {
+                        {lesson::view_rules_table(state)}
                     } else {
                         <div class="stagewrap">
                             if state.guide().is_some() { {stage::view_for_lesson(&self.tools.stage, player, state.is_asking(player))} }
@@ -226,7 +226,7 @@ impl Page {
                     {self.view_table_if_shown(UiPart::Log, || view_logs_with_legend(state, player))}
                     {self.view_table_if_shown(UiPart::Futures, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
                     {self.view_table_if_shown(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
-                    {self.view_lesson_tool(UiPart::Console, Page::view_console)}
+                    {self.view_input_panel(UiPart::Console, Page::view_console)}
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{legend_button(player.kubernetes.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={is_playing.to_string()}>
@@ -249,16 +249,16 @@ impl Page {
 
     /// Renders a lesson step in which the student plays one member and chooses its next action. Shows only what that
     /// member knows, instead of the whole cluster.
-    fn view_lesson_decision(&self) -> Html {
+    fn view_member_decision(&self) -> Html {
         let (state, known) = (&self.tools.lesson, &self.tools.knowledge);
         html! {
             <>
                 <div class="lesson-picture of-member">
                     {knowledge::view_diagram(known)}
-                    <div class="lesson-table" data-named="true">{knowledge::view_table(known, false)}</div>
+                    <div class="lesson-table" data-named="true">{knowledge::view_own_state(known, false)}</div>
                 </div>
                 <div class="lesson-tools" data-used="false">{legend_button(false)}</div>
-                <div class="lesson-say" data-plays="false">{lesson::view_decision_prompt()}</div>
+                <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}</div>
                 <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}</footer>
             </>
         }
@@ -278,15 +278,15 @@ impl Page {
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{render()}</div> }
     }
 
-    fn has_lesson_tool(&self, part: UiPart) -> bool {
+    fn shows_input_panel(&self, part: UiPart) -> bool {
         let state = &self.tools.lesson;
         state.shows_ui_part(part) && state.phase() != Some(StepPhase::Finished)
     }
 
     /// Renders the input panel `part` (the form for etcd writes, or the console), if the lesson step includes it.
-    fn view_lesson_tool(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
+    fn view_input_panel(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
         let highlighted = self.player.highlights.has_ui_part(part).to_string();
-        html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
+        html! { if self.shows_input_panel(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The member view (*Be this member*): a route that shows only what the selected member knows about the cluster.
 
-use super::{Page, Route, ViewPlacement, WorkbenchRoute, chunks};
+use super::{Page, Route, TargetRoute, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
 use crate::ui::components::{on_click, play_button};
 use crate::ui::layout::{self, view_brand, view_language_button, view_theme_button};
@@ -26,7 +26,7 @@ impl MemberRoute {
                 </header>
                 <main>
                     {knowledge::view_diagram(state)}
-                    {knowledge::view_table(state, true)}
+                    {knowledge::view_own_state(state, true)}
                     {knowledge::view_status_line(state, player)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_playback_controls(player, play)}</footer>
@@ -53,10 +53,10 @@ impl Route for MemberRoute {
         Chunk::FOR_WORKBENCH
     }
 
-    fn route_for_view(&self, _: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
         match view {
-            ViewId::Help => ViewPlacement::ThisRoute,
-            _ => ViewPlacement::Unavailable,
+            ViewId::Help => TargetRoute::ThisRoute,
+            _ => TargetRoute::Unavailable,
         }
     }
 

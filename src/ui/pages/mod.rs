@@ -5,6 +5,7 @@ mod chunk_loading;
 pub mod chunks;
 mod common_views;
 mod embedded;
+mod hidden_scene;
 mod host_api;
 mod incident;
 mod lesson;
@@ -15,7 +16,6 @@ mod printout;
 mod refresh;
 mod routing;
 mod saved_position;
-mod scene_state;
 mod shortcuts;
 mod startup;
 mod static_buttons;
@@ -27,13 +27,13 @@ mod url_parameters;
 mod workbench;
 
 pub use embedded::EmbedRoute;
-pub use host_api::HostSnapshot;
+pub use host_api::ReportedState;
 pub use incident::IncidentRoute;
 pub use lesson::LessonRoute;
 pub use member::MemberRoute;
 pub use page::Page;
 pub use playground::PlaygroundRoute;
-pub use saved_position::{SavedPosition, checksum, decode_saved_run};
+pub use saved_position::{SavedPosition, decode_saved_run, run_checksum};
 pub use shortcuts::{FocusKind, key_combo, shortcut_message};
 pub use static_buttons::button_message;
 pub use submissions::SubmissionsRoute;
@@ -48,7 +48,7 @@ use yew::{Classes, Html};
 
 /// The route on which a requested view (panel) opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ViewPlacement {
+pub enum TargetRoute {
     ThisRoute,
     /// The app switches to the workbench (the full simulator), which has every view.
     Workbench,
@@ -71,7 +71,7 @@ pub trait Route: Sync {
     }
 
     /// Returns the route on which the UI panel `view` opens, if the user requests the panel while `self` is shown.
-    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement;
+    fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute;
 
     /// Returns the browser tab's title, or `None` if it depends on the open lesson or scenario.
     fn title(&self) -> Option<Key> {

@@ -1,11 +1,11 @@
 //! [`Page`]: the app's root state and its update loop, which routes messages to tools and applies their effects.
 
 use super::chunk_loading::{CORE_VIEWS, ChunkQueue};
+use super::hidden_scene::HiddenScene;
 use super::host_api::HostCallQueue;
-use super::scene_state::SceneState;
 use super::url_parameters::UrlParameters;
 use super::{
-    IncidentRoute, LessonRoute, Route, SavedPosition, ViewPlacement, WorkbenchRoute, chunks,
+    IncidentRoute, LessonRoute, Route, SavedPosition, TargetRoute, WorkbenchRoute, chunks,
 };
 use crate::lessons::is_script;
 use crate::raft::Term;
@@ -35,7 +35,7 @@ pub struct Page {
     pub layout: Layout,
     /// The playback and view state of whichever is off screen: the simulation run, or the incident (a replay of real
     /// etcd logs).
-    pub(super) hidden_scene: SceneState,
+    pub(super) hidden_scene: HiddenScene,
     pub is_dark: bool,
     /// The queued effects that only the browser can perform.
     pub effects: Vec<Effect>,
@@ -73,7 +73,7 @@ impl Page {
             player: Player::new(session),
             frame_schedule: FrameSchedule::default(),
             layout: Layout::default(),
-            hidden_scene: SceneState::default(),
+            hidden_scene: HiddenScene::default(),
             is_dark: false,
             effects: Vec::new(),
             url_parameters: None,
@@ -138,7 +138,7 @@ impl Page {
             Message::Incident(incident::Message::ReadStarted(..)) => {
                 if self.route.shows_run() {
                     let back = if self.is_playground() {
-                        self.default_route()
+                        self.simulation_route()
                     } else {
                         self.route
                     };
@@ -190,7 +190,7 @@ impl Page {
                     self.layout.close(ViewId::Why);
                     chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
                 }
-                Effect::ShowLesson => self.show_lesson(true),
+                Effect::ShowLessonOnly => self.set_lesson_only(true),
                 Effect::ShowIncident(incident) => chunks::incident::show(self, incident),
                 Effect::ResumeSession(session) => self.resume_saved_run(*session),
                 Effect::PrefillConsole(line) => {
@@ -234,9 +234,9 @@ impl Page {
             Navigation::ToggleView(view) => self.toggle_view(view),
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
-            Navigation::Seek(position) => self.player.seek(position),
+            Navigation::Seek(position) => self.player.seek_position(position),
             Navigation::Explain(_)
-                if self.route.route_for_view(self, ViewId::Why) == ViewPlacement::Unavailable => {}
+                if self.route.route_for_view(self, ViewId::Why) == TargetRoute::Unavailable => {}
             Navigation::Explain(topic) => chunks::workbench::ask_why(self, topic),
             Navigation::ShowOperation(id) => {
                 if self.open_and_focus(ViewId::Operations) {
@@ -258,9 +258,9 @@ impl Page {
     /// Opens and initializes a view (panel), switching routes if needed. Returns `false` if the view is unavailable.
     fn open_view(&mut self, view: ViewId) -> bool {
         match self.route.route_for_view(self, view) {
-            ViewPlacement::ThisRoute => {}
-            ViewPlacement::Workbench => self.set_route(&WorkbenchRoute),
-            ViewPlacement::Unavailable => return false,
+            TargetRoute::ThisRoute => {}
+            TargetRoute::Workbench => self.set_route(&WorkbenchRoute),
+            TargetRoute::Unavailable => return false,
         }
         let focus = self.layout.open(view);
         self.focus(focus);
@@ -290,7 +290,7 @@ impl Page {
                 tools.share.on_panel_open(player, lesson, is_exploring);
             }
             ViewId::Embed => {
-                let shows_run = tools.share.shares_run();
+                let shows_run = tools.share.prefers_run();
                 let lesson = tools.lesson.shareable_lesson();
                 tools.embed.on_open(player, lesson, shows_run);
             }
@@ -338,7 +338,7 @@ impl Page {
                 self.tools.stage.close_action_bar();
                 self.layout.toggle_sheet(area);
             }
-            layout::Message::SetLessonOnly(standalone) => self.show_lesson(standalone),
+            layout::Message::SetLessonOnly(standalone) => self.set_lesson_only(standalone),
             layout::Message::ToggleTheme => self.is_dark = !self.is_dark,
             layout::Message::SetLanguage(language) => self.set_language(language),
             layout::Message::OpenInNewTab => match self.player.share_fragment() {
@@ -356,7 +356,7 @@ impl Page {
     }
 
     /// Shows the lesson on its own route if `standalone`, otherwise in the workbench's sidebar.
-    fn show_lesson(&mut self, standalone: bool) {
+    fn set_lesson_only(&mut self, standalone: bool) {
         self.layout.close_overlays();
         if standalone {
             self.set_route(&LessonRoute);
@@ -399,7 +399,7 @@ impl Page {
         if by_keyboard {
             self.focus(Some(".action-bar .btn, .inspector-body .btn"));
         }
-        if self.route.route_for_view(self, ViewId::Selected) == ViewPlacement::Unavailable {
+        if self.route.route_for_view(self, ViewId::Selected) == TargetRoute::Unavailable {
             return;
         }
         // If the inspector shows a member's keys, keep that tab for the newly selected member.
@@ -426,11 +426,11 @@ impl Page {
         if self.player.incident.is_some() {
             // Keep the status message, which explains why the run was replaced.
             let status = self.player.status.take();
-            self.set_route(self.default_route());
+            self.set_route(self.simulation_route());
             self.player.status = status;
         }
         // The playground's run must not displace the workbench's, which is the one that can be reopened.
-        let is_untouched = self.player.is_untouched() || self.is_playground();
+        let is_untouched = self.player.is_unedited_first_run() || self.is_playground();
         let previous = self.player.replace_session(session, is_playing);
         self.tools.share.store_outgoing_run(&previous, is_untouched);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
@@ -448,7 +448,7 @@ impl Page {
             && self.is_embedded
             && chunks::playground::continue_recording(self))
         {
-            self.set_route(self.default_route());
+            self.set_route(self.simulation_route());
         }
         self.apply_url_parameters();
     }
@@ -473,7 +473,7 @@ impl Page {
         if closed_bar {
             self.focus(Some(".member[aria-pressed=true]"));
         }
-        if self.layout.sheet.take().is_some() || closed_bar {
+        if self.layout.sheet_area.take().is_some() || closed_bar {
             return;
         }
         if self.layout.stage_view == ViewId::Storyboard {

@@ -1,6 +1,6 @@
 //! The playground route: the home page's interactive cluster, which `?playground` shows on its own.
 
-use super::{Page, Route, ViewPlacement, chunks};
+use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::player::{Navigation, PlaybackHold, ViewId};
 use crate::ui::tools::{Message, log, playground, stage};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster};
@@ -43,12 +43,12 @@ impl Route for PlaygroundRoute {
 
     /// Returns the route on which `view` (a panel) opens: for most views, the workbench (the full simulator). This
     /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
-    fn route_for_view(&self, page: &Page, view: ViewId) -> ViewPlacement {
+    fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
         match view {
-            ViewId::Why => ViewPlacement::ThisRoute,
-            _ if page.is_embedded => ViewPlacement::Unavailable,
-            ViewId::Share | ViewId::Embed => ViewPlacement::ThisRoute,
-            _ => ViewPlacement::Workbench,
+            ViewId::Why => TargetRoute::ThisRoute,
+            _ if page.is_embedded => TargetRoute::Unavailable,
+            ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
+            _ => TargetRoute::Workbench,
         }
     }
 
@@ -86,7 +86,7 @@ impl Page {
         page.player.playback.enable_auto_speed();
         let state = &mut page.tools.playground;
         state.has_finished_tour = has_finished_tour;
-        state.start(&mut page.player, !is_embedded && !has_finished_tour);
+        state.init_for_session(&mut page.player, !is_embedded && !has_finished_tour);
         page.refresh();
         page
     }
@@ -103,7 +103,7 @@ impl Page {
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 <div class="pg-stage">{playground::view_client_cards(state, player)}{stage}</div>
                 {playground::view_status_line(state, player)}
-                <div class="pg-dock">{playground::view_action_buttons(state, player)}{playground::view_playback_bar(state, player)}</div>
+                <div class="pg-dock">{playground::view_fault_and_play_buttons(state, player)}{playground::view_rewind_bar(state, player)}</div>
                 <div class="pg-side">
                     {playground::view_tour(state, player)}
                     {log::view_with_values(player)}

@@ -116,7 +116,7 @@ fn view_step(step: &PrintedStep) -> Html {
             let mut known = knowledge::State::default();
             known.refresh_member(player, *member, arrival.as_ref());
             let diagram = knowledge::view_diagram(&known);
-            (diagram, knowledge::view_table(&known, false))
+            (diagram, knowledge::view_own_state(&known, false))
         }
         None => {
             let (width, mut height) = STEP_STAGE_SIZE;

@@ -65,7 +65,7 @@ impl Page {
         let is_due = self.frame_schedule.are_panels_due() || self.player.playback.is_on_hold();
         let side_due = all || self.player.are_panels_stale() && is_due;
         if side_due {
-            self.player.refresh_panels();
+            self.player.sync_side_panels();
             self.frame_schedule.mark_panels_refreshed();
             let rate = self.player.rate();
             let operations = &self.tools.inspector.operations;

@@ -1,7 +1,7 @@
 //! Switching between routes, and between showing the simulation run and an incident (a replay of real etcd logs).
 
-use super::scene_state::SceneState;
-use super::{EmbedRoute, Page, Route, ViewPlacement, WorkbenchRoute};
+use super::hidden_scene::HiddenScene;
+use super::{EmbedRoute, Page, Route, TargetRoute, WorkbenchRoute};
 use crate::ui::components::chart::Gesture;
 use crate::ui::player::{Playback, Tool as _};
 use crate::view::incident::IncidentPlayback;
@@ -16,8 +16,7 @@ impl Page {
         self.route = route;
         self.pause_for_explanation(false);
         let panel = self.layout.overlay;
-        if panel.is_some_and(|panel| route.route_for_view(self, panel) != ViewPlacement::ThisRoute)
-        {
+        if panel.is_some_and(|panel| route.route_for_view(self, panel) != TargetRoute::ThisRoute) {
             self.layout.overlay = None;
         }
         let shows_run = route.shows_run();
@@ -56,7 +55,7 @@ impl Page {
             sequence.reset();
             sequence.update(Gesture::ZoomToFit, &mut self.player);
         } else {
-            self.hidden_scene = SceneState::default();
+            self.hidden_scene = HiddenScene::default();
         }
         self.refresh();
     }
@@ -73,7 +72,7 @@ impl Page {
     }
 
     /// Returns the route for showing a simulation run: the iframe route if embedded, otherwise the full simulator.
-    pub(super) fn default_route(&self) -> &'static dyn Route {
+    pub(super) fn simulation_route(&self) -> &'static dyn Route {
         if self.is_embedded {
             &EmbedRoute
         } else {

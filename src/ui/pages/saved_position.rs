@@ -12,7 +12,7 @@ const AUTO_SPEED_TOKEN: &str = "auto";
 /// The playhead, branch and playback state of a saved simulation run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SavedPosition {
-    /// The [`checksum`] of the encoded run. The run and its position are saved at different times, so they may not
+    /// The [`run_checksum`] of the encoded run. The run and its position are saved at different times, so they may not
     /// match.
     pub run_checksum: String,
     pub branch_index: usize,
@@ -26,7 +26,7 @@ pub struct SavedPosition {
 }
 
 /// Returns the checksum of an encoded run: its last six characters.
-pub fn checksum(code: &str) -> &str {
+pub fn run_checksum(code: &str) -> &str {
     code.get(code.len().saturating_sub(6)..).unwrap_or(code)
 }
 
@@ -38,7 +38,7 @@ impl SavedPosition {
         let branch_index = session.branches().position(|branch| branch.id == current);
         let scenario = page.tools.scenarios.to_saved(&page.player);
         SavedPosition {
-            run_checksum: checksum(code).to_owned(),
+            run_checksum: run_checksum(code).to_owned(),
             branch_index: branch_index.unwrap_or_default(),
             playhead: session.position(),
             branch_end: session.end(),
@@ -100,11 +100,11 @@ impl SavedPosition {
 
     /// Returns whether this position was saved for the encoded run `code`.
     pub fn belongs_to(&self, code: &str) -> bool {
-        self.run_checksum == checksum(code)
+        self.run_checksum == run_checksum(code)
     }
 
     /// Moves `saved`, the run decoded from `code`, to this position. Does nothing if the position is for another run.
-    pub fn apply(&self, code: &str, saved: &mut Saved) {
+    pub fn apply_to_run(&self, code: &str, saved: &mut Saved) {
         if !self.belongs_to(code) {
             return;
         }
@@ -125,7 +125,7 @@ pub fn decode_saved_run(
     let saved = Saved::from_text(code)?;
     let mut moved = saved.clone();
     if let Some(position) = last_position {
-        position.apply(code, &mut moved);
+        position.apply_to_run(code, &mut moved);
     }
     Ok(if moved.check().is_ok() { moved } else { saved })
 }
@@ -146,7 +146,7 @@ mod tests {
     /// Returns a paused position on the first branch of the run `code`.
     fn paused_at(code: &str, playhead: Position, branch_end: Position) -> SavedPosition {
         SavedPosition {
-            run_checksum: checksum(code).to_string(),
+            run_checksum: run_checksum(code).to_string(),
             branch_index: 0,
             playhead,
             branch_end,
@@ -201,7 +201,7 @@ mod tests {
         session.seek(SimTime(600_000));
         let position = paused_at(&code, session.position(), end);
         let mut saved = Saved::from_text(&code).unwrap();
-        position.apply(&code, &mut saved);
+        position.apply_to_run(&code, &mut saved);
         let again = saved.replay().unwrap();
         assert_eq!(again.position(), session.position());
         assert_eq!(again.end(), end);
@@ -229,7 +229,7 @@ mod tests {
         let code = session.save().to_base64url();
         let position = paused_at("other", position_at(5, 5), position_at(9, 9));
         let mut saved = Saved::from_text(&code).unwrap();
-        position.apply(&code, &mut saved);
+        position.apply_to_run(&code, &mut saved);
         assert_eq!(saved, session.save());
     }
 }

@@ -93,8 +93,8 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "PageUp" => timeline::Message::SeekByTenthOfWindow(false).into(),
         "Home" => timeline::Message::SeekToStart.into(),
         "End" => timeline::Message::SeekToEnd.into(),
-        "+" => timeline::Message::Zoom(2).into(),
-        "-" => timeline::Message::Zoom(-2).into(),
+        "+" => timeline::Message::ZoomBySteps(2).into(),
+        "-" => timeline::Message::ZoomBySteps(-2).into(),
         "ctrl+z" => timeline::Message::Undo.into(),
         "ctrl+Z" | "ctrl+y" => timeline::Message::Redo.into(),
         "b" => Navigation::ToggleMemberView.into(),
@@ -132,9 +132,9 @@ pub(super) fn help_entries(can_act: bool) -> Vec<Shortcut> {
         let keys = keys.iter();
         keys.map(|(keys, help)| (keys.to_vec(), *help)).collect()
     };
-    let mut all = to_entries(&COMMON_SHORTCUTS);
+    let mut all = to_entries(&COMMON_HELP_ROWS);
     if can_act {
-        all.extend(to_entries(&RUN_SHORTCUTS));
+        all.extend(to_entries(&SIMULATION_HELP_ROWS));
         all.extend(tool_shortcuts().map(|(key, help, _)| (vec![key], help)));
     }
     all.push((vec!["?", "esc"], key!("key.help")));
@@ -153,7 +153,7 @@ fn open_view_message(view: ViewId) -> Message {
 type HelpRow = (&'static [&'static str], Key);
 
 /// The shortcuts that work both in a simulation and in a replay of real etcd logs.
-const COMMON_SHORTCUTS: [HelpRow; 7] = [
+const COMMON_HELP_ROWS: [HelpRow; 7] = [
     (&["space"], key!("key.play")),
     (&["←", "→"], key!("key.step")),
     (
@@ -167,7 +167,7 @@ const COMMON_SHORTCUTS: [HelpRow; 7] = [
 ];
 
 /// The shortcuts that work in a simulation, but not in a replay of real etcd logs.
-const RUN_SHORTCUTS: [HelpRow; 16] = [
+const SIMULATION_HELP_ROWS: [HelpRow; 16] = [
     (&["shift ←", "shift →"], key!("time.key.commit")),
     (&["D", "d"], key!("time.key.message")),
     (&["E", "e"], key!("time.key.election")),

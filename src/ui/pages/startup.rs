@@ -1,7 +1,7 @@
 //! App startup: applies the URL parameters and restores the simulation run saved on the last visit.
 
 use super::url_parameters::invalid_step_error;
-use super::{Page, SavedPosition, ViewPlacement, decode_saved_run};
+use super::{Page, SavedPosition, TargetRoute, decode_saved_run};
 use crate::timeline::Session;
 use crate::ui::player::{FastForwardTarget, Speed, ViewId};
 use crate::ui::tools::{lesson, what_if};
@@ -48,9 +48,10 @@ impl Page {
             // A new run must first be simulated up to this time.
             self.player.fast_forward_to(FastForwardTarget::Time(at));
         }
-        if let Some(code) = parameters.what_if_code.filter(|_| {
-            self.route.route_for_view(self, ViewId::WhatIf) != ViewPlacement::Unavailable
-        }) {
+        if let Some(code) = parameters
+            .what_if_code
+            .filter(|_| self.route.route_for_view(self, ViewId::WhatIf) != TargetRoute::Unavailable)
+        {
             self.update(what_if::Message::OpenEncoded(code).into());
         }
         self.refresh();

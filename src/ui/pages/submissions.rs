@@ -1,6 +1,6 @@
 //! The route on which a teacher grades homework submissions. It shows no simulation run.
 
-use super::{Page, Route, ViewPlacement, chunks};
+use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::layout::view_plain_topbar;
 use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::submissions;
@@ -32,8 +32,8 @@ impl Route for SubmissionsRoute {
         &[Chunk::Workbench]
     }
 
-    fn route_for_view(&self, _: &Page, _: ViewId) -> ViewPlacement {
-        ViewPlacement::Unavailable
+    fn route_for_view(&self, _: &Page, _: ViewId) -> TargetRoute {
+        TargetRoute::Unavailable
     }
 
     fn shows_run(&self) -> bool {

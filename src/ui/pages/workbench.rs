@@ -1,6 +1,6 @@
 //! The workbench route: the full simulator, with the stage (cluster diagram), timeline and all tools.
 
-use super::{Page, Route, ViewPlacement, chunks};
+use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{
     self, Splitter, view_brand, view_language_button, view_lesson_workbench_toggle, view_splitter,
@@ -73,7 +73,7 @@ impl Route for WorkbenchRoute {
                 PageArea::Log | PageArea::Stage => "single-log",
             },
             layout.sidebar_open.then_some("with-left"),
-            (layout.sheet == Some(PageArea::Inspector)).then_some("with-member"),
+            (layout.sheet_area == Some(PageArea::Inspector)).then_some("with-member"),
             timeline.has_marks.then_some("under-load"),
             (layout.stage_view == ViewId::Storyboard).then_some("with-strip"),
         )
@@ -87,8 +87,8 @@ impl Route for WorkbenchRoute {
         Chunk::FOR_WORKBENCH
     }
 
-    fn route_for_view(&self, _: &Page, _: ViewId) -> ViewPlacement {
-        ViewPlacement::ThisRoute
+    fn route_for_view(&self, _: &Page, _: ViewId) -> TargetRoute {
+        TargetRoute::ThisRoute
     }
 }
 
@@ -146,7 +146,7 @@ impl Page {
                 <h1>{view_brand()}</h1>
                 if self.tools.lesson.is_active() { {view_lesson_workbench_toggle(false)} }
                 <div class="parts" role="group" aria-label={tr!("top.parts")}>
-                    {sidebar_button("open-left", "btn part open-left", layout.sidebar_open)}
+                    {view_scenarios_toggle("open-left", "btn part open-left", layout.sidebar_open)}
                     {toggle("open-log", ViewId::Log, layout.log_open, tr!("play.sheet-log"))}
                     {toggle("open-inspector", layout.inspector_tab, layout.inspector_open, tr!("top.inspector"))}
                 </div>
@@ -156,7 +156,7 @@ impl Page {
                     if settings_open { {settings::view(&self.tools.settings, &self.player)} }
                 </div>
                 {vitals::view(&self.player)}
-                {share::view_button(layout.is_open(ViewId::Share))}
+                {share::view_panel_toggle(layout.is_open(ViewId::Share))}
                 {view_language_button()}
                 {view_theme_button(self.is_dark)}
                 {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::ToggleView(ViewId::Help))}
@@ -215,7 +215,7 @@ impl Page {
     fn view_inspector(&self) -> Html {
         let (player, layout) = (&self.player, &self.layout);
         let body = inspector::view_page(&self.tools.inspector, layout.inspector_tab, player);
-        let is_sheet = layout.sheet == Some(PageArea::Inspector);
+        let is_sheet = layout.sheet_area == Some(PageArea::Inspector);
         let splitter = view_splitter(Splitter::Inspector);
         inspector::view(layout.inspector_tab, body, player, is_sheet, splitter)
     }
@@ -229,13 +229,13 @@ impl Page {
                     aria-expanded={(layout.active_phone_area() == area).to_string()}>{text}</button>
             }
         };
-        let is_displaced = match layout.sheet {
+        let is_displaced = match layout.sheet_area {
             Some(sheet) => layout.is_phone || sheet == PageArea::Inspector,
             None => false,
         };
         html! {
             <nav class="sheets" aria-label={tr!("play.sheets")}>
-                {sidebar_button("open-left-sheet", "btn sheet-button", layout.sidebar_open && !is_displaced)}
+                {view_scenarios_toggle("open-left-sheet", "btn sheet-button", layout.sidebar_open && !is_displaced)}
                 {button("btn single-button", PageArea::Log, tr!("play.sheet-log"))}
                 {button("btn single-button", PageArea::Dock, tr!("play.sheet-write"))}
                 {button("btn drawer-button", PageArea::Inspector, tr!("play.sheet-member"))}
@@ -253,7 +253,7 @@ fn view_panel_button(view: ViewId, shown: bool, class: &'static str) -> Html {
 }
 
 /// Renders a button that opens or closes the sidebar's scenario list.
-fn sidebar_button(id: &'static str, class: &'static str, open: bool) -> Html {
+fn view_scenarios_toggle(id: &'static str, class: &'static str, open: bool) -> Html {
     let navigation = if open {
         Navigation::CloseView(ViewId::Scenarios)
     } else {

@@ -2,7 +2,7 @@
 
 use super::{PlaybackHold, Player};
 use crate::sim::SimTime;
-use crate::ui::scheduler::MAX_ADVANCE_PER_FRAME_US;
+use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
 use crate::view::auto_speed::{
     SpeedInputs, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
 };
@@ -17,7 +17,7 @@ impl Player {
         wall_us: u64,
         should_yield: &dyn Fn() -> bool,
     ) -> u64 {
-        let mut left_us = wall_us.min(MAX_ADVANCE_PER_FRAME_US);
+        let mut left_us = wall_us.min(MAX_WALL_US_PER_FRAME);
         while left_us > 0 && self.playback.appears_playing() && !self.playback.is_scrubbing {
             if let PlaybackHold::Timed(hold_us) = self.playback.hold {
                 self.playback.count_down_hold(left_us);
@@ -30,11 +30,11 @@ impl Player {
                 .next_event_time()
                 .filter(|_| !is_under_steady_load(&self.session))
                 .map(|at| at.since(self.session.now()).max(1));
-            let (us, spent_us) = self.playback.advance_up_to(left_us, until_event);
+            let (us, spent_us) = self.playback.spend_wall_time(left_us, until_event);
             left_us -= spent_us;
             let until = self.session.now().after(us);
             if let Some(stop) = self.auto_pause_at.filter(|stop| stop.time <= until) {
-                self.seek(stop);
+                self.seek_position(stop);
                 break;
             }
             self.advance_to(until, should_yield);
@@ -58,7 +58,7 @@ impl Player {
         if action.is_some_and(|last| may_cost_leader_quorum(&last.action, session.world())) {
             self.playback.start_post_fault_slowdown();
         }
-        self.playback.set_speed_level(state.speed());
+        self.playback.set_auto_speed_level(state.speed());
         state
     }
 
@@ -66,7 +66,7 @@ impl Player {
     ///
     /// The browser would animate them at the old speed, so they would appear for an instant before playback slows or
     /// pauses.
-    pub(super) fn trim_predicted_messages(&mut self) {
+    pub(super) fn trim_messages_at_speed_change(&mut self) {
         if self.playback.is_auto_speed()
             && !self.predicted_events.flights.is_empty()
             && let Some(change) = next_speed_change_time(&self.session, self.look_ahead_us)
@@ -91,7 +91,7 @@ impl Player {
             return None;
         }
         let rate = self.playback.rate();
-        let scheduled_us = self.playback.until_speed_change_us();
+        let scheduled_us = self.playback.wall_us_until_change();
         let scheduled = scheduled_us.map(|us| us as f64 / 1_000.0);
         if rate == 0.0 {
             return scheduled;

@@ -10,12 +10,12 @@ use yew::Callback;
 /// A message type that any component can send to the root component through [`dispatcher`].
 pub trait Dispatch: Sized + 'static {
     /// Returns the callback that delivers the message. It is always the same one, so as a prop it causes no re-render.
-    fn callback() -> Callback<Self>;
+    fn root_callback() -> Callback<Self>;
 }
 
 /// Returns the global callback that sends messages of type `R` to the root component's `update`.
 pub fn dispatcher<R: Dispatch>() -> Callback<R> {
-    R::callback()
+    R::root_callback()
 }
 
 /// A message that changes what the page shows and belongs to no single UI panel. `pages::Page` handles it.
@@ -49,7 +49,7 @@ macro_rules! impl_dispatch {
         }
 
         impl $crate::ui::player::Dispatch for $child {
-            fn callback() -> yew::Callback<$child> {
+            fn root_callback() -> yew::Callback<$child> {
                 thread_local! {
                     static CALLBACK: yew::Callback<$child> =
                         yew::Callback::from(|message| $crate::ui::player::dispatcher().emit($parent::$variant(message)));

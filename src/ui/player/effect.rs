@@ -21,7 +21,7 @@ pub enum Effect {
     /// Reports that the playground has started a new cluster, which resets the tools (UI panels).
     ClusterRestarted,
     /// Switches from the full simulator to showing the lesson on its own.
-    ShowLesson,
+    ShowLessonOnly,
     /// Shows an incident (a replay of real etcd logs) instead of the simulation, or the simulation again for `None`.
     ShowIncident(Option<Box<dyn IncidentPlayback>>),
     /// Resumes the run that was autosaved during the last visit.

@@ -39,12 +39,12 @@ pub struct SharedFrame {
 impl SharedFrame {
     pub fn new(frame: Frame) -> SharedFrame {
         let mut shared = SharedFrame::default();
-        shared.refresh(frame);
+        shared.update_from(frame);
         shared
     }
 
     /// Updates `self` from `frame`. Unchanged parts keep their allocation, so their components don't re-render.
-    pub fn refresh(&mut self, frame: Frame) {
+    pub fn update_from(&mut self, frame: Frame) {
         self.time = frame.time;
         self.event_count = frame.step;
         self.vitals.set_if_changed(frame.vitals);

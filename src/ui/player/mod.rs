@@ -111,7 +111,7 @@ impl Player {
             playback: Playback::new_playing(),
             run_generation: 0,
             selected_member: NodeId(1),
-            selection: Shared::new(Selection::new(&session)),
+            selection: Shared::new(Selection::first_member(&session)),
             selected_message: None,
             highlights: Shared::default(),
             why_topic: None,
@@ -139,7 +139,7 @@ impl Player {
             session,
         };
         let frame = player.build_frame(0);
-        player.frame.refresh(frame);
+        player.frame.update_from(frame);
         player.side_panel_frame = player.frame.clone();
         player
     }
@@ -201,7 +201,7 @@ impl Player {
     }
 
     /// Returns whether this is still the app's initial run, with no user actions in it.
-    pub fn is_untouched(&self) -> bool {
+    pub fn is_unedited_first_run(&self) -> bool {
         self.run_generation == 0 && self.session.edits() == 0
     }
 
@@ -234,7 +234,7 @@ impl Player {
     pub fn reset_for_new_run(&mut self) {
         self.run_generation += 1;
         (self.displayed_etcd_key, self.replication_cache) = Default::default();
-        self.selection = Shared::new(Selection::new(&self.session));
+        self.selection = Shared::new(Selection::first_member(&self.session));
         (self.why_topic, self.auto_pause_at) = (None, None);
         (self.idle_until, self.fast_forward) = (None, None);
     }
@@ -248,13 +248,13 @@ impl Player {
             let frame = incident.frame();
             let replication = ReplicationView::from_incident(&frame);
             self.key_replication.set_if_changed(replication);
-            self.frame.refresh(frame);
+            self.frame.update_from(frame);
             self.kubernetes = None;
             return self.refresh_selection();
         }
         self.speed_up_if_idle();
         let frame = self.build_frame(ahead_us);
-        self.frame.refresh(frame);
+        self.frame.update_from(frame);
         Shared::set_option_if_changed(&mut self.kubernetes, kubernetes_view(&self.session));
         self.auto_select_endpoint();
         self.refresh_selection();
@@ -283,7 +283,7 @@ impl Player {
             0 => LookAhead::default(),
             us => labelling.labelled_look_ahead(session, us),
         };
-        self.trim_predicted_messages();
+        self.trim_messages_at_speed_change();
         frame.flights.append(&mut self.predicted_events.flights);
         frame
     }
@@ -326,7 +326,7 @@ impl Player {
     }
 
     /// Copies the cluster diagram's view model to the side panels, and marks those panels as needing a refresh.
-    pub fn refresh_panels(&mut self) {
+    pub fn sync_side_panels(&mut self) {
         self.refresh_counters[RefreshFrequency::WithSidePanels as usize] += 1;
         self.side_panel_frame = self.frame.clone();
     }
@@ -446,7 +446,7 @@ impl Player {
     pub fn modify_selection(&mut self, change: impl FnOnce(&mut Selection)) {
         let mut selection = (*self.selection).clone();
         change(&mut selection);
-        selection.refresh(self.scene());
+        selection.refresh_commands(self.scene());
         let (world, target, way) = (self.session.world(), selection.target, selection.direction);
         selection.commands.retain(|view| {
             let action = commands::build_action(world, target, way, view.command, &[]);

@@ -1,6 +1,6 @@
 //! Playback state and speeds: converts elapsed wall-clock time to simulated time.
 
-use crate::ui::scheduler::MAX_ADVANCE_PER_FRAME_US;
+use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
 use crate::view::auto_speed::SpeedLevel;
 use crate::words::tr;
 
@@ -118,7 +118,7 @@ fn describe_ratio(ratio: (u32, u32)) -> String {
 
 /// The wall-clock time for which playback stays slow after a fault that may cost the leader its quorum. It applies only
 /// while the app chooses the speed automatically.
-const POST_FAULT_SLOWDOWN_US: u64 = 4_000_000;
+const FAULT_SLOWDOWN_WALL_US: u64 = 4_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct AutoSpeedState {
@@ -166,7 +166,7 @@ pub struct Playback {
     sim_time_remainder: u64,
     /// The wall-clock microseconds `(played, dropped)` since the achieved speed was last computed. Time is dropped when
     /// the machine is too slow to simulate it.
-    speed_sample_us: (u64, u64),
+    played_and_dropped_us: (u64, u64),
     /// The share of the chosen speed that the machine achieves, in basis points; `None` if it is at least 90%.
     achieved_basis_points: Option<u64>,
 }
@@ -217,26 +217,26 @@ impl Playback {
     }
 
     /// Converts elapsed wall-clock time to simulated microseconds at the fixed speed, including any idle speed-up.
-    pub fn advance_at_fixed_speed(&mut self, wall_us: u64) -> u64 {
+    pub fn wall_to_sim_us(&mut self, wall_us: u64) -> u64 {
         self.speedup_cooldown_us = self.speedup_cooldown_us.saturating_sub(wall_us);
-        let (numerator, denominator) = SPEED_RATIOS[self.effective_speed().0];
+        let (numerator, denominator) = SPEED_RATIOS[self.speed_with_speedup().0];
         let total =
-            wall_us.min(MAX_ADVANCE_PER_FRAME_US) * u64::from(numerator) + self.sim_time_remainder;
+            wall_us.min(MAX_WALL_US_PER_FRAME) * u64::from(numerator) + self.sim_time_remainder;
         let denominator = u64::from(denominator);
         self.sim_time_remainder = total % denominator;
         total / denominator
     }
 
     /// Records the wall-clock time that was played, and the time that was dropped because the machine is too slow.
-    pub fn record_speed_sample(&mut self, passed_us: u64, lost_us: u64) {
+    pub fn record_wall_time(&mut self, passed_us: u64, lost_us: u64) {
         const SAMPLE_WINDOW_US: u64 = 1_000_000;
-        let passed_us = self.speed_sample_us.0 + passed_us;
-        let lost_us = self.speed_sample_us.1 + lost_us;
-        self.speed_sample_us = (passed_us, lost_us);
+        let passed_us = self.played_and_dropped_us.0 + passed_us;
+        let lost_us = self.played_and_dropped_us.1 + lost_us;
+        self.played_and_dropped_us = (passed_us, lost_us);
         if passed_us + lost_us >= SAMPLE_WINDOW_US {
             let reached = 10_000 * passed_us / (passed_us + lost_us);
             self.achieved_basis_points = Some(reached).filter(|reached| *reached < 9_000);
-            self.speed_sample_us = (0, 0);
+            self.played_and_dropped_us = (0, 0);
         }
     }
 
@@ -255,7 +255,7 @@ impl Playback {
     /// Speeds up playback while the cluster is idle, at most to real time. `idle_us` is the idle period's length.
     pub fn speed_up_idle(&mut self, idle_us: u64) {
         let found = IDLE_SPEEDUPS.iter().find(|(from, _)| idle_us >= *from);
-        self.set_speedup(found.map_or(0, |(_, steps)| *steps));
+        self.set_speedup_steps(found.map_or(0, |(_, steps)| *steps));
     }
 
     /// Disables [`Playback::speed_up_controller_wait`] for a few seconds, so that the user has time to act again.
@@ -273,10 +273,10 @@ impl Playback {
         let has_recent_input = self.speedup_cooldown_us > 0;
         let (_, max_steps) = IDLE_SPEEDUPS[0];
         let max = if has_recent_input { 0 } else { max_steps };
-        self.set_speedup((0..=max).rfind(leaves_time).unwrap_or(0));
+        self.set_speedup_steps((0..=max).rfind(leaves_time).unwrap_or(0));
     }
 
-    fn set_speedup(&mut self, steps: usize) {
+    fn set_speedup_steps(&mut self, steps: usize) {
         if steps != self.speedup_steps {
             (self.speedup_steps, self.sim_time_remainder) = (steps, 0);
         }
@@ -284,11 +284,11 @@ impl Playback {
 
     /// Returns whether an idle period is speeding up playback. Never `true` if the chosen speed is real time or faster.
     pub fn is_sped_up(&self) -> bool {
-        self.effective_speed() != self.speed
+        self.speed_with_speedup() != self.speed
     }
 
     /// Returns the chosen speed plus any idle speed-up.
-    fn effective_speed(&self) -> Speed {
+    fn speed_with_speedup(&self) -> Speed {
         let step = (self.speed.0 + self.speedup_steps).min(REAL_TIME_INDEX);
         Speed::from_index(step.max(self.speed.0))
     }
@@ -296,7 +296,7 @@ impl Playback {
     /// Returns the current speed, automatic or fixed, as `(numerator, denominator)`.
     fn speed_ratio(&self) -> (u32, u32) {
         let automatic = self.auto_speed.map(|auto| (1, auto.slowdown()));
-        automatic.unwrap_or(SPEED_RATIOS[self.effective_speed().0])
+        automatic.unwrap_or(SPEED_RATIOS[self.speed_with_speedup().0])
     }
 
     /// Returns the automatic speed, or else the chosen speed without any idle speed-up.
@@ -325,7 +325,7 @@ impl Playback {
         (self.speedup_steps, self.sim_time_remainder) = (0, 0);
     }
 
-    pub(super) fn set_speed_level(&mut self, level: SpeedLevel) {
+    pub(super) fn set_auto_speed_level(&mut self, level: SpeedLevel) {
         if let Some(automatic) = &mut self.auto_speed {
             automatic.level = level;
         }
@@ -333,13 +333,13 @@ impl Playback {
 
     pub(super) fn start_post_fault_slowdown(&mut self) {
         if let Some(automatic) = &mut self.auto_speed {
-            automatic.post_fault_slowdown_us = POST_FAULT_SLOWDOWN_US;
+            automatic.post_fault_slowdown_us = FAULT_SLOWDOWN_WALL_US;
         }
     }
 
     /// Returns the wall-clock time until the current [`PlaybackHold::Timed`] ends, or else until the temporary slowdown after a
     /// fault ends. `None` if neither is in progress, or while playback waits for the user.
-    pub(super) fn until_speed_change_us(&self) -> Option<u64> {
+    pub(super) fn wall_us_until_change(&self) -> Option<u64> {
         match self.hold {
             PlaybackHold::Timed(us) => Some(us),
             PlaybackHold::ForUser => None,
@@ -352,7 +352,7 @@ impl Playback {
     /// Plays at the automatic speed for at most `wall_us` of wall-clock time and `limit_us` of simulated time. Also
     /// stops when the temporary slowdown after a fault ends. Returns the elapsed `(simulated, wall-clock)`
     /// microseconds.
-    pub(super) fn advance_up_to(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
+    pub(super) fn spend_wall_time(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
         let slowdown = u64::from(self.speed_ratio().1);
         // This drops less than 0.1 ms of remainder from a slower speed.
         self.sim_time_remainder %= slowdown;
@@ -360,7 +360,7 @@ impl Playback {
             us.saturating_mul(slowdown)
                 .saturating_sub(self.sim_time_remainder)
         });
-        let limits = until_limit.into_iter().chain(self.until_speed_change_us());
+        let limits = until_limit.into_iter().chain(self.wall_us_until_change());
         let spent_us = limits.fold(wall_us, u64::min);
         if let Some(automatic) = &mut self.auto_speed {
             automatic.post_fault_slowdown_us =
@@ -374,7 +374,7 @@ impl Playback {
     /// Sets a fixed speed, which turns automatic speed off.
     pub fn set_speed(&mut self, speed: Speed) {
         (self.speed, self.auto_speed) = (speed, None);
-        (self.speed_sample_us, self.achieved_basis_points) = ((0, 0), None);
+        (self.played_and_dropped_us, self.achieved_basis_points) = ((0, 0), None);
         self.sim_time_remainder = 0;
     }
 }
@@ -389,7 +389,7 @@ mod tests {
         assert_eq!(playback.speed.label(), "1/50×");
         let passes = |playback: &mut Playback, idle_us| {
             playback.speed_up_idle(idle_us);
-            playback.advance_at_fixed_speed(1_000_000)
+            playback.wall_to_sim_us(1_000_000)
         };
         assert_eq!(passes(&mut playback, 0), 20_000);
         assert_eq!(passes(&mut playback, 90_000), 200_000);
@@ -418,9 +418,7 @@ mod tests {
     fn no_fraction_of_a_microsecond_is_lost() {
         let mut playback = Playback::default();
         playback.set_speed(Speed::from_index(0));
-        let passed: u64 = (0..60)
-            .map(|_| playback.advance_at_fixed_speed(16_667))
-            .sum();
+        let passed: u64 = (0..60).map(|_| playback.wall_to_sim_us(16_667)).sum();
         assert_eq!(passed, 60 * 16_667 / 1000);
     }
 
@@ -446,14 +444,14 @@ mod tests {
         let mut playback = Playback::new_playing();
         playback.set_speed(Speed::from_index(Speed::MAX_INDEX));
         let mut label = |passed_us, lost_us| {
-            playback.record_speed_sample(passed_us, lost_us);
+            playback.record_wall_time(passed_us, lost_us);
             playback.actual_speed_label()
         };
         assert_eq!(label(1_000_000, 0), "10×");
         assert_eq!(label(30_000, 570_000), "10×", "too short to tell");
         assert_eq!(label(20_000, 380_000), "0.50×");
         assert_eq!(label(950_000, 50_000), "10×", "a small lag is ignored");
-        playback.record_speed_sample(250_000, 750_000);
+        playback.record_wall_time(250_000, 750_000);
         assert_eq!(playback.actual_speed_label(), "2.50×");
         playback.set_speed(Speed::from_index(REAL_TIME_INDEX));
         assert_eq!(playback.actual_speed_label(), "1×");
@@ -464,8 +462,8 @@ mod tests {
         let mut playback = Playback::default();
         playback.set_speed(Speed::from_index(9));
         assert_eq!(
-            playback.advance_at_fixed_speed(3_600_000_000),
-            MAX_ADVANCE_PER_FRAME_US
+            playback.wall_to_sim_us(3_600_000_000),
+            MAX_WALL_US_PER_FRAME
         );
     }
 }

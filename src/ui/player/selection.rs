@@ -41,7 +41,7 @@ pub struct Selection {
     /// The fault's duration in seconds, as entered; empty for a permanent fault.
     pub duration_input: String,
     /// The fault's start time in seconds, as entered; empty to start immediately.
-    pub start_input: String,
+    pub start_time_input: String,
     /// The two members chosen in the inspector's form for selecting a link.
     pub link_form_members: (NodeId, NodeId),
 }
@@ -54,7 +54,7 @@ impl Default for Selection {
             commands: Vec::new(),
             inputs: BTreeMap::new(),
             duration_input: String::new(),
-            start_input: String::new(),
+            start_time_input: String::new(),
             link_form_members: (NodeId(1), NodeId(2)),
         }
     }
@@ -62,14 +62,14 @@ impl Default for Selection {
 
 impl Selection {
     /// Creates a selection of the first member.
-    pub fn new(session: &Session) -> Selection {
+    pub fn first_member(session: &Session) -> Selection {
         let mut selection = Selection::default();
-        selection.refresh(session);
+        selection.refresh_commands(session);
         selection
     }
 
     /// Recomputes the commands that are available for the selected member, link, client or message.
-    pub fn refresh(&mut self, scene: &dyn Scene) {
+    pub fn refresh_commands(&mut self, scene: &dyn Scene) {
         self.commands = scene.commands(self.target, self.direction);
     }
 
@@ -97,8 +97,9 @@ impl Selection {
                 parse_number_input(&self.duration_input, &DURATION_INPUT_SPEC)?.unsigned_abs(),
             );
         }
-        if !self.start_input.trim().is_empty() {
-            let at = parse_number_input(&self.start_input, &START_TIME_INPUT_SPEC)?.unsigned_abs();
+        if !self.start_time_input.trim().is_empty() {
+            let at =
+                parse_number_input(&self.start_time_input, &START_TIME_INPUT_SPEC)?.unsigned_abs();
             action = action.at(crate::sim::SimTime(at));
         }
         Ok(action)
@@ -151,7 +152,7 @@ mod tests {
     #[test]
     fn typed_values_override_defaults() {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
-        let mut selection = Selection::new(&session);
+        let mut selection = Selection::first_member(&session);
         selection.inputs.insert(Parameter::DiskSync, "7".to_owned());
         assert_eq!(selection.input_value(Parameter::DiskSync), "7");
         assert_eq!(selection.input_value(Parameter::DiskWrite), "10");

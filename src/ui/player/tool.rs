@@ -136,7 +136,7 @@ mod tests {
         player.session.advance(20_000);
         player.refresh(0);
         assert_eq!(refreshed(&mut tool, &player), 1, "only the stage is newer");
-        player.refresh_panels();
+        player.sync_side_panels();
         assert_eq!(refreshed(&mut tool, &player), 2);
         tool.update((), &mut player);
         assert_eq!(refreshed(&mut tool, &player), 3);

@@ -75,7 +75,7 @@ impl Player {
             return 0;
         }
         let now = self.session.now();
-        let mut us = self.playback.advance_at_fixed_speed(wall_us);
+        let mut us = self.playback.wall_to_sim_us(wall_us);
         if let Some(idle_until) = self.idle_until {
             us = us.min(idle_until.since(now));
         }
@@ -86,7 +86,7 @@ impl Player {
         let has_arrived = self.advance_to(before, should_yield);
         let left_us = match stop {
             Some(target) if has_arrived => {
-                self.seek(target);
+                self.seek_position(target);
                 0
             }
             _ => until.since(self.session.now()),
@@ -160,7 +160,7 @@ impl Player {
     /// Plays up to `position` and pauses there. A second call with the same position jumps there immediately.
     pub fn play_to(&mut self, position: Position) {
         if self.playback.is_playing && self.auto_pause_at == Some(position) {
-            return self.seek(position);
+            return self.seek_position(position);
         }
         self.playback.is_playing = true;
         self.auto_pause_at = Some(position);
@@ -168,7 +168,7 @@ impl Player {
 
     /// Predicts the wall-clock time until the next role change and until the next change to a Raft log. Assumes no user
     /// input.
-    pub fn next_changes(&self) -> NextChanges {
+    pub fn time_until_changes(&self) -> NextChanges {
         let rate = self.rate();
         let until = |at: SimTime| at.since(self.scene().position().time) as f64 / rate;
         if let Some(incident) = &self.incident {
@@ -189,7 +189,7 @@ impl Player {
     }
 
     /// Moves the playhead to `position` and pauses.
-    pub fn seek(&mut self, position: Position) {
+    pub fn seek_position(&mut self, position: Position) {
         (self.playback.is_playing, self.auto_pause_at) = (false, None);
         self.scene_mut().seek_position(position);
     }

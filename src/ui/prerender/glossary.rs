@@ -11,7 +11,9 @@ use yew::prelude::*;
 
 pub(super) fn glossary_page(content: &SiteContent) -> PageDraft {
     let lessons: Vec<&LessonDocument> = content.lessons().collect();
-    let sources = lessons.iter().map(|item| &item.translation().source[..]);
+    let sources = lessons
+        .iter()
+        .map(|item| &item.current_translation().source[..]);
     let introductions = introductions(&sources.collect::<Vec<_>>());
     let mut sorted: Vec<(String, &Term)> =
         terms().iter().map(|item| (sort_key(item), item)).collect();

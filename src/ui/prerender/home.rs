@@ -104,7 +104,7 @@ fn view_content_counts(content: &SiteContent) -> Html {
 fn first_lesson_link(first: &LessonDocument) -> Html {
     html! {
         <>
-            <a class="btn primary" href={format!("{}/", first.folder)}>{per_language(|| tr!("welcome.first"))}</a>
+            <a class="btn primary" href={format!("{}/", first.source_path)}>{per_language(|| tr!("welcome.first"))}</a>
             <small>{per_language(|| tr!("welcome.minutes", n = first.lesson().minutes))}</small>
         </>
     }
@@ -135,7 +135,7 @@ fn view_course(content: &SiteContent) -> Html {
     let link = |lesson: &LessonDocument| {
         number += 1;
         html! {
-            <a href={format!("{}/", lesson.folder)} data-lesson={lesson.name.clone()} data-number={number.to_string()}
+            <a href={format!("{}/", lesson.source_path)} data-lesson={lesson.name.clone()} data-number={number.to_string()}
                 data-members={lesson.member_count().to_string()}>{per_language(|| lesson.title())}</a>
         }
     };
@@ -152,7 +152,7 @@ fn view_faq(content: &SiteContent) -> Html {
         <>
             <p><b>{per_language(|| tr!("welcome.faq"))}</b><a href="questions/">{per_language(|| tr!("welcome.search"))}</a></p>
             {view_groups(&content.faq, |questions| questions.len().to_string(), |question| html! {
-                <a href={format!("{}/", question.document.folder)}>{per_language(|| question.document.title())}</a>
+                <a href={format!("{}/", question.document.source_path)}>{per_language(|| question.document.title())}</a>
             })}
         </>
     }

@@ -2,9 +2,9 @@
 
 use super::content::{LessonDocument, SiteContent};
 use super::faq::draw_plain_cluster;
+use super::rich_text::{view_backticked, view_blocks, view_inline, view_spans};
 use super::static_page::{PageDraft, StaticPage};
-use super::text::{view_backticked, view_blocks, view_inline, view_spans};
-use super::urls::{app_url, page_file_name};
+use super::urls::{app_url, page_url_suffix};
 use crate::lessons::{Question, Step, step_epilogues, step_takeaways};
 use crate::ui::tools::lesson::view_key_terms;
 use crate::view::lesson::introduced_terms;
@@ -19,7 +19,7 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
             let next = content.lessons().nth(pages.len() + 1);
             let draft = PageDraft {
                 kind: "lesson",
-                folder: document.folder.clone(),
+                folder: document.source_path.clone(),
                 title: document.title(),
                 description: document.lesson().learn.clone(),
                 preview_image: draw_plain_cluster(document.member_count()),
@@ -33,7 +33,7 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
 
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
     let lesson = document.lesson();
-    let source = &document.translation().source;
+    let source = &document.current_translation().source;
     let endings = step_epilogues(source)
         .into_iter()
         .zip(step_takeaways(source));
@@ -61,7 +61,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
                 if let Some(next) = next {
                     <p class="next">
                         {tr!("lesson-page.next")}{" "}
-                        <a href={format!("../{}/{}", next.name, page_file_name(language()))}>{next.title()}</a>
+                        <a href={format!("../{}/{}", next.name, page_url_suffix(language()))}>{next.title()}</a>
                     </p>
                 }
             </article>

@@ -16,7 +16,7 @@ use yew::html;
 
 /// Renders the previews of the app that are shown while the Wasm module loads. Returns JSON files, keyed by site path.
 pub(super) async fn render_preview_files(content: &SiteContent) -> Result<Files, String> {
-    let course = Shared::new(course_listing(content));
+    let course = Shared::new(listed_lessons(content));
     let mut files = Files::new();
     for language in Language::ALL {
         set_language(language);
@@ -24,10 +24,10 @@ pub(super) async fn render_preview_files(content: &SiteContent) -> Result<Files,
         let lessons = content.lessons().map(|lesson| (&lesson.name, lesson));
         let questions = content
             .questions()
-            .map(|question| (&question.document.folder, &question.document));
+            .map(|question| (&question.document.source_path, &question.document));
         for (name, document) in lessons.chain(questions) {
             let preview = lesson_step_previews(name, document, course.clone(), &mut files).await?;
-            files.insert(path(&document.folder), preview.to_string());
+            files.insert(path(&document.source_path), preview.to_string());
         }
         let routes: [&dyn Route; 3] = [&WorkbenchRoute, &SubmissionsRoute, &IncidentRoute];
         for route in routes {
@@ -41,7 +41,7 @@ pub(super) async fn render_preview_files(content: &SiteContent) -> Result<Files,
     Ok(files)
 }
 
-fn course_listing(content: &SiteContent) -> Vec<ListedLesson> {
+fn listed_lessons(content: &SiteContent) -> Vec<ListedLesson> {
     let lessons = content.lessons().zip(1..).map(|(lesson, number)| {
         let titles = Language::ALL.map(|language| {
             set_language(language);
@@ -64,16 +64,16 @@ async fn lesson_step_previews(
     course: Shared<Vec<ListedLesson>>,
     files: &mut Files,
 ) -> Result<Value, String> {
-    let translation = document.translation();
+    let translation = document.current_translation();
     let mut page = Page::default_workbench();
     page.tools.lesson.course = course;
     // `start/preview.js` removes the notice about graded answers unless the URL enables grading.
     page.tools.lesson.is_lms_graded = true;
     page.set_route(&LessonRoute);
     page.update(lesson::Message::Open(name.to_owned()).into());
-    let requested = format!("{}/{}.md", document.folder, language().code());
+    let requested = format!("{}/{}.md", document.source_path, language().code());
     page.update(lesson::Message::Loaded(requested, Ok(translation.source.clone())).into());
-    let source = format!("{}/{}", document.folder, translation.language.code());
+    let source = format!("{}/{}", document.source_path, translation.language.code());
     if let Some(error) = page.tools.lesson.error() {
         return Err(format!("{source}.md does not play: {error}"));
     }

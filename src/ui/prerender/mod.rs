@@ -12,11 +12,11 @@ mod home;
 mod lesson_page;
 mod loading_previews;
 mod markup;
+mod rich_text;
 mod stage_placeholder;
 mod static_page;
 #[cfg(test)]
 mod tests;
-mod text;
 mod urls;
 
 use crate::ui::components::render_to_string;

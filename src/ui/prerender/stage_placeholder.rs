@@ -1,7 +1,7 @@
 //! A static, scalable stand-in for the stage (cluster diagram), shown until the app or an embedded app has loaded.
 
 use crate::raft::NodeId;
-use crate::ui::tools::stage::{PageKind, layout_members, zoom_factor};
+use crate::ui::tools::stage::{PageKind, layout_members, zoom_for_size};
 use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use crate::view::stage::partition_lines::polyline;
 use serde_json::json;
@@ -75,7 +75,7 @@ pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
     };
     let ring = |width: u32, height: u32| {
         let size = (f64::from(width), f64::from(height));
-        let zoom = zoom_factor(size, false);
+        let zoom = zoom_for_size(size, false);
         let layout = layout_members(&ids, (size.0 / zoom, size.1 / zoom), zoom, page);
         [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
             .map(|pixels| (pixels * zoom).round() as i32)

@@ -1,7 +1,7 @@
 //! The shared structure of the static pages (FAQ, lessons, glossary). `scripts/site/` adds the `<head>`.
 
-use super::text::split_first_sentence;
-use super::urls::page_file_name;
+use super::rich_text::split_first_sentence;
+use super::urls::page_url_suffix;
 use crate::ui::components::render_to_string;
 use crate::ui::layout::{view_logo, view_theme_icon};
 use crate::view::lesson::glossary_url;
@@ -42,7 +42,7 @@ pub(super) struct StaticPage {
 
 impl PageDraft {
     pub async fn render(self) -> StaticPage {
-        let path = |language| format!("{}/{}", self.folder, page_file_name(language));
+        let path = |language| format!("{}/{}", self.folder, page_url_suffix(language));
         let root = "../".repeat(self.folder.split('/').count());
         let description = self.description.replace('`', "");
         StaticPage {
@@ -66,14 +66,14 @@ fn view_top_bar(root: &str) -> Html {
         .into_iter()
         .filter(|other| *other != language());
     let others = others.map(|other| html! {
-        <a href={format!("./{}", page_file_name(other))} lang={other.tag()} hreflang={other.tag()} title={other.name()}>
+        <a href={format!("./{}", page_url_suffix(other))} lang={other.tag()} hreflang={other.tag()} title={other.name()}>
             {other.code().to_ascii_uppercase()}
         </a>
     });
     html! {
         <header class="bar">
             <a class="brand" href={root.to_owned()}>{view_logo()}{tr!("top.brand")}</a>
-            <a href={format!("{root}questions/{}", page_file_name(language()))}>{tr!("question.all")}</a>
+            <a href={format!("{root}questions/{}", page_url_suffix(language()))}>{tr!("question.all")}</a>
             <a href={format!("{root}{}", glossary_url())}>{tr!("glossary.title")}</a>
             <a class="wide" href={root.to_owned()}>{tr!("question.course")}</a>
             {for others}

@@ -4,7 +4,7 @@ use crate::words::{Language, language};
 
 /// Returns the file name in the URL of a static page in `language`, such as `pt.html`. Returns an empty string for
 /// English, because the English page is its directory's `index.html`.
-pub(super) fn page_file_name(language: Language) -> String {
+pub(super) fn page_url_suffix(language: Language) -> String {
     match language {
         Language::English => String::new(),
         other => format!("{}.html", other.code()),

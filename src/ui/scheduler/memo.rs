@@ -41,14 +41,14 @@ impl PartialEq for MemoProps {
     }
 }
 
-struct Memoized;
+struct MemoComponent;
 
-impl Component for Memoized {
+impl Component for MemoComponent {
     type Message = ();
     type Properties = MemoProps;
 
     fn create(_: &Context<Self>) -> Self {
-        Memoized
+        MemoComponent
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -57,7 +57,7 @@ impl Component for Memoized {
 }
 
 fn view_memoized(memo: Rc<dyn AnyMemo>, key: Option<Key>) -> Html {
-    VComp::new::<Memoized>(Rc::new(MemoProps { memo }), key).into()
+    VComp::new::<MemoComponent>(Rc::new(MemoProps { memo }), key).into()
 }
 
 /// Renders `memo` as a child component that re-renders only when `memo` changes.

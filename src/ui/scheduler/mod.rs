@@ -31,5 +31,5 @@ pub use clock::{FrameClock, PlaybackState, Tick};
 pub use memo::{Memo, keyed_memo, memo};
 pub use motion::{Animator, FrozenAt, MessagePath, MotionKind, view_animated};
 pub use render_slots::{RenderSlots, Slot};
-pub use schedule::{FrameSchedule, MAX_ADVANCE_PER_FRAME_US, NextChanges};
+pub use schedule::{FrameSchedule, MAX_WALL_US_PER_FRAME, NextChanges};
 pub use shared::{Shared, SharedList};

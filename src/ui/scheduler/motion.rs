@@ -20,7 +20,7 @@ pub struct MessagePath {
     pub sent_at: SimTime,
     pub arrives_at: SimTime,
     /// The time at which the message stopped, if the network is holding it.
-    pub held_at: Option<SimTime>,
+    pub held_since: Option<SimTime>,
     pub start_point: Point,
     pub end_point: Point,
     /// The fraction of the path that the message covers: less than 1 if a cut link stops it.
@@ -33,13 +33,13 @@ impl MessagePath {
         if timing.reduced_motion {
             return 0.5 * self.max_progress;
         }
-        let now = timing.now.min(self.held_at.unwrap_or(timing.now));
+        let now = timing.now.min(self.held_since.unwrap_or(timing.now));
         flight_fraction(self.sent_at.0, self.arrives_at.0, now.0).min(self.max_progress)
     }
 
     /// Returns whether the message is visible. A held message, or one stopped by a cut link, stays visible.
     fn is_visible(&self, now: SimTime) -> bool {
-        self.held_at.is_some()
+        self.held_since.is_some()
             || self.max_progress < 1.0
             || (self.sent_at..=self.arrives_at).contains(&now)
     }
@@ -119,9 +119,9 @@ impl MotionKind {
                 let fraction = elapsed_fraction(timer.started.0, until, timer.scale_us);
                 return (Some("d"), arc(*radius, fraction));
             }
-            MotionKind::Playhead(window, width) => timeline_offset(*window, *width, now),
+            MotionKind::Playhead(window, width) => timeline_css_offset(*window, *width, now),
             MotionKind::BranchEnd(window, width) => {
-                timeline_offset(*window, *width, timing.branch_end)
+                timeline_css_offset(*window, *width, timing.branch_end)
             }
             MotionKind::ChartScroll(since, scale) => {
                 format!("{}px", format_coord(now.since(*since) as f64 * scale))
@@ -146,7 +146,7 @@ impl MotionKind {
         }
         let now = timing.now;
         Some(match self {
-            MotionKind::Message(path) if path.held_at.is_none() => {
+            MotionKind::Message(path) if path.held_since.is_none() => {
                 let target = path.start_point.lerp(path.end_point, path.max_progress);
                 let sent = path.sent_at.0 as f64;
                 let total = path.arrives_at.since(path.sent_at) as f64;
@@ -230,7 +230,7 @@ impl AnimatedElement {
 }
 
 /// Returns the CSS offset of `time` on the timeline, or an off-screen offset if it is before the visible window.
-fn timeline_offset(window: Window, width: u32, time: SimTime) -> String {
+fn timeline_css_offset(window: Window, width: u32, time: SimTime) -> String {
     if time < window.from {
         return "-100%".to_string();
     }

@@ -42,7 +42,7 @@ impl RenderSlots {
     }
 
     /// Records that the page has rendered. Call it from the root component's `rendered`.
-    pub fn mark_rendered(&mut self) {
+    pub fn after_page_render(&mut self) {
         self.has_pending_input = false;
     }
 
@@ -118,7 +118,7 @@ mod tests {
         assert_eq!(rendered_halves(&slots), [true, true]);
         slots.begin_frame(true, true);
         assert_eq!(rendered_halves(&slots), [true, true], "input is pending");
-        slots.mark_rendered();
+        slots.after_page_render();
         slots.begin_frame(true, true);
         assert_ne!(rendered_halves(&slots), [true, true]);
     }

@@ -5,7 +5,7 @@
 //! the stage (cluster diagram) can animate messages that are sent between frames.
 
 /// The most wall-clock time that one frame advances playback by, so that it doesn't jump after the tab was suspended.
-pub const MAX_ADVANCE_PER_FRAME_US: u64 = 1_500_000;
+pub const MAX_WALL_US_PER_FRAME: u64 = 1_500_000;
 /// The minimum time between two frames while the browser animates network messages. It is also the maximum time between
 /// two frames while messages are not animated, as during fast playback.
 const MIN_DELAY_MS: u32 = 95;
@@ -35,8 +35,7 @@ const MAX_LOOK_AHEAD_RATE: f64 = 200.0;
 // Every regular (not early) frame also refreshes the side panels, and no time is dropped between two frames.
 const _: () = assert!(
     PANEL_INTERVAL_US < FRAME_DELAY_RANGE_MS.0 as u64 * 1_000
-        && (FRAME_DELAY_RANGE_MS.1 + LOOK_AHEAD_MARGIN_MS) as u64 * 1_000
-            < MAX_ADVANCE_PER_FRAME_US
+        && (FRAME_DELAY_RANGE_MS.1 + LOOK_AHEAD_MARGIN_MS) as u64 * 1_000 < MAX_WALL_US_PER_FRAME
 );
 
 /// The wall-clock time until the next visible changes in the simulation, assuming no user input.

@@ -182,7 +182,7 @@ mod tests {
         let mut player = Player::new(Session::new(WorldOptions::with_members(5), 7).unwrap());
         player.session.advance(4_000_000);
         let (main, end) = (player.session.current_branch(), player.session.end());
-        player.seek(Position::START);
+        player.seek_position(Position::START);
         assert!(player.try_action(Action::Crash { member: NodeId(1) }, ViewId::Stage));
         let (other, mut state) = (player.session.current_branch(), State::default());
         let mut send = |message, player: &mut Player| {

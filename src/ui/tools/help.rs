@@ -1,6 +1,6 @@
 //! The help dialog: keyboard shortcuts and the legend.
 
-use crate::ui::browser::site_root;
+use crate::ui::browser::static_pages_url;
 use crate::ui::components::{Dialog, close_button, view_legend};
 use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::view::lesson::glossary_url;
@@ -28,7 +28,7 @@ pub fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Ht
             if can_act { <p class="dim">{tr!("key.pointer")}</p> }
             <h2>{tr!("marks.title")}</h2>
             {view_legend(has_kubernetes)}
-            if let Some(site) = site_root() {
+            if let Some(site) = static_pages_url() {
                 <p><a href={site + &glossary_url()} target="_blank">{tr!("glossary.all")}</a></p>
             }
         </Dialog>

@@ -155,7 +155,7 @@ pub fn set_dispatcher(callback: Callback<Message>) {
 }
 
 impl Dispatch for Message {
-    fn callback() -> Callback<Message> {
+    fn root_callback() -> Callback<Message> {
         DISPATCHER.with_borrow(Clone::clone)
     }
 }

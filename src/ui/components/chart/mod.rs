@@ -73,10 +73,10 @@ pub struct ChartProps {
     /// The selected item, whose description is announced to screen readers.
     pub selected: Option<Selectable>,
     /// Whether to show the zoom-to-fit button.
-    pub can_zoom_to_fit: bool,
+    pub shows_zoom_to_fit: bool,
     pub on_gesture: Callback<Gesture>,
     /// Whether selecting a member by clicking its lane label also moves the keyboard focus to its command buttons.
-    pub focus_on_select: bool,
+    pub lane_focuses_commands: bool,
 }
 
 #[function_component]
@@ -114,7 +114,7 @@ pub fn Chart(props: &ChartProps) -> Html {
                     }
                 </div>
                 if let Some(diagram) = diagram {
-                    {for diagram.lanes.iter().map(|lane| view_lane_label(lane, props.focus_on_select))}
+                    {for diagram.lanes.iter().map(|lane| view_lane_label(lane, props.lane_focuses_commands))}
                 }
                 if let Some((at, text)) = &props.viewport.tooltip {
                     <div class="sq-tip" data-testid={format!("{}-tip", config.test_id)} style={tooltip_style(*at, &plot)}>{text}</div>
@@ -127,7 +127,7 @@ pub fn Chart(props: &ChartProps) -> Html {
             <div class="sq-tools">
                 {button("out", tr!("sequence.zoom-out"), "−", Gesture::Zoom(1_500))}
                 {button("in", tr!("sequence.zoom-in"), "+", Gesture::Zoom(667))}
-                if props.can_zoom_to_fit { {button("fit", tr!("clients.fit"), "↔", Gesture::ZoomToFit)} }
+                if props.shows_zoom_to_fit { {button("fit", tr!("clients.fit"), "↔", Gesture::ZoomToFit)} }
                 if !scroll.follows_playhead {
                     {button("follow", tr!("sequence.follow"), "⇥", Gesture::FollowPlayhead)}
                 }

@@ -93,7 +93,7 @@ impl ChartViewport {
             Gesture::PointerMove(id, at) => {
                 match self.pointers.iter().position(|(other, _)| *other == id) {
                     Some(pointer) => return self.drag(pointer, at, now, end),
-                    None => self.hover(diagram, at),
+                    None => self.update_tooltip(diagram, at),
                 }
             }
             Gesture::PointerUp(id, at) => {
@@ -109,7 +109,7 @@ impl ChartViewport {
             Gesture::PointerLeave => self.tooltip = None,
             Gesture::Wheel(at, 0.0, dy) => {
                 let thousandths = if dy > 0.0 { 1_250 } else { 800 };
-                return self.zoom(thousandths, self.zoom_anchor(at, now));
+                return self.zoom(thousandths, self.anchor_fraction(at, now));
             }
             Gesture::Wheel(_, dx, _) => return self.pan(dx / self.size.0.max(1.0), end),
             Gesture::Zoom(thousandths) => {
@@ -118,7 +118,10 @@ impl ChartViewport {
                 let x = plot.x(now);
                 let middle = self.size.0 / 2.0;
                 let anchor = if x == plot.clamped_x(now) { x } else { middle };
-                return self.zoom(thousandths, self.zoom_anchor(Point::new(anchor, 0.0), now));
+                return self.zoom(
+                    thousandths,
+                    self.anchor_fraction(Point::new(anchor, 0.0), now),
+                );
             }
             Gesture::Pan(thousandths) => return self.pan(f64::from(thousandths) / 1_000.0, end),
             Gesture::FollowPlayhead => {
@@ -136,7 +139,7 @@ impl ChartViewport {
 
     /// Returns the x position to zoom around, as a fraction of the plot's width. It is the playhead's position if
     /// `follows_playhead` is set, and otherwise the position of the point `at`.
-    fn zoom_anchor(&self, at: Point, now: SimTime) -> f64 {
+    fn anchor_fraction(&self, at: Point, now: SimTime) -> f64 {
         let plot = self.plot_scale();
         let follows = self.follows_playhead;
         plot.fraction_at(if follows { plot.x(now) } else { at.x })
@@ -174,14 +177,14 @@ impl ChartViewport {
                 let thousandths = (gap(a, b) / gap(c, d) * 1_000.0) as u64;
                 let middle = c.lerp(*d, 0.5);
                 self.follows_playhead = false;
-                self.zoom(thousandths, self.zoom_anchor(middle, now))
+                self.zoom(thousandths, self.anchor_fraction(middle, now))
             }
             _ => GestureResult::Unchanged,
         }
     }
 
     /// Shows a tooltip for the item under the pointer. The tooltip doesn't move while its text is unchanged.
-    fn hover(&mut self, diagram: Option<&Diagram>, at: Point) {
+    fn update_tooltip(&mut self, diagram: Option<&Diagram>, at: Point) {
         let spot = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
         let text = spot.map(|spot| &spot.description);
         if self.tooltip.as_ref().map(|(_, text)| text) != text {

@@ -33,7 +33,7 @@ impl Page {
     }
 
     fn call_from_host(&mut self, method: &str, argument: &str) {
-        self.handle_host_call(HostCall {
+        self.enqueue_host_call(HostCall {
             id: 0.0,
             method: method.to_owned(),
             argument: argument.to_owned(),

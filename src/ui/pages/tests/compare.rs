@@ -24,7 +24,7 @@ fn emit_and_apply(page: &mut Page, effect: Effect) {
 }
 
 fn finish_tasks(page: &mut Page) {
-    while let Some((next, _)) = page.next_background_message() {
+    while let Some((next, _)) = page.next_tool_work_message() {
         page.update(next);
     }
 }

@@ -3,7 +3,7 @@
 use super::lesson::lesson_page;
 use super::*;
 use crate::lessons::StepPhase;
-use crate::ui::pages::{HostSnapshot, UrlParameters};
+use crate::ui::pages::{ReportedState, UrlParameters};
 use crate::ui::tools::lesson;
 use crate::words::set_language;
 use std::fs;
@@ -268,9 +268,9 @@ fn host_page_receives_events_for_wrong_and_correct_answers() {
     let mut page = at_decision(1);
     let mut answers = Vec::new();
     for is_correct in [false, true] {
-        let before = HostSnapshot::capture(&page);
+        let before = ReportedState::capture(&page);
         page.decide(is_correct);
-        let events = before.diff_events(&HostSnapshot::capture(&page));
+        let events = before.diff_events(&ReportedState::capture(&page));
         let answer_events = events.iter().filter(|(name, _)| *name == "answer");
         answers.extend(answer_events.map(|(_, data)| data["right"] == true));
         page.send(lesson::Message::Next);
@@ -298,11 +298,11 @@ fn late_skip_does_not_skip_a_consequence_or_a_decision() {
     };
     page.send(lesson::Message::Answer(1));
     for _ in 0..2 {
-        page.send(lesson::Message::Skip);
+        page.send(lesson::Message::SkipPlayback);
         assert_eq!(progress(&page), (2, StepPhase::Stopped));
     }
     page.send(lesson::Message::Next);
     page.play_to_phase(StepPhase::Asking);
-    page.send(lesson::Message::Skip);
+    page.send(lesson::Message::SkipPlayback);
     assert_eq!(progress(&page), (3, StepPhase::Asking));
 }

@@ -180,7 +180,7 @@ fn link_latency_is_validated_applied_and_reset() {
     page.send(inspector_command(Command::Delay));
     assert_eq!(page.player.error, None);
     assert_eq!(page.player.frame.faulty_links.len(), 2, "both directions");
-    page.send(inspector::Message::RestoreDefault(Command::Delay));
+    page.send(inspector::Message::ResetSetting(Command::Delay));
     assert!(page.player.frame.faulty_links.is_empty());
 }
 

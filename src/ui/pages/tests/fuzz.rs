@@ -262,14 +262,14 @@ impl Fuzzer {
             9 => stage::Message::SelectNextLink,
             10 => stage::Message::Isolate(self.members()),
             11 => stage::Message::MovePartitionLine {
-                from: self.members(),
-                to: self.members(),
+                from_members: self.members(),
+                to_members: self.members(),
             },
             12 => stage::Message::CycleMemberGroup(self.member()),
             13 => stage::Message::SetGroupCount(self.index(9)),
             14 if self.flip() => stage::Message::ApplyPartition,
             14 if self.flip() => stage::Message::SetCutDirection(self.pick(&DIRECTIONS)),
-            14 => stage::Message::ApplyLinkFault(self.pick(&[
+            14 => stage::Message::ApplyGroupFault(self.pick(&[
                 stage::GroupLinkFault::Cut,
                 stage::GroupLinkFault::Slow,
                 stage::GroupLinkFault::Lossy,
@@ -325,7 +325,7 @@ impl Fuzzer {
             10 => Time::Undo,
             11 => Time::Redo,
             12..20 => Time::Gesture(self.gesture()),
-            20 => Time::Zoom(self.between(-4, 5)),
+            20 => Time::ZoomBySteps(self.between(-4, 5)),
             21 => Time::SwitchBranch(BranchId(self.below(5) as u32)),
             _ => Time::SelectAdjacentRequest(self.flip()),
         }
@@ -346,7 +346,7 @@ impl Fuzzer {
         match self.between(9, 26) {
             9 => inspector::Message::SetVisible(self.below(4) > 0),
             10 => inspector::Message::SelectUnusedClient,
-            11 => inspector::Message::RestoreDefault(self.pick(&SAFE_COMMANDS)),
+            11 => inspector::Message::ResetSetting(self.pick(&SAFE_COMMANDS)),
             12 => inspector::Message::SetParameter(self.pick(Parameter::ALL), self.text()),
             13 => inspector::Message::SetFaultDuration(self.text()),
             14 => inspector::Message::SetFaultStartTime(self.text()),
@@ -363,7 +363,7 @@ impl Fuzzer {
     fn keys_message(&mut self) -> keys::Message {
         match self.below(5) {
             0 => keys::Message::SetPrefix(self.text()),
-            1 => keys::Message::SetFilter(self.pick(&[Filter::Present, Filter::Deleted])),
+            1 => keys::Message::SetStatusFilter(self.pick(&[Filter::Present, Filter::Deleted])),
             2 => keys::Message::Scrolled(self.index(200), self.index(30)),
             3 => keys::Message::Select(self.flip().then(|| self.text().into())),
             _ => keys::Message::MoveSelection(self.pick(&[isize::MIN, -1, 1, 10, isize::MAX])),
@@ -492,7 +492,7 @@ impl Fuzzer {
         match self.below(14) {
             0 => share::Message::CopyLink,
             1 => share::Message::LinkCopied(self.flip()),
-            2 => share::Message::SetShareRun(self.flip()),
+            2 => share::Message::SetPreferRun(self.flip()),
             3 => share::Message::SaveFile,
             4 => {
                 // A complete or a truncated link.
@@ -539,7 +539,7 @@ impl Fuzzer {
             43 => self.export_message().into(),
             44 => self.settings_message().into(),
             45 => self.share_message(page).into(),
-            46 => Time::SetAutoSpeed.into(),
+            46 => Time::EnableAutoSpeed.into(),
             _ => layout::Message::Escape.into(),
         }
     }
@@ -577,7 +577,7 @@ proptest! {
                 _ => page.update(fuzzer.any_message(&page)),
             }
             let rate = page.player.playback.rate();
-            page.frame_schedule.next_delay_ms(rate, page.player.next_changes());
+            page.frame_schedule.next_delay_ms(rate, page.player.time_until_changes());
         }
         page.refresh();
         set_language(Language::English);
@@ -593,7 +593,7 @@ proptest! {
     fn decisions_always_hide_the_stage_and_keep_the_rules_enabled(
         choices in prop::collection::vec(any::<u64>(), 1..60),
     ) {
-        use lesson::Message::{Answer, Back, GoToStep, Next, ReturnToLesson, Skip};
+        use lesson::Message::{Answer, Back, GoToStep, Next, ReturnToLesson, SkipPlayback};
         let mut page = lesson_page("you-are-infra3");
         for choice in choices {
             let mut fuzzer = Fuzzer(choice);
@@ -601,7 +601,7 @@ proptest! {
                 0 | 1 => page.frame_after(fuzzer.below(6_000_000)),
                 2 => page.send(layout::Message::SetLessonOnly(fuzzer.flip())),
                 3 => page.send(GoToStep(fuzzer.index(9))),
-                4 => page.send(fuzzer.pick(&[Next, Skip, Back, ReturnToLesson])),
+                4 => page.send(fuzzer.pick(&[Next, SkipPlayback, Back, ReturnToLesson])),
                 5 | 6 => page.send(Answer(fuzzer.index(2))),
                 _ => page.update(fuzzer.any_message(&page)),
             }
@@ -662,7 +662,7 @@ proptest! {
                 10 | 11 => page.send(fuzzer.layout_message()),
                 _ => page.update(fuzzer.any_message(&page)),
             }
-            _ = (page.view(), page.next_background_message(), page.document_title());
+            _ = (page.view(), page.next_tool_work_message(), page.document_title());
         }
         set_language(Language::English);
     }

@@ -86,7 +86,7 @@ fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     page.frame_after(500_000);
     assert_eq!(playhead(&page), dragged, "dragging holds the playhead");
     page.send(Time::Gesture(Gesture::PointerCancel(1)));
-    page.send(Time::Zoom(8));
+    page.send(Time::ZoomBySteps(8));
     let window = page.tools.timeline.timeline.window;
     assert!(window.span_us < page.player.scene().whole().span_us);
     page.send(Time::Step(StepFilter::Message, true));
@@ -149,7 +149,7 @@ fn viewing_an_incident_does_not_change_the_run() {
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.send(Time::Undo);
     page.send(Time::SetSpeed(Speed::MAX_INDEX));
-    page.send(Time::Zoom(4));
+    page.send(Time::ZoomBySteps(4));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::OpenView(ViewId::Sequence));
     page.send(Navigation::OpenView(ViewId::Cut));
@@ -171,7 +171,7 @@ fn viewing_an_incident_does_not_change_the_run() {
         "the run's speed"
     );
     page.send(Time::Slower);
-    page.send(Time::Zoom(4));
+    page.send(Time::ZoomBySteps(4));
     let zoom = ui_state(&page).2;
     page.send(Time::SeekToEnd);
     page.send(Time::StepWithCurrentFilter(true));

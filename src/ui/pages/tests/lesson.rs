@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::lessons::{StepPhase, UiPart};
-use crate::ui::pages::{HostSnapshot, decode_saved_run};
+use crate::ui::pages::{ReportedState, decode_saved_run};
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
 use serde_json::json;
@@ -101,7 +101,7 @@ fn embed_panel_offers_a_start_step_only_for_lessons() {
 fn step_event_reports_the_number_of_questions_and_tasks() {
     // Two questions and a task, in four steps.
     let page = lesson_page("majority-commit");
-    let events = HostSnapshot::default().diff_events(&HostSnapshot::capture(&page));
+    let events = ReportedState::default().diff_events(&ReportedState::capture(&page));
     let (_, details) = events.iter().find(|(event, _)| *event == "step").unwrap();
     for (name, expected) in [
         ("steps", json!(4)),
@@ -117,9 +117,9 @@ fn answer_event_is_emitted_before_the_feedback() {
     let mut page = lesson_page("majority-commit");
     for (choice, right) in [(0, false), (1, true)] {
         page.send(lesson::Message::GoToStep(1));
-        let before = HostSnapshot::capture(&page);
+        let before = ReportedState::capture(&page);
         page.send(lesson::Message::Answer(choice));
-        let events = before.diff_events(&HostSnapshot::capture(&page));
+        let events = before.diff_events(&ReportedState::capture(&page));
         let answer = events.iter().find(|(event, _)| *event == "answer");
         assert_eq!(answer.unwrap().1, json!({ "right": right }));
     }
@@ -464,7 +464,7 @@ fn early_answer_applies_to_the_previewed_step_and_is_reported_after_it() {
     let mut page = lesson_page("leader-crashes");
     page.press_static_button("answer:2", Some(1));
     assert_eq!(page.tools.lesson.is_answer_correct(), Some(false));
-    let events = HostSnapshot::default().diff_events(&HostSnapshot::capture(&page));
+    let events = ReportedState::default().diff_events(&ReportedState::capture(&page));
     let mut names: Vec<_> = events.iter().map(|(name, _)| *name).collect();
     names.retain(|name| ["step", "answer"].contains(name));
     assert_eq!(names, ["step", "answer"]);

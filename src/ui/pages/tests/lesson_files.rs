@@ -15,11 +15,11 @@ fn editor_shows_lint_errors() {
                 ## Do\nWords.\n```do\ngoal value name = joe at all\n```\n```quorum\ncrash infra1\n```\n";
     page.send(lesson::Message::SetDraft(text.to_owned()));
     assert_eq!(page.text(".mistakes"), "");
-    let (check, _) = page.next_background_message().unwrap();
+    let (check, _) = page.next_tool_work_message().unwrap();
     page.send(check);
     assert!(page.text(".mistakes").contains("does not reach this goal"));
     assert!(
-        page.next_background_message().is_none(),
+        page.next_tool_work_message().is_none(),
         "the lint runs once"
     );
 }
@@ -73,7 +73,7 @@ fn multilingual_lesson_uses_the_ui_language() {
     page.send(lesson::Message::ClearTranslations);
     for (code, title) in [("pt", "Chaves"), ("en", "Keys")] {
         let text = Ok(file(title));
-        page.send(lesson::Message::TranslationLoaded(code.to_owned(), text));
+        page.send(lesson::Message::TranslationFileRead(code.to_owned(), text));
     }
     let summary = |page: &mut Page| {
         page.send(lesson::Message::Next);

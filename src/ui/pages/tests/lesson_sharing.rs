@@ -78,7 +78,7 @@ fn multilingual_lesson_is_shared_in_all_its_languages() {
     teacher.send(lesson::Message::ClearTranslations);
     for (code, first) in [("en", "First"), ("pt", "Primeiro")] {
         let text = Ok(SOURCE.replace("First", first));
-        teacher.send(lesson::Message::TranslationLoaded(code.to_owned(), text));
+        teacher.send(lesson::Message::TranslationFileRead(code.to_owned(), text));
     }
     let lesson = shared_lesson(&teacher);
     let names: Vec<&str> = lesson.files.iter().map(|(name, _)| &name[..]).collect();
@@ -180,13 +180,13 @@ fn share_panel_offers_the_lesson_until_the_student_changes_the_run() {
     student.send(Navigation::OpenView(ViewId::Share));
     assert_eq!(student.route.name(), "lesson");
     assert_eq!(student.layout.overlay, Some(ViewId::Share));
-    assert!(!student.tools.share.shares_run());
+    assert!(!student.tools.share.prefers_run());
     student.send(share::Message::SaveFile);
     let file = ("lesson.md".to_owned(), SOURCE.to_owned());
     assert_eq!(student.take_downloads(), [file]);
     student.send(Navigation::CloseView(ViewId::Share));
     student.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     student.send(Navigation::OpenView(ViewId::Share));
-    assert!(student.tools.share.shares_run());
+    assert!(student.tools.share.prefers_run());
     assert_eq!(student.phase(), Some(StepPhase::Reading));
 }

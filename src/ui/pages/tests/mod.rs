@@ -172,7 +172,7 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     page.send(settings::Message::SetMembers("3".to_owned()));
     page.send(settings::Message::SetSeed("42".to_owned()));
     page.send(settings::Message::Start);
-    assert_eq!((page.layout.overlay, page.layout.sheet), (None, None));
+    assert_eq!((page.layout.overlay, page.layout.sheet_area), (None, None));
     assert_eq!(page.focus_selector(), Some(".play"));
     assert_eq!(page.player.session.seed(), 42);
     assert_eq!(page.player.frame.members.len(), 3);

@@ -7,7 +7,10 @@ use crate::view::{FlightView, WriteAvailability};
 
 /// Plays until the next scheduled frame. Returns the delay in wall-clock milliseconds.
 fn next_frame(page: &mut Page) -> u32 {
-    let (rate, changes) = (page.player.playback.rate(), page.player.next_changes());
+    let (rate, changes) = (
+        page.player.playback.rate(),
+        page.player.time_until_changes(),
+    );
     let ms = page.frame_schedule.next_delay_ms(rate, changes);
     page.frame_after(u64::from(ms) * 1_000);
     ms
@@ -192,7 +195,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
     page.send(PlayerMessage::SetEndpoint(leader));
     for _ in 0..3 {
         for _ in 0..60 {
-            let change = page.player.next_changes().until_log_change_ms;
+            let change = page.player.time_until_changes().until_log_change_ms;
             assert_eq!(change, None, "heartbeats are not notable");
             next_frame(&mut page);
         }
@@ -308,7 +311,7 @@ fn time_slicing_does_not_change_the_run() {
     assert_eq!(session.trace_hash(), unsliced.player.session.trace_hash());
     // Slicing does not change a replay either.
     for page in [&mut unsliced, &mut sliced] {
-        page.player.seek(Position::START);
+        page.player.seek_position(Position::START);
         page.player.playback.is_playing = true;
     }
     unsliced.frame_after(200_000);
@@ -326,7 +329,7 @@ fn time_sliced_playback_ends_at_its_stop_position() {
     let mut page = overloaded_page();
     page.frame_after(200_000);
     let stop = page.position();
-    page.player.seek(Position::START);
+    page.player.seek_position(Position::START);
     page.player.play_to(stop);
     let mut slices = 0;
     while page.player.playback.is_playing {

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 mod scenes;
 
 pub(super) use scenes::{
-    ClientOutcome, ClusterState, FaqMember, FaqMessage, FaqRole, MemberFault, Scene, SceneEvent,
+    ClientOutcome, ClusterState, FaqMember, FaqMessage, FaqRole, NonCrashFault, Scene, SceneEvent,
 };
 
 /// File contents by path.
@@ -43,7 +43,7 @@ pub(super) struct LessonDocument {
     /// The folder name, such as `keys`.
     pub name: String,
     /// The folder path, such as `lessons/keys`.
-    pub folder: String,
+    pub source_path: String,
     /// The available translations, English first.
     translations: Vec<Translation>,
 }
@@ -71,20 +71,20 @@ impl LessonDocument {
         }
         Ok(LessonDocument {
             name: name.to_owned(),
-            folder,
+            source_path: folder,
             translations,
         })
     }
 
     /// Returns the file in the current language, or else the English one.
-    pub fn translation(&self) -> &Translation {
+    pub fn current_translation(&self) -> &Translation {
         let mut files = self.translations.iter();
         let current = files.find(|file| file.language == language());
         current.unwrap_or(&self.translations[0])
     }
 
     pub fn lesson(&self) -> &Lesson {
-        &self.translation().lesson
+        &self.current_translation().lesson
     }
 
     pub fn title(&self) -> String {
@@ -93,7 +93,7 @@ impl LessonDocument {
 
     /// Returns the `lang` attribute for the document's text if it falls back to English, otherwise `None`.
     pub fn fallback_lang_tag(&self) -> Option<&'static str> {
-        let actual = self.translation().language;
+        let actual = self.current_translation().language;
         (actual != language()).then(|| actual.tag())
     }
 
@@ -106,7 +106,7 @@ impl LessonDocument {
 /// An entry of `questions.json`. `docs/lessons.md` describes the fields.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct FaqConfig {
+pub(super) struct QuestionConfig {
     name: String,
     /// The one-based number of a step in the answer's animation. Until the animation plays, the page shows the cluster
     /// as it is at the end of that step.
@@ -126,7 +126,7 @@ pub(super) struct FaqConfig {
 }
 
 pub(super) struct FaqQuestion {
-    pub config: FaqConfig,
+    pub config: QuestionConfig,
     pub document: LessonDocument,
     /// The scenes of the answer's animation: `scenes[i]` illustrates step `i` of the answer. Later steps are text only.
     pub scenes: Vec<Scene>,
@@ -137,9 +137,9 @@ pub(super) struct FaqQuestion {
 }
 
 impl FaqQuestion {
-    fn read(config: FaqConfig, files: &Files) -> Result<FaqQuestion, String> {
+    fn read(config: QuestionConfig, files: &Files) -> Result<FaqQuestion, String> {
         let document = LessonDocument::read("questions", &config.name, files)?;
-        let folder = &document.folder;
+        let folder = &document.source_path;
         let english = &document.translations[0].lesson;
         for file in &document.translations {
             let (lesson, code) = (&file.lesson, file.language.code());

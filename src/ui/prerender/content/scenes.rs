@@ -42,7 +42,7 @@ impl FaqRole {
 }
 
 #[derive(Clone, Copy)]
-pub enum MemberFault {
+pub enum NonCrashFault {
     Paused,
     ExpiredCertificate,
     SlowDisk,
@@ -54,7 +54,7 @@ pub struct FaqMember {
     pub term: u64,
     /// For a candidate, whether each voter has granted its vote.
     pub granted_by_voter: Vec<bool>,
-    pub fault: Option<MemberFault>,
+    pub fault: Option<NonCrashFault>,
     /// The values of the member's latest writes, each with whether it is committed.
     pub latest_writes: Vec<(String, bool)>,
 }
@@ -103,7 +103,7 @@ pub struct FaqMessage {
     pub from: String,
     pub to: String,
     /// One of `request`, `granted`, `refused` or `lost`.
-    pub kind: String,
+    pub status: String,
     pub term: u64,
     pub duration_ms: u64,
     pub label: String,
@@ -167,7 +167,7 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
             let event = SceneEvent::MessageSent(FaqMessage {
                 from: from.to_owned(),
                 to: to.to_owned(),
-                kind: kind.to_owned(),
+                status: kind.to_owned(),
                 term: term.parse().ok()?,
                 duration_ms: duration_ms.parse().ok()?,
                 label: label.join(" "),
@@ -226,9 +226,9 @@ fn parse_member(role: &str, term: &str, writes: &[&str]) -> Option<FaqMember> {
         granted_by_voter: votes.chars().map(|vote| vote == '1').collect(),
         fault: match fault {
             "" => None,
-            "paused" => Some(MemberFault::Paused),
-            "expired" => Some(MemberFault::ExpiredCertificate),
-            "disk" => Some(MemberFault::SlowDisk),
+            "paused" => Some(NonCrashFault::Paused),
+            "expired" => Some(NonCrashFault::ExpiredCertificate),
+            "disk" => Some(NonCrashFault::SlowDisk),
             _ => return None,
         },
         latest_writes: writes.iter().map(write).collect::<Option<_>>()?,

@@ -37,27 +37,31 @@ async fn message_json(
     layout: &DiagramLayout,
     parts: &mut HtmlInterner,
 ) -> Value {
-    let path = layout.message_path(&message.from, &message.to);
+    let path = layout.message_ends(&message.from, &message.to);
     let [from, to] = path.map(|at| [at.x.round() as i64, at.y.round() as i64]);
     let width = message.label.chars().count() as f64 * 7.2 + 14.0;
-    let corner = if message.kind == "granted" { "11" } else { "4" };
+    let corner = if message.status == "granted" {
+        "11"
+    } else {
+        "4"
+    };
     let card = html! {
         <>
             <rect x={format_coord(-width / 2.0)} y="-11" width={format_coord(width)} height="22" rx={corner} />
             <text y="4">{message.label.clone()}</text>
         </>
     };
-    let is_response = ["granted", "refused"].contains(&message.kind.as_str());
+    let is_response = ["granted", "refused"].contains(&message.status.as_str());
     let classes = term_color_class(message.term) + if is_response { " answer" } else { "" };
     let mut flight = json!({ "from": from, "to": to, "ms": message.duration_ms, "part": parts.intern(&render_to_string(card).await), "classes": classes });
-    if message.kind == "lost" {
+    if message.status == "lost" {
         let cross = html! { <path class="loss" d="M-6 -6l12 12m0 -12l-12 12" /> };
         flight["loss"] = parts.intern(&render_to_string(cross).await).into();
     }
     flight
 }
 
-pub(super) fn caption_length(step: &Step) -> u64 {
+pub(super) fn caption_chars(step: &Step) -> u64 {
     let spans = step.text.spans();
     spans.map(|span| span.text.chars().count() as u64).sum()
 }
@@ -68,5 +72,5 @@ pub(super) fn scene_duration_ms(scene: &Scene, step: &Step) -> u64 {
         SceneEvent::MessageSent(message) => frame.at_ms + message.duration_ms,
         SceneEvent::StateChanged(_) => frame.at_ms,
     });
-    (ends.max().unwrap_or_default() + 1_200).max(1_500 + 45 * caption_length(step))
+    (ends.max().unwrap_or_default() + 1_200).max(1_500 + 45 * caption_chars(step))
 }

@@ -1,9 +1,9 @@
 //! SVG diagrams for the FAQ pages: a simplified, fixed-size version of the stage (cluster diagram).
 
-use super::quorum::{draw_partition_sides, draw_vote_meter};
+use super::quorum_indicators::{draw_partition_sides, draw_vote_meter};
 use crate::ui::components::{customer_icon, pod_icon};
 use crate::ui::prerender::content::{
-    ClientOutcome, ClusterState, FaqMember, FaqQuestion, FaqRole, MemberFault, SceneEvent,
+    ClientOutcome, ClusterState, FaqMember, FaqQuestion, FaqRole, NonCrashFault, SceneEvent,
 };
 use crate::view::stage::geometry::{Point, format_coord, ring_angle, svg_translate};
 use crate::view::stage::partition_lines::polyline;
@@ -108,7 +108,7 @@ impl DiagramLayout {
     }
 
     /// Returns the start and end points of a message's path, at the edges of its sender and recipient.
-    pub fn message_path(&self, from: &str, to: &str) -> [Point; 2] {
+    pub fn message_ends(&self, from: &str, to: &str) -> [Point; 2] {
         let ((from, from_radius), (to, to_radius)) =
             (self.center_and_radius(from), self.center_and_radius(to));
         [
@@ -160,7 +160,7 @@ impl DiagramLayout {
             let at = centroid(line);
             html! { <text class="port" x={format_coord(at.x)} y={format_coord(at.y + 4.0)}>{port}</text> }
         });
-        html! { <>{draw_lines("links", &links)}{draw_lines("wires", &wires)}{for ports}{draw_lines("cut", &partition_lines(&nodes))}</> }
+        html! { <>{draw_lines("links", &links)}{draw_lines("wires", &wires)}{for ports}{draw_lines("cut", &divider_segments(&nodes))}</> }
     }
 
     fn draw_member(&self, id: u64, member: &FaqMember, caption: Option<&'static str>) -> Html {
@@ -194,7 +194,7 @@ fn draw_lines(class: &'static str, lines: &[[Point; 2]]) -> Html {
 }
 
 /// Returns the lines that divide the sides of a network partition. `nodes` has each member's position and side index.
-fn partition_lines(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
+fn divider_segments(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
     let center = centroid(&nodes.iter().map(|(at, _)| *at).collect::<Vec<_>>());
     if let [(_, side), (_, other)] = nodes
         && side != other
@@ -217,9 +217,9 @@ fn member_caption(member: &FaqMember, voters: usize) -> Option<&'static str> {
         _ => false,
     };
     Some(match (member.fault, member.role) {
-        (Some(MemberFault::Paused), _) => tr!("state.paused"),
-        (Some(MemberFault::ExpiredCertificate), _) => tr!("state.expired"),
-        (Some(MemberFault::SlowDisk), _) => tr!("question.slow-disk"),
+        (Some(NonCrashFault::Paused), _) => tr!("state.paused"),
+        (Some(NonCrashFault::ExpiredCertificate), _) => tr!("state.expired"),
+        (Some(NonCrashFault::SlowDisk), _) => tr!("question.slow-disk"),
         _ if is_needless && !member.latest_writes.is_empty() => return None,
         (_, FaqRole::Leader) => tr!("role.leader"),
         (_, FaqRole::StaleLeader) => tr!("role.believes"),

@@ -2,9 +2,9 @@
 
 use super::diagram::{draw_initial_state, draw_thumbnail};
 use crate::ui::prerender::content::{FaqQuestion, SiteContent};
+use crate::ui::prerender::rich_text::{split_first_sentence, tr_html, view_backticked};
 use crate::ui::prerender::static_page::PageDraft;
-use crate::ui::prerender::text::{interpolate, split_first_sentence, view_backticked};
-use crate::ui::prerender::urls::page_file_name;
+use crate::ui::prerender::urls::page_url_suffix;
 use crate::words::{key, language, tr};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ pub(super) fn list_page(content: &SiteContent) -> PageDraft {
         html! { <>{if i == 0 { " " } else { ", " }}<button type="button">{example}</button></> }
     });
     let first = content.first_lesson();
-    let href = format!("../{}/{}", first.folder, page_file_name(language()));
+    let href = format!("../{}/{}", first.source_path, page_url_suffix(language()));
     let invitation = [
         ("lesson", html! { <a {href}>{tr!("question.begin")}</a> }),
         ("n", html! { {first.lesson().minutes} }),
@@ -35,7 +35,7 @@ pub(super) fn list_page(content: &SiteContent) -> PageDraft {
                     <input id="words" type="search" spellcheck="false" />
                     <p>{tr!("question.such-as")}{for examples}</p>
                 </div>
-                <p class="new">{interpolate(key!("question.new"), &invitation)}</p>
+                <p class="new">{tr_html(key!("question.new"), &invitation)}</p>
             </section>
             <section class="all">
                 <p id="result" role="status" data-found={tr!("question.found")} data-none={tr!("question.none")}></p>
@@ -59,7 +59,7 @@ fn view_list_item(question: &FaqQuestion) -> Html {
     let (answer, _) = split_first_sentence(&document.lesson().learn);
     html! {
         <li data-words={question.config.words.join("; ")}>
-            <a href={format!("{}/{}", document.name, page_file_name(language()))}>
+            <a href={format!("{}/{}", document.name, page_url_suffix(language()))}>
                 {draw_thumbnail(question.initial_state())}<b>{document.title()}</b><span>{view_backticked(answer)}</span>
                 <small class="matches" data-label={tr!("question.matches")}></small>
             </a>

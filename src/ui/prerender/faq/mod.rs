@@ -4,7 +4,7 @@ mod animation;
 mod diagram;
 mod list;
 mod question;
-mod quorum;
+mod quorum_indicators;
 
 pub(super) use diagram::draw_plain_cluster;
 

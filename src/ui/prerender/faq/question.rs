@@ -5,12 +5,11 @@ use super::diagram::{draw_initial_state, draw_thumbnail, term_color_class, view_
 use crate::lessons::Step;
 use crate::ui::prerender::content::{ClientOutcome, FaqQuestion, Scene, SceneEvent, SiteContent};
 use crate::ui::prerender::markup::raw_html;
-use crate::ui::prerender::static_page::PageDraft;
-use crate::ui::prerender::text::{
-    interpolate, nowrap_cli_options, split_first_sentence, view_backticked, view_blocks,
-    view_inline,
+use crate::ui::prerender::rich_text::{
+    nowrap_cli_options, split_first_sentence, tr_html, view_backticked, view_blocks, view_inline,
 };
-use crate::ui::prerender::urls::{app_url, page_file_name};
+use crate::ui::prerender::static_page::PageDraft;
+use crate::ui::prerender::urls::{app_url, page_url_suffix};
 use crate::words::{key, language, tr};
 use yew::prelude::*;
 
@@ -40,7 +39,7 @@ pub(super) async fn question_page(
             <section class="intro">
                 // scripts/site/pages.mjs puts the page's URL here, for printouts.
                 {raw_html("<!-- URL -->")}
-                <p class="at"><a href={format!("../{}", page_file_name(language()))}>{group}</a></p>
+                <p class="at"><a href={format!("../{}", page_url_suffix(language()))}>{group}</a></p>
                 <h1>{nowrap_cli_options(&lesson.title)}</h1>
                 <p class="answer"><b>{view_backticked(answer)}</b>{" "}{view_backticked(details)}</p>
                 if let Some(first) = instructions.first() { <p class="down"><a href="#read">{first.title.clone()}</a></p> }
@@ -51,7 +50,7 @@ pub(super) async fn question_page(
     };
     PageDraft {
         kind,
-        folder: document.folder.clone(),
+        folder: document.source_path.clone(),
         title: document.title(),
         description: lesson.learn.clone(),
         preview_image: draw_initial_state(question),
@@ -72,7 +71,7 @@ fn view_try_links(question: &FaqQuestion, content: &SiteContent) -> Html {
         Some((href, _)) if question.config.shop => (href, how),
         Some((href, lesson)) => {
             let link = html! { <a {href}>{lesson.title()}</a> };
-            let hint = interpolate(key!("question.lesson"), &[("lesson", link)]);
+            let hint = tr_html(key!("question.lesson"), &[("lesson", link)]);
             (run, hint)
         }
         None => (run, how),
@@ -84,7 +83,7 @@ fn view_related_questions(question: &FaqQuestion, content: &SiteContent) -> Html
     let names = question.config.related.iter();
     let others = names.filter_map(|name| content.find_question(name));
     let items = others.map(|FaqQuestion { document, .. }| html! {
-        <li><a href={format!("../{}/{}", document.name, page_file_name(language()))}>{document.title()}</a></li>
+        <li><a href={format!("../{}/{}", document.name, page_url_suffix(language()))}>{document.title()}</a></li>
     });
     html! {
         if !question.config.related.is_empty() {
@@ -111,10 +110,10 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
     let seconds = (durations.iter().sum::<u64>() + 500) / 1_000;
     let longest = steps
         .iter()
-        .max_by_key(|step| animation::caption_length(step));
+        .max_by_key(|step| animation::caption_chars(step));
     let items = scenes.enumerate().map(|(i, (scene, step))| {
-        let (is_ok, summary) = summarize_scene(scene);
-        let href = app_url(&format!("lesson={}&step={}", question.document.folder, i + 1));
+        let (is_ok, summary) = scene_outcome(scene);
+        let href = app_url(&format!("lesson={}&step={}", question.document.source_path, i + 1));
         html! {
             <li><a {href} aria-current={(i == question.initial_scene_index).then_some("step")}>
                 {draw_thumbnail(&scene.end_state)}<b>{step.title.clone()}</b>
@@ -151,7 +150,7 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
 
 /// Summarizes a scene of an FAQ animation as `(is_success, text)`. The text describes the last client response or a
 /// pending request. If the scene has neither, the text names the leader.
-fn summarize_scene(scene: &Scene) -> (bool, String) {
+fn scene_outcome(scene: &Scene) -> (bool, String) {
     const MAX_CHARS: usize = 12;
     let (clients, members) = (&scene.end_state.clients, &scene.end_state.members);
     let mut outcomes = clients.values().map(|client| &client.outcome);

@@ -6,7 +6,7 @@ use crate::etcdctl::{JobSignal, JobState, Process, ProcessEffects, job_line};
 use crate::sim::SimTime;
 
 /// Returns the client that must run `program` (`kubectl` has a dedicated one), or `None` if any client can run it.
-pub fn dedicated_client_for(program: &Program) -> Option<ClientId> {
+pub fn required_client_for(program: &Program) -> Option<ClientId> {
     Kubectl::is_kubectl_program(program).then_some(ClientId::KUBECTL)
 }
 
@@ -17,7 +17,7 @@ pub struct ConsoleCommand {
     /// The simulated client that sends the command's requests.
     pub client: ClientId,
     /// The processes that the command has started on its simulated client to send requests to the cluster.
-    pub spawned_process_ids: Vec<ProcessId>,
+    pub client_process_ids: Vec<ProcessId>,
     /// The simulation step at which the command started.
     pub start_step: u64,
     /// The simulation step of the last event or signal that the command received.
@@ -38,7 +38,7 @@ impl ConsoleCommand {
             process,
             command_line,
             client,
-            spawned_process_ids: Vec::new(),
+            client_process_ids: Vec::new(),
             start_step: step,
             last_event_step: step,
             job_number: None,
@@ -52,7 +52,7 @@ impl ConsoleCommand {
     pub fn start_program_action(&self, program: Program) -> Action {
         Action::Run {
             // `kubectl` needs its own client even when another command, such as `etcdctl lock`, starts it.
-            client: dedicated_client_for(&program).unwrap_or(self.client),
+            client: required_client_for(&program).unwrap_or(self.client),
             program: Box::new(program),
             typed: self.command_line.clone(),
         }
@@ -77,7 +77,7 @@ impl ConsoleCommand {
 
     /// Writes a line to the command's standard input.
     pub fn send_input(&mut self, line: &str) -> ProcessEffects {
-        if self.spawned_process_ids.is_empty() {
+        if self.client_process_ids.is_empty() {
             self.command_line.push('\n');
             self.command_line.push_str(line);
         }
@@ -91,7 +91,7 @@ impl ConsoleCommand {
         event: &ProgramEvent,
     ) -> Option<ProcessEffects> {
         let index = self
-            .spawned_process_ids
+            .client_process_ids
             .iter()
             .position(|known| *known == program)?;
         Some(self.process.handle_event(index, event))

@@ -110,7 +110,7 @@ impl State {
             ) => {
                 running.kill_signal = Some(signal);
                 let reaction = running.process.interrupt();
-                self.apply_command_reaction(&mut running, reaction, player);
+                self.apply_process_effects(&mut running, reaction, player);
             }
             JobCommand::Signal(_, JobSignal::Kill) if done => {
                 running.exit_code = Some(SIGKILL_EXIT_CODE)

@@ -23,7 +23,7 @@ use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::view::{client_views, lossy_text, request_form::choose_client};
 use crate::words::tr;
-use console_command::{ConsoleCommand, dedicated_client_for};
+use console_command::{ConsoleCommand, required_client_for};
 use history_search::HistorySearch;
 use std::collections::VecDeque;
 
@@ -152,7 +152,7 @@ impl State {
         self.echo_input(&format!("{prompt}{line}"), player);
         if awaits_input {
             let reaction = running.send_input(&line);
-            self.apply_command_reaction(&mut running, reaction, player);
+            self.apply_process_effects(&mut running, reaction, player);
         } else {
             if !line.is_empty() {
                 self.print_info(tr!("console.waits"), player);
@@ -202,7 +202,7 @@ impl State {
             LineResult::Begun(process, reaction) => {
                 // Read the clients from the session, because the displayed frame may predate the last command.
                 let any = || choose_client(&client_views(&player.session), player.endpoint);
-                let required = reaction.start.first().and_then(dedicated_client_for);
+                let required = reaction.start.first().and_then(required_client_for);
                 let client = required.unwrap_or_else(any);
                 let acts = will_change_simulation(&reaction, player.session.world());
                 if acts && !player.session.is_live() {
@@ -220,7 +220,7 @@ impl State {
                 if self.shell.last_is_background() {
                     self.assign_job_number(&mut running);
                 }
-                self.apply_command_reaction(&mut running, reaction, player);
+                self.apply_process_effects(&mut running, reaction, player);
                 self.set_foreground_or_background(running);
             }
         }
@@ -274,7 +274,7 @@ impl State {
         let running = self.foreground.take().or_else(|| self.background.pop());
         if let Some(mut running) = running {
             let reaction = running.process.interrupt();
-            self.apply_command_reaction(&mut running, reaction, player);
+            self.apply_process_effects(&mut running, reaction, player);
             self.set_foreground_or_background(running);
             self.reap_finished(player);
         }
@@ -283,7 +283,7 @@ impl State {
     fn close_stdin(&mut self, player: &mut Player) {
         if let Some(mut running) = self.foreground.take() {
             let reaction = running.process.close_input();
-            self.apply_command_reaction(&mut running, reaction, player);
+            self.apply_process_effects(&mut running, reaction, player);
             self.foreground = Some(running);
             self.reap_finished(player);
         }

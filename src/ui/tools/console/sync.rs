@@ -24,7 +24,7 @@ impl State {
             });
             if let Some((running, reaction)) = reactions.next() {
                 running.last_event_step = step;
-                self.apply_command_reaction(running, reaction, player);
+                self.apply_process_effects(running, reaction, player);
             }
             commands
                 .into_iter()
@@ -77,7 +77,7 @@ impl State {
 
     /// Applies the effects that a command has produced: prints its output and performs its actions in the simulation.
     /// If the simulation rejects an action, prints the error and sets a nonzero exit code.
-    pub(super) fn apply_command_reaction(
+    pub(super) fn apply_process_effects(
         &mut self,
         running: &mut ConsoleCommand,
         mut reaction: ProcessEffects,
@@ -93,12 +93,12 @@ impl State {
         let wake_time = reaction.sleeps.map(|us| now.after(us));
         running.sleep_until = wake_time.or(running.sleep_until);
         let next = player.session.world().next_process_id();
-        let mut programs = take(&mut running.spawned_process_ids);
+        let mut programs = take(&mut running.client_process_ids);
         let start = |program| running.start_program_action(program);
         let act = |action| player.session.act(action);
         let changes_files = !reaction.changes.is_empty() || reaction.launch.is_some();
         let refused = reaction.apply_to_cluster(&mut programs, next, start, act);
-        running.spawned_process_ids = programs;
+        running.client_process_ids = programs;
         for error in refused {
             let text = player.scene().names().localize(&error);
             self.screen.print_line(step, OutputStyle::Stderr, &text);

@@ -21,7 +21,7 @@ pub enum Message {
     /// Embeds the open lesson (`true`) or the current simulation run (`false`).
     SetEmbedsLesson(bool),
     /// Selects the embed's layout: the playground, the workbench or a custom set of panels.
-    SetPage(EmbedPage),
+    SetLayout(EmbedLayout),
     /// Shows or hides the panel at this index of [`ViewId::EMBEDDABLE`].
     TogglePanel(usize),
     /// Grants or revokes the permission at this index of [`Permission::ALL`].
@@ -51,7 +51,7 @@ pub enum Message {
 /// The page of the app that displays an embedded simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub enum EmbedPage {
+pub enum EmbedLayout {
     #[default]
     Playground,
     /// The stage (cluster diagram) with the panels that the user has selected.
@@ -69,7 +69,7 @@ pub struct State {
     /// The open lesson, if any.
     lesson: Option<ShareableLesson>,
     embeds_run: bool,
-    page: EmbedPage,
+    layout: EmbedLayout,
     /// Whether the playground page supports the simulation run's cluster.
     fits_playground: bool,
     /// For each embeddable panel, whether the user has changed its visibility from [`DEFAULT_PANELS`].
@@ -98,7 +98,7 @@ impl Tool for State {
         self.copied = None;
         match message {
             Message::SetEmbedsLesson(lesson) => self.embeds_run = !lesson,
-            Message::SetPage(page) => self.page = page,
+            Message::SetLayout(page) => self.layout = page,
             Message::TogglePanel(index) => self.toggled_panels[index] = !self.toggled_panels[index],
             Message::TogglePermission(index) => {
                 self.denied_permissions[index] = !self.denied_permissions[index]
@@ -134,9 +134,9 @@ impl State {
     }
 
     /// Returns the selected embed page, or `CustomPanels` if the playground is selected but can't show the run.
-    fn effective_page(&self) -> EmbedPage {
-        match self.page {
-            EmbedPage::Playground if !self.fits_playground => EmbedPage::CustomPanels,
+    fn effective_layout(&self) -> EmbedLayout {
+        match self.layout {
+            EmbedLayout::Playground if !self.fits_playground => EmbedLayout::CustomPanels,
             page => page,
         }
     }
@@ -176,15 +176,15 @@ impl State {
         };
         if self.embedded_lesson().is_none() {
             let names = ViewId::EMBEDDABLE.map(|(name, _)| name);
-            match self.effective_page() {
-                EmbedPage::Playground => parameters.push(("playground", String::new())),
-                EmbedPage::CustomPanels => {
+            match self.effective_layout() {
+                EmbedLayout::Playground => parameters.push(("playground", String::new())),
+                EmbedLayout::CustomPanels => {
                     parameters.push(("show", list(&names, &self.hidden_panels(), "stage")))
                 }
-                EmbedPage::Workbench => {}
+                EmbedLayout::Workbench => {}
             }
             // No `play` is needed for the playground, which autoplays, or with a poster, which plays when clicked.
-            if self.skips_poster && self.effective_page() != EmbedPage::Playground {
+            if self.skips_poster && self.effective_layout() != EmbedLayout::Playground {
                 parameters.push(("play", "yes".to_owned()));
             }
         }

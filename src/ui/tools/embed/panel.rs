@@ -1,6 +1,6 @@
 //! Renders the *Embed* dialog: the options, the live preview and the snippet to copy.
 
-use super::{DEFAULT_HEIGHT_PX, EmbedPage, Message, State, scorm};
+use super::{DEFAULT_HEIGHT_PX, EmbedLayout, Message, State, scorm};
 use crate::lessons::PackagedLesson;
 use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, window_size};
 use crate::ui::components::{
@@ -62,16 +62,20 @@ impl State {
             checkbox(name, is_shown, Message::TogglePanel(index))
         });
         let pages = [
-            (EmbedPage::Playground, tr!("embed.playground")),
-            (EmbedPage::CustomPanels, tr!("embed.parts")),
-            (EmbedPage::Workbench, tr!("embed.whole")),
+            (EmbedLayout::Playground, tr!("embed.playground")),
+            (EmbedLayout::CustomPanels, tr!("embed.parts")),
+            (EmbedLayout::Workbench, tr!("embed.whole")),
         ];
         let pages = pages.into_iter().skip(usize::from(!self.fits_playground));
         let pages = pages.map(|(page, name)| {
-            segment_button(name, page == self.effective_page(), Message::SetPage(page))
+            segment_button(
+                name,
+                page == self.effective_layout(),
+                Message::SetLayout(page),
+            )
         });
         let is_playground =
-            self.embedded_lesson().is_none() && self.effective_page() == EmbedPage::Playground;
+            self.embedded_lesson().is_none() && self.effective_layout() == EmbedLayout::Playground;
         let permissions = Permission::ALL.into_iter().enumerate();
         let permissions =
             permissions.filter(|(_, (_, kind))| !is_playground || *kind != Permission::OtherFaults);
@@ -99,7 +103,7 @@ impl State {
                         <legend>{tr!("embed.shown")}</legend>
                         <div class="segments">{for pages}</div>
                         if !self.fits_playground { <p class="dim">{tr!("embed.no-playground")}</p> }
-                        if self.effective_page() == EmbedPage::CustomPanels { {for panels} }
+                        if self.effective_layout() == EmbedLayout::CustomPanels { {for panels} }
                     </fieldset>
                 }
                 <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset>

@@ -29,7 +29,7 @@ fn owned_pairs(names: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
 #[test]
 fn embed_url_reflects_chosen_panels_and_permissions() {
     let mut state = open_dialog(None);
-    send(&mut state, Message::SetPage(EmbedPage::CustomPanels));
+    send(&mut state, Message::SetLayout(EmbedLayout::CustomPanels));
     assert_eq!(
         query_params(&state),
         owned_pairs(&[("show", "log,write"), ("poster", "fff")])
@@ -60,7 +60,7 @@ fn embed_url_reflects_chosen_panels_and_permissions() {
         send(&mut state, Message::TogglePanel(index));
     }
     assert_eq!(query_params(&state)[0].1, "stage");
-    send(&mut state, Message::SetPage(EmbedPage::Workbench));
+    send(&mut state, Message::SetLayout(EmbedLayout::Workbench));
     assert_eq!(query_params(&state)[0].0, "play");
 }
 

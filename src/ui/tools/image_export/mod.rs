@@ -29,7 +29,7 @@ pub enum Message {
     /// Moves the start (`false`) or the end (`true`) of the storyboard's time range.
     MoveRangeHandle(bool, SimTime),
     /// Sets the caption of the storyboard panel at this index.
-    SetCaption(usize, String),
+    SetPanelCaption(usize, String),
 }
 
 /// One of the four images of a storyboard.
@@ -59,7 +59,7 @@ impl Tool for State {
             Message::MoveRangeHandle(true, at) => {
                 *to = at.min(player.session.end().time).max(*from)
             }
-            Message::SetCaption(index, text) => {
+            Message::SetPanelCaption(index, text) => {
                 if let Some(panel) = self.storyboard_panels.get_mut(index) {
                     panel.caption = text;
                 }

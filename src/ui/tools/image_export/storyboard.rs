@@ -36,7 +36,7 @@ pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
         }
     };
     let field = |index: usize, caption: &str| {
-        let oninput = on_input(move |text| Message::SetCaption(index, text));
+        let oninput = on_input(move |text| Message::SetPanelCaption(index, text));
         html! { <textarea rows="3" aria-label={tr!("picture.sentence", n = index + 1)} value={caption.to_owned()} {oninput} /> }
     };
     html! {

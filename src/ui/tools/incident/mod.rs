@@ -48,13 +48,13 @@ pub struct State {
     incident_file_buffer: Vec<u8>,
     error: Option<String>,
     /// The encoded incident from the URL fragment, if the incident was opened from a link.
-    source_link: Option<String>,
+    url_fragment: Option<String>,
     /// The result of analysing the logs. It keeps the original member names, even if the user renames members.
     incident: Incident,
     /// The display name of each member, which the user can edit.
     member_names: Vec<String>,
     /// Whether shared reports, files and links contain the real names, addresses and keys.
-    is_unmasked: bool,
+    shares_real_names: bool,
     expanded_finding: Option<usize>,
     /// The log excerpt that is shown instead of the findings, if any.
     excerpt: Option<LogExcerpt>,
@@ -95,7 +95,7 @@ impl Tool for State {
                 Some(incident) => {
                     self.clear(player);
                     self.set_incident(incident, player);
-                    self.source_link = Some(code);
+                    self.url_fragment = Some(code);
                 }
                 None => self.error = Some(tr!("incident.bad-link").to_owned()),
             },
@@ -132,7 +132,7 @@ impl Tool for State {
                 }
             }
             Message::SetAnonymized(masked) => {
-                (self.is_unmasked, self.share_link, self.report) = (!masked, None, None);
+                (self.shares_real_names, self.share_link, self.report) = (!masked, None, None);
             }
             Message::SaveIncident => {
                 let name = self.download_file_name("quorum-incident");
@@ -174,8 +174,8 @@ impl State {
     }
 
     /// Returns the encoded incident from the URL fragment, if the incident was opened from a link.
-    pub fn source_link(&self) -> Option<&str> {
-        self.source_link.as_deref()
+    pub fn url_fragment(&self) -> Option<&str> {
+        self.url_fragment.as_deref()
     }
 
     /// Cancels any file read, and discards the incident and its logs.
@@ -306,7 +306,7 @@ impl State {
             self.excerpt,
             self.error,
         ) = (incident, None, None, None);
-        self.source_link = None;
+        self.url_fragment = None;
         self.rebuild_view_model(player);
         let scene = IncidentScene::new(self.view_model.to_rc());
         player.emit(Effect::ShowIncident(Some(Box::new(scene))));
@@ -314,7 +314,7 @@ impl State {
 
     /// Returns the incident for export. It is anonymized, unless the user has opted out.
     fn incident_to_share(&self) -> Incident {
-        if self.is_unmasked {
+        if self.shares_real_names {
             self.incident_with_edited_names()
         } else {
             mask(&self.incident)

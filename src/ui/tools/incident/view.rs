@@ -6,7 +6,7 @@ use super::{Message, State};
 use crate::base::SharedSort;
 use crate::incident::sentences::{self, FindingGroup};
 use crate::incident::{LineRef, stamp, summarize_line};
-use crate::ui::components::{CopyField, button, copy_status_text, on_click, on_input};
+use crate::ui::components::{AutoCopyField, button, copy_status_text, on_click, on_input};
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Memo, Shared, memo};
 use crate::view::incident::IncidentViewModel;
@@ -29,7 +29,7 @@ pub fn view(state: &State) -> Html {
             read_progress: read.map(|read| (read.bytes_read, read.total_bytes)),
             has_logs: state.has_logs(),
             expanded_finding: state.expanded_finding,
-            is_masked: !state.is_unmasked,
+            anonymizes_exports: !state.shares_real_names,
             share_link: state.share_link.clone(),
             link_copied: state.link_copied,
             report: state.report.clone(),
@@ -46,7 +46,7 @@ struct IncidentProps {
     /// Whether the raw logs are loaded, so that more can be added.
     has_logs: bool,
     expanded_finding: Option<usize>,
-    is_masked: bool,
+    anonymizes_exports: bool,
     share_link: Option<Result<String, String>>,
     link_copied: Option<bool>,
     report: Option<(String, Option<bool>)>,
@@ -237,8 +237,8 @@ impl IncidentProps {
         let link = self.share_link.as_ref().map(|link| match link {
             Ok(link) => html! {
                 <>
-                    <CopyField id="incident-link" aria_label={tr!("incident.link")} text={link.clone()} copied={self.link_copied}
-                        on_copy={dispatcher().reform(Message::LinkCopied)} />
+                    <AutoCopyField id="incident-link" aria_label={tr!("incident.link")} text={link.clone()} succeeded={self.link_copied}
+                        on_result={dispatcher().reform(Message::LinkCopied)} />
                     <span role="status">{copy_status_text(self.link_copied)}</span>
                 </>
             },
@@ -248,7 +248,7 @@ impl IncidentProps {
             <details class="share-incident">
                 <summary>{tr!("incident.share")}</summary>
                 <label class="check">
-                    <input type="checkbox" id="incident-mask" checked={self.is_masked} {onchange} />
+                    <input type="checkbox" id="incident-mask" checked={self.anonymizes_exports} {onchange} />
                     {tr!("incident.mask")}
                 </label>
                 <div class="row">
@@ -256,8 +256,8 @@ impl IncidentProps {
                     {button("btn", tr!("incident.save-report"), Message::SaveReport)}
                 </div>
                 if let Some((text, copied)) = &self.report {
-                    <CopyField id="incident-report" aria_label={tr!("incident.report")} text={text.clone()} copied={*copied}
-                        is_multiline=true on_copy={dispatcher().reform(Message::ReportCopied)} />
+                    <AutoCopyField id="incident-report" aria_label={tr!("incident.report")} text={text.clone()} succeeded={*copied}
+                        is_multiline=true on_result={dispatcher().reform(Message::ReportCopied)} />
                     <span role="status">{copy_status_text(*copied)}</span>
                 }
                 <div class="row">

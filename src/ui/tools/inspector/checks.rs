@@ -39,7 +39,7 @@ pub fn view(view: &ChecksView) -> Html {
 }
 
 fn view_property(row: &CheckRow, now: Position) -> Html {
-    let (class, sign, verdict) = describe_verdict(row);
+    let (class, sign, verdict) = status_class_icon_text(row);
     let is_linearizability = row.property == Property::Linearizability;
     let shows_verdict =
         !matches!(row.verdict, CheckStatus::Holds) || row.later.is_some() || is_linearizability;
@@ -97,7 +97,7 @@ fn view_evidence(name: &'static str, evidence: &EvidenceView, now: Position) -> 
 }
 
 /// Returns the CSS class, the symbol and the text for the result of a property check.
-fn describe_verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
+fn status_class_icon_text(row: &CheckRow) -> (&'static str, &'static str, String) {
     let is_linearizability = row.property == Property::Linearizability;
     let text = |key| tr(key).to_owned();
     match row.verdict {

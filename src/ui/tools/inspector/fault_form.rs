@@ -28,7 +28,7 @@ impl Memo for Shared<Selection> {
         let at = labeled_number_input(
             "at".to_owned(),
             START_TIME_INPUT_SPEC.name,
-            &selection.start_input,
+            &selection.start_time_input,
             Message::SetFaultStartTime,
         );
         let fields = html! {
@@ -84,7 +84,7 @@ fn view_command_row(selection: &Selection, view: &CommandView) -> Html {
             {for inputs}
             {command_button(selection, view, ViewId::Selected)}
             if view.changed {
-                {button("btn ghost", tr!("command.usual"), Message::RestoreDefault(view.command))}
+                {button("btn ghost", tr!("command.usual"), Message::ResetSetting(view.command))}
             }
         </div>
     }

@@ -45,7 +45,7 @@ pub enum Message {
     /// Selects a client that has not sent a request yet.
     SelectUnusedClient,
     /// Resets the setting that the `Command` controls, such as a link's delay, to its value at the start of the run.
-    RestoreDefault(Command),
+    ResetSetting(Command),
     /// Sets the text of a command parameter's input in the fault form.
     SetParameter(Parameter, String),
     /// Sets the text of the input for the duration of the next fault.
@@ -76,7 +76,7 @@ impl_dispatch! {
 #[derive(Default)]
 pub struct State {
     is_hidden: bool,
-    member_page: member::State,
+    member_state: member::State,
     pub why: why::State,
     keys: keys::State,
     pub operations: operations::State,
@@ -100,10 +100,10 @@ impl Tool for State {
                 player.emit(Effect::PrefillConsole(line));
             }
             Message::ToggleStartCommand => {
-                self.member_page.shows_start_command = !self.member_page.shows_start_command
+                self.member_state.shows_start_command = !self.member_state.shows_start_command
             }
             Message::SetVisible(is_visible) => self.is_hidden = !is_visible,
-            Message::RestoreDefault(command) => restore_default(command, player),
+            Message::ResetSetting(command) => reset_setting(command, player),
             Message::SetParameter(parameter, text) => player.modify_selection(|selection| {
                 selection.inputs.insert(parameter, text);
             }),
@@ -111,7 +111,7 @@ impl Tool for State {
                 player.modify_selection(|selection| selection.duration_input = text)
             }
             Message::SetFaultStartTime(text) => {
-                player.modify_selection(|selection| selection.start_input = text)
+                player.modify_selection(|selection| selection.start_time_input = text)
             }
             Message::SetLinkEnds(from, to) => {
                 player.modify_selection(|selection| selection.link_form_members = (from, to));
@@ -127,7 +127,7 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         let shows = |page| !self.is_hidden && player.open_views.contains(&page);
         if shows(ViewId::Selected) {
-            self.member_page.refresh(player);
+            self.member_state.refresh(player);
         }
         if shows(ViewId::Why) {
             self.why.refresh(player);
@@ -148,7 +148,7 @@ impl Tool for State {
     fn reset(&mut self) {
         *self = State {
             is_hidden: self.is_hidden,
-            member_page: std::mem::take(&mut self.member_page),
+            member_state: std::mem::take(&mut self.member_state),
             operations: self.operations.for_new_run(),
             ..State::default()
         };
@@ -167,7 +167,7 @@ impl State {
     #[cfg(test)]
     pub fn computed_at(&self, page: ViewId) -> Option<crate::timeline::Position> {
         match page {
-            ViewId::Why => Some(self.why.playhead),
+            ViewId::Why => Some(self.why.current_position),
             ViewId::Checks => self.checks.as_ref().map(|view| view.now),
             _ => None,
         }
@@ -191,7 +191,7 @@ fn unused_client(player: &Player) -> ClientId {
 }
 
 /// Resets the setting that `command` controls, such as the selected link's delay, to its value at the start of the run.
-fn restore_default(command: Command, player: &mut Player) {
+fn reset_setting(command: Command, player: &mut Player) {
     let world = player.session.world();
     let (target, direction) = (player.selection.target, player.selection.direction);
     // A temporary fault may have ended since the button was rendered.
@@ -228,7 +228,7 @@ pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
         (ViewId::Keys, _) => return keys::view_panel(&state.keys, names),
         (ViewId::Operations, _) => return operations::view_panel(&state.operations),
         (ViewId::Checks, _) => return state.checks.as_ref().map(checks::view).unwrap_or_default(),
-        (_, CommandTarget::Member(_)) => state.member_page.view(player),
+        (_, CommandTarget::Member(_)) => state.member_state.view(player),
         (_, CommandTarget::Link(from, to)) => link::view(from, to, player),
         (_, CommandTarget::Message(_)) => message::view(player),
         (_, CommandTarget::Client(id)) => client::view(id, player),

@@ -35,5 +35,5 @@ pub fn put(player: &mut Player, key: &str) {
 pub fn advance(player: &mut Player, us: u64) {
     player.session.advance(us);
     player.refresh(0);
-    player.refresh_panels();
+    player.sync_side_panels();
 }

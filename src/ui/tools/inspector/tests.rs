@@ -84,7 +84,7 @@ fn command_uses_typed_parameters_and_restores_default() {
     let clock = PlayerMessage::RunCommand(Command::ClockRate, ViewId::Selected);
     press_control(&mut state, clock, &mut player);
     assert!(faster(&player), "{:?}", player.error);
-    let restore = Message::RestoreDefault(Command::ClockRate);
+    let restore = Message::ResetSetting(Command::ClockRate);
     send(&mut state, restore, ViewId::Selected, &mut player);
     assert!(!faster(&player));
     let invalid = Message::SetParameter(parameter, "fast".into());
@@ -115,18 +115,18 @@ fn disk_is_shown_only_while_member_is_down() {
     let mut player = player_with_keys(2);
     let mut state = State::default();
     refresh(&mut state, ViewId::Selected, &mut player);
-    assert_eq!(state.member_page.disk_contents, None);
+    assert_eq!(state.member_state.disk_contents, None);
     let crash = PlayerMessage::RunCommand(Command::Crash, ViewId::Selected);
     press_control(&mut state, crash, &mut player);
     let keys = state
-        .member_page
+        .member_state
         .disk_contents
         .as_ref()
         .map(|disk| disk.keys.len());
     assert_eq!(keys, Some(2));
     let restart = PlayerMessage::RunCommand(Command::Restart, ViewId::Selected);
     press_control(&mut state, restart, &mut player);
-    assert_eq!(state.member_page.disk_contents, None);
+    assert_eq!(state.member_state.disk_contents, None);
 }
 
 #[test]
@@ -134,13 +134,13 @@ fn toggle_shows_start_command() {
     let mut player = player_with_keys(0);
     let mut state = State::default();
     refresh(&mut state, ViewId::Selected, &mut player);
-    assert_eq!(state.member_page.start_command, None);
+    assert_eq!(state.member_state.start_command, None);
     let toggle = Message::ToggleStartCommand;
     send(&mut state, toggle, ViewId::Selected, &mut player);
     let name = format!("--name infra{}", player.selected_member);
     assert!(
         state
-            .member_page
+            .member_state
             .start_command
             .as_ref()
             .unwrap()
@@ -174,5 +174,5 @@ fn new_run_clears_query_but_keeps_start_command_open() {
     state.reset();
     assert_eq!(player.explained_entry(), None);
     refresh(&mut state, ViewId::Selected, &mut player);
-    assert!(state.member_page.start_command.is_some(), "it stays open");
+    assert!(state.member_state.start_command.is_some(), "it stays open");
 }

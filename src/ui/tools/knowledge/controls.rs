@@ -6,7 +6,8 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{MemberStatus, StatusInterval};
 use crate::ui::components::{
-    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, on_input, selected_index, svg_button, term_style,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, on_input, selected_index, svg_icon_button,
+    term_style,
 };
 use crate::ui::player::{Navigation, Player, dispatcher};
 use crate::ui::scheduler::{MotionKind, view_animated};
@@ -71,9 +72,9 @@ pub fn view_playback_controls(player: &Player, play: Html) -> Html {
     html! {
         <>
             <div class="small-controls">
-                {svg_button("btn ghost icon", key!("know.before"), STEP_BACK_ICON_PATH, Message::StepToMemberEvent(false))}
+                {svg_icon_button("btn ghost icon", key!("know.before"), STEP_BACK_ICON_PATH, Message::StepToMemberEvent(false))}
                 {play}
-                {svg_button("btn ghost icon", key!("know.next"), STEP_FORWARD_ICON_PATH, Message::StepToMemberEvent(true))}
+                {svg_icon_button("btn ghost icon", key!("know.next"), STEP_FORWARD_ICON_PATH, Message::StepToMemberEvent(true))}
             </div>
             <div class="own-time">
                 <div aria-hidden="true">{for bars}</div>

@@ -4,11 +4,11 @@
 
 mod controls;
 mod diagram;
-mod table;
+mod state_table;
 
 pub use controls::{view_member_picker, view_playback_controls, view_status_line};
 pub use diagram::view_diagram;
-pub use table::view_table;
+pub use state_table::view_own_state;
 
 use crate::cluster::TraceEvent;
 use crate::raft::NodeId;
@@ -50,12 +50,12 @@ impl Tool for State {
         match message {
             Message::StepToMemberEvent(forward) => {
                 seek_member_event(&mut player.session, player.selected_member, forward);
-                player.seek(player.session.position());
+                player.seek_position(player.session.position());
             }
             Message::SeekToVote => {
                 if let Some(vote) = vote_timeline_position(&player.session, player.selected_member)
                 {
-                    player.seek(vote);
+                    player.seek_position(vote);
                 }
             }
             Message::Seek(time) => player.seek_time(time),

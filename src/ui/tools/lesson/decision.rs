@@ -17,12 +17,12 @@ impl State {
     }
 
     /// Returns whether the lesson's summary of Raft rules replaces the cluster diagram.
-    pub fn shows_rule_summary(&self) -> bool {
-        self.guide().is_some_and(shows_rule_summary)
+    pub fn shows_rules_table(&self) -> bool {
+        self.guide().is_some_and(shows_rules_table)
     }
 }
 
-fn shows_rule_summary(guide: &Guide) -> bool {
+fn shows_rules_table(guide: &Guide) -> bool {
     guide.phase() == StepPhase::Finished && raft_rules_by_step(guide).next().is_some()
 }
 
@@ -31,7 +31,7 @@ fn raft_rules_by_step(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
 }
 
 /// Renders the prompt that replaces the status line while the student makes a decision.
-pub fn view_decision_prompt() -> Html {
+pub fn view_decision_status() -> Html {
     html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
@@ -123,7 +123,7 @@ pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
 }
 
 /// Renders the table of all Raft rules that the lesson covers, each with the safety property that it protects.
-pub fn view_rule_summary(state: &State) -> Html {
+pub fn view_rules_table(state: &State) -> Html {
     let Some(open) = &state.open_lesson else {
         return Html::default();
     };
@@ -133,7 +133,7 @@ pub fn view_rule_summary(state: &State) -> Html {
                 <td class="nth"><span>{step + 1}</span></td>
                 <th scope="row">
                     {view_spans(&moral.rule)}
-                    if open.rule_breaking_steps.contains(&step) { <small>{tr!("lesson.tried")}</small> }
+                    if open.wrong_decision_steps.contains(&step) { <small>{tr!("lesson.tried")}</small> }
                 </th>
                 <td>{view_spans(&moral.promise)}</td>
             </tr>

@@ -35,7 +35,7 @@ pub fn read_lesson_files(files: &[File]) {
     }
     dispatcher().emit(Message::ClearTranslations);
     for (file, code) in translations {
-        let on_load = move |text| Message::TranslationLoaded(code.clone(), text);
+        let on_load = move |text| Message::TranslationFileRead(code.clone(), text);
         read(file, dispatcher().reform(on_load));
     }
 }
@@ -67,7 +67,7 @@ impl State {
             .open_lesson
             .as_ref()
             .filter(|open| open.name == DRAFT_NAME);
-        let lints = open.map(|open| check_with_source(open.guide.lesson(), &open.source));
+        let lints = open.map(|open| check_with_source(open.guide.lesson(), &open.markdown));
         let lines = lints.into_iter().flatten().map(|lint| lint.to_string());
         self.lint_output = lines.collect::<Vec<_>>().join("\n");
     }

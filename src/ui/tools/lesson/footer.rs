@@ -34,7 +34,7 @@ pub(super) fn view_student_run_link(page: &LessonPage) -> Html {
     html! {
         <p class="small own-run">
             {tr!("lesson.its-run")}{" "}
-            {button("quiet", tr!("lesson.your-run"), Message::ShowStudentRun)}
+            {button("quiet", tr!("lesson.your-run"), Message::ShowMySolvedRun)}
         </p>
     }
 }

@@ -44,7 +44,7 @@ impl State {
         }
     }
 
-    pub(super) fn navigate_to(&mut self, name: String, player: &mut Player) {
+    pub(super) fn switch_lesson(&mut self, name: String, player: &mut Player) {
         let url = EmbedContent::Lesson(name.clone(), 1).url("", &[]);
         player.emit(Effect::PushQuery(url));
         self.load(name, player);
@@ -144,7 +144,7 @@ impl State {
             let restarts = open.guide.load_extras(&text, &mut player.session);
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::introduced_terms(&text);
-            (open.step_epilogues, open.source) = (step_epilogues(&text), text);
+            (open.step_epilogues, open.markdown) = (step_epilogues(&text), text);
             if restarts {
                 self.enter_phase(player)
             } else {
@@ -156,7 +156,7 @@ impl State {
         let failed = |failure: Failure| failure.to_string();
         let (scripted, played) = play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
         let leader_intervals = view::leader_changes(&scripted);
-        let (mut session, mut guide) = match self.saved_session.take() {
+        let (mut session, mut guide) = match self.last_visit_session.take() {
             Some(mut saved) => {
                 let guide = Guide::resume(lesson, step, &mut saved).map_err(failed)?;
                 (saved, guide)
@@ -175,20 +175,20 @@ impl State {
         if let Some(before) = self.open_lesson.as_ref().filter(|_| homework.by.is_empty()) {
             homework.by.clone_from(&before.student_work.by);
         }
-        self.pending_lesson = Some(OpenLesson {
+        self.lesson_to_activate = Some(OpenLesson {
             student_work: homework,
             assignment,
             name,
             url_id: locator,
             step_epilogues: step_epilogues(&text),
             key_terms: view::introduced_terms(&text),
-            source: text,
+            markdown: text,
             furthest_seen_position: guide.played_step().from,
             run_generation: guide.session_generation(),
             guide,
             leader_changes: leader_intervals,
             rule_violation: None,
-            rule_breaking_steps: BTreeSet::new(),
+            wrong_decision_steps: BTreeSet::new(),
         });
         player.emit(Effect::ReplaceSession(Box::new(session), true));
         Ok(())

@@ -3,12 +3,12 @@
 //! [`Guide`] tracks the student's position in the lesson and decides where each button leads. This module adapts
 //! playback to that position: it pauses, slows down before important events, and fast-forwards while nothing happens.
 
-mod act_command;
 mod decision;
 mod editor;
 mod feedback;
 mod footer;
 mod glossary_terms;
+mod host_script;
 mod key_table;
 mod known_symbols;
 mod load;
@@ -25,16 +25,16 @@ mod submission;
 mod text_pane;
 mod timeline;
 
-pub use act_command::run_statement;
 pub use decision::{
-    view_decision_prompt, view_disabled_rule_notice, view_reveal_animation, view_rule_summary,
+    view_decision_status, view_disabled_rule_notice, view_reveal_animation, view_rules_table,
 };
 pub use editor::read_lesson_files;
 pub use footer::{view_exploring_notice, view_footer};
 pub(crate) use glossary_terms::{view_key_terms, view_term_name};
+pub use host_script::run_statement;
 pub use key_table::view_key_table;
 pub use known_symbols::KnownSymbols;
-pub use next_button::scroll_after_focus;
+pub use next_button::scroll_lesson_text;
 pub use picker::view_picker;
 pub(crate) use print::view_printed_terms;
 pub use print::{PrintedStep, printed_steps};
@@ -76,7 +76,7 @@ pub enum Message {
     /// next step.
     Next,
     /// Skips the rest of the lesson step's playback. Does nothing if the playback has already ended.
-    Skip,
+    SkipPlayback,
     Back,
     /// Goes to the lesson step with the given zero-based index.
     GoToStep(usize),
@@ -90,7 +90,7 @@ pub enum Message {
     /// Returns to the lesson's scripted run after the student has explored on their own.
     ReturnToLesson,
     /// Shows the simulation run in which the student solved the previous task.
-    ShowStudentRun,
+    ShowMySolvedRun,
     /// Shows or hides the lesson step's script.
     ToggleStepScript,
     /// Replaces the text of the user's draft lesson.
@@ -100,7 +100,7 @@ pub enum Message {
     /// Discards the draft's translations, before a lesson with one file per language is loaded.
     ClearTranslations,
     /// Delivers one translation of the draft lesson: its language code, and its text or a read error.
-    TranslationLoaded(String, Result<String, String>),
+    TranslationFileRead(String, Result<String, String>),
     /// Lints the user's draft lesson, as `quorum-headless lesson` does.
     LintDraft,
     /// Switches between editing and previewing the draft lesson.
@@ -114,7 +114,7 @@ struct OpenLesson {
     /// shared as a link, or empty for the user's draft.
     url_id: String,
     /// The lesson's Markdown source.
-    source: String,
+    markdown: String,
     guide: Guide,
     /// The changes of leader in the lesson's scripted run.
     leader_changes: Vec<LeaderChange>,
@@ -133,7 +133,7 @@ struct OpenLesson {
     /// The consequences of a Raft rule that the student chose to break. `None` until their playback has ended.
     rule_violation: Option<RuleImpact>,
     /// The indexes of the steps in which the student's decision broke a Raft rule.
-    rule_breaking_steps: BTreeSet<usize>,
+    wrong_decision_steps: BTreeSet<usize>,
 }
 
 #[derive(Default)]
@@ -147,12 +147,12 @@ pub struct State {
     pub announcement: String,
     /// The lesson name and step index at the last check for diagram symbols to explain. Limits the check to once a
     /// step.
-    last_legend_check_step: Option<(String, usize)>,
+    legend_checked_for: Option<(String, usize)>,
     /// The simulation run that the browser saved during the previous visit.
-    saved_session: Option<Session>,
+    last_visit_session: Option<Session>,
     open_lesson: Option<OpenLesson>,
     /// A newly loaded lesson. It moves to `open_lesson` once the app has switched to the lesson's simulation run.
-    pending_lesson: Option<OpenLesson>,
+    lesson_to_activate: Option<OpenLesson>,
     loading_name: Option<String>,
     error: Option<String>,
     /// Whether the draft lesson has changed since it was last linted.
@@ -187,7 +187,7 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Open(name) => self.load(name, player),
-            Message::SelectLesson(name) => self.navigate_to(name, player),
+            Message::SelectLesson(name) => self.switch_lesson(name, player),
             Message::Loaded(from, text) => self.handle_loaded(&from, text, player),
             Message::ToggleStepScript => self.shows_step_script = !self.shows_step_script,
             Message::SetDraft(text) => self.set_draft(text, player),
@@ -196,14 +196,14 @@ impl Tool for State {
                 self.open_file(file, player);
             }
             Message::ClearTranslations => self.draft_translations.clear(),
-            Message::TranslationLoaded(code, file) => {
+            Message::TranslationFileRead(code, file) => {
                 self.add_draft_translation(code, file, player)
             }
             Message::LintDraft => self.lint_draft(),
             // A draft with errors can't be previewed, so the editor stays open and lists them.
             Message::ToggleEditor => self.is_editing = !self.is_editing || self.error.is_some(),
-            Message::Submission(message) => self.update_submission(message, player),
-            Message::ShowStudentRun => {
+            Message::Submission(message) => self.handle_form_message(message, player),
+            Message::ShowMySolvedRun => {
                 if let Some(open) = &self.open_lesson {
                     open.guide.show_previous_attempt(&mut player.session);
                     player.playback.is_playing = false;
@@ -256,7 +256,7 @@ impl Tool for State {
         is_due.then_some((Message::LintDraft, PAUSE_MS))
     }
 
-    /// Closes the open lesson when the simulation run is replaced. If the new run belongs to a lesson (`pending_lesson`),
+    /// Closes the open lesson when the simulation run is replaced. If the new run belongs to a lesson (`lesson_to_activate`),
     /// that lesson opens.
     fn reset(&mut self) {
         *self = State {
@@ -265,7 +265,7 @@ impl Tool for State {
             known_symbols: std::mem::take(&mut self.known_symbols),
             is_lms_graded: self.is_lms_graded,
             needs_lint: self.needs_lint,
-            open_lesson: self.pending_lesson.take(),
+            open_lesson: self.lesson_to_activate.take(),
             draft: self.draft.take(),
             is_editing: self.is_editing,
             draft_translations: std::mem::take(&mut self.draft_translations),
@@ -298,11 +298,11 @@ impl State {
     /// Stores the simulation run saved during the user's previous visit. The next lesson to open continues that run,
     /// provided that the run came from the same lesson.
     pub fn set_saved_run(&mut self, saved: Result<Saved, OpenError>) {
-        self.saved_session = saved.ok().and_then(|saved| saved.replay().ok());
+        self.last_visit_session = saved.ok().and_then(|saved| saved.replay().ok());
     }
 
     /// Returns whether a lesson is loading and none is open yet, in which case the current run is only a placeholder.
-    pub fn is_initial_load(&self) -> bool {
+    pub fn is_awaiting_lesson(&self) -> bool {
         self.loading_name.is_some() && self.open_lesson.is_none()
     }
 
@@ -391,7 +391,7 @@ impl State {
             }
             _ => !CERTAINTY_UI_PARTS.contains(&part),
         });
-        !self.shows_rule_summary()
+        !self.shows_rules_table()
             && (self.step_mentions_ui_part(part) || is_kept && self.has_introduced_ui_part(part))
     }
 
@@ -410,7 +410,7 @@ impl State {
     }
 
     /// Returns whether any of the lesson's scripts sends a client request that matches the predicate.
-    pub fn any_step_sends_request(&self, is_of_kind: fn(&Request) -> bool) -> bool {
+    pub fn has_request_matching(&self, is_of_kind: fn(&Request) -> bool) -> bool {
         let mut steps = self.guide().into_iter().flat_map(|g| &g.played().steps);
         steps.any(|step| client_requests(&step.actions).any(is_of_kind))
     }
@@ -452,12 +452,12 @@ impl State {
         match message {
             Message::Next if guide.forward_label() == ForwardLabel::NextLesson => {
                 if let Some(next) = self.next_in_course() {
-                    self.navigate_to(next.slug.clone(), player);
+                    self.switch_lesson(next.slug.clone(), player);
                 }
                 return;
             }
-            Message::Skip if !guide.phase().is_playing() => return,
-            Message::Next | Message::Skip => guide.next(session),
+            Message::SkipPlayback if !guide.phase().is_playing() => return,
+            Message::Next | Message::SkipPlayback => guide.next(session),
             Message::Back => guide.back(session),
             Message::GoToStep(step) => guide.open_step(*step, session),
             Message::Answer(choice) => guide.choose_answer(*choice, session),

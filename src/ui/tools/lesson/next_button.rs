@@ -15,7 +15,7 @@ use yew::prelude::*;
 const TEXT_SELECTOR: &str = ".lesson-text";
 const LAST_CHOICE_SELECTOR: &str = ".choice:last-child";
 /// The space left above a quiz question that is scrolled into view.
-const SCROLL_MARGIN_PX: f64 = 8.0;
+const QUESTION_MARGIN_PX: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
 pub struct NextButtonProps {
@@ -43,7 +43,7 @@ pub enum ButtonMessage {
     /// Reports whether the quiz question's last choice is in view.
     ChoicesVisible(bool),
     /// Reports that the lesson's width changed.
-    Resized,
+    LessonResized,
 }
 
 #[derive(Default)]
@@ -51,7 +51,7 @@ pub struct NextButton {
     /// The lesson name and step number for which the diagram above the lesson text was last resized.
     last_step_id: String,
     has_hidden_choices: bool,
-    choices_observer: Option<InViewObserver>,
+    in_view_observer: Option<InViewObserver>,
     size_observer: Option<SizeObserver>,
 }
 
@@ -66,18 +66,18 @@ impl Component for NextButton {
     fn update(&mut self, ctx: &Context<Self>, message: ButtonMessage) -> bool {
         match message {
             ButtonMessage::ChoicesVisible(is_visible) => self.has_hidden_choices = !is_visible,
-            ButtonMessage::Resized => {
+            ButtonMessage::LessonResized => {
                 if ctx.props().is_asking() {
-                    fit_diagram_height(true);
+                    shrink_diagram_for_quiz(true);
                 }
-                scroll_after_focus("#lesson-next");
+                scroll_lesson_text("#lesson-next");
                 return false;
             }
             ButtonMessage::Pressed if ctx.props().is_asking() && self.has_hidden_choices => {
                 reveal_in_container(LAST_CHOICE_SELECTOR, TEXT_SELECTOR)
             }
             ButtonMessage::Pressed if ctx.props().phase.is_playing() => {
-                dispatcher().emit(Message::Skip)
+                dispatcher().emit(Message::SkipPlayback)
             }
             ButtonMessage::Pressed => dispatcher().emit(Message::Next),
         }
@@ -91,21 +91,21 @@ impl Component for NextButton {
             // Ignore height changes: a phone's toolbars appear and disappear while the user scrolls.
             let notify = move |width, _| {
                 if last_width.replace(width) != width {
-                    link.send_message(ButtonMessage::Resized);
+                    link.send_message(ButtonMessage::LessonResized);
                 }
             };
             self.size_observer = Some(SizeObserver::new(lesson, notify));
         }
         if self.last_step_id != props.step_id {
             self.last_step_id.clone_from(&props.step_id);
-            fit_diagram_height(props.is_asking());
-            self.choices_observer = None;
+            shrink_diagram_for_quiz(props.is_asking());
+            self.in_view_observer = None;
         }
-        if props.is_asking() != self.choices_observer.is_some() {
+        if props.is_asking() != self.in_view_observer.is_some() {
             let link = link.clone();
             let notify = move |visible| link.send_message(ButtonMessage::ChoicesVisible(visible));
             let elements = query_selector(LAST_CHOICE_SELECTOR).zip(query_selector(TEXT_SELECTOR));
-            self.choices_observer = elements
+            self.in_view_observer = elements
                 .filter(|_| props.is_asking())
                 .map(|(last, text)| InViewObserver::new(&last, &text, notify));
         }
@@ -136,7 +136,7 @@ pub(super) fn view_arrow(path: &'static str) -> Html {
 
 /// Shrinks a diagram above the lesson text so that a quiz question fits, within the limits of the style sheet. The
 /// height then stays fixed for the lesson step, even if the text changes.
-fn fit_diagram_height(is_asking: bool) {
+fn shrink_diagram_for_quiz(is_asking: bool) {
     let Some(lesson) = query_selector(".lesson > main") else {
         return;
     };
@@ -153,7 +153,7 @@ fn fit_diagram_height(is_asking: bool) {
 /// Scrolls the lesson text after a focus change; `focused` is the CSS selector of the newly focused element. If a quiz
 /// question has been answered, shows the question and its feedback, preferring the feedback if both don't fit.
 /// Otherwise scrolls to the start of the text.
-pub fn scroll_after_focus(focused: &str) {
+pub fn scroll_lesson_text(focused: &str) {
     if !["#lesson-question", "#lesson-words", "#lesson-next"].contains(&focused) {
         return;
     }
@@ -168,21 +168,21 @@ pub fn scroll_after_focus(focused: &str) {
         let scroll_for = |edge: f64| edge + from - f64::from(bottom);
         // The outcome of a decision is below the feedback and must not push it out of view.
         let outcome = rect(".consequence")
-            .map(|rect| scroll_for(rect.bottom() + SCROLL_MARGIN_PX).min(reply.top() + from));
+            .map(|rect| scroll_for(rect.bottom() + QUESTION_MARGIN_PX).min(reply.top() + from));
         let least = scroll_for(reply.bottom()).max(outcome.unwrap_or(0.0));
         // If the feedback is taller than the text area, show its start.
         let least = least.min(reply.top() + from);
-        least.max(question.top() + from - SCROLL_MARGIN_PX)
+        least.max(question.top() + from - QUESTION_MARGIN_PX)
     });
     text.set_scroll_top(down.ceil() as i32);
     feedback::scroll_into_view();
     // The table row that the text mentions may be out of view.
-    scroll_row_into_view(".stored [data-spoken=true]", ".lesson-table");
-    scroll_row_into_view(".cell.asked", ".scroller");
+    scroll_table_to_row(".stored [data-spoken=true]", ".lesson-table");
+    scroll_table_to_row(".cell.asked", ".scroller");
 }
 
 /// Scrolls a table by the minimum needed to bring a row into view. Both arguments are CSS selectors.
-fn scroll_row_into_view(row: &str, table: &str) {
+fn scroll_table_to_row(row: &str, table: &str) {
     let row = query_selector(row);
     let table = row.as_ref().and_then(|row| row.closest(table).ok()?);
     if let (Some(row), Some(table)) = (row, table) {

@@ -17,10 +17,10 @@ const LONG_PLAYBACK_US: u64 = 75_000;
 /// The fast-forward speeds, as `(gap, speed level)` pairs. A speed applies while the lesson's next important event is
 /// at least `gap` simulated microseconds away; the first match wins.
 const FAST_FORWARD_TIERS: [(u64, usize); 2] = [(300_000, 8), (120_000, 7)];
-/// Within this much simulated time of an important event, playback drops by `IDLE_SLOWDOWN_STEPS` speed levels if no
+/// Within this much simulated time of an important event, playback drops by `IDLE_SPEED_DROP` speed levels if no
 /// message is in flight. Otherwise the election timers would expire too fast to watch.
 const IDLE_SLOWDOWN_LEAD_US: u64 = 120_000;
-const IDLE_SLOWDOWN_STEPS: usize = 2;
+const IDLE_SPEED_DROP: usize = 2;
 /// The wall-clock time that a student must be stuck before the lesson gives the next hint or offers the solution.
 const HINT_DELAY_US: u64 = 20_000_000;
 /// The time for which a UI control is highlighted before the lesson uses it to demonstrate a task's solution.
@@ -28,14 +28,14 @@ const CONTROL_HIGHLIGHT_US: u64 = 1_600_000;
 /// The pause before a step's script starts, so that the student can look from the text to the diagram.
 const START_DELAY_US: u64 = 700_000;
 /// The pause after the script acts on the cluster, so that the student sees the action before the next event.
-const ACTION_PAUSE_US: u64 = 1_500_000;
+const ACTION_PAUSE_WALL_US: u64 = 1_500_000;
 /// The pause after an event that the lesson's script waits for, such as the outcome of an action.
-const OUTCOME_PAUSE_US: u64 = 700_000;
+const OUTCOME_PAUSE_WALL_US: u64 = 700_000;
 
 #[derive(Default)]
 pub struct Pacer {
     /// The wall-clock time since the student last made progress.
-    idle_us: u64,
+    hint_timer_us: u64,
     /// Whether the lesson offers the *Show me* button, which plays the task's solution.
     pub offers_solution: bool,
     /// The number of actions in the simulation run when `is_off_track` last ran. Its next call checks only the actions
@@ -44,7 +44,7 @@ pub struct Pacer {
     was_paused: bool,
     /// The time until the task's solution (*Show me*) starts playing. Meanwhile, the first control it uses is
     /// highlighted.
-    highlight_left_us: Option<u64>,
+    solution_delay_us: Option<u64>,
     /// The playhead position when `pause_after_events` last ran, so that each scripted event causes only one pause.
     last_playhead: Option<Position>,
     action_highlights: Vec<Highlight>,
@@ -56,7 +56,7 @@ pub struct Pacer {
 impl Pacer {
     /// Restarts the countdown to the next hint, and hides the *Show me* button, which plays the task's solution.
     pub fn reset_hint_timer(&mut self) {
-        self.idle_us = 0;
+        self.hint_timer_us = 0;
         self.offers_solution = false;
     }
 
@@ -65,11 +65,11 @@ impl Pacer {
         if !gives_automatic_hints(guide, session) {
             return false;
         }
-        self.idle_us += wall_us;
-        if self.idle_us < HINT_DELAY_US {
+        self.hint_timer_us += wall_us;
+        if self.hint_timer_us < HINT_DELAY_US {
             return false;
         }
-        self.idle_us = 0;
+        self.hint_timer_us = 0;
         let hints = guide.revealed_hints().len();
         let (is_new, offered) = (guide.reveal_hint(), self.offers_solution);
         self.offers_solution |= hints > 0 || !is_new;
@@ -99,23 +99,23 @@ impl Pacer {
 
     /// Starts demonstrating the task's solution (*Show me*), by highlighting the first UI control that it uses.
     pub fn start_solution(&mut self) {
-        self.highlight_left_us = Some(CONTROL_HIGHLIGHT_US);
+        self.solution_delay_us = Some(CONTROL_HIGHLIGHT_US);
     }
 
     /// Counts down the delay before the task's solution (*Show me*) plays. Returns `true` once, when the time is up.
-    pub fn tick_highlight(&mut self, wall_us: u64) -> bool {
-        if let Some(left) = &mut self.highlight_left_us {
+    pub fn tick_solution_delay(&mut self, wall_us: u64) -> bool {
+        if let Some(left) = &mut self.solution_delay_us {
             *left = left.saturating_sub(wall_us);
         }
-        self.highlight_left_us.take_if(|left| *left == 0).is_some()
+        self.solution_delay_us.take_if(|left| *left == 0).is_some()
     }
 
     /// Returns the UI controls to highlight, if any: the control that the task's solution (*Show me*) is about to use,
     /// or else the controls that correspond to the script's latest actions.
     pub fn highlights(&self, guide: &Guide) -> Option<Highlights> {
         let first = guide.played_step().actions.first();
-        let items = match self.highlight_left_us {
-            Some(_) => vec![control_highlight(&first?.action)?],
+        let items = match self.solution_delay_us {
+            Some(_) => vec![highlight_for_action(&first?.action)?],
             None => self.action_highlights.clone(),
         };
         (!items.is_empty()).then_some(Highlights {
@@ -134,7 +134,7 @@ impl Pacer {
         player.playback.hold = match guide.phase() {
             StepPhase::Playing => PlaybackHold::Timed(START_DELAY_US),
             // Give the student time to read the new text, which says what to watch.
-            StepPhase::GoingOn => PlaybackHold::Timed(ACTION_PAUSE_US),
+            StepPhase::GoingOn => PlaybackHold::Timed(ACTION_PAUSE_WALL_US),
             _ if guide.is_frozen() => PlaybackHold::ForUser,
             _ => PlaybackHold::None,
         };
@@ -159,13 +159,16 @@ impl Pacer {
         // Requests need no highlight, since their messages are visible.
         actions.retain(|action| !is_client_action(action));
         player.playback.hold = if !actions.is_empty() {
-            PlaybackHold::Timed(ACTION_PAUSE_US)
+            PlaybackHold::Timed(ACTION_PAUSE_WALL_US)
         } else if played.moments.iter().any(|moment| is_new(moment.step)) {
-            PlaybackHold::Timed(OUTCOME_PAUSE_US)
+            PlaybackHold::Timed(OUTCOME_PAUSE_WALL_US)
         } else {
             return was_shown;
         };
-        self.action_highlights = actions.into_iter().filter_map(control_highlight).collect();
+        self.action_highlights = actions
+            .into_iter()
+            .filter_map(highlight_for_action)
+            .collect();
         true
     }
 
@@ -182,7 +185,7 @@ impl Pacer {
             _ => left,
         };
         let is_idle = player.playback.is_sped_up() && (1..IDLE_SLOWDOWN_LEAD_US).contains(&left);
-        let slowdown = if is_idle { IDLE_SLOWDOWN_STEPS } else { 0 };
+        let slowdown = if is_idle { IDLE_SPEED_DROP } else { 0 };
         let has_kubernetes = player.kubernetes.is_some();
         let far = match guide.phase() {
             _ if left > 0 || has_kubernetes => left,
@@ -242,7 +245,7 @@ fn is_client_action(action: &Action) -> bool {
 }
 
 /// Returns a highlight for the control that the user would click to perform `action`, if there is one.
-fn control_highlight(action: &Action) -> Option<Highlight> {
+fn highlight_for_action(action: &Action) -> Option<Highlight> {
     Some(match action {
         Action::Request { .. } => Highlight::Part(UiPart::Write),
         Action::Run { .. } | Action::Feed { .. } => Highlight::Part(UiPart::Console),

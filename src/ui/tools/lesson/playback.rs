@@ -22,7 +22,7 @@ impl State {
             self.enter_phase(player);
             return true;
         }
-        if self.pacer.tick_highlight(wall_us) {
+        if self.pacer.tick_solution_delay(wall_us) {
             guide.play_solution(&mut player.session);
             self.pacer.enter_phase(guide, player);
         }
@@ -106,16 +106,16 @@ impl State {
         let is_deciding = guide.phase() == StepPhase::Asking && guide.decision().is_some();
         if is_deciding {
             // The workbench would reveal more than the deciding member knows.
-            player.emit(Effect::ShowLesson);
+            player.emit(Effect::ShowLessonOnly);
         }
         if guide.broken_rule().is_some() {
-            open.rule_breaking_steps.insert(guide.step_index());
+            open.wrong_decision_steps.insert(guide.step_index());
         }
         player.playback.is_playing = guide.phase() != StepPhase::Stopped && !is_deciding;
         self.pacer.enter_phase(guide, player);
         (player.error, player.status) = (None, None);
-        if self.last_legend_check_step != Some((open.name.clone(), guide.step_index())) {
-            self.last_legend_check_step = Some((open.name.clone(), guide.step_index()));
+        if self.legend_checked_for != Some((open.name.clone(), guide.step_index())) {
+            self.legend_checked_for = Some((open.name.clone(), guide.step_index()));
             self.known_symbols.end_step();
             // A quiz question or task has enough text already, so new legend symbols wait for a step about the diagram.
             if guide.phase() == StepPhase::Reading && is_about_cluster_diagram(guide) {

@@ -32,10 +32,10 @@ pub struct PrintedStep {
 pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let open = state.open_lesson.as_ref()?;
     let mut lesson = open.guide.lesson().clone();
-    let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.source).ok()?;
+    let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.markdown).ok()?;
     let mut guide = Guide::new(lesson, played, &mut session);
-    guide.load_extras(&open.source, &mut session);
-    let prompts = explain_prompts(&open.source).into_iter();
+    guide.load_extras(&open.markdown, &mut session);
+    let prompts = explain_prompts(&open.markdown).into_iter();
     let steps = prompts.enumerate().map(|(step, question)| {
         guide.open_step(step, &mut session);
         let mut player = Player::new_paused(session.clone());

@@ -22,7 +22,7 @@ impl State {
         let open = open?;
         let handout = self.unhosted_lesson_source(open);
         let link = handout.as_ref().map(SharedLesson::to_link);
-        let handout = handout.unwrap_or_else(|| SharedLesson::new(&open.source));
+        let handout = handout.unwrap_or_else(|| SharedLesson::new(&open.markdown));
         let step = open.guide.step_index() + 1;
         Some(ShareableLesson {
             name: Ok(link.unwrap_or_else(|| open.name.clone())),

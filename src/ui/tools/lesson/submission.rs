@@ -8,7 +8,7 @@ use crate::lessons::{Homework, MAX_EXPLANATION_CHARS, StepPhase, Text};
 use crate::timeline::Saved;
 use crate::ui::browser::{base_url, load_local};
 use crate::ui::components::{
-    CopyField, Dialog, button, close_button, copy_status_text, on_click, on_input,
+    AutoCopyField, Dialog, button, close_button, copy_status_text, on_click, on_input,
 };
 use crate::ui::player::{Effect, Player, dispatcher};
 use crate::view::Wording;
@@ -38,7 +38,7 @@ pub struct SubmissionForm {
     /// The submission link relative to the app's base URL, or an error message. `None` until the link is requested.
     pub link: Option<Result<String, String>>,
     /// Whether copying the link to the clipboard succeeded, once that is known.
-    copied: Option<bool>,
+    copy_succeeded: Option<bool>,
     /// The most recently cleared homework, kept so that it can be restored.
     cleared_homework: Option<Homework>,
 }
@@ -96,14 +96,14 @@ impl OpenLesson {
 }
 
 impl State {
-    pub(super) fn update_submission(&mut self, message: FormMessage, player: &mut Player) {
+    pub(super) fn handle_form_message(&mut self, message: FormMessage, player: &mut Player) {
         let wants_link = message == FormMessage::CopyLink;
         let link = wants_link.then(|| self.build_submission_link()).flatten();
         let (Some(open), form) = (&mut self.open_lesson, &mut self.submission_form) else {
             return;
         };
         match message {
-            FormMessage::Copied(copied) => return form.copied = Some(copied),
+            FormMessage::Copied(copied) => return form.copy_succeeded = Some(copied),
             FormMessage::CopyLink => {}
             FormMessage::SetOpen(is_open) => {
                 form.is_open = is_open;
@@ -129,7 +129,7 @@ impl State {
             }
         }
         // Any earlier link is out of date.
-        (form.link, form.copied) = (link, None);
+        (form.link, form.copy_succeeded) = (link, None);
         open.save_homework(player);
     }
 
@@ -222,8 +222,8 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
         None => Html::default(),
         Some(Err(why)) => html! { <p class="error" role="alert">{why.clone()}</p> },
         Some(Ok(link)) => html! {
-            <CopyField id="proof-link" aria_label={tr!("proofs.link")} text={base_url() + link}
-                copied={form.copied} on_copy={dispatcher().reform(|copied| Message::Submission(FormMessage::Copied(copied)))} />
+            <AutoCopyField id="proof-link" aria_label={tr!("proofs.link")} text={base_url() + link}
+                succeeded={form.copy_succeeded} on_result={dispatcher().reform(|copied| Message::Submission(FormMessage::Copied(copied)))} />
         },
     };
     let onkeydown = |event: KeyboardEvent| {
@@ -252,7 +252,7 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
                 {button("btn primary", tr!("proofs.prove"), Message::Submission(FormMessage::CopyLink))}
             </div>
             <p class="small" role="status">
-                <b>{copy_status_text(form.copied)}</b>
+                <b>{copy_status_text(form.copy_succeeded)}</b>
                 if !missing.is_empty() { {" "}{tr!("proofs.missing", what = missing.join(", "))} }
             </p>
             {link}

@@ -12,7 +12,7 @@ use super::rich_text::{
 use super::submission::{view_step_explanation, view_submission};
 use super::{Message, OpenLesson, State};
 use crate::lessons::{StepPhase, StyledSpan};
-use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, site_root};
+use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, static_pages_url};
 use crate::ui::components::{button, close_glossary_tooltip, on_click, view_symbols};
 use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, Passage, glossary_url, spoiler_free_script};
@@ -59,7 +59,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     let full = EmbedContent::Lesson(open.url_id.clone(), number).url("", &[]);
     let text = html! {
         // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
-        <div class="lesson-text" data-asks={question_css_state(page)}
+        <div class="lesson-text" data-asks={question_phase_attribute(page)}
             onwheel={|_| _ = close_glossary_tooltip()} onpointercancel={|_| _ = close_glossary_tooltip()}>
             <div class="lesson-at">
                 <span data-testid="lesson-step">{tr!("lesson.step", n = number, all = all)}</span>
@@ -78,7 +78,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
             if state.shows_step_script && !is_deciding {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
-                    spoiler_free_script(&open.source, &open.guide)
+                    spoiler_free_script(&open.markdown, &open.guide)
                 }</code></pre>
             }
             if page.phase == StepPhase::GoingOn {
@@ -91,7 +91,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
                 }
                 {view_question(page, open, state.is_lms_graded)}
                 {view_outcome(open)}
-                {view_feedback(page, open, state)}
+                {view_hints_and_conclusion(page, open, state)}
                 if page.goals.0.is_empty() { {view_step_explanation(open)} }
             }
             {view_submission(open, state)}
@@ -118,7 +118,7 @@ fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
 
 /// Returns the quiz question's state for the style sheet: `open` (unanswered), `plays` (the simulation is playing the
 /// outcome) or `answered`. `None` if no question is shown. The style sheet dims the step's text after the answer.
-fn question_css_state(page: &LessonPage) -> Option<&'static str> {
+fn question_phase_attribute(page: &LessonPage) -> Option<&'static str> {
     page.question.as_ref()?;
     match page.phase {
         StepPhase::Asking => Some("open"),
@@ -208,7 +208,7 @@ fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
 }
 
 /// Renders a puzzle's move counter, and a task's hints or conclusion.
-fn view_feedback(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
+fn view_hints_and_conclusion(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
     let conclusion = html! {
         if matches!(page.phase, StepPhase::Done { .. }) {
             <Feedback text=""><div class="seen">{view_epilogue(open, "")}{view_step_explanation(open)}</div></Feedback>
@@ -256,7 +256,7 @@ fn view_end_screen(page: &LessonPage, open: &OpenLesson, submission: Html) -> Ht
                     <p>{view_with_code(more)}</p>
                 </div>
             }
-            {view_key_terms(&open.key_terms, site_root().map(|site| site + &glossary_url()))}
+            {view_key_terms(&open.key_terms, static_pages_url().map(|site| site + &glossary_url()))}
         </>
     }
 }

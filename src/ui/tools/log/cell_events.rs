@@ -37,27 +37,27 @@ fn explain_entry_message(target: Option<EventTarget>) -> Option<Navigation> {
     Some(Navigation::Explain(Some(topic)))
 }
 
-pub fn on_click(event: MouseEvent) {
+pub fn handle_click(event: MouseEvent) {
     if let Some(message) = explain_entry_message(event.target()) {
         dispatcher().emit(message);
     }
 }
 
-pub fn on_hover(event: MouseEvent) {
+pub fn handle_hover(event: MouseEvent) {
     dispatcher().emit(Message::Hover(entry_at_event_target(event.target())));
 }
 
-pub fn on_focus(event: FocusEvent) {
+pub fn handle_focus(event: FocusEvent) {
     dispatcher().emit(Message::Hover(entry_at_event_target(event.target())));
 }
 
-pub fn on_mouse_leave(_: MouseEvent) {
+pub fn handle_mouse_leave(_: MouseEvent) {
     dispatcher().emit(Message::Hover(None));
 }
 
 /// Handles a key press in the log matrix: arrows move the focus, Enter and Space open *Why?*, Escape closes the
 /// tooltip.
-pub fn on_key_down(event: &KeyboardEvent, selected: NodeId) {
+pub fn handle_key_down(event: &KeyboardEvent, selected: NodeId) {
     match &event.key()[..] {
         "Enter" | " " => match explain_entry_message(event.target()) {
             Some(message) => dispatcher().emit(message),

@@ -52,8 +52,8 @@ struct LogMatrixProps {
 /// The half-open range of columns that are in the DOM, counted from the first column of the log matrix.
 #[derive(Clone, Copy, PartialEq)]
 struct ColumnRange {
-    from: usize,
-    to: usize,
+    start_column: usize,
+    end_column: usize,
 }
 
 impl ColumnRange {
@@ -64,7 +64,10 @@ impl ColumnRange {
         // Round, so that the matrix doesn't re-render on every pixel of scrolling.
         let from = first.saturating_sub(OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
         let to = (first + count + 2 * OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
-        ColumnRange { from, to }
+        ColumnRange {
+            start_column: from,
+            end_column: to,
+        }
     }
 }
 
@@ -82,7 +85,7 @@ struct LogMatrix {
     /// Whether the matrix scrolls automatically to keep the latest entries visible.
     follows_tail: bool,
     /// The scroll container's `scrollWidth` at the last resize, in pixels.
-    scroll_width: i32,
+    content_width: i32,
     client_width: i32,
     resize_observers: Option<[SizeObserver; 2]>,
 }
@@ -152,7 +155,7 @@ impl Component for LogMatrix {
             rendered_columns: ColumnRange::new(0.0, 1200.0, COLUMN_PX),
             column_width: COLUMN_PX,
             follows_tail: true,
-            scroll_width: 0,
+            content_width: 0,
             client_width: 0,
             resize_observers: None,
         }
@@ -165,9 +168,9 @@ impl Component for LogMatrix {
         let available = element.client_width();
         match event {
             MatrixMessage::Resized => {
-                (self.scroll_width, self.client_width) = (element.scroll_width(), available);
+                (self.content_width, self.client_width) = (element.scroll_width(), available);
                 // Once the whole log fits, as at the start of a run, follow new entries again.
-                self.follows_tail |= self.scroll_width <= available;
+                self.follows_tail |= self.content_width <= available;
                 self.auto_scroll(ctx.props(), &element);
             }
             // The scroll to a highlighted entry came from `auto_scroll`, not from the user.
@@ -175,9 +178,9 @@ impl Component for LogMatrix {
             // The browser scrolled because of a resize. `Resized` follows.
             MatrixMessage::Scrolled
                 if (element.scroll_width(), available)
-                    != (self.scroll_width, self.client_width) => {}
+                    != (self.content_width, self.client_width) => {}
             MatrixMessage::Scrolled => {
-                self.follows_tail = self.scroll_width - element.scroll_left() - available
+                self.follows_tail = self.content_width - element.scroll_left() - available
                     < self.column_width as i32;
             }
         }
@@ -233,8 +236,8 @@ impl Component for LogMatrix {
                 if props.shows_values { {head} } else { <div class="sheet-head">{head}</div> }
                 <div class="scroller" ref={&self.scroller_ref} tabindex="0" role="group"
                     aria-label={tr!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
-                    onclick={cell_events::on_click} onmouseover={cell_events::on_hover} onfocusin={cell_events::on_focus} onmouseleave={cell_events::on_mouse_leave}
-                    onkeydown={move |event| cell_events::on_key_down(&event, selected)}>
+                    onclick={cell_events::handle_click} onmouseover={cell_events::handle_hover} onfocusin={cell_events::handle_focus} onmouseleave={cell_events::handle_mouse_leave}
+                    onkeydown={move |event| cell_events::handle_key_down(&event, selected)}>
                     {self.view_grid(props)}
                 </div>
             </section>
@@ -245,7 +248,7 @@ impl Component for LogMatrix {
 impl LogMatrix {
     /// Scrolls to the first highlighted entry, or else to the latest entries if `follows_tail` is set.
     fn auto_scroll(&self, props: &LogMatrixProps, element: &Element) {
-        let end = self.scroll_width - element.client_width();
+        let end = self.content_width - element.client_width();
         let first = props
             .highlighted_entries
             .iter()
@@ -263,8 +266,8 @@ impl LogMatrix {
         let (first, last) = (props.index_range.0.0, props.index_range.1.0);
         let count = (last + 1).saturating_sub(first) as usize;
         let (from, to) = (
-            self.rendered_columns.from.min(count),
-            self.rendered_columns.to.min(count),
+            self.rendered_columns.start_column.min(count),
+            self.rendered_columns.end_column.min(count),
         );
         let head = HeaderProps {
             first_index: first,
@@ -350,8 +353,8 @@ mod tests {
     #[test]
     fn only_visible_columns_are_rendered() {
         let view = ColumnRange::new(59.0 * 1000.0, 590.0, 59);
-        assert!(view.from <= 1000 && view.from >= 990);
-        assert!(view.to >= 1011 && view.to <= 1025);
+        assert!(view.start_column <= 1000 && view.start_column >= 990);
+        assert!(view.end_column >= 1011 && view.end_column <= 1025);
     }
 
     #[test]
@@ -361,7 +364,7 @@ mod tests {
         player.session.advance(1_000_000);
         let leader = player.session.world().leader().unwrap().id();
         player.refresh(0);
-        player.refresh_panels();
+        player.sync_side_panels();
         let mut highlight = |items: Vec<Highlight>| {
             player.highlights.set_if_changed(Highlights {
                 items,

@@ -35,7 +35,7 @@ pub struct HoveredEntry {
 #[derive(Default)]
 pub struct State {
     hovered: Option<HoveredEntry>,
-    tooltip: Option<Shared<EntryTooltipProps>>,
+    tooltip_props: Option<Shared<EntryTooltipProps>>,
 }
 
 impl Tool for State {
@@ -52,7 +52,7 @@ impl Tool for State {
             anchor_position: entry.anchor_position,
             names: player.frame.names.clone(),
         });
-        Shared::set_option_if_changed(&mut self.tooltip, tooltip);
+        Shared::set_option_if_changed(&mut self.tooltip_props, tooltip);
     }
 
     fn reset(&mut self) {
@@ -62,7 +62,7 @@ impl Tool for State {
 
 /// Renders the hovered log entry's tooltip. It overlaps other tools, so it is rendered outside the log matrix.
 pub fn view_tooltip(state: &State) -> Html {
-    state.tooltip.clone().map_or_else(Html::default, memo)
+    state.tooltip_props.clone().map_or_else(Html::default, memo)
 }
 
 #[cfg(test)]
@@ -91,18 +91,21 @@ mod tests {
         let (mut player, hovered) = player_with_entry();
         let mut log = State::default();
         log.refresh(&player);
-        assert!(log.tooltip.is_none());
+        assert!(log.tooltip_props.is_none());
         log.update(Message::Hover(Some(hovered)), &mut player);
         log.refresh(&player);
-        let tooltip = log.tooltip.clone().unwrap();
+        let tooltip = log.tooltip_props.clone().unwrap();
         assert_eq!(tooltip.history.index, hovered.index);
         assert_eq!(tooltip.anchor_position, hovered.anchor_position);
         assert_eq!(tooltip.history.copies.len(), 3);
         player.session.advance(1_000);
         log.refresh(&player);
-        assert!(log.tooltip == Some(tooltip), "unchanged props are reused");
+        assert!(
+            log.tooltip_props == Some(tooltip),
+            "unchanged props are reused"
+        );
         log.update(Message::Hover(None), &mut player);
         log.refresh(&player);
-        assert!(log.tooltip.is_none());
+        assert!(log.tooltip_props.is_none());
     }
 }

@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// The fixed speeds in the speed menu, as [`Speed`] indexes. They range from 1/200 of real time to real time.
 const FIXED_SPEEDS: [usize; 5] = [2, 4, 6, 8, 9];
 /// The rewind slider's step in milliseconds, about one message delay.
-const SLIDER_STEP_MS: u64 = 10;
+const REWIND_STEP_MS: u64 = 10;
 
 /// Renders a button that stays focusable and clickable while disabled, so that a click can show the reason.
 fn view_button(
@@ -33,7 +33,7 @@ fn view_button(
 }
 
 /// Renders *Crash the leader*, *Partition the network* and the play button.
-pub fn view_action_buttons(state: &State, player: &Player) -> Html {
+pub fn view_fault_and_play_buttons(state: &State, player: &Player) -> Html {
     let class =
         |control| classes!((state.suggested_button() == Some(control)).then_some("suggested"));
     let crash = match state.crash_button {
@@ -79,7 +79,7 @@ fn view_play_button(player: &Player) -> Html {
 }
 
 /// Renders the rewind slider, the speed menu and *Reset*.
-pub fn view_playback_bar(state: &State, player: &Player) -> Html {
+pub fn view_rewind_bar(state: &State, player: &Player) -> Html {
     html! {
         <div class="pg-transport">
             if player.permits(Permission::ControlPlayback) {
@@ -93,7 +93,7 @@ pub fn view_playback_bar(state: &State, player: &Player) -> Html {
 
 fn view_rewind_slider(state: &State, player: &Player) -> Html {
     let rewind = &state.rewind_track;
-    let step_us = SLIDER_STEP_MS * 1_000;
+    let step_us = REWIND_STEP_MS * 1_000;
     let steps = |time: SimTime| time.since(rewind.from).div_ceil(step_us).to_string();
     let from = rewind.from;
     let oninput = dispatcher().reform(move |event: InputEvent| {
@@ -170,7 +170,7 @@ pub fn view_cluster_size(player: &Player) -> Html {
         };
         html! {
             <button type="button" class="btn" data-press={id} aria-label={name} title={name}
-                aria-disabled={(members == *limit).then_some("true")} onclick={on_click(Message::ResizeCluster(grows))}>{sign}</button>
+                aria-disabled={(members == *limit).then_some("true")} onclick={on_click(Message::GrowOrShrinkCluster(grows))}>{sign}</button>
         }
     };
     let count = match members {

@@ -8,7 +8,7 @@ mod tour;
 mod write_list;
 
 pub use clients::view_client_cards;
-pub use controls::{view_action_buttons, view_cluster_size, view_playback_bar};
+pub use controls::{view_cluster_size, view_fault_and_play_buttons, view_rewind_bar};
 pub use status::view_status_line;
 pub use tour::{view_restart_tour_button, view_tour};
 pub use write_list::view_writes;
@@ -45,7 +45,7 @@ pub enum Message {
     /// Starts a new cluster of the same size.
     Reset,
     /// Starts a new cluster with one more member (`true`), or one fewer.
-    ResizeCluster(bool),
+    GrowOrShrinkCluster(bool),
     /// Starts a new cluster and restarts the guided tour from its first step.
     RestartTour,
     PlayOrPause,
@@ -156,13 +156,13 @@ impl State {
         if can_continue {
             self.initial_session = Some(Box::new(player.session.clone()));
             player.playback.is_playing = true;
-            self.start(player, false);
+            self.init_for_session(player, false);
         }
         can_continue
     }
 
     /// Initializes the playground for the player's current session.
-    pub fn start(&mut self, player: &mut Player, with_tour: bool) {
+    pub fn init_for_session(&mut self, player: &mut Player, with_tour: bool) {
         player.playground_etcd_key = Some(KEY);
         self.client_settings = ClientSettings::from_session(&player.session);
         self.tour = with_tour.then(Tour::default);
@@ -241,7 +241,7 @@ impl State {
                 let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
                 self.start_new_cluster(members, with_tour, player);
             }
-            Message::ResizeCluster(grows) => {
+            Message::GrowOrShrinkCluster(grows) => {
                 let members = if grows { members + 1 } else { members - 1 };
                 if !CLUSTER_SIZES.contains(&members) {
                     return Err(tr!("playground.size-limit").to_owned());
@@ -272,7 +272,7 @@ impl State {
         let initial = initial.filter(|s| s.options().members == members).cloned();
         let session = initial.unwrap_or_else(|| playground::new_cluster(members));
         player.replace_session(session, true);
-        self.start(player, with_tour);
+        self.init_for_session(player, with_tour);
         player.emit(Effect::ClusterRestarted);
     }
 }

@@ -142,9 +142,9 @@ pub fn view(state: &State, player: &Player, is_easy_to_follow: bool, shows_state
             {memo(ResponseListProps {
                 responses: state.responses.clone(),
                 write_states: shows_states.then(|| state.write_states.clone()),
-                is_playback_slow: is_easy_to_follow,
+                shows_all_rows: is_easy_to_follow,
                 is_playing: player.playback.appears_playing(),
-                now: state.coarse_time_if_pending(player.session.now()),
+                coarse_now: state.coarse_time_if_pending(player.session.now()),
                 names: player.side_panel_frame.names.clone(),
             })}
             {memo(RequestFormProps {

@@ -16,7 +16,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The time after which a pending request gets a button that skips to its response, in simulated microseconds.
-const SLOW_RESPONSE_US: u64 = 1_000_000;
+const SKIP_BUTTON_DELAY_US: u64 = 1_000_000;
 /// The maximum number of response rows rendered during fast playback. At that speed, nobody scrolls back to older rows.
 const MAX_ROWS_WHEN_FAST: usize = 16;
 /// The largest number of voters for which a write's replication progress, drawn as one dot per voter, fits on one line.
@@ -27,17 +27,17 @@ pub struct ResponseListProps {
     pub responses: Shared<ResponseList>,
     pub write_states: Option<Shared<WriteStates>>,
     /// Whether playback is slow enough for the user to read the responses.
-    pub is_playback_slow: bool,
+    pub shows_all_rows: bool,
     pub is_playing: bool,
     /// The playhead's time, rounded down to half a second, while a response is pending; otherwise 0.
-    pub now: SimTime,
+    pub coarse_now: SimTime,
     pub names: Shared<Names>,
 }
 
 impl Memo for ResponseListProps {
     fn view(&self) -> Html {
         let responses = self.responses.iter();
-        let hidden = if self.is_playback_slow {
+        let hidden = if self.shows_all_rows {
             0
         } else {
             responses.len().saturating_sub(MAX_ROWS_WHEN_FAST)
@@ -45,7 +45,7 @@ impl Memo for ResponseListProps {
         let empty = responses.len() == 0;
         let lines = responses.skip(hidden).map(|response| {
             let pending = response.operation.outcome == OutcomeView::Pending;
-            let late = self.now.since(response.operation.called) >= SLOW_RESPONSE_US;
+            let late = self.coarse_now.since(response.operation.called) >= SKIP_BUTTON_DELAY_US;
             let (id, states) = (response.operation.id, self.write_states.as_ref());
             let retry = states.and_then(|s| s.retry_offer).filter(|s| s.0 == id);
             let line = ResponseRowProps {
@@ -74,7 +74,7 @@ impl Memo for ResponseListProps {
 /// The reason that a request is still waiting for its response. Determines the button shown beside the request.
 #[derive(Clone, Copy, PartialEq)]
 enum WaitReason {
-    /// The request has been pending for at least [`SLOW_RESPONSE_US`].
+    /// The request has been pending for at least [`SKIP_BUTTON_DELAY_US`].
     SlowResponse,
     /// Playback is paused, so the response can't arrive.
     Paused,
@@ -102,8 +102,8 @@ impl Memo for ResponseRowProps {
                 {" "}<span class="command">{operation.command.clone()}</span>
                 <span class="who faint">{self.response.client.clone()}</span>
                 {" "}{button("why-more", tr!("why.page.ask"), why)}
-                <div class="outcome">{view_outcome(operation)}{self.view_wait_hint()}</div>
-                if let Some(write) = &self.write_state { {self.view_write_progress(write)} }
+                <div class="outcome">{view_outcome(operation)}{self.view_resume_or_skip()}</div>
+                if let Some(write) = &self.write_state { {self.view_replication(write)} }
             </li>
         }
     }
@@ -111,7 +111,7 @@ impl Memo for ResponseRowProps {
 
 impl ResponseRowProps {
     /// Renders a write's replication progress, with a dot per voter.
-    fn view_write_progress(&self, write: &WriteView) -> Html {
+    fn view_replication(&self, write: &WriteView) -> Html {
         // Without a term, the write's entry is in no log yet, or is too old for its replicas to be counted.
         let has_dots = write.term.is_some() && write.voter_count <= MAX_VOTER_DOTS;
         html! {
@@ -127,7 +127,7 @@ impl ResponseRowProps {
 
     /// Renders the button beside a pending request. The button resumes paused playback, or skips ahead to a slow
     /// response.
-    fn view_wait_hint(&self) -> Html {
+    fn view_resume_or_skip(&self) -> Html {
         let (text, button) = match self.wait_reason {
             Some(WaitReason::Paused) => (tr!("write.stands"), resume_button()),
             Some(WaitReason::SlowResponse) => {

@@ -197,6 +197,6 @@ impl State {
 }
 
 fn seek_and_pause(player: &mut Player, position: Position) {
-    player.seek(position);
+    player.seek_position(position);
     player.status = None;
 }

@@ -2,7 +2,7 @@
 
 use super::{ActiveScenario, Message, State};
 use crate::script::Scenario;
-use crate::ui::browser::{reveal_in_container, site_root};
+use crate::ui::browser::{reveal_in_container, static_pages_url};
 use crate::ui::components::{button, on_click};
 use crate::view::lesson::faq_url;
 use crate::view::names::format_seconds;
@@ -42,7 +42,7 @@ fn view_list() -> Html {
         <div class="sect">
             <p class="dim">{tr!("scenario.about")}</p>
             {for themes}
-            if let Some(site) = site_root() {
+            if let Some(site) = static_pages_url() {
                 <p><a href={site + &faq_url()}>{tr!("scenario.questions")}</a></p>
             }
         </div>

@@ -24,7 +24,7 @@ pub fn view(state: &State) -> Html {
             <p>{tr!("search.about")}</p>
             {state.form.view_options()}
             {state.form.view_condition()}
-            <Results has_started={search.is_some()} {is_searching} has_found={progress.found.is_some()}>
+            <ResultsScroller has_started={search.is_some()} {is_searching} has_found={progress.found.is_some()}>
                 <div class="row">
                     if is_searching {
                         {button("btn", tr!("what-if.stop"), Message::Stop)}
@@ -39,13 +39,13 @@ pub fn view(state: &State) -> Html {
                     if let Some(found) = &progress.found { {view_counterexample(found)} }
                     else if let Some(search) = search.filter(|_| !is_searching) { <p><b>{search.no_result_text()}</b></p> }
                 </div>
-            </Results>
+            </ResultsScroller>
         </div>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct ResultsProps {
+struct ResultsScrollerProps {
     has_started: bool,
     is_searching: bool,
     has_found: bool,
@@ -55,7 +55,7 @@ struct ResultsProps {
 /// A wrapper for the search button, progress and result, which may be off screen below the long form. The wrapper
 /// scrolls into view when a search starts, finds a failing run, or ends.
 #[function_component]
-fn Results(props: &ResultsProps) -> Html {
+fn ResultsScroller(props: &ResultsScrollerProps) -> Html {
     let element = use_node_ref();
     let target = element.clone();
     let phase = (props.has_started, props.is_searching, props.has_found);

@@ -209,9 +209,9 @@ pub fn view(state: &State, player: &Player) -> Html {
         viewport: state.viewport.clone(),
         playhead_at_render: state.drawn_at_playhead,
         selected: selected_message(player).map(Selectable::Message),
-        can_zoom_to_fit: false,
+        shows_zoom_to_fit: false,
         on_gesture: dispatcher(),
-        focus_on_select: false,
+        lane_focuses_commands: false,
     };
     html! { <Chart ..props /> }
 }

@@ -60,8 +60,8 @@ pub enum Message {
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct State {
-    member_count_input: NumberInput,
-    seed_input: NumberInput,
+    member_count_input: NumberInputState,
+    seed_input: NumberInputState,
     /// The preset that supplies the value of every option without an override.
     preset: Preset,
     /// The text of each option that the user has edited or that was loaded from the current run.
@@ -77,14 +77,14 @@ pub struct State {
 
 /// The text of a numeric input and its validation error, which only appears once the user submits the form.
 #[derive(Clone, PartialEq, Debug, Default)]
-struct NumberInput {
+struct NumberInputState {
     text: String,
     error: Option<String>,
 }
 
-impl NumberInput {
-    fn from_number(number: impl ToString) -> NumberInput {
-        NumberInput {
+impl NumberInputState {
+    fn from_number(number: impl ToString) -> NumberInputState {
+        NumberInputState {
             text: number.to_string(),
             error: None,
         }
@@ -127,7 +127,9 @@ impl Tool for State {
                 self.member_count_input.edit(text, parse_members);
             }
             Message::SetSeed(text) => self.seed_input.edit(text, parse_seed),
-            Message::SetRandomSeed(Some(seed)) => self.seed_input = NumberInput::from_number(seed),
+            Message::SetRandomSeed(Some(seed)) => {
+                self.seed_input = NumberInputState::from_number(seed)
+            }
             Message::SetRandomSeed(None) => {
                 self.seed_input.error = Some(tr!("new.no-randomness").to_owned());
             }
@@ -197,8 +199,8 @@ impl State {
             typed.remove(&Field::ElectionMost);
         }
         *self = State {
-            member_count_input: NumberInput::from_number(options.members),
-            seed_input: NumberInput::from_number(player.session.seed()),
+            member_count_input: NumberInputState::from_number(options.members),
+            seed_input: NumberInputState::from_number(player.session.seed()),
             preset: preset.unwrap_or_default(),
             overrides: typed,
             rules: options.raft.rules,

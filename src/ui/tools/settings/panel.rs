@@ -1,8 +1,8 @@
 //! Renders the new-cluster settings form.
 
-use super::options::view_options;
+use super::options::view_option_sections;
 use super::topology::{view_member_locations, view_topology_preset_select};
-use super::{Message, NumberInput, State};
+use super::{Message, NumberInputState, State};
 use crate::ui::browser::random_seed;
 use crate::ui::components::{
     button, error_alert, glossary_term_button, on_click, segment_button, validated_input,
@@ -79,7 +79,7 @@ impl Memo for PanelProps {
                     if let Some(plan) = &state.placement { {view_member_locations(plan, rtt_error)} }
                 }
                 {view_warnings(&state.warnings(&options))}
-                {view_options(state, &errors)}
+                {view_option_sections(state, &errors)}
                 {error_alert("start-error", self.start_error.clone())}
                 <div class="row foot">
                     <button type="submit" class="btn primary">{tr!("new.start")}</button>
@@ -105,7 +105,7 @@ impl PanelProps {
     }
 }
 
-fn view_number_input(id: &str, input: &NumberInput, message: fn(String) -> Message) -> Html {
+fn view_number_input(id: &str, input: &NumberInputState, message: fn(String) -> Message) -> Html {
     let (text, is_invalid) = (input.text.clone(), input.error.is_some());
     validated_input(id.to_owned(), "numeric", text, is_invalid, message)
 }

@@ -18,7 +18,7 @@ use crate::view::Wording;
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::words::tr;
 pub use dialogs::view_dialogs;
-pub use panel::{view_button, view_panel};
+pub use panel::{view_panel, view_panel_toggle};
 use std::rc::Rc;
 use web_sys::File;
 
@@ -30,7 +30,7 @@ pub enum Message {
     /// Creates a new link and copies it to the clipboard.
     CopyLink,
     /// Shares the current simulation run (`true`) or the open lesson (`false`).
-    SetShareRun(bool),
+    SetPreferRun(bool),
     /// Reports whether the link was copied to the clipboard.
     LinkCopied(bool),
     /// Downloads the shared run or lesson as a file.
@@ -64,12 +64,12 @@ enum RunSource {
 #[derive(Default)]
 pub struct State {
     /// The simulation run or lesson that the share link opens, or the error from creating the link.
-    link: Option<Result<EmbedContent, String>>,
+    link_target: Option<Result<EmbedContent, String>>,
     /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
-    link_copied: Option<bool>,
+    copy_succeeded: Option<bool>,
     lesson: Option<ShareableLesson>,
     /// Whether to share the simulation run even if a lesson is open.
-    shares_run: bool,
+    prefers_run: bool,
     /// The message in the error dialog, if it is open.
     error: Option<String>,
     /// The text of a run from browser storage that could not be opened.
@@ -91,12 +91,12 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::CopyLink => self.make_link(player),
-            Message::SetShareRun(shares_run) => {
-                self.shares_run = shares_run;
+            Message::SetPreferRun(shares_run) => {
+                self.prefers_run = shares_run;
                 self.make_link(player);
             }
-            Message::LinkCopied(copied) => self.link_copied = Some(copied),
-            Message::SaveFile => match self.shared_lesson() {
+            Message::LinkCopied(copied) => self.copy_succeeded = Some(copied),
+            Message::SaveFile => match self.lesson_to_share() {
                 Some(lesson) => {
                     for (name, text) in lesson.files.iter().cloned() {
                         player.emit(Effect::Download(name, text));
@@ -151,7 +151,7 @@ impl Tool for State {
 
     /// Moves `last_visit_run` to `previous_run` once the user has started to work in a new simulation run.
     fn refresh(&mut self, player: &Player) {
-        if !player.is_untouched() {
+        if !player.is_unedited_first_run() {
             self.demote_last_visit_run();
         }
     }
@@ -240,23 +240,23 @@ impl State {
         lesson: Option<ShareableLesson>,
         is_exploring: bool,
     ) {
-        (self.lesson, self.shares_run) = (lesson, is_exploring);
+        (self.lesson, self.prefers_run) = (lesson, is_exploring);
         self.make_link(player);
     }
 
     /// Returns whether the simulation run is shared even if a lesson is open.
-    pub fn shares_run(&self) -> bool {
-        self.shares_run
+    pub fn prefers_run(&self) -> bool {
+        self.prefers_run
     }
 
     /// Returns the open lesson, unless the user has chosen to share the simulation run instead.
-    fn shared_lesson(&self) -> Option<&ShareableLesson> {
-        self.lesson.as_ref().filter(|_| !self.shares_run)
+    fn lesson_to_share(&self) -> Option<&ShareableLesson> {
+        self.lesson.as_ref().filter(|_| !self.prefers_run)
     }
 
     fn make_link(&mut self, player: &Player) {
-        self.link_copied = None;
-        self.link = Some(match self.shared_lesson() {
+        self.copy_succeeded = None;
+        self.link_target = Some(match self.lesson_to_share() {
             Some(lesson) => lesson.content_at_step(1),
             None => player.share_fragment().map(EmbedContent::Run),
         });

@@ -2,9 +2,11 @@
 
 use super::{Message, State, read_first_file};
 use crate::base::escape_markup;
-use crate::ui::browser::{base_url, download_text, fetch_text, is_localhost_or_file, site_root};
+use crate::ui::browser::{
+    base_url, download_text, fetch_text, is_localhost_or_file, static_pages_url,
+};
 use crate::ui::components::{
-    self, CopyField, close_button, copy_status_text, file_button, on_click, segment_button,
+    self, AutoCopyField, close_button, copy_status_text, file_button, on_click, segment_button,
 };
 use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::view::embed::{EmbedContent, ShareableLesson};
@@ -13,7 +15,7 @@ use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// Renders the *Share* button, which toggles the share panel.
-pub fn view_button(is_open: bool) -> Html {
+pub fn view_panel_toggle(is_open: bool) -> Html {
     let name = tr!("recording.share");
     html! {
         <button type="button" class="btn" id="share" data-press="share" aria-expanded={is_open.to_string()}
@@ -36,21 +38,21 @@ pub fn view_panel(state: &State, image_buttons: Html) -> Html {
             </div>
             if let Some(lesson) = &state.lesson {
                 <div class="segments" role="group" aria-label={tr!("share.what")}>
-                    {segment_button(lesson.title.clone(), !state.shares_run, Message::SetShareRun(false))}
-                    {segment_button(tr!("embed.moment"), state.shares_run, Message::SetShareRun(true))}
+                    {segment_button(lesson.title.clone(), !state.prefers_run, Message::SetPreferRun(false))}
+                    {segment_button(tr!("embed.moment"), state.prefers_run, Message::SetPreferRun(true))}
                 </div>
             }
             {view_link(state)}
             <div class="row">
                 {components::button("btn", tr!("embed.open"), Navigation::OpenView(ViewId::Embed))}
                 {components::button("btn", tr!("recording.save"), Message::SaveFile)}
-                {view_save_page_button(state)}
+                {view_save_lesson_button(state)}
                 {file_button(tr!("recording.open"), ".quorum,text/plain", false, read_first_file)}
-                if state.can_restore_previous() && state.shared_lesson().is_none() {
+                if state.can_restore_previous() && state.lesson_to_share().is_none() {
                     {components::button("btn", tr!("recording.back"), Message::RestorePrevious)}
                 }
             </div>
-            <p class="dim">{tr(match state.shared_lesson() {
+            <p class="dim">{tr(match state.lesson_to_share() {
                 Some(_) => key!("share.lesson"),
                 None => key!("recording.about"),
             })}</p>
@@ -61,23 +63,23 @@ pub fn view_panel(state: &State, image_buttons: Html) -> Html {
 }
 
 /// Renders the button that saves the shared lesson as a standalone HTML file, for a class without a web server.
-fn view_save_page_button(state: &State) -> Html {
+fn view_save_lesson_button(state: &State) -> Html {
     let Some(ShareableLesson {
         name: Ok(name),
         title,
         ..
-    }) = state.shared_lesson()
+    }) = state.lesson_to_share()
     else {
         return Html::default();
     };
     let url = EmbedContent::Lesson(name.clone(), 1).url("", &[("alone", String::new())]);
     let title = title.clone();
-    let onclick = Callback::from(move |_: MouseEvent| save_standalone_page(&title, &url));
+    let onclick = Callback::from(move |_: MouseEvent| save_standalone_lesson(&title, &url));
     html! { <button type="button" class="btn" {onclick}>{tr!("share.page")}</button> }
 }
 
 /// Downloads the single-file build of the app, with a `<meta>` tag that makes it open the relative `url` on startup.
-fn save_standalone_page(title: &str, url: &str) {
+fn save_standalone_lesson(title: &str, url: &str) {
     const HEAD: &str = "<meta charset=\"utf-8\" />";
     let url = escape_markup(url);
     let opens = format!("{HEAD}<meta name=\"opens\" content=\"{url}\" />");
@@ -90,11 +92,11 @@ fn save_standalone_page(title: &str, url: &str) {
 }
 
 /// Returns the URL of a lesson's static page, if it has one. Unlike a link to the app, it gets a link preview in chats.
-fn lesson_page_url(subject: &EmbedContent) -> Option<String> {
+fn static_lesson_url(subject: &EmbedContent) -> Option<String> {
     let EmbedContent::Lesson(name, 1) = subject else {
         return None;
     };
-    let mut link = site_root()? + &page_url(name)?;
+    let mut link = static_pages_url()? + &page_url(name)?;
     // The web server may not serve a directory index.
     if link.ends_with('/') && base_url().ends_with("/index.html") {
         link += "index.html";
@@ -103,26 +105,26 @@ fn lesson_page_url(subject: &EmbedContent) -> Option<String> {
 }
 
 fn view_link(state: &State) -> Html {
-    let Some(link) = &state.link else {
+    let Some(link) = &state.link_target else {
         return Html::default();
     };
-    let name = match state.shared_lesson() {
+    let name = match state.lesson_to_share() {
         Some(_) => key!("share.lesson-link"),
         None => key!("recording.link"),
     };
     match link {
         Ok(subject) => {
             let home = base_url();
-            let link = lesson_page_url(subject).unwrap_or_else(|| subject.url(&home, &[]));
+            let link = static_lesson_url(subject).unwrap_or_else(|| subject.url(&home, &[]));
             let length = tr!("recording.length", n = link.len());
             html! {
                 <>
                     <div class="row">
-                        <CopyField id="share-link" aria_label={tr(name)} text={link} copied={state.link_copied}
-                            on_copy={dispatcher().reform(Message::LinkCopied)} />
+                        <AutoCopyField id="share-link" aria_label={tr(name)} text={link} succeeded={state.copy_succeeded}
+                            on_result={dispatcher().reform(Message::LinkCopied)} />
                         {components::button("btn primary", tr!("recording.copy"), Message::CopyLink)}
                     </div>
-                    <p><span data-testid="link-length">{length}</span>{" "}<b role="status">{copy_status_text(state.link_copied)}</b></p>
+                    <p><span data-testid="link-length">{length}</span>{" "}<b role="status">{copy_status_text(state.copy_succeeded)}</b></p>
                     if is_localhost_or_file() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 </>
             }

@@ -62,7 +62,7 @@ impl Harness {
     }
 
     fn replace_session(&mut self, session: Session, plays: bool) {
-        let is_untouched = self.player.is_untouched();
+        let is_untouched = self.player.is_unedited_first_run();
         let left = self.player.replace_session(session, plays);
         self.state.store_outgoing_run(&left, is_untouched);
         self.state.reset();
@@ -98,7 +98,7 @@ impl Harness {
 
     fn link(&mut self) -> String {
         self.state.on_panel_open(&self.player, None, false);
-        match self.state.link.clone().unwrap().unwrap() {
+        match self.state.link_target.clone().unwrap().unwrap() {
             EmbedContent::Run(link) => link,
             other => panic!("expected a run link, got {other:?}"),
         }
@@ -128,7 +128,7 @@ fn a_link_opens_the_same_run_paused() {
 #[test]
 fn new_link_resets_copied_status() {
     let mut page = Harness::with_crash();
-    let copied = |page: &Harness| page.state.link_copied;
+    let copied = |page: &Harness| page.state.copy_succeeded;
     page.link();
     assert_eq!(copied(&page), None);
     page.send(Message::LinkCopied(true));
@@ -270,10 +270,10 @@ fn last_visit_run_becomes_previous_run_on_first_action() {
     let stored = Harness::with_crash();
     let mut page = Harness::new(3);
     page.set_last_visit(&stored);
-    page.send(Message::SetShareRun(true));
+    page.send(Message::SetPreferRun(true));
     assert!(page.state.has_last_visit_run() && page.state.previous_run().is_none());
     page.crash(NodeId(1));
-    page.send(Message::SetShareRun(true));
+    page.send(Message::SetPreferRun(true));
     assert!(!page.state.has_last_visit_run() && page.state.previous_run().is_some());
     page.send(Message::RestorePrevious);
     page.finish_opening();
@@ -334,7 +334,7 @@ fn run_too_large_for_link_suggests_file() {
     };
     assert!(page.player.try_action(action, ViewId::Write));
     page.state.on_panel_open(&page.player, None, false);
-    let link = page.state.link.clone().unwrap();
+    let link = page.state.link_target.clone().unwrap();
     assert!(link.unwrap_err().contains("file"));
 }
 
@@ -345,7 +345,7 @@ fn run_over_time_limit_shows_error_when_shared() {
     page.crash(NodeId(1));
     page.player.session.advance(MAX_TIME.0 + 1);
     page.state.on_panel_open(&page.player, None, false);
-    let link = page.state.link.clone().unwrap();
+    let link = page.state.link_target.clone().unwrap();
     assert!(link.unwrap_err().contains("too long"));
     page.send(Message::SaveFile);
     assert!(page.state.error.is_some() && page.saved_file.is_some());

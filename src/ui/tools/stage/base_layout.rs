@@ -23,7 +23,7 @@ pub(crate) enum PageKind {
 
 impl PageKind {
     fn from_props(props: &StageProps) -> PageKind {
-        match (&props.client_links, props.hides_controls) {
+        match (&props.playground_links, props.hides_controls) {
             (Some(_), _) => PageKind::Playground,
             (None, true) => PageKind::Lesson,
             (None, false) if props.is_embedded => PageKind::Embed,
@@ -91,7 +91,7 @@ impl LayoutInputs {
         if !props.replication_status.partition_sides.is_empty() {
             sides = frame.partition_groups.to_vec();
         }
-        let client_links = props.client_links.iter().flatten();
+        let client_links = props.playground_links.iter().flatten();
         LayoutInputs {
             size,
             zoom,

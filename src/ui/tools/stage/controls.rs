@@ -23,7 +23,7 @@ pub fn view_corner_buttons(props: &StageProps) -> Html {
                 <button type="button" class="btn" id="network"
                     onclick={on_click(Navigation::Select(CommandTarget::Network, true))}>{tr!("network.button")}</button>
             }
-            if has_network { {view_cut_button(props.is_cut_panel_open)} }
+            if has_network { {view_partition_toggle(props.is_cut_panel_open)} }
             {view_start_member_button(&props.frame)}
             if has_cut_link(&props.frame) && props.can_cut { {view_heal_button()} }
         </div>
@@ -35,7 +35,7 @@ fn has_cut_link(frame: &SharedFrame) -> bool {
 }
 
 /// Renders the button that toggles the partition panel.
-fn view_cut_button(is_open: bool) -> Html {
+fn view_partition_toggle(is_open: bool) -> Html {
     html! {
         <button type="button" class="btn" id="cut" aria-expanded={is_open.to_string()}
             onclick={on_click(Navigation::ToggleView(ViewId::Cut))}>
@@ -91,7 +91,7 @@ pub fn view_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Option
                 }
                 if joins { {view_start_member_button(frame)} }
                 if heals { {view_heal_button()} }
-                if cuts { {view_cut_button(player.open_views.contains(&ViewId::Cut))} }
+                if cuts { {view_partition_toggle(player.open_views.contains(&ViewId::Cut))} }
             </>
         }
     })

@@ -4,9 +4,9 @@
 use super::base_layout::LayoutInputs;
 use super::controls::{view_corner_buttons, view_selection_bar};
 use super::gesture::{Gesture, hit_radius};
+use super::label_schedule::LabelSchedule;
 use super::member::MemberProps;
 use super::member_value::KeyValueProps;
-use super::message_labels::MessageLabels;
 use super::messages::{LostMessageProps, MessageProps};
 use super::network::{LinksProps, member_side_letter, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
@@ -32,7 +32,7 @@ const MAX_UNSCALED_SIZE: (f64, f64) = (1_000.0, 620.0);
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
 
 /// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
-pub(crate) fn zoom_factor((width, height): (f64, f64), has_kubernetes: bool) -> f64 {
+pub(crate) fn zoom_for_size((width, height): (f64, f64), has_kubernetes: bool) -> f64 {
     if has_kubernetes && (1.0..MIN_KUBERNETES_HEIGHT_PX).contains(&height) {
         return height / MIN_KUBERNETES_HEIGHT_PX;
     }
@@ -62,7 +62,7 @@ pub struct StageDiagram {
     size: (f64, f64),
     has_kubernetes: bool,
     positions: Option<Shared<Positions>>,
-    message_labels: MessageLabels,
+    label_schedule: LabelSchedule,
     quorum_meters: MetersByPartitionSide,
     gesture: Option<Gesture>,
     hovered_link: Option<CommandTarget>,
@@ -76,7 +76,7 @@ impl Component for StageDiagram {
     fn create(ctx: &Context<Self>) -> Self {
         let mut stage = StageDiagram {
             size: ctx.props().fixed_size.unwrap_or_else(initial_element_size),
-            message_labels: MessageLabels::new(media_matches("(prefers-reduced-motion: reduce)")),
+            label_schedule: LabelSchedule::new(media_matches("(prefers-reduced-motion: reduce)")),
             ..StageDiagram::default()
         };
         stage.update_layout(ctx.props());
@@ -135,7 +135,7 @@ impl Component for StageDiagram {
         let props = ctx.props();
         // Use pixels: with percentages, every animated element would make the browser lay out the whole SVG again.
         let (width, height) = (format_coord(self.size.0), format_coord(self.size.1));
-        let zoom = self.zoom();
+        let zoom = self.zoom_level();
         let top = self
             .positions
             .as_ref()
@@ -171,8 +171,8 @@ impl Component for StageDiagram {
 }
 
 impl StageDiagram {
-    fn zoom(&self) -> f64 {
-        zoom_factor(self.size, self.has_kubernetes)
+    fn zoom_level(&self) -> f64 {
+        zoom_for_size(self.size, self.has_kubernetes)
     }
 
     /// Recomputes the diagram's layout if its inputs have changed. Also updates the message labels and the quorum
@@ -181,7 +181,7 @@ impl StageDiagram {
         self.has_kubernetes = props.kubernetes.is_some();
         let measured = self.size.0 > 0.0 && self.size.1 > 0.0;
         let previous = self.positions.as_ref();
-        let zoom = self.zoom();
+        let zoom = self.zoom_level();
         let size = (self.size.0 / zoom, self.size.1 / zoom);
         let inputs = LayoutInputs::new(size, zoom, props);
         if measured && !previous.is_some_and(|positions| positions.is_up_to_date(&inputs, props)) {
@@ -202,7 +202,7 @@ impl StageDiagram {
             );
         }
         if !positions.is_playground {
-            self.message_labels
+            self.label_schedule
                 .refresh(positions, &props.frame.messages_in_flight);
         }
     }
@@ -210,7 +210,7 @@ impl StageDiagram {
     /// Returns the pointer's position in stage coordinates.
     fn pointer_position(&self, event: &PointerEvent) -> Option<Point> {
         let background = self.background_ref.cast::<Element>()?;
-        let (area, zoom) = (background.get_bounding_client_rect(), self.zoom());
+        let (area, zoom) = (background.get_bounding_client_rect(), self.zoom_level());
         let x = (f64::from(event.client_x()) - area.left()) / zoom;
         let y = (f64::from(event.client_y()) - area.top()) / zoom;
         Some(Point::new(x, y))
@@ -265,13 +265,13 @@ impl StageDiagram {
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hovered: self.hovered_link.filter(|_| self.gesture.is_none()),
-            heartbeat_links_and_glow: (heartbeat_links, props.has_fast_heartbeats),
+            heartbeat_links_and_is_glowing: (heartbeat_links, props.has_fast_heartbeats),
         };
         let sides = tinted_sides(props);
         let grab = link.callback(|(cut, event)| DiagramMessage::GrabPartitionLine(cut, event));
         html! {
             <>
-                {fault_badges::view_hatch_pattern()}
+                {fault_badges::view_paused_pattern()}
                 {partition_sides::view_tints(positions, sides)}
                 {self.view_background(ctx)}
                 {kubernetes::view(props, positions)}
@@ -358,7 +358,7 @@ impl StageDiagram {
             let rests_on_meter = |now| {
                 flight.stopped.is_none()
                     && self
-                        .message_labels
+                        .label_schedule
                         .label_overlaps_areas(flight.id, now, &meters)
             };
             let label_path = if is_selected || positions.is_playground {
@@ -366,7 +366,7 @@ impl StageDiagram {
             } else if props.paused_at.is_some_and(rests_on_meter) {
                 None
             } else {
-                self.message_labels.label_path(flight.id, &path)
+                self.label_schedule.label_path(flight.id, &path)
             };
             let highlighted = props.highlights.message_highlight(flight.from, flight.to);
             let message = MessageProps {
@@ -374,7 +374,7 @@ impl StageDiagram {
                 message: flight.clone(),
                 is_selected,
                 // A lesson that highlights messages means the requests, not the replies.
-                highlight: highlighted.filter(|is_self| !is_self || is_request(flight)),
+                is_highlight_direct: highlighted.filter(|is_self| !is_self || is_request(flight)),
                 label_path,
                 size_metrics: positions.member_layout.member_metrics(),
                 unlabelled_scale: positions.member_layout.decoration_scale(),
@@ -425,7 +425,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             member: member.clone(),
             short_name,
             positions: positions.clone(),
-            is_selected: props.selected_member == member.id
+            is_selected: props.last_selected_member == member.id
                 && !props.selection.target.is_worker_node(),
             is_highlighted: is_student || props.highlights.has_member(member.id),
             is_played_by_student: is_student,
@@ -449,7 +449,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
 }
 
 fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    if let Some(links) = &props.client_links {
+    if let Some(links) = &props.playground_links {
         let lines = links.iter().filter_map(|link| {
             let (from, _) = positions.centre_and_radius(Address::Client(link.client))?;
             let (to, _) = positions.centre_and_radius(Address::Member(link.member))?;

@@ -6,7 +6,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the SVG hatch pattern that fills paused members.
-pub fn view_hatch_pattern() -> Html {
+pub fn view_paused_pattern() -> Html {
     html! {
         <defs>
             <pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -27,7 +27,7 @@ pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
         <>
             {view_disk_badge(machine, at(1.0, 1.0))}
             {view_clock_badge(machine, at(-1.0, 1.0))}
-            {view_process_badge(machine, at(-1.0, -1.0))}
+            {view_backlog_badge(machine, at(-1.0, -1.0))}
             if machine.expired {
                 {view_expired_cert_badge(transform(offset + if machine.failure.is_some() { 22.0 } else { 0.0 }, -offset))}
             }
@@ -92,7 +92,7 @@ fn view_clock_badge(machine: &MachineView, at: String) -> Html {
 }
 
 /// Renders the badge of a slow or paused member: its number of queued messages and its processing delay.
-fn view_process_badge(machine: &MachineView, at: String) -> Html {
+fn view_backlog_badge(machine: &MachineView, at: String) -> Html {
     if machine.delay_us == 0 && machine.inbox == 0 {
         return Html::default();
     }

@@ -82,7 +82,7 @@ impl Gesture {
 
     /// Returns the members that a partition line encloses after being dragged to `line`. `from_members` are those it
     /// enclosed before. Picks the side of `line` that contains more of `from_members`, or the smaller side on a tie.
-    fn enclosed_members(
+    fn members_after_drag(
         positions: &Positions,
         from_members: &[NodeId],
         line: &[Point],
@@ -121,13 +121,16 @@ impl Gesture {
                 let to = if from.distance(*to) < MAX_CLICK_DISTANCE_PX {
                     Vec::new()
                 } else {
-                    Gesture::enclosed_members(
+                    Gesture::members_after_drag(
                         positions,
                         &members,
                         &self.preview_line_points(positions),
                     )?
                 };
-                (to != members).then_some(Message::MovePartitionLine { from: members, to })
+                (to != members).then_some(Message::MovePartitionLine {
+                    from_members: members,
+                    to_members: to,
+                })
             }
         }
     }
@@ -143,7 +146,7 @@ impl Gesture {
                 split_members(positions, &line).map(|(a, b)| (a.len(), b.len()))
             }
             Gesture::DragPartitionLine(index, ..) => cuts.get(*index).and_then(|cut| {
-                let enclosed = Gesture::enclosed_members(positions, &cut.behind, &line)?.len();
+                let enclosed = Gesture::members_after_drag(positions, &cut.behind, &line)?.len();
                 Some((positions.member_layout.members.len() - enclosed, enclosed))
             }),
         };

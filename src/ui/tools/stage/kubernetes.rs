@@ -41,7 +41,7 @@ pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let control_plane = ControlPlaneProps {
         kubernetes: demo.clone(),
         positions: positions.clone(),
-        members_running: running.collect(),
+        running_by_member: running.collect(),
         api_and_controllers_highlighted: [UiPart::ApiServer, UiPart::Controllers]
             .map(|part| highlights.has_ui_part(part)),
     };
@@ -60,7 +60,7 @@ struct ControlPlaneProps {
     kubernetes: Shared<KubernetesView>,
     positions: Shared<Positions>,
     /// Whether each etcd member is running.
-    members_running: Vec<bool>,
+    running_by_member: Vec<bool>,
     /// Whether the lesson highlights the API server (index 0) and the controllers (index 1).
     api_and_controllers_highlighted: [bool; 2],
 }
@@ -81,7 +81,7 @@ impl Memo for ControlPlaneProps {
         let workers = layout.slabs.iter().zip(&demo.workers);
         let workers = workers
             .map(|(slab, node)| wire(middle(slab), (slab.bottom, -layout.border), node.runs));
-        let members = ring.members.iter().zip(&self.members_running);
+        let members = ring.members.iter().zip(&self.running_by_member);
         let members = members
             .map(|(node, runs)| wire(node.at.x, (0.0, node.at.y - ring.outer_radius()), *runs));
         let card_wire = |card: Rect| wire(middle(&card), (0.0, card.top), true);

@@ -1,7 +1,7 @@
 //! A member on the stage: a circle styled by role and coloured by term, with an arc for its election timer.
 
 use super::fault_badges;
-use super::member_value::{KeyValueProps, view_power_icon};
+use super::member_value::{KeyValueProps, view_power_toggle_icon};
 use super::positions::Positions;
 use crate::ui::components::{
     election_timer_arc, leader_crown, on_click, role_attribute, term_style,
@@ -89,7 +89,7 @@ impl Memo for MemberProps {
                     if member.role == RoleView::Crashed && self.shown_value().is_none() {
                         <path class="cross" d={cross_path(radius * 0.62)} />
                     }
-                    if is_playground && pos.label == LabelPlace::Below { {view_power_icon(radius)} }
+                    if is_playground && pos.label == LabelPlace::Below { {view_power_toggle_icon(radius)} }
                 </g>
                 <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
                     data-role={role} data-paused={paused} data-spoken={highlighted} {onclick}>

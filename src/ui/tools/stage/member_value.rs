@@ -10,7 +10,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The maximum width, in character columns, of the value in a member's tag for a logged but unapplied write.
-const MAX_CHIP_CHARS: usize = 5;
+const MAX_UNAPPLIED_CHARS: usize = 5;
 /// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
 const MAX_TOOLTIP_CHARS: usize = 2_000;
 
@@ -62,7 +62,7 @@ impl KeyValueProps {
             return Html::default();
         };
         let sizes = layout.member_metrics();
-        let text = format!("+{}", truncate(&write.value, MAX_CHIP_CHARS));
+        let text = format!("+{}", truncate(&write.value, MAX_UNAPPLIED_CHARS));
         let size = sizes.text_badge_size(display_width(&text));
         let full = truncate(&write.value, MAX_TOOLTIP_CHARS);
         let title = tr!("value.unapplied", value = full);
@@ -106,7 +106,7 @@ impl KeyValueProps {
 }
 
 /// Renders the power symbol at the upper left of a member. It shows that a click on the member crashes or restarts it.
-pub fn view_power_icon(radius: f64) -> Html {
+pub fn view_power_toggle_icon(radius: f64) -> Html {
     html! {
         <g class="power" transform={svg_translate(Point::new(-radius * 0.86, -radius * 0.72))}>
             <circle r="12" /><path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" />

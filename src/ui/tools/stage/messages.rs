@@ -21,7 +21,7 @@ pub struct MessageProps {
     pub is_selected: bool,
     /// `Some(true)` if the lesson highlights this message, `Some(false)` if the lesson highlights only the message's
     /// sender or receiver, and `None` otherwise.
-    pub highlight: Option<bool>,
+    pub is_highlight_direct: Option<bool>,
     /// The part of the path along which the label is shown, or `None` if it is never shown.
     pub label_path: Option<MessagePath>,
     pub size_metrics: MemberMetrics,
@@ -68,7 +68,9 @@ impl Memo for MessageProps {
         let held = flight.stopped.is_some();
         let selected = self.is_selected.then_some("selected");
         let class = classes!("flight", shape, held.then_some("held"), selected);
-        let highlighted = self.highlight.map(|own| if own { "itself" } else { "end" });
+        let highlighted = self
+            .is_highlight_direct
+            .map(|own| if own { "itself" } else { "end" });
         let frame = |(width, height): (f64, f64), grow: f64| {
             html! {
                 <rect x={format_coord(-width / 2.0 - grow)} y={format_coord(-height / 2.0 - grow)}
@@ -78,7 +80,7 @@ impl Memo for MessageProps {
         let shape = |size: (f64, f64)| {
             html! {
                 <>
-                    if self.is_selected || self.highlight == Some(true) { <g class="frame">{frame(size, 4.0)}</g> }
+                    if self.is_selected || self.is_highlight_direct == Some(true) { <g class="frame">{frame(size, 4.0)}</g> }
                     {frame(size, 0.0)}
                     if held { <path class="bars" d={format!("M{0} -6v12m4 -12v12", format_coord(size.0 / 2.0 + 4.0))} /> }
                 </>

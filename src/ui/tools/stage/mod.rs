@@ -12,9 +12,9 @@ mod diagram;
 mod fault_badges;
 mod gesture;
 mod kubernetes;
+mod label_schedule;
 mod member;
 mod member_value;
-mod message_labels;
 mod messages;
 mod network;
 mod partition;
@@ -42,7 +42,7 @@ pub(crate) use base_layout::{PageKind, layout_members};
 pub(crate) use controls::is_action_bar_visible;
 pub use controls::{view_error, view_lesson_toolbar};
 use diagram::StageDiagram;
-pub(crate) use diagram::zoom_factor;
+pub(crate) use diagram::zoom_for_size;
 pub use partition::GroupLinkFault;
 pub use partition_panel::view_partition_panel;
 use yew::prelude::*;
@@ -57,9 +57,9 @@ pub enum Message {
     Isolate(Vec<NodeId>),
     MovePartitionLine {
         /// The members that the partition line encloses now.
-        from: Vec<NodeId>,
+        from_members: Vec<NodeId>,
         /// The members that the partition line will enclose. An empty list heals the partition.
-        to: Vec<NodeId>,
+        to_members: Vec<NodeId>,
     },
     /// Moves a member to the next group in the partition panel, without changing the network yet.
     CycleMemberGroup(NodeId),
@@ -70,7 +70,7 @@ pub enum Message {
     /// Partitions the network into the groups of members chosen in the partition panel.
     ApplyPartition,
     /// Applies a fault to the links between the groups of members chosen in the partition panel.
-    ApplyLinkFault(GroupLinkFault),
+    ApplyGroupFault(GroupLinkFault),
     /// Heals all cut links. If that fails, the error is shown in the given view.
     Heal(ViewId),
     /// Starts a member that was added to the cluster but isn't running yet.
@@ -101,9 +101,10 @@ impl Tool for State {
             Message::SelectNextMessage => next = shortcuts::next_message(player),
             Message::SelectNextLink => next = shortcuts::next_link(player),
             Message::Isolate(members) => partition::isolate_members(&members, player),
-            Message::MovePartitionLine { from, to } => {
-                partition::move_partition_line(&from, &to, player)
-            }
+            Message::MovePartitionLine {
+                from_members: from,
+                to_members: to,
+            } => partition::move_partition_line(&from, &to, player),
             Message::CycleMemberGroup(member) => {
                 self.edit_draft(player, |cut| cut.cycle_group(member))
             }
@@ -111,7 +112,7 @@ impl Tool for State {
                 self.edit_draft(player, |cut| cut.set_group_count(groups))
             }
             Message::SetCutDirection(direction) => self.cut_direction = direction,
-            Message::ApplyLinkFault(fault) => {
+            Message::ApplyGroupFault(fault) => {
                 is_done = partition::apply_link_fault(
                     &self.partition_draft,
                     self.cut_direction,
@@ -202,7 +203,7 @@ pub struct StageProps {
     pub frame: SharedFrame,
     pub kubernetes: Option<Shared<KubernetesView>>,
     /// The most recently selected member, even if the current selection isn't a member.
-    pub selected_member: NodeId,
+    pub last_selected_member: NodeId,
     pub selection: Shared<Selection>,
     pub highlights: Shared<Highlights>,
     pub is_action_bar_open: bool,
@@ -229,7 +230,7 @@ pub struct StageProps {
     pub(crate) is_auto_paused: bool,
     /// The lines from the playground page's two clients to their endpoints. That page renders the clients itself.
     /// `None` on all other pages, where the diagram draws the clients.
-    pub(crate) client_links: Option<Vec<ClientLink>>,
+    pub(crate) playground_links: Option<Vec<ClientLink>>,
 }
 
 /// A line from a client on the playground page to its endpoint. The client sits in an upper corner of the diagram.
@@ -249,10 +250,10 @@ pub(crate) fn view_for_playground(
     size: Option<(f64, f64)>,
 ) -> Html {
     let props = StageProps {
-        selected_member: NodeId(0),
+        last_selected_member: NodeId(0),
         hides_controls: true,
         fixed_size: size,
-        client_links: Some(client_links),
+        playground_links: Some(client_links),
         ..base_props(&State::default(), player)
     };
     html! { <StageDiagram ..props /> }
@@ -299,7 +300,7 @@ pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: 
         hides_spoilers: has_question,
         has_fast_heartbeats: false,
         paused_at: Some(player.frame.time),
-        selected_member: NodeId(0),
+        last_selected_member: NodeId(0),
         can_cut: false,
         hides_controls: true,
         fixed_size: Some(size),
@@ -336,7 +337,7 @@ fn base_props(state: &State, player: &Player) -> StageProps {
     StageProps {
         frame: player.frame.clone(),
         kubernetes: player.kubernetes.clone(),
-        selected_member: player.selected_member,
+        last_selected_member: player.selected_member,
         selection: player.selection.clone(),
         highlights: player.highlights.clone(),
         is_action_bar_open: state.is_action_bar_open,
@@ -352,6 +353,6 @@ fn base_props(state: &State, player: &Player) -> StageProps {
         has_fast_heartbeats: shown_rate > MAX_HEARTBEAT_DRAW_RATE && player.incident.is_none(),
         paused_at: (rate == 0.0).then(|| player.scene().position().time),
         is_auto_paused: playback.is_auto_speed() && playback.is_on_hold(),
-        client_links: None,
+        playground_links: None,
     }
 }

@@ -43,7 +43,7 @@ pub struct LinksProps {
     pub hovered: Option<CommandTarget>,
     /// `(links, glow)`: the pairs of members that exchange heartbeats, and whether their links glow because the
     /// heartbeats are too frequent to draw individually.
-    pub heartbeat_links_and_glow: (Vec<(NodeId, NodeId)>, bool),
+    pub heartbeat_links_and_is_glowing: (Vec<(NodeId, NodeId)>, bool),
 }
 
 impl Memo for LinksProps {
@@ -54,7 +54,7 @@ impl Memo for LinksProps {
             members[i + 1..].iter().map(move |b| {
                 let cut =
                     partition_lines::is_pair_separated(&positions.isolated_groups, a.id, b.id);
-                let (links, glow) = &self.heartbeat_links_and_glow;
+                let (links, glow) = &self.heartbeat_links_and_is_glowing;
                 let class = match links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
                     true if *glow => "link heartbeats glow",
                     true => "link heartbeats",
@@ -238,7 +238,7 @@ pub fn view_partition_lines(
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
                 let (from, to) = (members.clone(), Vec::new());
-                dispatcher().emit(Message::MovePartitionLine { from, to });
+                dispatcher().emit(Message::MovePartitionLine { from_members: from, to_members: to });
             }
         };
         let on_grab = on_grab.reform(move |event: PointerEvent| (i, event));

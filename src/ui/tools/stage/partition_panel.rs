@@ -59,8 +59,8 @@ pub fn view_partition_panel(state: &State, player: &Player) -> Html {
             </div>
             <div class="row">
                 <div class="segments" role="group" aria-label={tr!("way.title")}>{for directions}</div>
-                {button("btn", tr!("command.slow"), Message::ApplyLinkFault(GroupLinkFault::Slow))}
-                {button("btn", tr!("command.loss"), Message::ApplyLinkFault(GroupLinkFault::Lossy))}
+                {button("btn", tr!("command.slow"), Message::ApplyGroupFault(GroupLinkFault::Slow))}
+                {button("btn", tr!("command.loss"), Message::ApplyGroupFault(GroupLinkFault::Lossy))}
             </div>
             <p class="faint">{tr!("stage.cut-hint")}</p>
         </section>

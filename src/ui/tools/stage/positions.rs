@@ -21,7 +21,7 @@ pub const DEFAULT_CUT_FRACTION: f64 = 0.5;
 /// The width and height of a client's card, in pixels.
 pub const CLIENT_CARD_SIZE: (f64, f64) = (108.0, 36.0);
 /// The distance from the centre of a client's card at which messages start and end, in pixels.
-const CLIENT_RADIUS_PX: f64 = 40.0;
+const CLIENT_MESSAGE_OFFSET_PX: f64 = 40.0;
 
 /// The pixel width and height of the caption that names the etcd key whose value each member shows.
 pub const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
@@ -55,7 +55,7 @@ impl Deref for Positions {
 }
 
 fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId)> {
-    let links = &props.client_links;
+    let links = &props.playground_links;
     let clients = props.frame.clients.iter().filter(|_| links.is_none());
     let clients = clients.map(|client| (client.id, client.member));
     let links = links.iter().flatten();
@@ -88,7 +88,7 @@ impl Positions {
         let endpoints: Vec<_> = client_endpoints(props).collect();
         let members: Vec<NodeId> = endpoints.iter().map(|(_, member)| *member).collect();
         let metered: Vec<NodeId> = members_with_quorum_meter(props).collect();
-        let is_playground = props.client_links.is_some();
+        let is_playground = props.playground_links.is_some();
         let clients = if is_playground {
             corners
                 .iter()
@@ -146,7 +146,7 @@ impl Positions {
                 let radius = if self.is_playground {
                     4.0
                 } else {
-                    CLIENT_RADIUS_PX
+                    CLIENT_MESSAGE_OFFSET_PX
                 };
                 Some((*self.client_positions.get(index)?, radius))
             }
@@ -208,7 +208,7 @@ impl Positions {
         Some(MessagePath {
             sent_at: flight.sent,
             arrives_at: flight.arrives,
-            held_at: flight.stopped,
+            held_since: flight.stopped,
             start_point: start,
             end_point: end,
             max_progress: stop,

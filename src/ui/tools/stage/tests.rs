@@ -72,7 +72,10 @@ fn link(from: u64, to: u64) -> CommandTarget {
 
 fn heal_message<const N: usize>(members: [u64; N]) -> Message {
     let (from, to) = (ids(members), Vec::new());
-    Message::MovePartitionLine { from, to }
+    Message::MovePartitionLine {
+        from_members: from,
+        to_members: to,
+    }
 }
 
 fn closes_panel(effects: &[Effect]) -> bool {
@@ -112,14 +115,14 @@ fn group_link_faults_follow_the_direction_and_undo_in_one_step() {
     assert!(stage.is_connected(2, 1) && stage.is_connected(3, 1));
     stage.send(Message::SetCutDirection(Direction::Both));
     for fault in [GroupLinkFault::Slow, GroupLinkFault::Lossy] {
-        stage.send(Message::ApplyLinkFault(fault));
+        stage.send(Message::ApplyGroupFault(fault));
         let links = stage.player.session.world().links();
         let changed = links.filter(|(_, link)| link.settings().options != *link.default_options());
         assert_eq!(changed.count(), 4);
         assert!(stage.player.session.undo());
     }
     stage.send(Message::CycleMemberGroup(NodeId(1)));
-    let effects = stage.send(Message::ApplyLinkFault(GroupLinkFault::Slow));
+    let effects = stage.send(Message::ApplyGroupFault(GroupLinkFault::Slow));
     assert!(effects.is_empty());
     assert!(stage.player.error_for_view(ViewId::Cut).is_some());
 }
@@ -164,7 +167,10 @@ fn second_cut_splits_further_and_each_cut_heals_separately() {
     stage.send(Message::Heal(ViewId::Stage));
     stage.send(Message::Isolate(ids([4, 5])));
     let (from, to) = (ids([4, 5]), ids([5]));
-    stage.send(Message::MovePartitionLine { from, to });
+    stage.send(Message::MovePartitionLine {
+        from_members: from,
+        to_members: to,
+    });
     assert_eq!(stage.groups(), [ids([1, 2, 3, 4]), ids([5])]);
     stage.send(heal_message([5]));
     assert_eq!(stage.groups().len(), 1);

@@ -46,7 +46,7 @@ pub struct State {
     tables: Vec<GradeTable>,
     /// The error message for the most recently opened file.
     file_error: Option<String>,
-    table_copied: Option<(usize, bool)>,
+    table_copy_result: Option<(usize, bool)>,
     /// The cell whose simulation run was played last. Its button regains focus when the playback dialog closes.
     last_played_cell: Option<CellPosition>,
     is_playback_open: bool,
@@ -71,7 +71,7 @@ impl Tool for State {
             Message::FileRead(Err(error)) => {
                 self.file_error = Some(tr!("proofs.unreadable", why = error))
             }
-            Message::TableCopied(table, copied) => self.table_copied = Some((table, copied)),
+            Message::TableCopied(table, copied) => self.table_copy_result = Some((table, copied)),
             Message::PlayRun(None) => {
                 self.is_playback_open = false;
                 player.emit(Effect::Focus("#played"));
@@ -98,7 +98,11 @@ impl State {
             player.emit(Effect::fetch(url, Message::LessonLoaded));
         }
         self.input = text;
-        (self.table_copied, self.file_error, self.last_played_cell) = (None, None, None);
+        (
+            self.table_copy_result,
+            self.file_error,
+            self.last_played_cell,
+        ) = (None, None, None);
     }
 
     /// Adds a fetched lesson to the grade book. If the fetch failed (`text` is `None`) or the lesson is invalid,

@@ -1,6 +1,6 @@
 //! The dialog that plays a student's run beside their explanation. It uses an iframe, so the grade table is unaffected.
 
-use super::table::{view_cell_explanation, view_grade, view_remarks};
+use super::table::{view_grade, view_remarks, view_student_explanation};
 use super::{CellPosition, Message};
 use crate::ui::browser::base_url;
 use crate::ui::components::{Dialog, close_button};
@@ -31,7 +31,7 @@ pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Ht
                 </div>
                 <div class="proof-verdict">{view_grade(cell)}</div>
                 if column.question.is_some() { <small>{column.explain_prompt_text()}</small> }
-                {view_cell_explanation(column, cell)}
+                {view_student_explanation(column, cell)}
                 {view_remarks(&cell.remarks)}
             </div>
             <iframe {src} {title}></iframe>

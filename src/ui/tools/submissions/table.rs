@@ -99,7 +99,7 @@ fn view_cell(
                 </div>
             }
             if let Some((_, TaskGrade::Unclear(error))) = &cell.run { <small>{error.wording()}</small> }
-            {view_cell_explanation(column, cell)}
+            {view_student_explanation(column, cell)}
             {view_remarks(&cell.remarks)}
         </td>
     }
@@ -120,7 +120,7 @@ pub(super) fn view_grade(cell: &Cell) -> Html {
 }
 
 /// Renders the student's written explanation, or a note if the lesson step requires one and it is missing.
-pub(super) fn view_cell_explanation(column: &Column, cell: &Cell) -> Html {
+pub(super) fn view_student_explanation(column: &Column, cell: &Cell) -> Html {
     match &cell.explanation[..] {
         "" if column.question.is_some() && cell.is_known => {
             html! { <small>{tr!("proofs.not-explained")}</small> }

@@ -34,7 +34,7 @@ pub struct TimelineChartProps {
     /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
     /// A description of the playhead's position. Empty during playback.
-    pub playhead_text: String,
+    pub playhead_description: String,
     /// The slider's `(aria-valuenow, aria-valuemax)`. While paused, these are the playhead's time and the run's end
     /// time. During playback, they are zero and the end of the visible range.
     pub aria_now_and_max: (SimTime, SimTime),
@@ -53,7 +53,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     let zoom = |notches, name: &'static str, sign: &'static str| {
         html! {
             <button type="button" class="btn ghost icon" aria-label={name} title={name}
-                onclick={on_click(Message::Zoom(notches))}>{sign}</button>
+                onclick={on_click(Message::ZoomBySteps(notches))}>{sign}</button>
         }
     };
     let label = |(x, text): &(u32, String)| {
@@ -76,7 +76,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                         if timeline.has_marks {
                             {view_legend(timeline, &props.retried_marks)}
                         } else {
-                            <p class="tl-told faint">{props.playhead_text.clone()}</p>
+                            <p class="tl-told faint">{props.playhead_description.clone()}</p>
                         }
                     </div>
                 }
@@ -88,7 +88,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
             <div class={classes!("tl-area", props.is_over_request.then_some("points"))} ref={&area} role="slider" tabindex="0"
                 aria-label={tr!("time.playhead-label")} aria-valuemin="0"
                 aria-valuemax={milliseconds(props.aria_now_and_max.1)} aria-valuenow={milliseconds(props.aria_now_and_max.0)}
-                aria-valuetext={props.playhead_text.clone()}>
+                aria-valuetext={props.playhead_description.clone()}>
                 {memo(TimelineSvgProps { timeline: props.timeline.clone(), retried_marks: props.retried_marks.clone(), height: props.height })}
                 {for timeline.outages.iter().filter(|outage| !outage.label.is_empty()).map(view_outage_label)}
                 if let Some(mark) = props.selected_mark {

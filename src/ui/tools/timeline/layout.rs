@@ -12,7 +12,7 @@ const MIN_LANE_HEIGHT_PX: u32 = 3;
 /// The space above the request marks, reserved for outage labels.
 const OUTAGE_LABEL_HEIGHT_PX: u32 = 20;
 /// The margin between the latency plot and the member lanes below it. The compact layout also has it above the plot.
-const MARGIN_PX: u32 = 6;
+const VERTICAL_GAP_PX: u32 = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct VerticalLayout {
@@ -32,14 +32,14 @@ impl VerticalLayout {
             };
         }
         let (top, edge) = if height < COMPACT_BELOW_PX {
-            (MARGIN_PX, COMPACT_MARKS_HEIGHT_PX.min(height))
+            (VERTICAL_GAP_PX, COMPACT_MARKS_HEIGHT_PX.min(height))
         } else {
             let lanes = MIN_LANE_HEIGHT_PX * timeline.lanes.len() as u32;
             let lanes = lanes.clamp(height * 3 / 10, height / 2);
             (OUTAGE_LABEL_HEIGHT_PX, height - lanes)
         };
         VerticalLayout {
-            marks_y_range: Some((top, edge.saturating_sub(MARGIN_PX).max(top))),
+            marks_y_range: Some((top, edge.saturating_sub(VERTICAL_GAP_PX).max(top))),
             lanes_y_range: (edge, height),
         }
     }

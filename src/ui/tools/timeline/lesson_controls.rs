@@ -3,7 +3,7 @@
 use super::message::Message;
 use crate::timeline::StepFilter;
 use crate::ui::components::{
-    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, play_button, svg_button,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, play_button, svg_icon_button,
 };
 use crate::ui::player::{Permission, Player};
 use crate::words::{key, tr};
@@ -18,9 +18,9 @@ pub fn view_lesson_controls(player: &Player) -> Html {
     let step = |forward| Message::Step(StepFilter::Message, forward);
     html! {
         <div class="small-controls">
-            {svg_button("btn ghost icon step-message", key!("time.before"), STEP_BACK_ICON_PATH, step(false))}
+            {svg_icon_button("btn ghost icon step-message", key!("time.before"), STEP_BACK_ICON_PATH, step(false))}
             {play}
-            {svg_button("btn ghost icon step-message", key!("time.next"), STEP_FORWARD_ICON_PATH, step(true))}
+            {svg_icon_button("btn ghost icon step-message", key!("time.next"), STEP_FORWARD_ICON_PATH, step(true))}
             <span class="pace" role="group" aria-label={tr!("play.speed")}>
                 {button("btn ghost icon", "−", Message::Slower)}
                 <output data-testid="speed" title={title}>{speed}</output>

@@ -8,7 +8,7 @@ pub enum Message {
     TogglePlay,
     /// Sets a fixed playback speed, by index into the list of speeds (0 is the slowest).
     SetSpeed(usize),
-    SetAutoSpeed,
+    EnableAutoSpeed,
     Slower,
     Faster,
     /// Moves the playhead to the next (`true`) or previous (`false`) simulation step that matches the filter.
@@ -30,7 +30,7 @@ pub enum Message {
     /// A pointer, wheel or resize event on the timeline chart.
     Gesture(Gesture),
     /// Zooms in by the given number of wheel notches, or out if it is negative.
-    Zoom(i32),
+    ZoomBySteps(i32),
     SwitchBranch(BranchId),
 }
 

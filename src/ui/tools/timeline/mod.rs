@@ -42,6 +42,6 @@ pub fn view_with_slots(state: &State, player: &Player, [overlay, below]: [Html; 
     html! {
         <TimelineChart timeline={state.timeline.clone()} retried_marks={state.retried_marks.clone()} height={state.height} tooltip={state.tooltip.clone()}
             is_over_request={state.hovered_request.is_some()} selected_mark={state.selected_mark} status_message={player.status.clone()} outage_summary={state.outage_summary.clone()}
-            playhead_text={state.playhead_text.clone()} aria_now_and_max={aria_times} {overlay} footer={below} />
+            playhead_description={state.playhead_description.clone()} aria_now_and_max={aria_times} {overlay} footer={below} />
     }
 }

@@ -4,8 +4,8 @@ use super::message::Message;
 use super::state::State;
 use crate::timeline::StepFilter;
 use crate::ui::components::{
-    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, dropdown, input_value, play_button, svg_button,
-    with_glossary_tooltip,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, dropdown, input_value, play_button,
+    svg_icon_button, with_glossary_tooltip,
 };
 use crate::ui::player::{Player, Speed, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
@@ -70,11 +70,11 @@ impl Memo for ControlsProps {
         html! {
             <>
                 <div class="buttons">
-                    {svg_button("btn icon", key!("time.undo"), UNDO_ICON, Message::Undo)}
-                    {svg_button("btn icon", key!("time.redo"), REDO_ICON, Message::Redo)}
-                    {svg_button("btn icon", before, STEP_BACK_ICON_PATH, Message::Step(by, false))}
+                    {svg_icon_button("btn icon", key!("time.undo"), UNDO_ICON, Message::Undo)}
+                    {svg_icon_button("btn icon", key!("time.redo"), REDO_ICON, Message::Redo)}
+                    {svg_icon_button("btn icon", before, STEP_BACK_ICON_PATH, Message::Step(by, false))}
                     {play_button(self.is_playing, Message::TogglePlay)}
-                    {svg_button("btn icon", next, STEP_FORWARD_ICON_PATH, Message::Step(by, true))}
+                    {svg_icon_button("btn icon", next, STEP_FORWARD_ICON_PATH, Message::Step(by, true))}
                     {self.view_step_filter()}
                 </div>
                 {self.view_speed_select()}
@@ -94,7 +94,7 @@ impl ControlsProps {
     fn view_speed_select(&self) -> Html {
         let onchange = dispatcher().reform(|event: Event| {
             let step = input_value(&event).parse();
-            step.map_or(Message::SetAutoSpeed, Message::SetSpeed)
+            step.map_or(Message::EnableAutoSpeed, Message::SetSpeed)
         });
         let fixed = (0..=Speed::MAX_INDEX).map(Speed::from_index).map(|speed| {
             // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the option.

@@ -18,7 +18,7 @@ enum Symbol {
 }
 
 /// Each symbol with its CSS class and legend text, in drawing order: the most important is last, so it is on top.
-const SYMBOLS: [(Symbol, &str, Key); 6] = [
+const LEGEND_ENTRIES: [(Symbol, &str, Key); 6] = [
     (OfRequestClass(Read), "tl-read", key!("time.legend.read")),
     (OfRequestClass(Write), "tl-write", key!("time.legend.write")),
     (Retried, "tl-retried", key!("time.legend.retried")),
@@ -72,7 +72,7 @@ pub fn view_marks(
     retried: &[RequestMark],
     layout: VerticalLayout,
 ) -> Html {
-    let paths = SYMBOLS.map(|(symbol, class, _)| {
+    let paths = LEGEND_ENTRIES.map(|(symbol, class, _)| {
         let mut path = String::new();
         for (mark, _) in marks_with_symbols(timeline, retried).filter(|(_, s)| *s == symbol) {
             push_symbol(&mut path, symbol, mark.x, layout.latency_to_y(mark.height));
@@ -85,7 +85,7 @@ pub fn view_marks(
 /// Renders the legend for the request symbols that occur in the visible time range.
 pub fn view_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
     let is_visible = |symbol| marks_with_symbols(timeline, retried).any(|(_, s)| s == symbol);
-    let visible = SYMBOLS.into_iter().filter(|(s, ..)| is_visible(*s));
+    let visible = LEGEND_ENTRIES.into_iter().filter(|(s, ..)| is_visible(*s));
     let names = visible.map(|(symbol, class, name)| {
         let mut path = String::new();
         push_symbol(&mut path, symbol, 5, 5);

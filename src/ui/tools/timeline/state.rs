@@ -35,7 +35,7 @@ pub struct State {
     /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
     /// A description of the playhead's position. Empty during playback.
-    pub playhead_text: String,
+    pub playhead_description: String,
     /// The kind of event that the step buttons jump to.
     pub step_filter: StepFilter,
     /// The chart's width, zoom and pointer state.
@@ -82,11 +82,11 @@ impl Tool for State {
                 if player.incident.is_some() || hides_summary && !player.playback.is_playing {
                     player.status = None;
                 }
-                self.fork_after_undo(player);
+                self.fork_if_just_undone(player);
                 player.toggle_playback();
             }
             Message::SetSpeed(step) => player.playback.set_speed(Speed::from_index(step)),
-            Message::SetAutoSpeed => player.playback.enable_auto_speed(),
+            Message::EnableAutoSpeed => player.playback.enable_auto_speed(),
             Message::Slower => player.playback.set_speed(player.playback.speed.slower()),
             Message::Faster => player.playback.set_speed(player.playback.speed.faster()),
             Message::Step(filter, forward) => self.step_to(filter, forward, player),
@@ -98,7 +98,7 @@ impl Tool for State {
                 self.select_adjacent_request(forward, player)
             }
             Message::SeekToStart => {
-                player.seek(Position::START);
+                player.seek_position(Position::START);
                 player.status = None;
             }
             Message::SeekToEnd => {
@@ -128,7 +128,7 @@ impl Tool for State {
                     self.seek_to_pointer(x, matches!(gesture, Gesture::PointerDown(..)), player);
                 }
             }
-            Message::Zoom(notches) => {
+            Message::ZoomBySteps(notches) => {
                 let (now, full) = (player.scene().position().time, player.scene().whole());
                 self.viewport.zoom_by(notches, now, full);
             }
@@ -170,7 +170,7 @@ impl Tool for State {
                 self.timeline = Shared::new(timeline);
             }
         }
-        self.playhead_text = if is_playing {
+        self.playhead_description = if is_playing {
             String::new()
         } else {
             scene.playhead_words()
@@ -295,7 +295,7 @@ impl State {
 
     /// Forks a new branch if the playhead is still where the last undo left it, so that the undone action isn't
     /// replayed.
-    fn fork_after_undo(&mut self, player: &mut Player) {
+    fn fork_if_just_undone(&mut self, player: &mut Player) {
         let undone = self.playhead_after_undo.take();
         if undone == Some(player.session.position()) && !player.session.is_live() {
             let before = player.session.current_branch();
@@ -307,7 +307,7 @@ impl State {
     fn step_to(&mut self, filter: StepFilter, forward: bool, player: &mut Player) {
         player.playback.is_playing = false;
         if forward {
-            self.fork_after_undo(player);
+            self.fork_if_just_undone(player);
         }
         let found = player.scene_mut().step(filter, forward);
         player.status = (!found).then(|| tr!("time.nowhere").to_owned());

@@ -34,7 +34,7 @@ impl Fixture {
 
     fn refresh(&mut self) {
         self.player.refresh(0);
-        self.player.refresh_panels();
+        self.player.sync_side_panels();
         self.state.refresh(&self.player);
     }
 
@@ -134,7 +134,7 @@ fn two_fingers_zoom_and_do_not_seek() {
     page.gesture(Gesture::PointerMove(1, point_at(100)));
     assert_eq!(page.now(), now, "the remaining finger does not seek");
     page.gesture(Gesture::PointerCancel(1));
-    page.send(Message::Zoom(-99));
+    page.send(Message::ZoomBySteps(-99));
     assert_eq!(page.window(), full);
 }
 
@@ -158,7 +158,7 @@ fn the_wheel_zooms_around_the_pointer_and_pans() {
 #[test]
 fn the_window_follows_the_playhead() {
     let mut page = Fixture::new();
-    page.send(Message::Zoom(8));
+    page.send(Message::ZoomBySteps(8));
     page.send(Message::SeekToStart);
     assert_eq!(page.window().from, SimTime::ZERO);
     page.send(Message::SeekToEnd);
@@ -284,7 +284,7 @@ fn timeline_updates_when_a_branch_is_renamed_or_deleted() {
 #[test]
 fn new_run_resets_the_zoom_but_keeps_the_step_filter() {
     let mut page = Fixture::new();
-    page.send(Message::Zoom(4));
+    page.send(Message::ZoomBySteps(4));
     page.send(Message::SetStepFilter(StepFilter::Election));
     page.player = Player::new(Session::new(WorldOptions::with_members(3), 4).unwrap());
     page.state.reset();

@@ -54,11 +54,11 @@ pub struct State {
     /// Whether Web Workers are unavailable, so that the main thread simulates every seed.
     is_main_thread_only: bool,
     /// The playback state of the rerun with changed settings, shown next to the original in the side-by-side view.
-    variant: Option<Box<Player>>,
+    variant_player: Option<Box<Player>>,
     /// The session's edit count when the comparison started, used to detect that the comparison is out of date.
     edits_at_comparison: u64,
     /// The user's original simulation run, saved while they view a run with other settings or another seed.
-    original: Option<Box<Session>>,
+    original_session: Option<Box<Session>>,
     /// Whether this panel requested the upcoming switch of simulation run. If so, `reset` keeps the comparison instead
     /// of discarding it.
     is_switching_run: bool,
@@ -70,7 +70,7 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         if let Message::OpenEncoded(code) = message {
-            self.set_comparison(WhatIf::decode(&player.session, &code), player);
+            self.reset_comparison(WhatIf::decode(&player.session, &code), player);
             return player.emit(Navigation::OpenView(ViewId::WhatIf));
         }
         let Some(what_if) = &mut self.comparison else {
@@ -82,8 +82,8 @@ impl Tool for State {
                 let had_first = what_if.is_first_seed_done();
                 self.advance();
                 // If the user acted in the side-by-side view, the rebuilt variant now includes those actions.
-                if !had_first && self.is_first_seed_done() && self.variant.is_some() {
-                    self.load_variant(player);
+                if !had_first && self.is_first_seed_done() && self.variant_player.is_some() {
+                    self.create_variant_player(player);
                 }
             }
             Message::RunManySeeds => what_if.set_seed_count(MAX_SEEDS),
@@ -95,7 +95,7 @@ impl Tool for State {
             }
             Message::ReturnToOriginal => self.return_to_original(player),
             Message::GoToViolation(moment) => {
-                let original = self.original.as_deref().unwrap_or(&player.session);
+                let original = self.original_session.as_deref().unwrap_or(&player.session);
                 if let Some(position) = moment.position_in(original) {
                     self.return_to_original(player);
                     player.emit(Navigation::Seek(position));
@@ -104,7 +104,7 @@ impl Tool for State {
                 }
             }
             Message::ShowSideBySide => {
-                self.load_variant(player);
+                self.create_variant_player(player);
                 player.emit(Navigation::OpenView(ViewId::SideBySide));
             }
             Message::CreateLink => {
@@ -120,20 +120,20 @@ impl Tool for State {
     /// Syncs the playhead of the variant (the rerun with changed settings), if the side-by-side view is open.
     fn refresh(&mut self, player: &Player) {
         if player.open_views.contains(&ViewId::SideBySide) {
-            self.sync_variant(player);
+            self.sync_variant_player(player);
         }
     }
 
     fn reset(&mut self) {
         if std::mem::take(&mut self.is_switching_run) {
-            self.variant = None;
+            self.variant_player = None;
         } else {
             *self = State::default();
         }
     }
 
     fn language_changed(&mut self) {
-        if let Some(other) = &mut self.variant {
+        if let Some(other) = &mut self.variant_player {
             other.refresh(other.look_ahead_us);
         }
     }
@@ -166,18 +166,18 @@ impl State {
     }
 
     pub fn variant_player(&self) -> Option<&Player> {
-        self.variant.as_deref()
+        self.variant_player.as_deref()
     }
 
     /// Starts comparing the current run with a variant that uses `options` and `seed`.
     pub fn start_comparison(&mut self, options: &WorldOptions, seed: u64, player: &Player) {
-        self.set_comparison(WhatIf::new(&player.session, options, seed), player);
-        self.variant = None;
+        self.reset_comparison(WhatIf::new(&player.session, options, seed), player);
+        self.variant_player = None;
     }
 
     /// Replaces the current simulation run with `other` and shows `status`. Saves the original run to return to.
     fn switch_to_run(&mut self, other: Session, status: &str, player: &mut Player) {
-        self.original
+        self.original_session
             .get_or_insert_with(|| Box::new(player.session.clone()));
         self.is_switching_run = true;
         player.status = Some(status.to_owned());
@@ -185,18 +185,18 @@ impl State {
     }
 
     fn return_to_original(&mut self, player: &mut Player) {
-        if let Some(original) = self.original.take() {
+        if let Some(original) = self.original_session.take() {
             self.is_switching_run = true;
             player.status = None;
             player.emit(Effect::ReplaceSession(original, false));
         }
     }
 
-    fn set_comparison(&mut self, what_if: Result<WhatIf, String>, player: &Player) {
+    fn reset_comparison(&mut self, what_if: Result<WhatIf, String>, player: &Player) {
         self.error = what_if.as_ref().err().cloned();
         self.comparison = what_if.ok().map(Box::new);
         self.edits_at_comparison = player.session.edits();
-        (self.link, self.workers, self.original) = (None, None, None);
+        (self.link, self.workers, self.original_session) = (None, None, None);
     }
 
     /// Advances the comparison. The main thread simulates the first seed, and Web Workers the rest if available.
@@ -225,22 +225,22 @@ impl State {
         what_if.advance(STEPS_PER_SLICE);
     }
 
-    fn load_variant(&mut self, player: &Player) {
+    fn create_variant_player(&mut self, player: &Player) {
         let what_if = self.comparison.as_ref();
         let session = what_if.and_then(|what_if| what_if.variant_session(&player.session));
-        self.variant = session.map(|session| {
+        self.variant_player = session.map(|session| {
             let mut other = Player::new(session);
             // The variant only replays the original run's actions, so it accepts none from the user.
             other.permissions = Permissions::only(Vec::new());
             Box::new(other)
         });
-        self.sync_variant(player);
+        self.sync_variant_player(player);
     }
 
     /// Syncs the variant (the rerun with changed settings) to the playhead time, selected member and message look-ahead
     /// of `player`. Restarts the comparison if the user has edited the original run.
-    fn sync_variant(&mut self, player: &Player) {
-        let Some(other) = &mut self.variant else {
+    fn sync_variant_player(&mut self, player: &Player) {
+        let Some(other) = &mut self.variant_player else {
             return;
         };
         let (now, variant_now) = (player.session.now(), other.session.now());
@@ -258,7 +258,7 @@ impl State {
         let what_if = self.comparison.as_ref();
         let what_if = what_if.filter(|_| self.edits_at_comparison != player.session.edits());
         if let Some(rebuilt) = what_if.and_then(|what_if| what_if.rebuild_for(&player.session)) {
-            self.set_comparison(Ok(rebuilt), player);
+            self.reset_comparison(Ok(rebuilt), player);
         }
     }
 }

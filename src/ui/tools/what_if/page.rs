@@ -2,7 +2,7 @@
 
 use super::{Message, State};
 use crate::ui::browser::base_url;
-use crate::ui::components::{CopyField, button, copy_status_text, error_alert, violation_item};
+use crate::ui::components::{AutoCopyField, button, copy_status_text, error_alert, violation_item};
 use crate::ui::player::dispatcher;
 use crate::view::what_if::{ComparisonReport, ComparisonRow, MAX_SEEDS, Metric, ViolationReport};
 use crate::words::tr;
@@ -19,7 +19,7 @@ pub fn view(state: &State) -> Html {
         <div class="sect what-if" data-testid="what-if">
             {error_alert("what-if-error", state.error.clone())}
             if what_if.is_none() { <p>{tr!("what-if.about")}</p> }
-            if state.original.is_some() {
+            if state.original_session.is_some() {
                 <div class="away" data-testid="what-if-away">
                     <p>{tr!("what-if.away")}</p>
                     {button("btn primary", tr!("what-if.back"), Message::ReturnToOriginal)}
@@ -42,7 +42,7 @@ pub fn view(state: &State) -> Html {
                     {button("btn", tr!("what-if.stop"), Message::Stop)}
                 </div>
             }
-            if state.is_first_seed_done() && state.original.is_none() {
+            if state.is_first_seed_done() && state.original_session.is_none() {
                 <div class="row">
                     if !is_running && done < MAX_SEEDS {
                         {button("btn primary", tr!("what-if.many", n = MAX_SEEDS), Message::RunManySeeds)}
@@ -73,8 +73,8 @@ fn view_link(state: &State) -> Html {
         Some(Err(message)) => html! { <p class="error" role="alert">{message.clone()}</p> },
         Some(Ok(link)) => html! {
             <div class="row">
-                <CopyField id="compare-link" aria_label={tr!("what-if.link")} text={base_url() + link} copied={state.link_copy_succeeded}
-                    on_copy={dispatcher().reform(Message::LinkCopied)} />
+                <AutoCopyField id="compare-link" aria_label={tr!("what-if.link")} text={base_url() + link} succeeded={state.link_copy_succeeded}
+                    on_result={dispatcher().reform(Message::LinkCopied)} />
                 <b role="status">{copy_status_text(state.link_copy_succeeded)}</b>
             </div>
         },

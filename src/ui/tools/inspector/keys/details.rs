@@ -1,7 +1,9 @@
 //! The details of the selected key: its metadata, its value, its state on the other members, and its history.
 
 use super::Message;
-use super::labels::{describe_key_state, describe_lag, lag_symbol, value_format_label};
+use super::labels::{
+    describe_difference, describe_key_state, difference_symbol, value_format_label,
+};
 use crate::ui::components::{name_value_row, on_click};
 use crate::view::Names;
 use crate::view::inspector::keys::{DifferenceCause, FormattedValue, KeyDetails, KeyState};
@@ -73,7 +75,7 @@ fn view_differing_replicas(page: &KeyDetails, names: &Names) -> Html {
             DifferenceCause::Conflict => "error",
             DifferenceCause::Behind | DifferenceCause::Ahead => "warn",
         };
-        html! { <li {class}>{format!("{} {}", lag_symbol(other.lag), describe_lag(other, names))}</li> }
+        html! { <li {class}>{format!("{} {}", difference_symbol(other.lag), describe_difference(other, names))}</li> }
     });
     html! { <ul class="key-members">{for others}</ul> }
 }

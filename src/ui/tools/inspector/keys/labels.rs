@@ -5,7 +5,7 @@ use crate::view::inspector::keys::{DifferenceCause, DifferingReplica, KeyState, 
 use crate::words::{key, tr, tr_with};
 
 /// Returns the symbol that marks another member's copy of a key as older, newer or conflicting.
-pub fn lag_symbol(lag: DifferenceCause) -> &'static str {
+pub fn difference_symbol(lag: DifferenceCause) -> &'static str {
     match lag {
         DifferenceCause::Behind => "↓",
         DifferenceCause::Ahead => "↑",
@@ -25,7 +25,7 @@ pub fn describe_key_state(state: &KeyState) -> String {
 }
 
 /// Describes how another member's copy of a key differs from the selected member's.
-pub fn describe_lag(other: &DifferingReplica, names: &Names) -> String {
+pub fn describe_difference(other: &DifferingReplica, names: &Names) -> String {
     let key = match other.lag {
         DifferenceCause::Behind => key!("keys.lag.behind"),
         DifferenceCause::Ahead => key!("keys.lag.ahead"),

@@ -1,7 +1,7 @@
 //! The virtualized list of keys. Its scroll height covers all rows, but only the rows near the viewport are in the DOM.
 
 use super::Message;
-use super::labels::{describe_lag, lag_symbol};
+use super::labels::{describe_difference, difference_symbol};
 use crate::ui::browser;
 use crate::ui::components::on_click;
 use crate::ui::player::dispatcher;
@@ -105,27 +105,30 @@ fn view_row(index: usize, total: usize, row: &KeyRow, open: bool, names: &Names)
             aria-selected={open.to_string()} aria-setsize={total.to_string()} aria-posinset={(index + 1).to_string()}
             onclick={on_click(Message::Select(key))}>
             <b>{row.name.clone()}</b><span>{value}</span>
-            {view_lag_badge(&row.elsewhere, names)}
+            {view_difference_badge(&row.elsewhere, names)}
             <i>{revision}</i>
         </div>
     }
 }
 
 /// Renders a badge with the IDs of the members that have a different value for a key, or nothing if all agree.
-fn view_lag_badge(replicas: &[DifferingReplica], names: &Names) -> Html {
+fn view_difference_badge(replicas: &[DifferingReplica], names: &Names) -> Html {
     let lags = replicas.iter().map(|replica| replica.lag);
     let Some(worst) = lags.max_by_key(|lag| *lag as u8) else {
         return Html::default();
     };
     let ids: Vec<String> = replicas.iter().map(|r| r.member.to_string()).collect();
-    let labels: Vec<String> = replicas.iter().map(|r| describe_lag(r, names)).collect();
+    let labels: Vec<String> = replicas
+        .iter()
+        .map(|r| describe_difference(r, names))
+        .collect();
     let class = match worst {
         DifferenceCause::Conflict => "mark error",
         DifferenceCause::Behind | DifferenceCause::Ahead => "mark warn",
     };
     html! {
         <em {class} title={labels.join("\n")}>
-            <span aria-hidden="true">{lag_symbol(worst)}{" "}{ids.join(",")}</span>
+            <span aria-hidden="true">{difference_symbol(worst)}{" "}{ids.join(",")}</span>
             <span class="visually-hidden">{labels.join(". ")}</span>
         </em>
     }

@@ -24,7 +24,7 @@ const OVERSCAN_ROWS: usize = 8;
 pub enum Message {
     /// Filters the list by key prefix.
     SetPrefix(String),
-    SetFilter(Filter),
+    SetStatusFilter(Filter),
     /// Reports a scroll of the list, with the index of the first visible row and the number of visible rows.
     Scrolled(usize, usize),
     /// Opens the details of a key. `None` closes them.
@@ -72,7 +72,7 @@ impl State {
                 self.query.prefix = prefix;
                 self.scroll_to_top();
             }
-            Message::SetFilter(filter) => {
+            Message::SetStatusFilter(filter) => {
                 self.query.filter = filter;
                 self.scroll_to_top();
             }

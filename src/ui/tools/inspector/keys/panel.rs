@@ -41,7 +41,7 @@ pub fn view_panel(state: &State, names: &Shared<Names>) -> Html {
 fn view_filters(state: &State) -> Html {
     let oninput = on_input(Message::SetPrefix);
     let filters = FILTERS.map(|(filter, name)| (tr(name), filter == state.query.filter));
-    let filter = |index: usize| Message::SetFilter(FILTERS[index].0);
+    let filter = |index: usize| Message::SetStatusFilter(FILTERS[index].0);
     html! {
         <div class="keys-choice">
             <input id="keys-prefix" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"

@@ -31,9 +31,9 @@ pub fn view_panel(state: &State) -> Html {
         viewport: state.viewport.clone(),
         playhead_at_render: state.drawn_at,
         selected: state.selected.map(Selectable::Operation),
-        can_zoom_to_fit: !state.auto_zooms_to_fit,
+        shows_zoom_to_fit: !state.auto_zooms_to_fit,
         on_gesture: dispatcher().reform(Message::ChartGesture),
-        focus_on_select: true,
+        lane_focuses_commands: true,
     };
     html! {
         <div class="clients-tab">

@@ -63,7 +63,7 @@ pub fn view(certainty: &CertaintyDiagram, question: Option<Html>) -> Html {
 }
 
 /// Renders the events in the life of a write, each with a button that seeks to it.
-pub fn view_events(certainty: &CertaintyDiagram, names: &Names) -> Html {
+pub fn view_event_list(certainty: &CertaintyDiagram, names: &Names) -> Html {
     let events = certainty.told.iter().map(|event| {
         html! {
             <li>{button("moment", event.ms.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.sentence, names)}</span></li>

@@ -77,19 +77,19 @@ pub struct State {
     final_explanation_key: Option<(Topic, BranchId)>,
     /// The playhead position that the *Why?* explanation was computed for.
     asked_at: Position,
-    pub(super) playhead: Position,
+    pub(super) current_position: Position,
     /// The timeline branch on which the user clicked a timestamp in the *Why?* explanation. The explanation is not
     /// recomputed while the playhead is on that branch and before `asked_at`.
     explanation_frozen_on_branch: Option<BranchId>,
     /// The branch and position to return to after playing a failure scenario.
-    return_position: Option<(BranchId, Position)>,
+    scenario_origin: Option<(BranchId, Position)>,
 }
 
 impl State {
     /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
     pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
         player.why_topic = topic;
-        (self.explanation_frozen_on_branch, self.return_position) = (None, None);
+        (self.explanation_frozen_on_branch, self.scenario_origin) = (None, None);
         self.refresh(player);
     }
 
@@ -97,7 +97,7 @@ impl State {
         match message {
             Message::SeekPosition(position) => {
                 self.explanation_frozen_on_branch = Some(player.session.current_branch());
-                player.seek(position);
+                player.seek_position(position);
             }
             Message::SeekTime(time) => {
                 self.explanation_frozen_on_branch = Some(player.session.current_branch());
@@ -105,15 +105,15 @@ impl State {
             }
             Message::PlayFailureScenario(time, without) => {
                 let origin = (player.session.current_branch(), self.asked_at);
-                self.return_position.get_or_insert(origin);
+                self.scenario_origin.get_or_insert(origin);
                 play_failure_scenario(time, &without, player);
             }
             Message::ReturnToQueryTime => {
                 self.explanation_frozen_on_branch = None;
                 // The user may have deleted the original branch.
-                let origin = self.return_position.take();
+                let origin = self.scenario_origin.take();
                 let origin = origin.filter(|(id, _)| player.session.switch_branch(*id).is_ok());
-                player.seek(origin.map_or(self.asked_at, |(_, at)| at));
+                player.seek_position(origin.map_or(self.asked_at, |(_, at)| at));
                 player.status = None;
             }
         }
@@ -124,17 +124,18 @@ impl State {
     pub fn refresh(&mut self, player: &Player) {
         let (session, topic) = (&player.session, player.why_topic);
         let branch = session.current_branch();
-        self.playhead = session.position();
-        self.return_position.take_if(|(home, _)| *home == branch);
-        let is_frozen =
-            self.playhead < self.asked_at && self.explanation_frozen_on_branch == Some(branch);
+        self.current_position = session.position();
+        self.scenario_origin.take_if(|(home, _)| *home == branch);
+        let is_frozen = self.current_position < self.asked_at
+            && self.explanation_frozen_on_branch == Some(branch);
         if is_frozen {
             return;
         }
         let query = topic.map(|topic| (topic, branch));
-        let is_fresh = self.final_explanation_key == query && self.asked_at <= self.playhead;
+        let is_fresh =
+            self.final_explanation_key == query && self.asked_at <= self.current_position;
         self.explanation_frozen_on_branch = None;
-        self.asked_at = self.playhead;
+        self.asked_at = self.current_position;
         if is_fresh && topic.is_some() {
             return;
         }

@@ -53,7 +53,7 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
         OutcomeTone::Bad => "bad",
     };
     let reasons = why.chain.iter();
-    let reasons = reasons.map(|reason| view_reason(reason, state.playhead, names));
+    let reasons = reasons.map(|reason| view_reason(reason, state.current_position, names));
     let certainty = state.queried_entry_certainty.certainty.as_ref();
     let question = html! {
         <h2 class="why-question" data-testid="why-question">{view_spans(&why.question, names)}</h2>
@@ -73,10 +73,10 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
     };
     let question = is_answered.then_some(question);
     let chart = certainty.map(|entry| certainty_chart::view(entry, question));
-    let events = certainty.map(|entry| certainty_chart::view_events(entry, names));
+    let events = certainty.map(|entry| certainty_chart::view_event_list(entry, names));
     let (chart, events) = (chart.unwrap_or_default(), events.unwrap_or_default());
     // For a pending or failed request, the reasons matter most and come first.
-    let chart_first = state.is_about_entry || state.return_position.is_some();
+    let chart_first = state.is_about_entry || state.scenario_origin.is_some();
     let parts = match (why.tone, chart_first) {
         (OutcomeTone::Good, _) => [chart, events, reasons],
         (_, true) => [chart, reasons, events],
@@ -88,12 +88,12 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
                 <button type="button" class="btn ghost why-all" onclick={on_click(Navigation::Explain(None))}>
                     {"‹ "}{tr!("why.page.all")}
                 </button>
-                if state.return_position.is_some() {
+                if state.scenario_origin.is_some() {
                     <p class="why-then">
                         <span>{tr!("certain.in-future")}</span>
                         {button("btn", tr!("certain.back"), Message::ReturnToQueryTime)}
                     </p>
-                } else if state.playhead < state.asked_at {
+                } else if state.current_position < state.asked_at {
                     <p class="why-then">
                         <span>{tr!("why.page.as-of", time = state.asked_at.time)}</span>
                         {button("btn", tr!("why.page.back"), Message::ReturnToQueryTime)}

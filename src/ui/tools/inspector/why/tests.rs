@@ -32,11 +32,11 @@ fn explanation_is_frozen_while_following_its_links() {
     send(&mut state, Message::SeekPosition(called), &mut player);
     assert_eq!(player.session.position(), called);
     assert_eq!(state.explanation.as_ref(), Some(&answer));
-    assert!(state.playhead < state.asked_at);
+    assert!(state.current_position < state.asked_at);
     send(&mut state, Message::ReturnToQueryTime, &mut player);
     assert_eq!(player.session.position(), position);
     assert_eq!(state.explanation.as_ref(), Some(&answer));
-    assert_eq!(state.playhead, position);
+    assert_eq!(state.current_position, position);
 
     send(&mut state, Message::SeekPosition(called), &mut player);
     state.open_query(Some(topic), &mut player);
@@ -110,7 +110,7 @@ fn scenario_is_rejected_when_faults_are_not_allowed() {
     send(&mut state, scenario, &mut player);
     assert_eq!(player.session.position(), position);
     assert_eq!(player.status, None);
-    assert!(player.error.is_some() && state.return_position.is_none());
+    assert!(player.error.is_some() && state.scenario_origin.is_none());
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn final_explanation_is_cached_until_rewind() {
         advance(&mut player, 100_000);
         state.refresh(&player);
         assert_eq!(state.explanation, None);
-        player.seek(position);
+        player.seek_position(position);
         state.refresh(&player);
         assert!(state.explanation.is_some());
     }

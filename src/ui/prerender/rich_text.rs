@@ -1,7 +1,7 @@
 //! Renders lesson text for the static pages. Links to lessons lead to their static pages, and links that would
 //! highlight part of the simulation become bold text.
 
-use super::urls::page_file_name;
+use super::urls::page_url_suffix;
 use crate::lessons::{Block, Link, StyledSpan, Text};
 use crate::ui::tools::lesson::parse_code_spans;
 use crate::words::{Key, TemplatePart, language, template_parts};
@@ -76,7 +76,7 @@ fn view_same_link_spans(run: &[StyledSpan]) -> Html {
         None => html.collect(),
         Some(Link::Mark(_)) => html! { <b>{for html}</b> },
         Some(Link::Lesson(name)) => {
-            html! { <a href={format!("../{name}/{}", page_file_name(language()))}>{for html}</a> }
+            html! { <a href={format!("../{name}/{}", page_url_suffix(language()))}>{for html}</a> }
         }
         Some(Link::Web(url)) => html! { <a href={url.clone()}>{for html}</a> },
     }
@@ -118,7 +118,7 @@ pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
 }
 
 /// Renders the translation of `key`, replacing each named placeholder with its `Html` from `values`.
-pub(super) fn interpolate(key: Key, values: &[(&str, Html)]) -> Html {
+pub(super) fn tr_html(key: Key, values: &[(&str, Html)]) -> Html {
     let pieces = template_parts(key).map(|piece| match piece {
         TemplatePart::Words(text) => html! { {text} },
         TemplatePart::Place(name) => values

@@ -24,7 +24,7 @@ pub struct LinearMotion {
 
 /// The time for which an animation keeps running after the element has reached its end position. This postpones the
 /// animation's finish, which would make the browser repaint everything.
-const END_HOLD_MS: f64 = 3_600_000.0;
+const FINISH_DELAY_MS: f64 = 3_600_000.0;
 /// The Web Animations keyframe `offset` (0 to 1) at which a movement starts.
 const START_KEYFRAME_OFFSET: &str = "0.001";
 const END_KEYFRAME_OFFSET: &str = "0.999";
@@ -35,7 +35,7 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     let begins = starts.min(movement.now_ms);
     // The animation outlasts the movement, because a finishing animation makes the browser notify the app and repaint
     // everything, even if the element is gone. For the same reason it has a start time instead of a delay.
-    let total = ends - begins + END_HOLD_MS;
+    let total = ends - begins + FINISH_DELAY_MS;
     let percent = |at: f64| format!("{:.9}", 100.0 * (at - begins) / total);
     let (leaves, lands) = (percent(starts), percent(ends));
     let (from, to) = (&movement.from, &movement.to);

@@ -12,15 +12,15 @@ const AREA_PER_LABEL_PX2: f64 = 19_000.0;
 
 /// The time interval in which each in-flight message shows its label, chosen so that the label covers nothing.
 #[derive(Default)]
-pub struct MessageLabels {
+pub struct LabelSchedule {
     /// Whether the user prefers reduced motion, in which case messages stay at the midpoint of their path.
     reduced_motion: bool,
     label_intervals: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
 }
 
-impl MessageLabels {
-    pub fn new(reduced_motion: bool) -> MessageLabels {
-        MessageLabels {
+impl LabelSchedule {
+    pub fn new(reduced_motion: bool) -> LabelSchedule {
+        LabelSchedule {
             reduced_motion,
             label_intervals: Vec::new(),
         }
@@ -85,14 +85,14 @@ impl MessageLabels {
             .iter()
             .find(|(known, ..)| *known == id)?;
         // A held message always shows its label, so that the user can identify it.
-        if path.held_at.is_some() {
+        if path.held_since.is_some() {
             return Some(*path);
         }
         let (from, until) = (*shown)?;
         Some(MessagePath {
             sent_at: SimTime(from),
             arrives_at: SimTime(until),
-            held_at: None,
+            held_since: None,
             start_point: course.at(from)?,
             end_point: course.at(until)?,
             max_progress: 1.0,

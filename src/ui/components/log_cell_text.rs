@@ -5,7 +5,7 @@ use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, tr, tr_with};
 
 /// The label that a [`LogCell`] has for the no-op entry that starts a term.
-const NO_OP_LABEL: &str = "∅";
+const RAW_NO_OP_LABEL: &str = "∅";
 
 pub fn cell_text(cell: &LogCell) -> String {
     let text = match cell.state {
@@ -13,7 +13,7 @@ pub fn cell_text(cell: &LogCell) -> String {
         CellState::Missing => "",
         // The entry is not yet persisted, so a crash would lose it.
         CellState::Unsynced => "…",
-        _ if cell.label == NO_OP_LABEL => tr!("value.no-op"),
+        _ if cell.label == RAW_NO_OP_LABEL => tr!("value.no-op"),
         _ => shorten_label(&cell.label),
     };
     text.to_owned()
@@ -40,7 +40,7 @@ pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
         _ => key!("log.cell"),
     };
     let label = match &cell.label[..] {
-        NO_OP_LABEL => tr!("value.no-op"),
+        RAW_NO_OP_LABEL => tr!("value.no-op"),
         label => label,
     };
     let state = tr(state_attribute_and_label(cell.state).1);

@@ -11,7 +11,7 @@ use crate::view::inspector::why::Topic;
 use std::mem::swap;
 
 /// The playback and view state of whichever is off screen: the simulation run, or the replay of real etcd logs.
-pub struct SceneState {
+pub struct HiddenScene {
     /// The incident (a replay of real etcd logs) while it is off screen. `None` if it is on screen, or if there is
     /// none.
     pub incident: Option<Box<dyn IncidentPlayback>>,
@@ -29,9 +29,9 @@ pub struct SceneState {
     sequence_diagram: CachedTool<sequence::State>,
 }
 
-impl Default for SceneState {
-    fn default() -> SceneState {
-        SceneState {
+impl Default for HiddenScene {
+    fn default() -> HiddenScene {
+        HiddenScene {
             incident: None,
             playback: Playback::default(),
             auto_pause_at: None,
@@ -48,7 +48,7 @@ impl Default for SceneState {
     }
 }
 
-impl SceneState {
+impl HiddenScene {
     /// Swaps the off-screen playback and view state in `self` with the on-screen state in the arguments.
     pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
         player.playback.is_scrubbing = false;
