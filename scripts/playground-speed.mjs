@@ -55,7 +55,7 @@ async function writeAndCrash(page) {
  */
 function sampleMotion([mark, requestsFrames]) {
   Object.assign(window, { samples: [], callbacks: [], markedAt: performance.mark(mark).startTime });
-  // A message's animation rests at a progress of 0 before it leaves, and at 1 after it arrives: src/ui/browser/animation.rs.
+  // A message's animation rests at a progress of 0 before it leaves, and at 1 after it arrives: src/ui/browser/web_animations.rs.
   const isInFlight = ({ effect }) => {
     const { progress } = effect.getComputedTiming();
     return progress > 0 && progress < 1 && effect.target.closest('.flight');

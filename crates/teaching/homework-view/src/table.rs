@@ -20,8 +20,8 @@ pub struct GradeTable {
     pub title: String,
     pub columns: Vec<Column>,
     pub rows: Vec<StudentRow>,
-    /// The names of the students who submitted nothing for this lesson and have no row in this table. Always empty in
-    /// the grade book's first table, which has a row for every student.
+    /// The students who submitted nothing for this lesson. The grade book has one table per lesson. In the first, these
+    /// students get a row instead, so the list is empty.
     pub absent: Vec<String>,
 }
 

@@ -9,7 +9,7 @@ use crate::view::stage::geometry::{
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The maximum width, in character columns, of the value in a member's tag for a logged but unapplied write.
+/// The maximum display width of an unapplied value, which is in a member's log but not yet in its store.
 const MAX_UNAPPLIED_CHARS: usize = 5;
 /// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
 const MAX_TOOLTIP_CHARS: usize = 2_000;
