@@ -57,10 +57,12 @@ pub fn align_clocks(logs: &mut [MemberLog]) {
         let smallest = 0.clamp(min.min(max), max.max(min));
         // Correct clocks may still be in different time zones.
         let zone = stamp::round_to_zone_offset(smallest);
-        let ahead = match (min..=max).contains(&zone) {
-            true => zone,
-            false if is_bound && max - min <= MAX_MIDPOINT_RANGE_US => min.midpoint(max),
-            false => smallest,
+        let ahead = if (min..=max).contains(&zone) {
+            zone
+        } else if is_bound && max - min <= MAX_MIDPOINT_RANGE_US {
+            min.midpoint(max)
+        } else {
+            smallest
         };
         known.push((index, ahead));
         let log = &mut logs[index];

@@ -76,10 +76,12 @@ impl ActiveScenario {
     fn view_footer(&self) -> Html {
         let progress = self.progress;
         let total = self.script_steps().steps.len();
-        let state = match progress.is_own {
-            true => Some(("own", tr!("scenario.own"))),
-            false if progress.done == total => Some(("passed", tr!("scenario.passed"))),
-            false => None,
+        let state = if progress.is_own {
+            Some(("own", tr!("scenario.own")))
+        } else if progress.done == total {
+            Some(("passed", tr!("scenario.passed")))
+        } else {
+            None
         };
         let (back, forward) = progress.ends;
         let step = |id: &'static str, name: &'static str, message: Message, possible: bool| {
@@ -138,12 +140,12 @@ impl ActiveScenario {
 
     fn view_step(&self, index: usize, step: &Step, text: Html) -> Html {
         let progress = self.progress;
-        let (symbol, state, name) = match index < progress.done {
-            true => ("✓", "done", tr!("scenario.line.done")),
-            false if index > progress.done || progress.is_own => {
-                ("", "ahead", tr!("scenario.line.ahead"))
-            }
-            false => ("▶", "now", tr!("scenario.line.now")),
+        let (symbol, state, name) = if index < progress.done {
+            ("✓", "done", tr!("scenario.line.done"))
+        } else if index > progress.done || progress.is_own {
+            ("", "ahead", tr!("scenario.line.ahead"))
+        } else {
+            ("▶", "now", tr!("scenario.line.now"))
         };
         let moment = format_seconds(step.from.time);
         html! {

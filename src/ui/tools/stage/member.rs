@@ -213,11 +213,13 @@ impl MemberProps {
     /// Renders a member's label: its name, with its role and term below.
     fn view_label(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, sizes) = (&self.member, layout.member_metrics());
-        let name = match self.is_played_by_student {
-            true => tr!("know.you").to_owned(),
-            // The student's own member is labelled even when the other labels are hidden.
-            false if pos.label == LabelPlace::Hidden => return Html::default(),
-            false => member.name.clone(),
+        // The student's own member is labelled even when the other labels are hidden.
+        let name = if self.is_played_by_student {
+            tr!("know.you").to_owned()
+        } else if pos.label == LabelPlace::Hidden {
+            return Html::default();
+        } else {
+            member.name.clone()
         };
         let is_stale_leader = self
             .key_value

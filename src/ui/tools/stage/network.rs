@@ -55,11 +55,16 @@ impl Memo for LinksProps {
                 let cut =
                     partition_lines::is_pair_separated(&positions.isolated_groups, a.id, b.id);
                 let (links, glow) = &self.heartbeat_links_and_is_glowing;
-                let class = match links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
-                    true if *glow => "link heartbeats glow",
-                    true => "link heartbeats",
-                    false if cut => "link cut",
-                    false => "link",
+                let class = if links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
+                    if *glow {
+                        "link heartbeats glow"
+                    } else {
+                        "link heartbeats"
+                    }
+                } else if cut {
+                    "link cut"
+                } else {
+                    "link"
                 };
                 view_line(class, a.at, b.at)
             })
@@ -82,9 +87,10 @@ impl Memo for LinksProps {
                 })}
                 {self.view_highlight("link hover", self.hovered)}
                 {self.view_highlight("link selected", self.selected)}
-                {for faulty.iter().filter_map(|link| match is_cut_both_ways(link, &faulty) {
-                    true => view_cut_link(positions, link, &self.names),
-                    false => view_link_faults(positions, link, has_labels && !should_omit_duplicate_label(positions, link, &faulty), &self.names),
+                {for faulty.iter().filter_map(|link| if is_cut_both_ways(link, &faulty) {
+                    view_cut_link(positions, link, &self.names)
+                } else {
+                    view_link_faults(positions, link, has_labels && !should_omit_duplicate_label(positions, link, &faulty), &self.names)
                 })}
             </g>
         }

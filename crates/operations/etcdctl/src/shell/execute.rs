@@ -256,13 +256,14 @@ impl Shell {
             "help" => out.println(HELP),
             other => {
                 let mut commands = v3::ROOT.subcommands.iter();
-                let advice = match commands.any(|command| command.name() == other) {
-                    true => format!("Did you mean: etcdctl {other}"),
-                    false if other == "$" => "Leave out the $ prompt".to_owned(),
-                    false if ["sh", "bash"].contains(&other) => {
-                        format!("Only this form is supported: {other} -c 'etcdctl …'")
-                    }
-                    false => format!("Available commands: {}", COMMAND_NAMES.join(", ")),
+                let advice = if commands.any(|command| command.name() == other) {
+                    format!("Did you mean: etcdctl {other}")
+                } else if other == "$" {
+                    "Leave out the $ prompt".to_owned()
+                } else if ["sh", "bash"].contains(&other) {
+                    format!("Only this form is supported: {other} -c 'etcdctl …'")
+                } else {
+                    format!("Available commands: {}", COMMAND_NAMES.join(", "))
                 };
                 let why = format!("{other}: command not found. {advice}");
                 return Err((EXIT_NOT_FOUND, why));

@@ -232,10 +232,12 @@ fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
         return vec![text];
     }
     // Relative patterns are matched against paths relative to the home directory.
-    let (prefix, base) = match text.starts_with('/') {
-        true => ("/", "/".to_owned()),
-        false if text.starts_with("./") => ("./", format!("{HOME}/")),
-        false => ("", format!("{HOME}/")),
+    let (prefix, base) = if text.starts_with('/') {
+        ("/", "/".to_owned())
+    } else if text.starts_with("./") {
+        ("./", format!("{HOME}/"))
+    } else {
+        ("", format!("{HOME}/"))
     };
     let tree = env.all_paths();
     let names = tree.keys().filter_map(|path| path.strip_prefix(&base));

@@ -51,10 +51,12 @@ pub(super) fn run(
         ("cp" | "mv", _) => tool.out.eprintln(&format!("usage: {program} FROM TO")),
         _ => tool.out.eprintln(&format!("usage: {program} NAME …")),
     }
-    let code = match tool.out.stream_text(Stream::Err).is_empty() {
-        true => 0,
-        false if program == "ls" => 2,
-        false => 1,
+    let code = if tool.out.stream_text(Stream::Err).is_empty() {
+        0
+    } else if program == "ls" {
+        2
+    } else {
+        1
     };
     Ok((tool.out, code, tool.data_dir_changes))
 }
@@ -119,12 +121,12 @@ impl FileUtility<'_> {
     }
 
     fn remove(&mut self, name: &str) {
-        let why = match self.env.path_exists(name) {
-            false if self.parsed.has('f') => return,
-            false => NO_SUCH_FILE,
-            true if absolute(name) == "/" => "it is the root directory",
-            true if self.env.is_directory(name) && !self.is_recursive() => "Is a directory",
-            true => {
+        let why = if self.env.path_exists(name) {
+            if absolute(name) == "/" {
+                "it is the root directory"
+            } else if self.env.is_directory(name) && !self.is_recursive() {
+                "Is a directory"
+            } else {
                 let path = absolute(name);
                 let emptied = path.strip_suffix("/member");
                 let emptied = emptied.filter(|data| self.env.is_data_dir_locked(data).is_some());
@@ -138,6 +140,10 @@ impl FileUtility<'_> {
                 }
                 "this console cannot remove system files or part of a member's data"
             }
+        } else if self.parsed.has('f') {
+            return;
+        } else {
+            NO_SUCH_FILE
         };
         self.print_error(&format!("cannot remove '{name}': {why}"));
     }

@@ -221,9 +221,11 @@ pub(super) fn xargs_commands(
         parts.extend(split(input)?.into_iter().map(|word| vec![word]));
     }
     let build = |parts: &[Vec<String>]| [command, &parts.concat()].concat();
-    match parts.is_empty() {
-        true if skip_empty => Ok(VecDeque::new()),
-        true => Ok([build(&[])].into()),
-        false => Ok(parts.chunks(limit).map(build).collect()),
+    if !parts.is_empty() {
+        Ok(parts.chunks(limit).map(build).collect())
+    } else if skip_empty {
+        Ok(VecDeque::new())
+    } else {
+        Ok([build(&[])].into())
     }
 }

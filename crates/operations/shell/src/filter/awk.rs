@@ -60,10 +60,12 @@ pub(super) fn awk(args: &[String]) -> Result<FilterProcess, String> {
     };
     let mut parser = Parser(program.trim());
     let at_end = parser.eat("END");
-    let condition = match parser.0.starts_with('{') {
-        true => Condition::Always,
-        false if at_end => return Err(usage()),
-        false => parser.parse_condition()?,
+    let condition = if parser.0.starts_with('{') {
+        Condition::Always
+    } else if at_end {
+        return Err(usage());
+    } else {
+        parser.parse_condition()?
     };
     let mut columns = Vec::new();
     if parser.eat("{") {

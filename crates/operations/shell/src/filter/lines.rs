@@ -241,10 +241,13 @@ impl Filter for Uniq {
             return;
         };
         let [counts, repeated, single] = self.flags;
-        match (repeated && count == 1) || (single && count > 1) {
-            true => {}
-            false if counts => print_line(&format!("{count:>7} {line}"), out),
-            false => print_line(&line, out),
+        if (repeated && count == 1) || (single && count > 1) {
+            return;
+        }
+        if counts {
+            print_line(&format!("{count:>7} {line}"), out);
+        } else {
+            print_line(&line, out);
         }
     }
 }

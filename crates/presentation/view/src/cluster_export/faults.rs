@@ -95,10 +95,12 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         for (time, number, ends) in events {
             let (action, _, end) = unwrap_timed_action(actions[number]);
             let fault = FaultId(number as u64);
-            let new = match ends {
-                false => self.start_fault(action, end.map(|_| fault)),
-                true if lines[number].is_some() => self.end_fault(action, fault),
-                true => None,
+            let new = if !ends {
+                self.start_fault(action, end.map(|_| fault))
+            } else if lines[number].is_some() {
+                self.end_fault(action, fault)
+            } else {
+                None
             };
             if let Some(new) = new {
                 let new = in_background_after(time.since(actions[number].time), &new);

@@ -491,14 +491,14 @@ fn summarize_differences(rows: &[ComparisonRow], has_no_violations: bool) -> Str
     let different = rows.iter().filter(is_reported).take(3);
     let texts = different.map(|row| describe_difference(row.figure.name(), &row.written));
     let texts: Vec<String> = texts.collect();
-    match texts.is_empty() {
-        true if has_no_violations => tr!("what-if.nothing").to_owned(),
-        true => String::new(),
-        false => {
-            let texts = texts.join("; ");
-            let (first, rest) = texts.split_at(texts.chars().next().map_or(0, char::len_utf8));
-            format!("{}{rest}.", first.to_uppercase())
-        }
+    if !texts.is_empty() {
+        let texts = texts.join("; ");
+        let (first, rest) = texts.split_at(texts.chars().next().map_or(0, char::len_utf8));
+        format!("{}{rest}.", first.to_uppercase())
+    } else if has_no_violations {
+        tr!("what-if.nothing").to_owned()
+    } else {
+        String::new()
     }
 }
 

@@ -41,10 +41,12 @@ impl KubernetesLayout {
     pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> KubernetesLayout {
         let [full, between] =
             [width, width - 2.0 * CORNER_CONTROLS_SIZE.0].map(|w| w / workers.max(1) as f64);
-        let (controls, pitch) = match in_lesson {
-            true => (0.0, full),
-            false if between >= WORKER_WIDTH_RANGE.0 => (0.0, between),
-            false => (CORNER_CONTROLS_SIZE.1, full),
+        let (controls, pitch) = if in_lesson {
+            (0.0, full)
+        } else if between >= WORKER_WIDTH_RANGE.0 {
+            (0.0, between)
+        } else {
+            (CORNER_CONTROLS_SIZE.1, full)
         };
         let (space, pitch) = (height - controls, pitch.min(WORKER_WIDTH_RANGE.1));
         let slab = pitch * 0.92;

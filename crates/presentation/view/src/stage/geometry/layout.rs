@@ -191,11 +191,16 @@ impl StageLayout {
         let beside = places.contains(&LabelPlace::Right);
         let below = places.contains(&LabelPlace::Below);
         let named = places.contains(&LabelPlace::Name);
-        let (label_height, outline) = match controls < CORNER_CONTROLS_SIZE.0 {
+        let (label_height, outline) = if controls < CORNER_CONTROLS_SIZE.0 {
             // On a low stage, such as next to a table on a phone, member size matters more than the outline.
-            true if height < 240.0 => (LESSON_LABEL_HEIGHT, 0.0),
-            true => (LESSON_LABEL_HEIGHT, HIGHLIGHT_MARGIN_PX),
-            false => (LABEL_HEIGHT, 0.0),
+            let margin = if height < 240.0 {
+                0.0
+            } else {
+                HIGHLIGHT_MARGIN_PX
+            };
+            (LESSON_LABEL_HEIGHT, margin)
+        } else {
+            (LABEL_HEIGHT, 0.0)
         };
         let side = match (beside, below) {
             (true, _) => radius + 16.0 + SIDE_LABEL_WIDTH,
