@@ -26,7 +26,7 @@ const MAX_VOTER_DOTS: usize = 9;
 pub struct ResponseListProps {
     pub responses: Shared<ResponseList>,
     pub write_states: Option<Shared<WriteStates>>,
-    /// Whether playback is slow enough for the user to read the responses.
+    /// Whether to show every response. Fast playback shows at most `MAX_ROWS_WHEN_FAST`.
     pub shows_all_rows: bool,
     pub is_playing: bool,
     /// The playhead's time, rounded down to half a second, while a response is pending; otherwise 0.

@@ -107,7 +107,7 @@ fn missing_vote_topic(ctx: &Context) -> Option<Topic> {
     Some(vote)
 }
 
-/// Returns the topic for the first uncommitted log entry or, if all are committed, the last entry.
+/// Returns a *Why?* question about the first uncommitted log entry or, if all are committed, the last entry.
 fn entry_topic(ctx: &Context) -> Option<Topic> {
     let furthest = || running_nodes(ctx.world).max_by_key(|node| node.last_index());
     let node = leader_node(ctx.world).or_else(furthest)?;
