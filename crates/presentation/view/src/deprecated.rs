@@ -267,10 +267,10 @@ pub mod deeds {
 quorum_base::deprecated_aliases! {
     "EventDescription" => pub type Described = crate::wording::describe::EventDescription;
     "TextSpan" => pub use crate::frame::TextSpan as Span;
-    "TimedFaultView" => pub type FaultView = crate::TimedFaultView;
+    "TimedFaultView" => pub type FaultView = crate::frame::TimedFaultView;
     "WriteAvailability" => pub use crate::frame::WriteAvailability as WritesView;
     "cluster_export" => pub mod real { pub use crate::cluster_export::*; }
-    "format_etcdctl_command" => pub fn command_line(request: &quorum_kv::Request) -> String { crate::format_etcdctl_command(request) }
+    "format_etcdctl_command" => pub fn command_line(request: &quorum_kv::Request) -> String { crate::wording::labels::format_etcdctl_command(request) }
     "image_export" => pub mod picture { pub use crate::image_export::*; }
     "kubernetes" => pub mod shop { pub use crate::kubernetes::*; }
     "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::wording::labels::lossy_text(bytes) }

@@ -94,5 +94,5 @@ named! {
 }
 
 quorum_base::deprecated_aliases! {
-    "lost_message_label" => pub fn loss_label(loss: &crate::LossView) -> String { lost_message_label(loss) }
+    "lost_message_label" => pub fn loss_label(loss: &crate::frame::LossView) -> String { lost_message_label(loss) }
 }

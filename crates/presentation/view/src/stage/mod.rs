@@ -15,5 +15,5 @@ pub use partition_draft::CutDraft;
 
 quorum_base::deprecated_aliases! {
     "aria_labels" => pub mod wording { pub use crate::stage::aria_labels::*; }
-    "partition_lines" => pub mod cut { pub use super::partition_lines::*; }
+    "partition_lines" => pub mod cut { pub use crate::stage::partition_lines::*; }
 }
