@@ -4,7 +4,6 @@ mod animation;
 mod diagram;
 mod list;
 mod question;
-mod quorum_indicators;
 
 pub(super) use diagram::draw_plain_cluster;
 
