@@ -92,6 +92,7 @@ pageTest('what flies does not come to an end by itself, which would have the bro
   await untilLeader(page);
   await setSpeed(page, speeds.twentieth);
   await page.locator('.flight').first().waitFor({ state: 'attached' });
-  const left = await page.evaluate(() => document.getAnimations().map((one) => one.effect.getComputedTiming().endTime - one.currentTime));
+  // The election's quorum meter may be fading out, which is a single CSS transition and not a message.
+  const left = await page.evaluate(() => document.getAnimations().filter((one) => !(one instanceof CSSTransition)).map((one) => one.effect.getComputedTiming().endTime - one.currentTime));
   assert.ok(left.length > 0 && left.every((ms) => ms > 60_000), left.join(' '));
 });
