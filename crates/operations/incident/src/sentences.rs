@@ -84,7 +84,7 @@ fn are_alike(a: &Finding, b: &Finding) -> bool {
         && b.change.is_none()
 }
 
-/// What to say if there is no finding.
+/// Returns the summary for an incident without findings.
 #[deprecated(note = "now `sentences::summarize`")]
 pub fn quiet(incident: &Incident) -> String {
     let answer = summarize(incident);

@@ -212,7 +212,7 @@ pub mod deeds {
     #[derive(Clone, PartialEq, Eq, Debug)]
     pub struct DeedView {
         pub deed: Deed,
-        /// Why it is impossible now.
+        /// The reason why the command is currently unavailable.
         pub refused: Option<String>,
         /// Whether it can end by itself after a while.
         pub can_end: bool,

@@ -59,7 +59,7 @@ pub struct TimelineView {
     pub cuts: Vec<(u32, u32)>,
     /// The periods in which the cluster was unavailable for writes.
     pub outages: Vec<OutageView>,
-    /// Where nobody led.
+    /// The periods without a leader.
     #[deprecated(
         note = "use `outages`: with a leader, too, there are times in which nobody can write"
     )]

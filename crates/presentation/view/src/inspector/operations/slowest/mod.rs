@@ -19,7 +19,7 @@ const MAX_LISTED: usize = 8;
 /// A cause is omitted if it accounts for less than `1 / NEGLIGIBLE_LATENCY_DIVISOR` of a request's latency.
 const NEGLIGIBLE_LATENCY_DIVISOR: u64 = 40;
 
-/// What a request waited for.
+/// A cause of request latency.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[deprecated(note = "use `view::inspector::why`")]
 pub enum Cause {
@@ -73,11 +73,11 @@ pub struct Slow {
     pub id: OperationId,
     /// `client A: put name joe`
     pub words: String,
-    /// How long it took, or takes: `812 ms`.
+    /// The latency, or the time elapsed if the request is pending, such as `812 ms`.
     pub took: String,
     /// Whether it succeeded; `None` while it waits.
     pub answered: Option<bool>,
-    /// What it waited for, the longest first: the cause, how long in microseconds, and both in words. Empty if that was
+    /// The latency by cause, longest first: the cause, its duration in microseconds, and a description of both. Empty if that was
     /// not asked for.
     pub parts: Vec<(Cause, u64, String)>,
 }
