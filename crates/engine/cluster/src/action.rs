@@ -7,6 +7,8 @@
 use super::address::Address;
 use super::client::ClientId;
 use super::data_change::DataChange;
+use super::etcd_version::EtcdVersion;
+use super::kubelet::Kubelet;
 use super::launch::Launch;
 use super::program::{Input, ProcessId, Program};
 use super::workload::Workload;
@@ -326,6 +328,39 @@ pub enum Action {
         /// The Kubernetes worker node to restart. Each worker node is a client of the cluster (see
         /// [`ClientId::worker`]).
         client: ClientId,
+    },
+    /// Selects the etcd version that the cluster imitates. Without this action, the version is 3.5.
+    ///
+    /// It must be the first step of a run, because Quorum doesn't simulate upgrades.
+    SetEtcdVersion {
+        /// The version of every member, and of the console's `etcdctl` and `etcdutl`.
+        version: EtcdVersion,
+    },
+    /// Records a change to the static Pod manifests or the kubelet of a kubeadm control plane node.
+    ///
+    /// This doesn't stop or start etcd. From now on, [`Action::Restart`] starts the machine's member as its Pod
+    /// specifies.
+    SetKubelet {
+        /// The number of the simulated machine.
+        machine: NodeId,
+        /// The new state of the machine's kubelet.
+        kubelet: Box<Kubelet>,
+    },
+    /// Renames the data directory of a running member (`mv`). The member keeps its files open, and continues to use
+    /// them at the new path.
+    MoveDataDir {
+        /// The member whose data directory is renamed.
+        member: NodeId,
+        /// The new name. An existing directory with this name is replaced.
+        to: String,
+    },
+    /// Writes a snapshot backup of a running member's store to a file that the console can restore. Scripts use it,
+    /// because they have no shell in which to run `etcdctl snapshot save`.
+    SaveSnapshot {
+        /// The member whose store is saved.
+        member: NodeId,
+        /// The path of the file.
+        path: String,
     },
 }
 

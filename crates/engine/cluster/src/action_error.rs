@@ -238,6 +238,9 @@ localized_enums! {
         #[doc(alias = "WorkerAlreadyRunning")]
         WorkerRuns(client: ClientId) => phrase!("error.worker-runs",
             "{client} is already running; crash it first", client);
+        /// The etcd version can't be set, because the run has already begun.
+        VersionIsFixed => phrase!("error.version-is-fixed",
+            "the etcd version of a running cluster cannot change; create a new cluster");
     }
 }
 
@@ -251,7 +254,7 @@ impl ActionError {
             | Load(_) | Program(_) | ReadsNothing(_) | NoSuchLink(..) | NoLinks
             | TooProbable(_) | TooSlow(_) | CannotRestore(_) | ClockRate(_) | ClockJump
             | CannotEnd | NoTime | PlanOfPlan | InThePast(..) | ShopSize | HasShop
-            | NoSuchWorker(_) | NoWorker(_) => true,
+            | NoSuchWorker(_) | NoWorker(_) | VersionIsFixed => true,
             AlreadyCrashed(_) | NoSuchRun(_) | TooManyRuns(_) | HasStarted(_) | NotAdded(_)
             | TooManyMembers(_) | NoLoad(_) | NoProcess(_) | IsStopped(_) | NotStopped(_)
             | AlreadyRunning(_) | NotRunning(_) | IsLeader(_) | NothingToHeal | AlreadyCut

@@ -92,9 +92,11 @@ mod data_change;
 mod deprecated;
 mod endpoint;
 mod environment;
+mod etcd_version;
 mod fault;
 mod flags;
 mod identity;
+mod kubelet;
 pub mod kubernetes;
 mod launch;
 mod localized_enums;
@@ -122,12 +124,14 @@ pub use command::{Command, CommandKind, Publish};
 pub use data_change::{Certificates, DataChange, DataCopy, LogCut, Restore};
 pub use deprecated::*;
 pub use endpoint::{Security, strip_tls_prefix, with_tls_prefix};
+pub use etcd_version::EtcdVersion;
 pub use fault::{Fault, LinkFault, MemberFault, MessageFault, backup_data_dir};
 pub use flags::{launch_flags, member_flags};
 pub use identity::{
     CLUSTER_ID, DataDirOwner, MemberInfo, default_client_url, default_name, default_peer_url,
     machine_listening_at, member_id,
 };
+pub use kubelet::{Kubelet, ManifestFile};
 pub use launch::{
     CLUSTER_TOKEN, InitialCluster, Launch, LaunchSettings, check_url, default_data_dir,
 };

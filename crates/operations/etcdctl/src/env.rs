@@ -5,7 +5,7 @@ use super::paths::{self, HOME, STANDARD_DIRS, absolute, is_within, split_parent}
 use super::snapshot_file::SnapshotFile;
 use quorum_base::CollectByInsert;
 use quorum_base::calendar::{SIMULATION_START, Timestamp};
-use quorum_cluster::{Directory, Member, World, WorldOptions};
+use quorum_cluster::{Directory, EtcdVersion, Member, World, WorldOptions};
 use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -169,6 +169,12 @@ impl Env {
             .as_ref()
             .filter(|world| world.has_kubernetes())?;
         Some(world.options())
+    }
+
+    /// Returns the version of the cluster's members, and of `etcdctl` and `etcdutl`.
+    pub(crate) fn etcd_version(&self) -> EtcdVersion {
+        let world = self.world_copy.as_ref();
+        world.map_or_else(EtcdVersion::default, |world| world.etcd_version())
     }
 
     pub(crate) fn members(&self) -> impl Iterator<Item = &Member> {

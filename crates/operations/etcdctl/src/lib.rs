@@ -42,7 +42,7 @@ pub use deprecated::*;
 pub use env::Env;
 pub use etcd_flags::{ExitError, apply_etcd_flags};
 pub use kubectl::parse_kubectl_command;
-pub use output::{Output, Stream};
+pub use output::{HINT_PREFIX, Output, Stream};
 /// The former name of [`LineResult`]. It isn't marked deprecated because Rust can't deprecate a re-export, and variants
 /// can't be imported through a type alias.
 pub use shell::LineResult as Entered;

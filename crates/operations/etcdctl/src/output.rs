@@ -1,5 +1,8 @@
 //! Command output (stdout and stderr), output formats, and exit codes.
 
+/// The start of each line of advice that Quorum adds to the output of a real program.
+pub const HINT_PREFIX: &str = "Quorum: ";
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Stream {
     /// Standard output.
@@ -38,6 +41,11 @@ impl Output {
     pub fn eprintln(&mut self, text: &str) {
         self.print(Stream::Err, text);
         self.print(Stream::Err, "\n");
+    }
+
+    /// Prints advice to standard error, with a prefix that shows that the real program doesn't print it.
+    pub(crate) fn hint(&mut self, text: &str) {
+        self.eprintln(&format!("{HINT_PREFIX}{text}"));
     }
 
     pub fn append(&mut self, other: Output) {

@@ -6,9 +6,9 @@ use super::recorded_defaults::client_endpoint;
 use super::running_command::{RunningCommand, record_output};
 use super::session::{CommandRecord, SessionItem, SourceLine, TranscriptItem};
 use quorum_cluster::{
-    Action, CLUSTER_ID, CallResponseBody, ClientId, ClientSubcommand, DataChange, ProcessId,
-    Program, ProgramEvent, TraceEventKind, World, WorldOptions, default_data_dir, default_name,
-    member_id,
+    Action, CLUSTER_ID, CallResponseBody, ClientId, ClientSubcommand, DataChange, EtcdVersion,
+    ProcessId, Program, ProgramEvent, TraceEventKind, World, WorldOptions, default_data_dir,
+    default_name, member_id,
 };
 use quorum_etcdctl::{LineResult, Output, Process, ProcessEffects, Shell, is_ready_or_ended};
 use quorum_raft::NodeId;
@@ -21,6 +21,8 @@ pub(super) struct Console {
     /// The simulated cluster. It is created on first use, and is `None` until then.
     world: Option<World>,
     pub(super) world_options: WorldOptions,
+    /// The version that `@etcd` has selected, if any.
+    pub(super) etcd_version: Option<EtcdVersion>,
     seed: u64,
     pub(super) shell: Shell,
     normaliser: Normaliser,
@@ -60,6 +62,7 @@ impl Console {
         Console {
             world: None,
             world_options: WorldOptions::etcd(),
+            etcd_version: None,
             seed,
             shell: Shell::new(),
             normaliser: Normaliser::new(),
@@ -119,7 +122,12 @@ impl Console {
 
     fn create_cluster(&mut self) {
         let world = World::new(self.world_options.clone(), self.seed);
-        self.world = Some(world.expect("the options are valid"));
+        let mut world = world.expect("the options are valid");
+        if let Some(version) = self.etcd_version {
+            let result = world.act(Action::SetEtcdVersion { version });
+            result.expect("the run has no steps yet");
+        }
+        self.world = Some(world);
         self.max_member_number = self.world_options.members as u64;
         self.seen_ids.clusters = vec![CLUSTER_ID];
         self.seen_ids.members = self.world_options.member_ids().map(member_id).collect();

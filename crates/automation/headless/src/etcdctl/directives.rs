@@ -5,7 +5,8 @@ use super::member_directives::parse_member;
 use super::recorded_defaults::client_endpoint;
 use super::session::{SourceLine, TranscriptItem};
 use quorum_cluster::{
-    Action, ClientSubcommand, Links, MemberInfo, default_name, default_peer_url, member_id,
+    Action, ClientSubcommand, EtcdVersion, Links, MemberInfo, default_name, default_peer_url,
+    member_id,
 };
 use quorum_raft::NodeId;
 use std::time::Duration;
@@ -19,6 +20,7 @@ impl Console {
         let rest = rest.trim();
         match name {
             "server" => self.set_server_flags(rest)?,
+            "etcd" => self.set_etcd_version(rest)?,
             "endpoint" => self.set_endpoints(rest)?,
             "leader" => self.move_leader(rest)?,
             "kill" => {
@@ -60,6 +62,19 @@ impl Console {
             latency_us,
             jitter_us: 0,
         })
+    }
+
+    /// Runs `@etcd`: selects the etcd version. Fails once the cluster has started.
+    fn set_etcd_version(&mut self, text: &str) -> Result<(), String> {
+        if self.has_started() {
+            return Err("@etcd must come before the first command and @kubernetes".to_owned());
+        }
+        let version = EtcdVersion::parse(text).ok_or_else(|| {
+            let known: Vec<&str> = EtcdVersion::ALL.iter().map(|known| known.minor()).collect();
+            format!("@etcd takes the version {}", known.join(" or "))
+        })?;
+        self.etcd_version = Some(version);
+        Ok(())
     }
 
     /// Runs `@server`: sets etcd flags for all members. Fails once the cluster has started.

@@ -63,6 +63,10 @@ impl World {
             Action::Signal { client, signal } => self.signal_client(client, signal, fault),
             Action::OpenShop { workers, pods } => self.start_kubernetes(workers, pods),
             Action::RestartWorker { client } => self.restart_worker(client),
+            Action::SetEtcdVersion { version } => self.etcd_version = version,
+            Action::SetKubelet { machine, kubelet } => self.set_kubelet(machine, *kubelet),
+            Action::MoveDataDir { member, to } => self.move_data_dir(member, to),
+            Action::SaveSnapshot { member, path } => self.save_snapshot(member, path),
             Action::During { action, for_us } => self.begin_temporary_fault(*action, for_us),
             Action::At { action, time } => self.schedule_action(*action, time),
             Action::Partition { groups } => self.partition(&groups, fault),
@@ -172,6 +176,9 @@ impl World {
     }
 
     pub(super) fn restart_member(&mut self, id: NodeId) {
+        if self.start_static_pod(id) {
+            return;
+        }
         if let Some((machine, launch)) = self.launch_flags_if_data_lost(id) {
             return self.launch_member(machine, launch);
         }

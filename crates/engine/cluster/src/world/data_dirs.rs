@@ -143,6 +143,17 @@ impl World {
             .or_else(|| self.detached_data_dirs.get(&name.to_owned()).cloned())
     }
 
+    /// Renames the data directory of the running member `id`.
+    pub(super) fn move_data_dir(&mut self, id: NodeId, to: String) {
+        self.remove_data_dir(&to);
+        let member = &self.members[id];
+        let known = member.launch_config().cloned();
+        let mut launch = known.unwrap_or_else(|| self.default_launch(member));
+        launch.data_dir = to;
+        let machine = member.machine();
+        self.with_member(id, |member, _| member.set_launch_config(machine, launch));
+    }
+
     fn remove_data_dir(&mut self, name: &str) {
         self.detached_data_dirs.remove(&name.to_owned());
         while let Some(id) = self.data_dir_holder(name) {

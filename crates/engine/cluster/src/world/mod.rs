@@ -9,6 +9,7 @@ mod availability;
 mod client_signals;
 mod connections;
 mod data_dirs;
+mod host_files;
 mod kubernetes;
 mod members;
 mod membership;
@@ -27,11 +28,13 @@ use super::call::Call;
 use super::client::{ClientError, ClientId, Operation, OperationId, Outcome};
 use super::client_runtime::ClientProgram;
 use super::environment::{Effect, Effects, Environment, MemberTimer, ScheduledEvent};
+use super::etcd_version::EtcdVersion;
 use super::member::{Directory, Member};
 use super::options::{WorldOptions, WorldOptionsError};
 use super::program::ProcessId;
 use super::trace::{Packet, SharedPacket, TraceEvent, TraceEventKind};
 use client_signals::PausedClient;
+use host_files::HostFiles;
 use kubernetes::KubernetesState;
 use members::Members;
 use quorum_kv::Caller;
@@ -79,6 +82,8 @@ pub struct World {
     /// The names given to `etcdctl member add`, keyed by the new member's first peer URL.
     added_member_names: SmallMap<String, String>,
     kubernetes: Option<Box<KubernetesState>>,
+    etcd_version: EtcdVersion,
+    host_files: HostFiles,
 }
 
 // Written by hand because a derived `clone` is `#[inline]`. Each calling crate would compile its own copy, about 40 kB
@@ -105,6 +110,8 @@ impl Clone for World {
             first_message_after_exit: self.first_message_after_exit.clone(),
             added_member_names: self.added_member_names.clone(),
             kubernetes: self.kubernetes.clone(),
+            etcd_version: self.etcd_version,
+            host_files: self.host_files.clone(),
         }
     }
 }
@@ -134,6 +141,8 @@ impl World {
             first_message_after_exit: SmallMap::default(),
             added_member_names: SmallMap::default(),
             kubernetes: None,
+            etcd_version: EtcdVersion::default(),
+            host_files: HostFiles::default(),
             options,
         };
         let ids: Vec<NodeId> = world.options.member_ids().collect();
@@ -148,6 +157,11 @@ impl World {
     /// Returns the options that the simulation was created with.
     pub fn options(&self) -> &WorldOptions {
         &self.options
+    }
+
+    /// Returns the etcd version that the cluster imitates.
+    pub fn etcd_version(&self) -> EtcdVersion {
+        self.etcd_version
     }
 
     /// Returns the random seed that the simulation was created with.

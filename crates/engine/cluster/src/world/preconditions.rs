@@ -92,6 +92,15 @@ impl World {
             }
             Action::OpenShop { workers, pods } => self.check_start_kubernetes(*workers, *pods),
             Action::RestartWorker { client } => self.check_worker_state(*client, false),
+            Action::SetEtcdVersion { .. } => {
+                require(self.steps() == 0, ActionError::VersionIsFixed)
+            }
+            Action::SetKubelet { machine, .. } => self.check_set_kubelet(*machine),
+            Action::MoveDataDir { member, to } => {
+                self.check_running(*member)?;
+                self.check_data_dir_unused(to)
+            }
+            Action::SaveSnapshot { member, .. } => self.check_running(*member),
             Action::During { action, for_us } => {
                 require(action.can_end(), ActionError::CannotEnd)?;
                 require(*for_us > 0, ActionError::NoTime)?;
@@ -136,7 +145,7 @@ impl World {
 
     /// Checks that no `etcd` process is running on the simulated host `machine`, and that there are fewer than
     /// [`MAX_TOTAL_MEMBERS`] members.
-    fn check_launch(&self, machine: NodeId) -> Result<(), ActionError> {
+    pub(super) fn check_launch(&self, machine: NodeId) -> Result<(), ActionError> {
         let is_running = self
             .member_on_machine(machine)
             .is_some_and(|member| member.server().is_some());
@@ -146,15 +155,24 @@ impl World {
         require(possible, ActionError::TooManyMembers(MAX_TOTAL_MEMBERS))
     }
 
+    fn check_running(&self, member: NodeId) -> Result<(), ActionError> {
+        let is_running = self.require_member(member)?.server().is_some();
+        require(is_running, ActionError::NotRunning(member))
+    }
+
+    fn check_data_dir_unused(&self, name: &str) -> Result<(), ActionError> {
+        match self.member_using_data_dir(name) {
+            Some(member) => Err(ActionError::DiskInUse(member)),
+            None => Ok(()),
+        }
+    }
+
     fn check_data_change(&self, change: &DataChange) -> Result<(), ActionError> {
         let check_exists = |name: &String| {
             let known = self.clone_data_dir(name).is_some();
             require(known, ActionError::NoSuchDirectory(name.clone()))
         };
-        let check_unused = |name: &String| match self.member_using_data_dir(name) {
-            Some(member) => Err(ActionError::DiskInUse(member)),
-            None => Ok(()),
-        };
+        let check_unused = |name: &String| self.check_data_dir_unused(name);
         match change {
             DataChange::Copy(copy) => {
                 check_exists(&copy.from).and_then(|()| check_unused(&copy.to))
@@ -194,10 +212,7 @@ impl World {
                 let cut = self.link_settings((from, to)).cut;
                 require(!cut, ActionError::LinkIsCut(from, to))?;
                 match to {
-                    Address::Member(member) => {
-                        let is_running = self.require_member(member)?.server().is_some();
-                        require(is_running, ActionError::NotRunning(member))
-                    }
+                    Address::Member(member) => self.check_running(member),
                     Address::Client(_) => Ok(()),
                 }
             }

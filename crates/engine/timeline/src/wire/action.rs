@@ -5,8 +5,8 @@ use super::field_codec::{FieldCodec, ListLimit};
 use bytes::Bytes;
 use quorum_base::codec::{Codec, decode, encode};
 use quorum_cluster::{
-    Action, Address, ClientId, Fault, Input, LinkFault, Links, MAX_MEMBERS, MemberFault, ProcessId,
-    Signal,
+    Action, Address, ClientId, EtcdVersion, Fault, Input, LinkFault, Links, MAX_MEMBERS,
+    MemberFault, ProcessId, Signal,
 };
 use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
 use quorum_raft::NodeId;
@@ -71,6 +71,10 @@ action_tags! {
     46 => Signal { client: ClientId(0), signal: Signal::Stop },
     47 => OpenShop { workers: 0, pods: 0 },
     48 => RestartWorker { client: ClientId(0) },
+    49 => SetEtcdVersion { version: EtcdVersion::default() },
+    50 => SetKubelet { machine: NodeId(0), kubelet: Box::default() },
+    51 => MoveDataDir { member: NodeId(0), to: String::new() },
+    52 => SaveSnapshot { member: NodeId(0), path: String::new() },
 }
 
 /// Reads or writes an action.
@@ -205,6 +209,15 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
             }
         }
         Action::RestartWorker { client: worker } => visit_client_id(coder, worker),
+        Action::SetEtcdVersion { version } => visit_codec_bytes(coder, version),
+        Action::SetKubelet { machine, kubelet } => {
+            coder.visit_u64(1, &mut machine.0);
+            visit_codec_bytes(coder, kubelet);
+        }
+        Action::MoveDataDir { member, to: path } | Action::SaveSnapshot { member, path } => {
+            coder.visit_u64(1, &mut member.0);
+            coder.visit_string(2, path);
+        }
         Action::Feed { run, input } => {
             coder.visit_u64(1, &mut run.0);
             visit_codec_bytes(coder, input);

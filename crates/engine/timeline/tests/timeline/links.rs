@@ -288,6 +288,28 @@ fn every_action() -> Vec<Action> {
         Action::RestartWorker {
             client: ClientId::worker(2),
         },
+        Action::SetEtcdVersion {
+            version: quorum_cluster::EtcdVersion::V3_6,
+        },
+        Action::SetKubelet {
+            machine: member,
+            kubelet: {
+                let mut kubelet = Box::<quorum_cluster::Kubelet>::default();
+                let manifest = quorum_cluster::ManifestFile::new("/a".into(), "kind: Pod".into());
+                (kubelet.manifests, kubelet.is_stopped) = (vec![manifest], true);
+                (kubelet.pod_hash, kubelet.launch) = (u64::MAX, Some(Launch::kubeadm()));
+                kubelet.problem = "none".to_owned();
+                kubelet
+            },
+        },
+        Action::MoveDataDir {
+            member,
+            to: "/var/lib/old".to_owned(),
+        },
+        Action::SaveSnapshot {
+            member,
+            path: "/opt/backup.db".to_owned(),
+        },
     ];
     table_faults.chain(others).collect()
 }

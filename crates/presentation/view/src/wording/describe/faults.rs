@@ -136,6 +136,20 @@ impl SpanBuilder<'_> {
                 };
                 self.push_tr(key, &[("client", MemberOrClient(Address::Client(*client)))]);
             }
+            Action::SetEtcdVersion { version } => {
+                self.push_tr(key!("said.etcd-version"), &[("version", Text(version))]);
+            }
+            Action::SetKubelet { machine, .. } => {
+                self.push_tr_with_member(key!("said.kubelet-changed"), *machine);
+            }
+            Action::MoveDataDir { member, to } => {
+                let args = [("member", Member(*member)), ("path", Code(to))];
+                self.push_tr(key!("said.data-dir-moved"), &args);
+            }
+            Action::SaveSnapshot { member, path } => {
+                let args = [("member", Member(*member)), ("path", Code(path))];
+                self.push_tr(key!("said.snapshot-saved"), &args);
+            }
             Action::OpenShop { .. } => self.push_tr(key!("said.shop-opened"), &[]),
             Action::RestartWorker { client } => {
                 let client = MemberOrClient(Address::Client(*client));
