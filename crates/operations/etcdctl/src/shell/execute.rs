@@ -186,6 +186,10 @@ impl Shell {
                     EtcdCommand::Print(text) => out.println(&text),
                 }
             }
+            "ls" => {
+                let code = super::ls::run(args, &self.env, &mut out).map_err(failed)?;
+                return Ok(self.finish(out, code));
+            }
             "tee" => {
                 let appends = args.first().is_some_and(|option| option == "-a");
                 let mut code = 0;

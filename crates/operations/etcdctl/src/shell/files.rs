@@ -1,17 +1,15 @@
-//! The file utilities `ls`, `mkdir`, `cp`, `mv` and `rm`, for simulated data directories, snapshots and text files.
+//! The file utilities `mkdir`, `cp`, `mv` and `rm`, for simulated data directories, snapshots and text files.
 
 use crate::env::Env;
 use crate::output::{Output, Stream};
 use crate::paths::{absolute, is_within, split_parent};
-use quorum_base::SharedSort;
 use quorum_cluster::{DataChange, DataCopy};
 use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
 
 const CP_RM_LONG_OPTIONS: &[(&str, char)] = &[("recursive", 'r'), ("force", 'f')];
 
 /// The name and supported options of each file utility.
-pub(super) const FILE_UTILITIES: [(&str, OptionSpec); 5] = [
-    ("ls", flags_only("1a", &[("all", 'a')])),
+pub(super) const FILE_UTILITIES: [(&str, OptionSpec); 4] = [
     ("mkdir", flags_only("p", &[("parents", 'p')])),
     ("cp", flags_only("rRafp", CP_RM_LONG_OPTIONS)),
     ("mv", flags_only("f", &[("force", 'f')])),
@@ -38,8 +36,6 @@ pub(super) fn run(
         data_dir_changes: Vec::new(),
     };
     match (program, names) {
-        ("ls", []) => tool.list(&["."]),
-        ("ls", names) => tool.list(names),
         ("mkdir", [_, ..]) => names.iter().for_each(|name| tool.make_directory(name)),
         ("rm", [_, ..]) => names.iter().for_each(|name| tool.remove(name)),
         ("cp" | "mv", [_, _, .., to]) if !tool.env.is_directory(to) => {
@@ -51,17 +47,11 @@ pub(super) fn run(
         ("cp" | "mv", _) => tool.out.eprintln(&format!("usage: {program} FROM TO")),
         _ => tool.out.eprintln(&format!("usage: {program} NAME …")),
     }
-    let code = if tool.out.stream_text(Stream::Err).is_empty() {
-        0
-    } else if program == "ls" {
-        2
-    } else {
-        1
-    };
+    let code = u8::from(!tool.out.stream_text(Stream::Err).is_empty());
     Ok((tool.out, code, tool.data_dir_changes))
 }
 
-/// One invocation of `ls`, `mkdir`, `cp`, `mv` or `rm`.
+/// One invocation of `mkdir`, `cp`, `mv` or `rm`.
 struct FileUtility<'a> {
     program: &'a str,
     parsed: &'a ParsedArgs<'a>,
@@ -78,35 +68,6 @@ impl FileUtility<'_> {
 
     fn is_recursive(&self) -> bool {
         "rRa".chars().any(|letter| self.parsed.has(letter))
-    }
-
-    fn list(&mut self, names: &[&str]) {
-        let tree = self.env.all_paths();
-        let (mut files, mut directories) = (Vec::new(), Vec::new());
-        for name in names {
-            match tree.get(&absolute(name)) {
-                Some(true) => directories.push(*name),
-                Some(false) => files.push(*name),
-                None => self.print_error(&format!("cannot access '{name}': {NO_SUCH_FILE}")),
-            }
-        }
-        files.shared_sort();
-        directories.shared_sort();
-        files.iter().for_each(|file| self.out.println(file));
-        let all = self.parsed.has('a');
-        for (index, directory) in directories.iter().enumerate() {
-            if names.len() > 1 {
-                let gap = if index + files.len() > 0 { "\n" } else { "" };
-                self.out.println(&format!("{gap}{directory}:"));
-            }
-            let path = absolute(directory);
-            let inside = tree.keys().map(|other| split_parent(other));
-            let inside = inside.filter(|(parent, name)| *parent == path && !name.is_empty());
-            let inside = inside.map(|(_, name)| name);
-            let shown = [".", ".."].into_iter().chain(inside);
-            let shown = shown.filter(|name| all || !name.starts_with('.'));
-            shown.for_each(|name| self.out.println(name));
-        }
     }
 
     fn make_directory(&mut self, name: &str) {

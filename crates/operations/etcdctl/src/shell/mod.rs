@@ -14,6 +14,7 @@ mod interpreter;
 mod job_control;
 mod kubectl;
 mod lookalikes;
+mod ls;
 mod pipe;
 mod process;
 mod streams;
