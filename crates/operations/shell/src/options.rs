@@ -27,6 +27,17 @@ pub struct ParsedArgs<'a> {
 impl OptionSpec {
     /// Parses a utility's arguments. Options may follow operands, as with GNU `getopt`.
     pub fn parse<'a>(&self, utility: &str, args: &'a [String]) -> Result<ParsedArgs<'a>, String> {
+        self.parse_with_optional_values(utility, args, "")
+    }
+
+    /// Parses like [`OptionSpec::parse`], and also accepts the short options in `optional`, whose value is optional and
+    /// must be attached (`-i`, `-i.bak`).
+    pub fn parse_with_optional_values<'a>(
+        &self,
+        utility: &str,
+        args: &'a [String],
+        optional: &str,
+    ) -> Result<ParsedArgs<'a>, String> {
         let mut options = ParsedArgs {
             options: Vec::new(),
             operands: Vec::new(),
@@ -54,7 +65,7 @@ impl OptionSpec {
                     let value = attached.or_else(|| args.next());
                     value.ok_or_else(|| missing(word))?
                 } else {
-                    ""
+                    attached.unwrap_or_default()
                 };
                 options.options.push((*letter, value));
                 continue;
@@ -66,6 +77,10 @@ impl OptionSpec {
                     let value = value.or_else(|| args.next());
                     let value = value.ok_or_else(|| missing(word))?;
                     options.options.push((letter, value));
+                    break;
+                }
+                if optional.contains(letter) {
+                    options.options.push((letter, attached));
                     break;
                 }
                 if !self.flags.contains(letter) {

@@ -1,6 +1,6 @@
 //! The kinds of shell command after word expansion: simple command, `for` loop and subshell.
 
-use quorum_shell::filter::FILTER_NAMES;
+use quorum_shell::filter::{FILTER_NAMES, InPlaceSed};
 use quorum_shell::grammar::CommandList;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -28,8 +28,12 @@ pub(super) struct ChildShellEnv {
 impl CommandForm {
     /// Returns whether the command is a text filter such as `grep`, which can consume piped output as it arrives.
     pub fn is_filter(&self) -> bool {
-        matches!(self, CommandForm::Simple(words, _)
-            if words.first().is_some_and(|name| FILTER_NAMES.contains(&&name[..])))
+        let CommandForm::Simple(words, _) = self else {
+            return false;
+        };
+        words.split_first().is_some_and(|(name, args)| {
+            FILTER_NAMES.contains(&&name[..]) && !(name == "sed" && InPlaceSed::is_requested(args))
+        })
     }
 
     /// Returns whether the command is a `for` loop, a subshell or `xargs`. The output of such a command reaches a pipe

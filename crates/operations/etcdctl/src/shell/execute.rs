@@ -190,6 +190,12 @@ impl Shell {
                 let code = super::ls::run(args, &self.env, &mut out).map_err(failed)?;
                 return Ok(self.finish(out, code));
             }
+            // Without `-i`, sed runs as a filter.
+            "sed" => {
+                let code =
+                    super::sed_in_place::run(args, &mut self.env, &mut out).map_err(failed)?;
+                return Ok(self.finish(out, code));
+            }
             "tee" => {
                 let appends = args.first().is_some_and(|option| option == "-a");
                 let mut code = 0;

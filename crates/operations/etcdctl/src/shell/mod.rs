@@ -17,6 +17,7 @@ mod lookalikes;
 mod ls;
 mod pipe;
 mod process;
+mod sed_in_place;
 mod streams;
 mod utilities;
 mod wrappers;

@@ -183,7 +183,8 @@ fn unsupported_input_fails_with_error_message() {
         ("echo a | awk '{print $1; x++}'", "prints fields"),
         ("echo a | sed 'y/a/b/'", "supports s, d and p"),
         ("echo a | sed 's/a/b/w out'", "supports s, d and p"),
-        ("echo a | sed -i s/a/b/", "-i"),
+        ("echo a | sed -i s/a/b/", "no input files"),
+        ("echo a | sed 's//x/'", "empty regular expression"),
         ("echo a | sort -R", "-R"),
         ("echo a | tr", "usage"),
         ("echo a | jq '.a | foo'", "foo"),
@@ -207,6 +208,40 @@ fn unsupported_input_fails_with_error_message() {
         let (out, err, code) = run(&mut Shell::new(), line);
         assert!(out.is_empty() && code != 0, "{line}: {code} {out}");
         assert!(err.contains(part), "{line}: {err}");
+    }
+}
+
+#[test]
+fn refused_sed_script_leaves_file_unchanged() {
+    for (args, part) in [
+        ("-i -e s/a/b/ -e y/a/b/", "supports s, d and p"),
+        ("-i '/a/{n;d}'", "supports s, d and p"),
+        ("-i 1~2d", "supports s, d and p"),
+        ("-i 's/a/\\U&/'", "\\U"),
+        ("-i 's/\\(a\\)\\1/b/'", "\\1"),
+        ("-i 's/[[=a=]]/b/'", "[=a=]"),
+        ("-i 's/a/b/;s//c/'", "empty regular expression"),
+        ("-iz* s/a/b/", "suffix"),
+        (
+            "-i 's/a: /var/lib/'",
+            "sed: -e expression #1, char 11: unknown option to `s'",
+        ),
+        (
+            "-i -e p -e 's|a|b'",
+            "sed: -e expression #2, char 5: unterminated `s' command",
+        ),
+        (
+            "-i 's/a/\\1/'",
+            "char 7: invalid reference \\1 on `s' command's RHS",
+        ),
+        ("-i '/a/{d'", "char 0: unmatched `{'"),
+        ("-i 0d", "char 2: invalid usage of line address 0"),
+        ("-i /a/k", "char 4: unknown command: `k'"),
+        ("-z -i s/a/b/", "-z"),
+    ] {
+        let line = format!("echo a > f; sed {args} f || cat f; ls");
+        let (out, err, _) = run(&mut Shell::new(), &line);
+        assert!(out == "a\nf\n" && err.contains(part), "{args}: {out}{err}");
     }
 }
 

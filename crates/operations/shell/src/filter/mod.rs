@@ -15,6 +15,7 @@ mod sed;
 use crate::EXIT_USAGE;
 pub use process::FilterProcess;
 use process::wrap_filter;
+pub use sed::InPlaceSed;
 
 /// The names of the text filters, which can read from a pipe.
 pub const FILTER_NAMES: [&str; 17] = [
@@ -71,7 +72,7 @@ pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartErr
         "cut" => cut::cut(rest),
         "paste" => paste::paste(rest),
         "awk" => awk::awk(rest),
-        "sed" => sed::sed(rest),
+        "sed" => Ok(sed::sed(rest).map_err(|why| (1, why))?),
         "tr" => bytes::tr(rest),
         "base64" => bytes::base64(rest),
         "hexdump" => bytes::hexdump(rest),

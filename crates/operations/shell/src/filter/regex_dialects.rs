@@ -14,6 +14,9 @@ pub(super) enum Syntax {
     Fixed,
 }
 
+/// The translation of the POSIX `?`. In `regex_lite`, a `?` after another repetition would make that repetition lazy.
+const OPTIONAL: &str = "{0,1}";
+
 /// Compiles a pattern, anchored at both ends if `whole_line` is set. `utility` is the prefix of error messages.
 pub(super) fn compile_regex(
     utility: &str,
@@ -48,6 +51,10 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
         let is_first = std::mem::take(&mut at_start);
         match c {
             '\\' => match rest.next() {
+                Some('?') if basic => text.push_str(OPTIONAL),
+                Some(next @ ('`' | '\'')) => {
+                    return Err(format!("{utility}: this console does not support \\{next}"));
+                }
                 Some(next) if "+?|(){}".contains(next) => {
                     text.extend((!basic).then_some('\\'));
                     text.push(next);
@@ -88,6 +95,11 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
                                 }
                             }
                         }
+                        '[' if rest.peek().is_some_and(|next| ".=".contains(*next)) => {
+                            return Err(format!(
+                                "{utility}: this console does not support [.a.] and [=a=]"
+                            ));
+                        }
                         '\\' | '[' | '&' | '~' => text.extend(['\\', c]),
                         c => text.push(c),
                     }
@@ -102,6 +114,7 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
             '*' if basic && is_first => text.push_str("\\*"),
             '$' if basic && at_branch_end(rest.clone()) => text.push('$'),
             '^' | '$' if basic => text.extend(['\\', c]),
+            '?' if !basic => text.push_str(OPTIONAL),
             _ if special && basic => text.extend(['\\', c]),
             _ => text.push(c),
         }
