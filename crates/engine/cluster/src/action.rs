@@ -331,7 +331,8 @@ pub enum Action {
     },
     /// Selects the etcd version that the cluster imitates. Without this action, the version is 3.5.
     ///
-    /// It must be the first step of a run, because Quorum doesn't simulate upgrades.
+    /// It is [set-up](Action::is_setup), and must come before the first step of a run, because Quorum doesn't simulate
+    /// upgrades.
     SetEtcdVersion {
         /// The version of every member, and of the console's `etcdctl` and `etcdutl`.
         version: EtcdVersion,
@@ -418,6 +419,12 @@ impl Links {
 }
 
 impl Action {
+    /// Returns whether the action is set-up: like an option, it configures the cluster before the run's first step. It
+    /// takes no step and emits no trace event, so it can't be rewound or undone.
+    pub fn is_setup(&self) -> bool {
+        matches!(self, Action::SetEtcdVersion { .. })
+    }
+
     /// Wraps this action in [`Action::During`], so that it is undone after `for_us` microseconds.
     pub fn during(self, for_us: u64) -> Action {
         Action::During {

@@ -8,7 +8,9 @@ use super::segment::{CACHED_SEGMENTS, Segment, merge_old_segments};
 use super::step_filter::{StepFilter, StepFilterSet};
 use super::summary::RunSummary;
 use quorum_base::SharedVec;
-use quorum_cluster::{Action, ActionError, TraceEvent, WorldOptions, WorldOptionsError};
+use quorum_cluster::{
+    Action, ActionError, EtcdVersion, TraceEvent, WorldOptions, WorldOptionsError,
+};
 use quorum_sim::SimTime;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -20,7 +22,7 @@ use std::sync::{Arc, OnceLock};
 /// checkpoint. From the last checkpoint, it leads to `head_state`.
 #[derive(Clone, Debug)]
 pub(super) struct BranchHistory {
-    /// The executed actions, in step order.
+    /// The executed actions, in step order. Set-up isn't listed: it is part of the first checkpoint.
     actions: SharedVec<ActionRecord>,
     /// The ranges of steps between checkpoints, oldest first. New steps are added to the last segment.
     segments: Vec<Segment>,
@@ -62,6 +64,12 @@ impl BranchHistory {
             summary,
             head_state: head,
         })
+    }
+
+    /// Selects the etcd version. The branch must have no steps yet.
+    pub fn set_etcd_version(&mut self, version: EtcdVersion) {
+        self.head_state.set_etcd_version(version);
+        Arc::make_mut(&mut self.segments[0].checkpoint).set_etcd_version(version);
     }
 
     /// Returns the run state at the end of the branch.
@@ -209,7 +217,9 @@ impl BranchHistory {
         }
         let (options, seed) = (start.world.options().clone(), start.world.seed());
         let state = RunState::new(options, seed, &mut |event| events.push(event));
-        (state.expect("options were already validated"), events)
+        let mut state = state.expect("options were already validated");
+        state.set_etcd_version(start.world.etcd_version());
+        (state, events)
     }
 
     /// Replays `state` forward to `target`, stopping early at the end of the branch or after `budget` steps. Returns

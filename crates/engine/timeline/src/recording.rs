@@ -1,7 +1,7 @@
 //! Recordings: the inputs needed to replay a run.
 
 use super::position::Position;
-use quorum_cluster::{Action, WorldOptions};
+use quorum_cluster::{Action, EtcdVersion, WorldOptions};
 use quorum_sim::SimTime;
 
 /// The inputs of a simulation run: its options, its seed and its actions (such as client requests and injected faults).
@@ -12,13 +12,24 @@ pub struct Recording {
     pub options: WorldOptions,
     /// The seed of the simulation's random number generator.
     pub seed: u64,
-    /// The actions, in execution order.
+    /// The actions, in execution order. A run with another etcd version than the default begins with a
+    /// [set-up](Action::is_setup) action at [`Position::START`].
     pub actions: Vec<RecordedAction>,
     /// The position at which the run ends, at or after the last action.
     pub end: Position,
 }
 
 impl Recording {
+    /// Returns the etcd version that the recorded cluster imitates.
+    pub fn etcd_version(&self) -> EtcdVersion {
+        split_setup(&self.actions).0
+    }
+
+    /// Returns the actions that were executed during the run, which excludes [set-up](Action::is_setup).
+    pub fn actions_after_setup(&self) -> &[RecordedAction] {
+        split_setup(&self.actions).1
+    }
+
     /// Returns whether both recordings reach `until` and describe the same run up to that position.
     pub fn is_same_until(&self, other: &Recording, until: Position) -> bool {
         let before = |recording: &Recording| {
@@ -45,7 +56,8 @@ impl Recording {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecordedAction {
     /// The number of the simulation step that executed the action (see [`Position`]). The time alone is ambiguous,
-    /// because simulator events can have the same timestamp as the action.
+    /// because simulator events can have the same timestamp as the action. It is 0 for
+    /// [set-up](Action::is_setup), which takes no step.
     pub step: u64,
     /// The simulated time at which the action was executed.
     pub time: SimTime,
@@ -53,7 +65,27 @@ pub struct RecordedAction {
     pub action: Action,
 }
 
+/// Splits the actions of a run into the etcd version that its set-up selects, and the remaining actions.
+pub(super) fn split_setup(actions: &[RecordedAction]) -> (EtcdVersion, &[RecordedAction]) {
+    if let Some((first, rest)) = actions.split_first()
+        && first.position() == Position::START
+        && let Action::SetEtcdVersion { version } = first.action
+    {
+        return (version, rest);
+    }
+    (EtcdVersion::default(), actions)
+}
+
 impl RecordedAction {
+    /// Returns the set-up action that selects `version`. The default version needs none.
+    pub(super) fn setup_for(version: EtcdVersion) -> Option<RecordedAction> {
+        (version != EtcdVersion::default()).then_some(RecordedAction {
+            step: 0,
+            time: SimTime::ZERO,
+            action: Action::SetEtcdVersion { version },
+        })
+    }
+
     /// Returns the position just before the action.
     pub(super) fn position_before(&self) -> Position {
         Position {

@@ -7,7 +7,7 @@
 //! - An action that is invalid at its recorded step ends the replay with an error.
 
 use super::position::Position;
-use super::recording::{RecordedAction, Recording};
+use super::recording::{RecordedAction, Recording, split_setup};
 use super::saved::{Saved, SavedBranch};
 use super::session::{BranchError, BranchId, Session};
 use quorum_base::phrase;
@@ -122,8 +122,8 @@ impl Saved {
     /// validate the cluster options.
     ///
     /// # Errors
-    /// Returns an error if the session exceeds a limit such as [`MAX_STEPS`], if a branch has an invalid parent, or if
-    /// a branch's fork, actions and end are not in chronological order.
+    /// Returns an error if the session exceeds a limit such as [`MAX_STEPS`], if a branch has an invalid parent, if a
+    /// branch's fork, actions and end are not in chronological order, or if set-up isn't at the start of the run.
     pub fn check(&self) -> Result<(), ReplayError> {
         let branches = self.branches.len();
         if !(1..=MAX_BRANCHES).contains(&branches) || self.current >= branches {
@@ -162,6 +162,14 @@ impl Saved {
 }
 
 impl SavedBranch {
+    /// Returns the actions without the run's set-up, which only the first branch may have.
+    fn actions_after_setup(&self) -> &[RecordedAction] {
+        match self.parent {
+            None => split_setup(&self.actions).1,
+            Some(_) => &self.actions,
+        }
+    }
+
     fn steps_since_fork(&self) -> u64 {
         self.end.step.saturating_sub(self.fork.step)
     }
@@ -170,8 +178,12 @@ impl SavedBranch {
     /// [`MAX_TIME`].
     fn check(&self) -> Result<(), ReplayError> {
         let mut last = self.fork;
-        for action in &self.actions {
+        for action in self.actions_after_setup() {
             let position = action.position();
+            if action.action.is_setup() {
+                let (step, error) = (action.step, ActionError::VersionIsFixed);
+                return Err(ReplayError::Action { step, error });
+            }
             if position.step <= last.step || position.time < last.time {
                 return Err(position.into());
             }
@@ -210,7 +222,8 @@ impl Replayer {
     /// Returns an error if the options or positions are invalid, or if a limit is exceeded.
     pub fn new(saved: Saved) -> Result<Replayer, ReplayError> {
         saved.check()?;
-        let session = Session::new(saved.options.clone(), saved.seed)?;
+        let (version, _) = split_setup(&saved.branches[0].actions);
+        let session = Session::with_etcd_version(saved.options.clone(), saved.seed, version)?;
         let total = saved.total_steps();
         let mut replayer = Replayer {
             branch_ids: vec![session.current_branch()],
@@ -237,7 +250,10 @@ impl Replayer {
         let mut budget = steps.max(1);
         loop {
             let branch = &self.saved.branches[self.branch_ids.len() - 1];
-            let action = branch.actions.get(self.applied_actions).cloned();
+            let action = branch
+                .actions_after_setup()
+                .get(self.applied_actions)
+                .cloned();
             let until = action
                 .as_ref()
                 .map_or(branch.end, RecordedAction::position_before);

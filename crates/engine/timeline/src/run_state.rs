@@ -4,8 +4,8 @@ use super::certainty::{CertainEntry, Certainty};
 use super::position::Position;
 use quorum_check::Checker;
 use quorum_cluster::{
-    Action, ActionError, Operation, TraceEvent, TraceEventKind, Violation, World, WorldOptions,
-    WorldOptionsError,
+    Action, ActionError, EtcdVersion, Operation, TraceEvent, TraceEventKind, Violation, World,
+    WorldOptions, WorldOptionsError,
 };
 use rpds::VectorSync;
 use std::sync::Arc;
@@ -50,6 +50,12 @@ impl RunState {
         };
         state.process_step_events(on_event);
         Ok(state)
+    }
+
+    /// Selects the etcd version. The run must have no steps yet.
+    pub fn set_etcd_version(&mut self, version: EtcdVersion) {
+        let result = self.world.act(Action::SetEtcdVersion { version });
+        result.expect("the run has no steps yet");
     }
 
     pub fn position(&self) -> Position {

@@ -30,7 +30,8 @@ pub struct SavedBranch {
     pub parent: Option<usize>,
     /// The position at which the branch was forked from its parent; [`Position::START`] for the first branch.
     pub fork: Position,
-    /// The actions executed after the fork, in order.
+    /// The actions executed after the fork, in order. The first branch also holds the run's set-up (see
+    /// [`Recording::actions`]).
     pub actions: Vec<RecordedAction>,
     /// The position at which the branch ends, at or after its last action.
     pub end: Position,
@@ -65,11 +66,13 @@ impl Session {
         let branches = infos.iter().filter_map(|info| {
             let history = self.branch_history(info.id).ok()?;
             let before = history.count_actions_until(info.fork.step);
+            let setup = RecordedAction::setup_for(self.etcd_version());
+            let setup = setup.filter(|_| info.parent.is_none()).into_iter();
             Some(SavedBranch {
                 name: info.name.clone(),
                 parent: info.parent.and_then(index_of),
                 fork: info.fork,
-                actions: history.actions_from(before).collect(),
+                actions: setup.chain(history.actions_from(before)).collect(),
                 end: info.end,
             })
         });

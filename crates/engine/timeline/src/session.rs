@@ -12,7 +12,7 @@ pub use moment::{Moment, TraceCursor};
 
 use super::history::{BranchHistory, SeekTarget};
 use super::position::Position;
-use super::recording::Recording;
+use super::recording::{RecordedAction, Recording};
 use super::run_state::{Operations, RunState};
 use super::summary::RunSummary;
 use super::trace::{SegmentPrefix, Trace};
@@ -20,7 +20,7 @@ use branches::Branches;
 use nearby_checkpoints::NearbyCheckpoints;
 use quorum_check::Checker;
 use quorum_cluster::{
-    Action, ActionError, TraceEvent, Violation, World, WorldOptions, WorldOptionsError,
+    Action, ActionError, EtcdVersion, TraceEvent, Violation, World, WorldOptions, WorldOptionsError,
 };
 use quorum_sim::SimTime;
 
@@ -55,13 +55,27 @@ impl Session {
     /// The default name of a session's first branch.
     pub const FIRST_BRANCH: &str = "main";
 
-    /// Starts a new run at time 0.
+    /// Starts a new run at time 0, with etcd 3.5.
     ///
     /// # Errors
     /// Returns an error if the options are invalid.
     pub fn new(options: WorldOptions, seed: u64) -> Result<Session, WorldOptionsError> {
+        Session::with_etcd_version(options, seed, EtcdVersion::default())
+    }
+
+    /// Starts a new run at time 0, with the given version of etcd. All branches keep that version at every position.
+    ///
+    /// # Errors
+    /// Returns an error if the options are invalid.
+    pub fn with_etcd_version(
+        options: WorldOptions,
+        seed: u64,
+        version: EtcdVersion,
+    ) -> Result<Session, WorldOptionsError> {
+        let mut history = BranchHistory::new(options, seed)?;
+        history.set_etcd_version(version);
         Ok(Session {
-            branches: Branches::new(BranchHistory::new(options, seed)?),
+            branches: Branches::new(history),
             rewound: None,
             nearby_checkpoints: NearbyCheckpoints::default(),
             edits: 0,
@@ -81,6 +95,11 @@ impl Session {
     /// Returns the seed of the run's random number generator.
     pub fn seed(&self) -> u64 {
         self.world().seed()
+    }
+
+    /// Returns the etcd version that the cluster imitates.
+    pub fn etcd_version(&self) -> EtcdVersion {
+        self.world().etcd_version()
     }
 
     /// Returns the simulated time at the [playhead](Session).
@@ -172,10 +191,11 @@ impl Session {
 
     /// Returns a recording that reproduces the current branch up to its end.
     pub fn recording(&self) -> Recording {
+        let setup = RecordedAction::setup_for(self.etcd_version()).into_iter();
         Recording {
             options: self.options().clone(),
             seed: self.seed(),
-            actions: self.history().actions_from(0).collect(),
+            actions: setup.chain(self.history().actions_from(0)).collect(),
             end: self.end(),
         }
     }
@@ -183,9 +203,15 @@ impl Session {
     /// Executes an action, such as a client request or a fault, at the [playhead](Session) and records it. If the
     /// session is rewound, the action forks a new branch, which becomes the current one.
     ///
+    /// [Set-up](Action::is_setup) is valid only in a new session, which has one branch and no steps. It isn't an edit,
+    /// and can't be undone.
+    ///
     /// # Errors
     /// Returns an error if the action is invalid in the current state. The session is then unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
+        if let Action::SetEtcdVersion { version } = action {
+            return self.set_etcd_version(version);
+        }
         match &self.rewound {
             None => self
                 .branches
@@ -198,6 +224,19 @@ impl Session {
             }
         }
         self.edits += 1;
+        Ok(())
+    }
+
+    fn set_etcd_version(&mut self, version: EtcdVersion) -> Result<(), ActionError> {
+        if self.end().step > 0 || self.branches().count() > 1 {
+            return Err(ActionError::VersionIsFixed);
+        }
+        self.branches
+            .current_history_mut()
+            .set_etcd_version(version);
+        if let Some(rewound) = &mut self.rewound {
+            rewound.state.set_etcd_version(version);
+        }
         Ok(())
     }
 

@@ -15,14 +15,17 @@ use quorum_sim::{FaultId, Link, LinkChange, LinkOptions};
 use std::sync::Arc;
 
 impl World {
-    /// Validates and executes an action. This counts as one simulation step.
+    /// Validates and executes an action. This counts as one simulation step, unless the action is
+    /// [set-up](Action::is_setup).
     ///
     /// # Errors
     /// Returns an error if the action is invalid in the current state. In that case, nothing changes.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
         self.check(&action)?;
-        self.environment.steps += 1;
-        self.emit(TraceEventKind::Acted(Box::new(action.clone())));
+        if !action.is_setup() {
+            self.environment.steps += 1;
+            self.emit(TraceEventKind::Acted(Box::new(action.clone())));
+        }
         self.execute_action(action, None);
         self.drop_stale_events();
         Ok(())

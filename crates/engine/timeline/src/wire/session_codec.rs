@@ -161,12 +161,12 @@ fn visit_recorded_action(
     record: &mut RecordedAction,
     last: Position,
 ) -> Result<Position, OpenError> {
-    // The encoded delta excludes the action's own step.
-    let from = Position {
-        step: last.step.saturating_add(1),
+    // The encoded delta excludes the action's own step. Set-up has none.
+    let origin = |action: &Action| Position {
+        step: last.step.saturating_add(u64::from(!action.is_setup())),
         ..last
     };
-    let mut delta = PositionDelta::between(from, record.position());
+    let mut delta = PositionDelta::between(origin(&record.action), record.position());
     coder.visit_length_prefixed(&mut |coder| {
         delta.visit(coder, 1);
         visit_action(coder, &mut record.action);
@@ -176,7 +176,7 @@ fn visit_recorded_action(
         Position {
             step: record.step,
             time: record.time,
-        } = delta.add_to(from)?;
+        } = delta.add_to(origin(&record.action))?;
     }
     Ok(record.position())
 }

@@ -1,6 +1,7 @@
 //! Rewinding, replaying, forking and saving a run never changes its history.
 
 mod branches;
+mod etcd_version;
 mod files;
 mod fuzz;
 mod invalid_input;
