@@ -168,7 +168,8 @@ impl Script {
     /// Returns an error if the options are invalid. This can't happen for an unmodified parsed script, because the
     /// parser validates the options.
     pub fn session(&self, seed: Option<u64>) -> Result<Session, WorldOptionsError> {
-        Session::new(self.start.options.clone(), seed.unwrap_or(self.start.seed))
+        let seed = seed.unwrap_or(self.start.seed);
+        Session::with_etcd_version(self.start.options.clone(), seed, self.etcd_version())
     }
 }
 
@@ -450,6 +451,11 @@ impl Runner {
                 command,
                 command_line,
             )]),
+            // `Script::session` has already selected the version of the first cluster, which may have run since.
+            StatementKind::EtcdVersion(version) if *version == session.etcd_version() => {
+                Ok(Vec::new())
+            }
+            &StatementKind::EtcdVersion(version) => Ok(vec![Action::SetEtcdVersion { version }]),
             StatementKind::Heal => Ok(vec![Action::Heal]),
             StatementKind::TimeOut(target) => Ok(vec![
                 MemberFault::TimeOut.action(resolver.resolve_target(target)?),

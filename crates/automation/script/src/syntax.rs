@@ -6,7 +6,7 @@ use super::faults::{Fault, Timing};
 use super::members::{MemberSelection, Members, Target};
 use bytes::Bytes;
 use quorum_cluster::kubernetes::Kubectl;
-use quorum_cluster::{ClientId, Signal, WorldOptions};
+use quorum_cluster::{ClientId, EtcdVersion, Signal, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Term};
 
@@ -22,6 +22,14 @@ pub struct Script {
 }
 
 impl Script {
+    /// Returns the etcd version that the initial `start` statement selects.
+    pub fn etcd_version(&self) -> EtcdVersion {
+        match self.statements.first().map(|statement| &statement.kind) {
+            Some(StatementKind::EtcdVersion(version)) => *version,
+            _ => EtcdVersion::default(),
+        }
+    }
+
     /// Returns whether any condition in the script uses the `safe` predicate, as in `expect not safe`. Such a script
     /// checks for safety violations itself, so a violation doesn't fail it automatically.
     pub(super) fn has_safety_predicate(&self) -> bool {
@@ -147,6 +155,9 @@ pub enum StatementKind {
     /// Only a script embedded in a lesson (one of the web app's tutorials) may contain this statement. See
     /// [`LineParser::reset_for_new_cluster`](crate::LineParser::reset_for_new_cluster).
     Start(Box<Start>),
+    /// `etcd 3.6` among the options of `start`: selects the etcd version of the new cluster. The parser lists it as the
+    /// statement that follows that `start`, with the same line number.
+    EtcdVersion(EtcdVersion),
     /// `shop 3 workers 6 pods`: starts the Kubernetes demo, a simulated Kubernetes cluster that stores its state in the
     /// etcd cluster. Its Pods run an example shop, hence the name.
     #[doc(alias = "StartKubernetesDemo")]

@@ -78,10 +78,12 @@ impl RuleOffRun {
     /// Actions that are no longer possible are skipped.
     pub(super) fn play(rule: Rule, stop: Position, original: &Session) -> Option<RuleOffRun> {
         let recording = original.recording().truncated_to(stop);
-        let mut options = recording.options;
+        let mut options = recording.options.clone();
         options.raft.rules = options.raft.rules.without(rule);
-        let mut session = Session::new(options, recording.seed).ok()?;
-        for RecordedAction { step, time, action } in recording.actions {
+        let mut session =
+            Session::with_etcd_version(options, recording.seed, recording.etcd_version()).ok()?;
+        for RecordedAction { step, time, action } in recording.actions_after_setup().iter().cloned()
+        {
             let step = step - 1;
             advance_to_equivalent_position(&mut session, original, Position { step, time });
             let _ = session.act(action);

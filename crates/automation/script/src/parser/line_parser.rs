@@ -63,7 +63,8 @@ impl LineParser {
                     "the first statement must start a cluster: start 5 members seed 7".to_owned();
                 return Err(error);
             }
-            let start = start::parse_start(&mut cursor, number, context.default_edition)?;
+            let (start, version_statement) =
+                start::parse_start(&mut cursor, number, context.default_edition)?;
             context.member_count = start.options.members as u64;
             match self.start {
                 None => self.start = Some(start),
@@ -73,6 +74,7 @@ impl LineParser {
                     kind: StatementKind::Start(Box::new(start)),
                 }),
             }
+            self.statements.extend(version_statement);
             return Ok(());
         }
         let kind = parse_statement(&mut cursor, context)?;

@@ -1,19 +1,21 @@
 //! Parses the `start` statement and its options.
 
 use super::super::error::closest_match;
-use super::super::syntax::Start;
+use super::super::syntax::{Start, Statement, StatementKind};
 use super::cursor::{Cursor, ParseResult};
 use super::{duration_us_from_str, parse_duration};
-use quorum_cluster::{EDITION, MAX_MEMBERS, WorldOptions, WorldOptionsError};
+use quorum_cluster::{EDITION, EtcdVersion, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 
 /// Parses the rest of `start NUMBER members [seed NUMBER] [with OPTION { OPTION }]`, and validates the options.
+///
+/// Also returns the statement that stands for the option `etcd`, if there is one.
 pub(super) fn parse_start(
     cursor: &mut Cursor<'_>,
     line: usize,
     edition: u64,
-) -> ParseResult<Start> {
+) -> ParseResult<(Start, Option<Statement>)> {
     let span = cursor.peek_span();
     let count = cursor.expect_number("the number of members", 0, u64::MAX)?;
     let members = usize::try_from(count).unwrap_or(usize::MAX);
@@ -33,11 +35,20 @@ pub(super) fn parse_start(
         edition,
         ..WorldOptions::with_members(members)
     };
+    let mut version_statement = None;
     if cursor.eat_keyword("with") {
         let first = cursor.token_index();
-        parse_option(cursor, &mut options)?;
-        while !cursor.at_end() {
-            parse_option(cursor, &mut options)?;
+        while cursor.token_index() == first || !cursor.at_end() {
+            match cursor.parse_after_keyword("etcd", parse_etcd_version)? {
+                Some(version) => {
+                    version_statement = Some(Statement {
+                        line,
+                        text: format!("etcd {version}"),
+                        kind: StatementKind::EtcdVersion(version),
+                    });
+                }
+                None => parse_option(cursor, &mut options)?,
+            }
         }
         let options_span = cursor.span_since(first);
         options
@@ -45,11 +56,25 @@ pub(super) fn parse_start(
             .map_err(|invalid| cursor.error_at(options_span, invalid.to_string()))?;
     }
     cursor.expect_end()?;
-    Ok(Start {
+    let start = Start {
         line,
         options,
         seed: seed.unwrap_or(1),
-    })
+    };
+    Ok((start, version_statement))
+}
+
+/// Parses the version in the option `etcd 3.6`.
+fn parse_etcd_version(cursor: &mut Cursor<'_>) -> ParseResult<EtcdVersion> {
+    let Some(version) = cursor.peek_word().and_then(EtcdVersion::parse) else {
+        cursor.record_expected("a simulated etcd version");
+        let known = EtcdVersion::ALL.iter();
+        let known: Vec<String> = known.map(|version| format!("`etcd {version}`")).collect();
+        let help = format!("write {}", known.join(" or "));
+        return Err(cursor.unexpected_token().with_help(help));
+    };
+    cursor.advance();
+    Ok(version)
 }
 
 fn parse_option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> ParseResult<()> {

@@ -1,4 +1,4 @@
-//! Tests that `partition` and `serializable` are synonyms for `cut` and `local`, and remain usable as names.
+//! Tests of the keywords `partition`, `serializable` and `etcd`, which aren't reserved and remain usable as names.
 
 use super::super::{Runner, Script, ScriptError, Verdict};
 
@@ -90,5 +90,41 @@ fn partition_of_a_link_suggests_cut() {
     for statement in ["partition infra1 -> infra2", "partition client A <-> all"] {
         let help = first_parse_error(statement).help.unwrap();
         assert!(help.contains("cut infra1 -> infra2"), "{help}");
+    }
+}
+
+#[test]
+fn etcd_option_selects_the_version_and_keeps_the_trace_hash() {
+    let run = |options: &str| {
+        let text =
+            format!("start 3 members {options}\nwait until leader\nlet etcd be leader\ncrash etcd");
+        let script = Script::parse(&text).unwrap();
+        let mut session = script.session(Some(8)).unwrap();
+        let version = session.etcd_version();
+        session.advance(1_000_000);
+        assert_eq!(Runner::new(script).run(&mut session), Verdict::Passed);
+        assert_eq!(session.etcd_version(), version);
+        (version.minor(), session.trace_hash())
+    };
+    let (version, hash) = run("");
+    assert_eq!(version, "3.5");
+    assert_eq!(run("with etcd 3.5"), ("3.5", hash));
+    assert_eq!(run("with etcd 3.6"), ("3.6", hash));
+    assert_eq!(run("with pre-vote on etcd 3.6 reads safe"), ("3.6", hash));
+}
+
+#[test]
+fn unknown_etcd_version_lists_the_known_ones() {
+    for version in ["3.4", "3.7", "3", "latest", ""] {
+        let errors = Script::parse(&format!("start 3 members with etcd {version}")).unwrap_err();
+        let error = &errors.errors[0];
+        assert!(
+            error.message.contains("a simulated etcd version"),
+            "{errors}"
+        );
+        assert_eq!(
+            error.help.as_deref(),
+            Some("write `etcd 3.6` or `etcd 3.5`")
+        );
     }
 }

@@ -54,7 +54,7 @@ impl Guide {
             let unused = guide.sandbox.take();
             session.seek_position(from);
             guide.sandbox = Some(SandboxBranch {
-                action_count_at_fork: run.clone().truncated_to(from).actions.len(),
+                action_count_at_fork: run.clone().truncated_to(from).actions_after_setup().len(),
                 ..SandboxBranch::new(session)
             });
             session.seek_position(saved_position);
@@ -65,7 +65,7 @@ impl Guide {
         // Also delete the student's saved branch if it has no actions of its own.
         let previous = session.branches().find(|info| info.id == saved_branch);
         if let Some(previous) = previous.filter(|info| info.parent.is_some())
-            && previous.actions == run.truncated_to(previous.fork).actions.len()
+            && previous.actions == run.truncated_to(previous.fork).actions_after_setup().len()
         {
             let _ = session.delete_branch(saved_branch);
         }

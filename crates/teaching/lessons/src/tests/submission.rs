@@ -85,3 +85,24 @@ fn old_submission_is_graded_with_its_own_edition() {
     let submission = Submission::new("leader-crashes", 2, "", guide.solved_run().unwrap());
     assert!(submission.grade(&parse(LESSON)).unwrap().is_reached);
 }
+
+#[test]
+fn submission_passes_only_with_the_etcd_version_of_its_lesson() {
+    let text = LESSON.replace("seed 7", "seed 7 with etcd 3.6");
+    let (mut guide, mut session) = start_lesson(&text);
+    guide.open_step(2, &mut session);
+    put(&mut session, "name", 2);
+    run_until_event(&mut guide, &mut session).unwrap();
+    assert_eq!(
+        (guide.move_count(&session), guide.reference_move_count()),
+        (1, 1)
+    );
+    let submission = Submission::new("leader-crashes", 2, "", guide.solved_run().unwrap());
+    let submission = Submission::from_link(&submission.to_link().unwrap()).unwrap();
+    let grade = submission.grade(&parse(&text)).unwrap();
+    assert_eq!((grade.is_reached, grade.actions), (true, 1));
+    assert_eq!(
+        submission.grade(&parse(LESSON)),
+        Err(SubmissionError::OtherRun)
+    );
+}
