@@ -52,6 +52,134 @@ fn unrecorded_sessions_match_etcdctl_source() {
     assert_transcripts_match("more");
 }
 
+/// The expected transcripts were derived from the source code of etcd 3.6.14, not recorded.
+#[test]
+fn sessions_with_3_6_match_its_source() {
+    assert_transcripts_match("3.6");
+}
+
+/// Runs a session whose lines are all valid, and returns its transcript without placeholders.
+fn run_raw(session: &str) -> String {
+    let (printed, errors) = run_etcdctl_session(session, false, 1).unwrap();
+    assert!(errors.is_empty(), "{errors:?}");
+    printed
+}
+
+/// Normalised transcripts omit log lines, so they don't cover this warning.
+#[test]
+fn etcdctl_api_causes_a_warning_only_with_3_6() {
+    let warning =
+        r#""msg":"unrecognized environment variable","environment-variable":"ETCDCTL_API=3"}"#;
+    let line = "ETCDCTL_API=3 ETCDCTL_DIAL_TIMEOUT=1s etcdctl get a\n";
+    let printed = run_raw(&format!("@etcd 3.6\n{line}"));
+    assert!(printed.contains(warning), "{printed}");
+    assert_eq!(printed.matches("unrecognized").count(), 1, "{printed}");
+    assert!(!run_raw(line).contains("unrecognized"));
+    // `version` creates no client, so it doesn't read the environment.
+    assert!(!run_raw("@etcd 3.6\nETCDCTL_API=3 etcdctl version\n").contains("unrecognized"));
+}
+
+/// Normalised transcripts mask IDs in either base.
+#[test]
+fn hex_flag_applies_to_ids_in_fields_only_with_3_6() {
+    for (version, is_hex) in [("3.5", false), ("3.6", true)] {
+        let printed = run_raw(&format!(
+            "@etcd {version}\n@members 1\netcdctl member list\netcdctl member list --hex -w fields\n"
+        ));
+        let row = printed.lines().find(|line| line.contains(", started, "));
+        let (id, _) = row.unwrap().split_once(',').unwrap();
+        for field in ["MemberID", "ID"] {
+            let line = format!("\"{field}\" : {id}\n");
+            assert_eq!(printed.contains(&line), is_hex, "{printed}");
+        }
+    }
+}
+
+/// Normalised transcripts mask sizes.
+#[test]
+fn status_with_3_6_shows_unused_space_until_defrag() {
+    let status = "etcdctl endpoint status | cut -d, -f7";
+    let printed = run_raw(&format!(
+        "@etcd 3.6
+for i in 1 2 3 4; do seq 5000 | etcdctl put a; done
+etcdctl put a small
+etcdctl compaction 6
+{status}
+etcdctl defrag
+{status}
+"
+    ));
+    let percentages = printed.lines().filter_map(|line| line.strip_suffix('%'));
+    let percentages: Vec<u64> = percentages
+        .map(|text| text.trim().parse().unwrap())
+        .collect();
+    assert!(matches!(percentages[..], [50..100, 0]), "{printed}");
+}
+
+#[test]
+fn help_lists_only_what_the_version_has() {
+    let lines = "etcdctl help\netcdutl help\netcdctl get --help\n";
+    let [old, new] = ["3.5", "3.6"].map(|version| run_raw(&format!("@etcd {version}\n{lines}")));
+    for added in [
+        "downgrade enable",
+        "\tmigrate",
+        "--min-mod-rev",
+        "--max-recv-bytes",
+    ] {
+        assert!(!old.contains(added) && new.contains(added), "{added}");
+    }
+    assert!(old.contains("\tbackup") && !new.contains("\tbackup"));
+    let restores = [old, new].map(|help| help.matches("\tsnapshot restore").count());
+    assert_eq!(restores, [2, 1]);
+}
+
+#[test]
+fn real_commands_of_3_5_are_never_called_unknown() {
+    for line in [
+        "etcdutl backup --data-dir infra1.etcd --backup-dir b",
+        "etcd gateway start",
+    ] {
+        let printed = run_raw(&format!("{line}\n"));
+        let end = "exists in etcd 3.5, but is not simulated.";
+        assert!(
+            printed.contains(end) && printed.ends_with("[exit 1]\n"),
+            "{printed}"
+        );
+    }
+}
+
+#[test]
+fn etcd_directive_combines_with_other_setup_directives() {
+    for setup in [
+        "@etcd 3.6\n@kubernetes",
+        "@etcd 3.6.14\n@members 0",
+        "@members 1\n@server --snapshot-count=5\n@etcd 3.6",
+    ] {
+        let printed = run_raw(&format!("{setup}\netcdctl version\n"));
+        assert!(printed.ends_with("API version: 3.6\n"), "{printed}");
+    }
+}
+
+#[test]
+fn invalid_setup_directives_say_what_to_change() {
+    let (choices, too_late) = ("takes the version 3.6 or 3.5", "must come before the first");
+    for (setup, message) in [
+        ("@etcd", choices),
+        ("@etcd 3.4", choices),
+        ("@etcd 3.6.1", choices),
+        ("etcdctl get a\n@etcd 3.6", too_late),
+        ("@kubernetes\n@etcd 3.6", too_late),
+        ("@members 0\n@etcd 3.6", too_late),
+        ("@etcd 3.6\n@server --enable-v2", "has no --enable-v2"),
+        ("@server --enable-v2\n@etcd 3.6", "has no --enable-v2"),
+        ("@latency fast", "fast is not a number of milliseconds"),
+    ] {
+        let (_, errors) = run_etcdctl_session(&format!("{setup}\n"), true, 1).unwrap();
+        let is_reported = matches!(&errors[..], [error] if error.contains(message));
+        assert!(is_reported, "{setup}: {errors:?}");
+    }
+}
+
 /// Transcripts mask hashes, so this checks the one hash that is the same in every new cluster.
 #[test]
 fn empty_store_hash_matches_etcd() {
@@ -330,6 +458,12 @@ const FUZZ_WORDS: &[&str] = &[
     "/",
     "/a/../b",
     "unset",
+    "downgrade",
+    "validate",
+    "completion",
+    "--min-mod-rev=3",
+    "--max-mod-rev=2",
+    "--consistency=s",
 ];
 
 /// Candidate lines for randomly generated standard input.
@@ -409,8 +543,9 @@ proptest! {
     fn no_line_hangs(
         lines in prop::collection::vec((arb_line(), arb_stdin(), any::<bool>()), 1..8),
         version in 2..=3,
+        setup in prop::sample::select(&["@server --enable-v2", "@etcd 3.6"][..]),
     ) {
-        let mut session = format!("@server --enable-v2\nexport ETCDCTL_API={version}\n");
+        let mut session = format!("{setup}\nexport ETCDCTL_API={version}\n");
         let is_line = |line: &str| !line.contains(['\n', '\r', '<']) && !line.starts_with('@');
         let lines = lines.iter().filter(|(line, ..)| is_line(line));
         for (number, (line, input, background)) in lines.enumerate() {

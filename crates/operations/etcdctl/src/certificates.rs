@@ -38,9 +38,11 @@ impl TlsConfig {
             };
             Ok(stem)
         };
+        let skips_verify = call.flag_bool("insecure-skip-tls-verify");
+        let is_plain = cert.is_empty() && ca.is_empty() && call.flag_bool("insecure-transport");
         let mut tls = TlsConfig {
-            uses_tls: !(cert.is_empty() && ca.is_empty() && call.flag_bool("insecure-transport")),
-            trusts_server: call.flag_bool("insecure-skip-tls-verify"),
+            uses_tls: !is_plain || skips_verify && call.release().skip_verify_implies_tls,
+            trusts_server: skips_verify,
             is_client_trusted: false,
         };
         if !cert.is_empty() {

@@ -1,36 +1,52 @@
-//! Command lookup and dispatch as in cobra 1.1.3, the Go CLI library of the v3 etcdctl: prefix matching, suggestions,
-//! usage errors and help.
+//! Command lookup and dispatch as in cobra, the Go CLI library of etcdutl and the v3 etcdctl: prefix matching,
+//! suggestions, usage errors and help.
 
-use super::command::{Command, CommandPath, Invocation, NextStep, Stdin, all_flags};
+use super::command::{
+    Command, CommandPath, Invocation, NextStep, Stdin, all_flags, path_name, subcommands,
+};
 use super::env::Env;
 use super::flags::{Flag, FlagKind, ParsedArgs};
 use super::go;
 use super::help;
-use super::output::{Output, StopReason, Stream, exit, fail};
+use super::output::{Output, StopReason, Stream, exit};
+use super::version::Release;
 
 /// Resolves the subcommand names in `words`. Returns the command path and the remaining flags and arguments.
-pub(crate) fn find_command(root: &'static Command, words: &[String]) -> (CommandPath, Vec<String>) {
+pub(crate) fn find_command(
+    release: &Release,
+    root: &'static Command,
+    words: &[String],
+) -> (CommandPath, Vec<String>) {
     let mut path = vec![root];
     let mut words = words.to_vec();
-    while let Some(next) = first_positional(&words, &path)
-        && let Some(command) = find_subcommand(path[path.len() - 1], next)
+    while let Some(mut at) = first_positional(release, &words, &path)
+        && let Some(command) = find_subcommand(release, &path, &words[at])
     {
-        // Like cobra, remove the first matching word, even if it is a flag's value.
-        let at = words.iter().position(|word| word == next);
+        if release.confuses_value_with_command {
+            at = words
+                .iter()
+                .position(|word| *word == words[at])
+                .unwrap_or(at);
+        }
         path.push(command);
-        at.map(|at| words.remove(at));
+        words.remove(at);
     }
     (path, words)
 }
 
-/// Returns the first word that is neither a flag nor a flag's value. Unknown flags are assumed to take a value.
-fn first_positional<'a>(words: &'a [String], path: &[&'static Command]) -> Option<&'a String> {
-    let mut flags = all_flags(path);
+/// Returns the index of the first word that is neither a flag nor a flag's value. Unknown flags are assumed to take a
+/// value.
+fn first_positional(
+    release: &Release,
+    words: &[String],
+    path: &[&'static Command],
+) -> Option<usize> {
+    let mut flags = all_flags(release, path);
     // At this point, cobra hasn't registered `--help` yet.
     flags.pop();
     let is_switch = |flag: Option<&&Flag>| flag.is_some_and(|flag| flag.kind == FlagKind::Bool);
-    let mut rest = words.iter();
-    while let Some(word) = rest.next() {
+    let mut rest = words.iter().enumerate();
+    while let Some((at, word)) = rest.next() {
         let takes_next = if word == "--" {
             return None;
         } else if let Some(name) = word.strip_prefix("--") {
@@ -42,7 +58,7 @@ fn first_positional<'a>(words: &'a [String], path: &[&'static Command]) -> Optio
         } else if word.is_empty() {
             false
         } else {
-            return Some(word);
+            return Some(at);
         };
         if takes_next {
             if rest.len() <= 1 {
@@ -55,14 +71,17 @@ fn first_positional<'a>(words: &'a [String], path: &[&'static Command]) -> Optio
 }
 
 /// Returns the subcommand called `name`, or else the only subcommand that has `name` as a prefix.
-fn find_subcommand(command: &'static Command, name: &str) -> Option<&'static Command> {
-    let subcommands = command.subcommands;
-    let exact = subcommands.iter().find(|sub| sub.name() == name);
-    let has_prefix = |sub: &&Command| sub.name().starts_with(name);
-    let mut matches = subcommands.iter().filter(has_prefix);
-    let first = matches.next();
-    let only = first.filter(|_| matches.next().is_none());
-    exact.or(only)
+fn find_subcommand(
+    release: &Release,
+    path: &[&'static Command],
+    name: &str,
+) -> Option<&'static Command> {
+    let mut matches = subcommands(release, path);
+    matches.retain(|sub| sub.name().starts_with(name));
+    match matches[..] {
+        [only] => Some(only),
+        _ => matches.into_iter().find(|sub| sub.name() == name),
+    }
 }
 
 /// Parses and runs a command line. `words[0]` is the program name.
@@ -72,62 +91,114 @@ pub(crate) fn execute(
     env: &Env,
     input: Stdin<'_>,
 ) -> (Output, Result<NextStep, StopReason>) {
-    let (path, rest) = find_command(root, &words[1..]);
+    let (path, rest) = find_command(env.release(), root, &words[1..]);
     let mut call = Invocation::new(path, words, env, input);
     let result = parse_and_run(&mut call, &rest);
     (call.out, result)
 }
 
 fn parse_and_run(call: &mut Invocation, rest: &[String]) -> Result<NextStep, StopReason> {
-    if let Err(message) = check_known_command(&call.command_path, rest) {
+    if let Err(message) = check_known_command(call.release(), &call.command_path, rest) {
         call.out.eprintln(&format!("Error: {message}"));
         let root = call.command_path[0].name();
         call.out
             .eprintln(&format!("Run '{root} --help' for usage."));
-        return fail(exit::ERROR, message);
+        return exit_after_error(call, &message, rest);
     }
-    let usage = help::usage(&call.command_path);
-    match ParsedArgs::parse(rest, &call.accepted_flags) {
-        Ok(values) => call.parsed = values,
-        Err(message) => {
-            call.out.eprintln(&format!("Error: {message}"));
-            call.out.print(Stream::Out, &usage);
-            call.out.eprintln("");
-            return fail(exit::ERROR, message);
-        }
-    }
-    match call.command().handler {
-        Some(run) if !call.flag_bool("help") => run(call).or_else(|stop| match stop {
-            StopReason::Usage(message) => {
-                call.out.eprintln(&format!("Error: {message}"));
-                call.out.print(Stream::Err, &usage);
-                fail(exit::ERROR, message)
+    let usage = help::usage(call.release(), &call.command_path);
+    let parsed = ParsedArgs::parse(rest, &call.accepted_flags);
+    let result = parsed.map_err(StopReason::Usage).and_then(|parsed| {
+        call.parsed = parsed;
+        match call.command().handler {
+            Some(run) if !call.flag_bool("help") => run(call),
+            _ => {
+                call.out.print(Stream::Out, &usage);
+                hint_at_replacement(call, rest);
+                Ok(NextStep::Done)
             }
-            stop => Err(stop),
-        }),
-        _ => {
-            call.out.print(Stream::Out, &usage);
-            Ok(NextStep::Done)
         }
+    });
+    let Err(StopReason::Usage(message)) = result else {
+        return result;
+    };
+    call.out.eprintln(&format!("Error: {message}"));
+    if is_etcdctl(call) {
+        // etcdctl's own usage function writes to standard output, which leaves cobra only an empty line to print.
+        call.out.print(Stream::Out, &usage);
+        call.out.eprintln("");
+    } else {
+        call.out.print(Stream::Err, &usage);
     }
+    exit_after_error(call, &message, rest)
+}
+
+fn is_etcdctl(call: &Invocation) -> bool {
+    call.command_path[0].name() == "etcdctl"
+}
+
+/// Ends the program after cobra has printed the error `message`.
+fn exit_after_error(
+    call: &mut Invocation,
+    message: &str,
+    rest: &[String],
+) -> Result<NextStep, StopReason> {
+    if call.release().repeats_usage_error || !is_etcdctl(call) {
+        call.out.eprintln(&format!("Error: {message}"));
+    }
+    hint_at_replacement(call, rest);
+    Err(StopReason::Exit(exit::ERROR))
+}
+
+/// Prints a hint if a word in `rest` is a subcommand or flag that only earlier releases have.
+fn hint_at_replacement(call: &mut Invocation, rest: &[String]) {
+    let (release, command) = (call.release(), path_name(&call.command_path));
+    let mut names = rest.iter().filter_map(|word| word.split('=').next());
+    if let Some(hint) = names.find_map(|name| release.removal_hint(&format!("{command} {name}"))) {
+        call.out.hint(&hint);
+    }
+}
+
+/// Fails with cobra's error unless there are exactly `count` positional arguments.
+pub(crate) fn check_arg_count(call: &Invocation, count: usize) -> Result<(), StopReason> {
+    let received = call.args().len();
+    if received == count {
+        return Ok(());
+    }
+    Err(StopReason::Usage(format!(
+        "accepts {count} arg(s), received {received}"
+    )))
+}
+
+/// Fails with cobra's error if any of the flags `names`, which must be sorted, is missing.
+pub(crate) fn check_required_flags(call: &Invocation, names: &[&str]) -> Result<(), StopReason> {
+    let missing = names.iter().filter(|name| !call.parsed.has_flag(name));
+    let missing: Vec<String> = missing.map(|name| format!("\"{name}\"")).collect();
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(StopReason::Usage(format!(
+        "required flag(s) {} not set",
+        missing.join(", ")
+    )))
 }
 
 /// Fails with cobra's "unknown command" error if `path` is only the root command and `rest` has a positional argument.
 pub(crate) fn check_known_command(
+    release: &Release,
     path: &[&'static Command],
     rest: &[String],
 ) -> Result<(), String> {
-    match (path, first_positional(rest, path)) {
-        ([root], Some(word)) => Err(unknown_command_error(root, word)),
+    match (path, first_positional(release, rest, path)) {
+        ([root], Some(at)) => Err(unknown_command_error(release, root, &rest[at])),
         _ => Ok(()),
     }
 }
 
-fn unknown_command_error(root: &Command, word: &str) -> String {
+fn unknown_command_error(release: &Release, root: &'static Command, word: &str) -> String {
     let [quoted, program] = [word, root.name()].map(|text| go::quote(text.as_bytes()));
     let mut message = format!("unknown command {quoted} for {program}");
     let lower = word.to_ascii_lowercase();
-    let subs = root.subcommands.iter().map(Command::name);
+    let subs = subcommands(release, &[root]).into_iter().map(Command::name);
     let similar = subs.filter(|name| edit_distance(&lower, name) <= 2 || name.starts_with(&lower));
     let similar = similar.filter(|name| *name != "help");
     let similar: String = similar.map(|name| format!("\t{name}\n")).collect();

@@ -5,6 +5,7 @@ use super::flags::{Flag, HELP_FLAG, ParsedArgs};
 use super::go;
 use super::output::{Format, Output, StopReason, exit, fail};
 use super::printer::Printer;
+use super::version::Release;
 use quorum_cluster::{DataChange, Program};
 
 pub(crate) type CommandFunction = fn(&mut Invocation) -> Result<NextStep, StopReason>;
@@ -20,7 +21,7 @@ pub(crate) struct Command {
     pub flags: &'static [Flag],
     /// Flags that subcommands inherit.
     pub persistent_flags: &'static [Flag],
-    /// The subcommands, in the order in which etcdctl registers them.
+    /// The subcommands of all releases, in the order in which etcdctl registers them.
     pub subcommands: &'static [Command],
     /// The handler, or `None` if the command only groups subcommands and prints its help.
     pub handler: Option<CommandFunction>,
@@ -89,7 +90,7 @@ impl<'a> Invocation<'a> {
         stdin: Stdin<'a>,
     ) -> Invocation<'a> {
         Invocation {
-            accepted_flags: all_flags(&path),
+            accepted_flags: all_flags(env.release(), &path),
             command_path: path,
             parsed: ParsedArgs::default(),
             argv,
@@ -102,6 +103,19 @@ impl<'a> Invocation<'a> {
     /// Returns the invoked command, which is the last one in `path`.
     pub fn command(&self) -> &'static Command {
         self.command_path[self.command_path.len() - 1]
+    }
+
+    pub fn release(&self) -> &'static Release {
+        self.env.release()
+    }
+
+    /// Ends a command that the real program has and the console can't run. `advice` is one or more sentences.
+    pub fn not_simulated(&mut self, advice: &str) -> Result<NextStep, StopReason> {
+        let (command, version) = (path_name(&self.command_path), self.release().version);
+        self.out.hint(&format!(
+            "`{command}` exists in etcd {version}, but is not simulated. {advice}"
+        ));
+        Err(StopReason::Exit(exit::ERROR))
     }
 
     /// Returns a flag's value, or its default if the flag wasn't given.
@@ -135,12 +149,56 @@ impl<'a> Invocation<'a> {
     }
 }
 
-/// Returns the flags of the last command in `path`: local flags, then persistent flags, then `--help`.
-pub(crate) fn all_flags(path: &[&'static Command]) -> Vec<&'static Flag> {
-    let local = path.last().map_or(&[][..], |command| command.flags);
-    let innermost_first = path.iter().rev();
-    let inherited = innermost_first.flat_map(|command| command.persistent_flags);
-    local.iter().chain(inherited).chain([&HELP_FLAG]).collect()
+/// Returns the full name of the last command in `path`, such as `etcdctl member add`.
+pub(crate) fn path_name(path: &[&'static Command]) -> String {
+    let names: Vec<&str> = path.iter().map(|command| command.name()).collect();
+    names.join(" ")
+}
+
+/// Returns the subcommands of the last command in `path` that `release` has.
+pub(crate) fn subcommands(release: &Release, path: &[&'static Command]) -> Vec<&'static Command> {
+    let parent = path_name(path);
+    let all = path
+        .last()
+        .into_iter()
+        .flat_map(|command| command.subcommands);
+    all.filter(|sub| release.has(&format!("{parent} {}", sub.name())))
+        .collect()
+}
+
+/// Returns the flags that the last command in `path` defines in `release`: local flags, then persistent flags.
+pub(crate) fn own_flags(release: &Release, path: &[&'static Command]) -> Vec<&'static Flag> {
+    let last = path.last().into_iter();
+    let flags = last.flat_map(|command| command.flags.iter().chain(command.persistent_flags));
+    existing_flags(release, path, flags)
+}
+
+/// Returns the flags that the last command in `path` inherits in `release`, starting with those of the root.
+pub(crate) fn inherited_flags(release: &Release, path: &[&'static Command]) -> Vec<&'static Flag> {
+    let of_parent =
+        |end| existing_flags(release, &path[..end], path[end - 1].persistent_flags.iter());
+    (1..path.len()).flat_map(of_parent).collect()
+}
+
+/// Returns all flags that the last command in `path` accepts in `release`. The last one is `--help`.
+pub(crate) fn all_flags(release: &Release, path: &[&'static Command]) -> Vec<&'static Flag> {
+    [
+        own_flags(release, path),
+        inherited_flags(release, path),
+        vec![&HELP_FLAG],
+    ]
+    .concat()
+}
+
+fn existing_flags(
+    release: &Release,
+    owner: &[&'static Command],
+    flags: impl Iterator<Item = &'static Flag>,
+) -> Vec<&'static Flag> {
+    let owner = path_name(owner);
+    flags
+        .filter(|flag| release.has(&format!("{owner} --{}", flag.name)))
+        .collect()
 }
 
 /// A command's standard input: the unread text, and whether the user can still type more.

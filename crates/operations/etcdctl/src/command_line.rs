@@ -2,14 +2,17 @@
 
 use super::command::all_flags;
 use super::shell::{expand_first_command, parse_assignment};
+use super::version::Release;
 use super::{cobra, etcdutl, flags, v2, v3};
+use quorum_cluster::EtcdVersion;
 
 /// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect_command_line`].
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct CommandLineInfo {
     /// The unabbreviated subcommand names, such as `["member", "add"]`. Empty if the line runs another program.
     pub path: Vec<&'static str>,
-    /// The value of an `ETCDCTL_API=` assignment before the command, if there is one.
+    /// The value of an `ETCDCTL_API=` assignment before the command, if there is one. Always `3` if the etcd version
+    /// has no other API.
     pub api: Option<String>,
     /// The values of `--endpoints`, if the flag is given.
     pub endpoints: Option<Vec<String>>,
@@ -19,8 +22,15 @@ pub struct CommandLineInfo {
     pub help: bool,
 }
 
-/// Analyzes a command line without running it. `api` is the API version to assume unless the line sets `ETCDCTL_API`.
+/// Analyzes a command line for etcd 3.5 without running it. `api` is the API version to assume unless the line sets
+/// `ETCDCTL_API`.
 pub fn inspect_command_line(line: &str, api: &str) -> CommandLineInfo {
+    inspect_command_line_for(EtcdVersion::default(), line, api)
+}
+
+/// Analyzes a command line like [`inspect_command_line`], for the given version of etcd.
+pub fn inspect_command_line_for(version: EtcdVersion, line: &str, api: &str) -> CommandLineInfo {
+    let release = Release::of(version);
     let mut inspection = CommandLineInfo::default();
     let Some(words) = expand_first_command(line) else {
         return inspection;
@@ -31,6 +41,9 @@ pub fn inspect_command_line(line: &str, api: &str) -> CommandLineInfo {
             inspection.api = Some(value.to_owned());
         }
     }
+    if !release.has_v2_api {
+        inspection.api = Some("3".to_owned());
+    }
     let Some((program, args)) = words[assignments().count()..].split_first() else {
         return inspection;
     };
@@ -40,8 +53,8 @@ pub fn inspect_command_line(line: &str, api: &str) -> CommandLineInfo {
         ("etcdutl", _) => &etcdutl::ROOT,
         _ => return inspection,
     };
-    let (path, rest) = cobra::find_command(root, args);
-    let flags = all_flags(&path);
+    let (path, rest) = cobra::find_command(release, root, args);
+    let flags = all_flags(release, &path);
     inspection.path = path[1..].iter().map(|command| command.name()).collect();
     inspection.help = args.is_empty() || path.last().is_some_and(|last| last.name() == "help");
     inspection.help |= matches!(rest.first().map(String::as_str), Some("help" | "h"));

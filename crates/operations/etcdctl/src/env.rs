@@ -171,6 +171,11 @@ impl Env {
         Some(world.options())
     }
 
+    /// Returns the copy of the cluster, or `None` before the first [`Env::sync_with`].
+    pub(crate) fn world(&self) -> Option<&World> {
+        self.world_copy.as_deref()
+    }
+
     /// Returns the version of the cluster's members, and of `etcdctl` and `etcdutl`.
     pub(crate) fn etcd_version(&self) -> EtcdVersion {
         let world = self.world_copy.as_ref();

@@ -1,10 +1,12 @@
 //! Parses the command-line flags and `ETCD_*` environment variables of the `etcd` server.
 
 use super::env::Env;
+use super::feature_gates::FeatureGates;
 use super::flags::{FlagKind, parse_go_flags};
 use super::go;
-use super::version::{BUILD_INFO, ETCD_VERSION};
-use quorum_cluster::{Launch, check_url, default_data_dir, machine_listening_at};
+use super::output::HINT_PREFIX;
+use super::version::Release;
+use quorum_cluster::{EtcdVersion, Launch, check_url, default_data_dir, machine_listening_at};
 use quorum_raft::NodeId;
 use std::net::IpAddr;
 
@@ -14,13 +16,15 @@ const MAX_ELECTION_MS: u64 = 50_000;
 /// The exit code and error message with which `etcd` fails at startup.
 pub type ExitError = (u8, String);
 
-/// Flags of etcd 3.5.16 that have no effect in the simulation.
+/// The flags of all releases that have no effect in the simulation.
 const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
     (
         FlagKind::Bool,
         &[
             "auto-tls",
             "client-cert-auth",
+            "discovery-insecure-skip-tls-verify",
+            "discovery-insecure-transport",
             "enable-grpc-gateway",
             "enable-log-rotation",
             "enable-pprof",
@@ -57,14 +61,21 @@ const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
             "client-crl-file",
             "client-key-file",
             "cors",
+            "discovery-cacert",
+            "discovery-cert",
             "discovery-fallback",
+            "discovery-key",
+            "discovery-password",
+            "discovery-user",
             "experimental-distributed-tracing-address",
             "experimental-distributed-tracing-instance-id",
             "experimental-distributed-tracing-service-name",
+            "feature-gates",
             "host-whitelist",
             "key-file",
             "listen-client-http-urls",
             "listen-metrics-urls",
+            "log-format",
             "log-level",
             "log-outputs",
             "log-rotation-config-json",
@@ -96,6 +107,7 @@ const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
             "experimental-distributed-tracing-sampling-rate",
             "experimental-snapshot-catchup-entries",
             "max-concurrent-streams",
+            "max-learners",
             "max-request-bytes",
             "max-snapshots",
             "max-txn-ops",
@@ -112,28 +124,36 @@ const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
         FlagKind::Duration,
         &[
             "backend-batch-interval",
+            "discovery-dial-timeout",
+            "discovery-keepalive-time",
+            "discovery-keepalive-timeout",
+            "discovery-request-timeout",
             "experimental-compact-hash-check-time",
             "experimental-compaction-sleep-interval",
             "experimental-corrupt-check-time",
             "experimental-downgrade-check-time",
             "experimental-warning-apply-duration",
+            "experimental-warning-unary-request-duration",
             "experimental-watch-progress-notify-interval",
             "grpc-keepalive-interval",
             "grpc-keepalive-min-time",
             "grpc-keepalive-timeout",
             "raft-read-timeout",
             "raft-write-timeout",
+            "warning-unary-request-duration",
         ],
     ),
 ];
 
 /// Flags that the simulation doesn't support, each with its default, which is the only accepted value.
-const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
+const UNSUPPORTED_FLAGS: [(&str, &str); 9] = [
     ("config-file", ""),
     ("discovery", ""),
+    ("discovery-endpoints", ""),
     ("discovery-proxy", ""),
     ("discovery-srv", ""),
     ("discovery-srv-name", ""),
+    ("discovery-token", ""),
     ("experimental-enable-v2v3", ""),
     ("proxy", "off"),
 ];
@@ -164,7 +184,8 @@ pub(super) enum EtcdCommand {
 fn with_env_flags(args: &[String], env: &Env) -> Vec<String> {
     let flags = env.exported_vars().filter_map(|(name, value)| {
         let flag = name.strip_prefix("ETCD_")?.to_lowercase().replace('_', "-");
-        (flag_kind(&flag).is_some() && !value.is_empty()).then(|| format!("--{flag}={value}"))
+        (flag_kind(env.release(), &flag).is_some() && !value.is_empty())
+            .then(|| format!("--{flag}={value}"))
     });
     flags.chain(args.iter().cloned()).collect()
 }
@@ -172,28 +193,34 @@ fn with_env_flags(args: &[String], env: &Env) -> Vec<String> {
 /// Parses the arguments and environment variables of an `etcd` command, and picks the machine to run on. Fails with
 /// etcd's exit code and message, or with the reason why the command can't be simulated.
 pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, ExitError> {
+    let release = env.release();
+    if let [command, ..] = args
+        && ["gateway", "grpc-proxy"].contains(&&command[..])
+    {
+        let why = format!(
+            "`etcd {command}` exists in etcd {}, but is not simulated.",
+            release.version
+        );
+        return Err((1, format!("{HINT_PREFIX}{why}")));
+    }
     let args = &with_env_flags(args, env)[..];
     let has_flag = |flag: &str| {
         let mut flags = args.iter().filter_map(|word| word.strip_prefix('-'));
         flags.any(|word| word.trim_start_matches('-') == flag)
     };
     if has_flag("version") {
-        let version = format!("etcd Version: {ETCD_VERSION}\n{BUILD_INFO}");
+        let version = format!(
+            "etcd Version: {}\n{}",
+            release.version.release(),
+            release.build_info
+        );
         return Ok(EtcdCommand::Print(version));
     }
     if has_flag("help") || has_flag("h") {
-        return Ok(EtcdCommand::Print(HELP.to_owned()));
+        return Ok(EtcdCommand::Print(help_text(release.version)));
     }
-    let mut launch = apply_etcd_flags(Launch::default_flags(), args)?;
-    let mut given = Vec::new();
-    let _ = parse_go_flags(args, flag_kind, |name, value| {
-        given.push((name.to_owned(), value.to_owned()));
-        Ok(())
-    });
-    let value = |flag: &str| {
-        let found = given.iter().rev().find(|(name, _)| name == flag);
-        found.map(|(_, value)| &value[..])
-    };
+    let (mut launch, given) = parse_flags(release, Launch::default_flags(), args)?;
+    let value = |flag: &str| last_value(&given, flag);
     if value("listen-client-urls").is_some() && value("advertise-client-urls").is_none() {
         let why = "--advertise-client-urls is required when --listen-client-urls is set explicitly";
         return Err((1, format!("failed to verify flags: {why}")));
@@ -233,57 +260,130 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
             .any(|silent| flag.contains(silent))
     };
     let given = given.into_iter().map(|(flag, _)| flag).filter(matters);
-    let ignored = given.filter(|flag| ignored_flag_kind(flag).is_some());
+    let ignored = given.filter(|flag| ignored_flag_kind(release, flag).is_some());
     let launch = Box::new(launch);
     Ok(EtcdCommand::Start(machine, launch, ignored.collect()))
 }
 
-/// The output of `etcd --help`.
-const HELP: &str = "\
+/// Returns the output of `etcd --help`.
+fn help_text(version: EtcdVersion) -> String {
+    format!("\
 Starts a member on the machine that matches --initial-advertise-peer-urls, or else --listen-peer-urls or
---listen-client-urls. All etcd 3.5 flags are accepted; these affect the simulation:
+--listen-client-urls. All etcd {version} flags are accepted; these affect the simulation:
 --name, --data-dir, --initial-cluster, --initial-cluster-state, --initial-cluster-token, --initial-advertise-peer-urls,
 --advertise-client-urls, --listen-client-urls, --heartbeat-interval, --election-timeout, --snapshot-count, --quota-backend-bytes,
---pre-vote, --force-new-cluster";
+--pre-vote, --force-new-cluster")
+}
 
-/// Returns the value type of the flag `name`, or `None` if etcd has no such flag.
-fn flag_kind(name: &str) -> Option<FlagKind> {
+/// Returns the value type of the flag `name`, or `None` if `release` has no such flag.
+pub(super) fn flag_kind(release: &Release, name: &str) -> Option<FlagKind> {
     match name {
+        _ if !release.has(&format!("etcd --{name}")) => None,
         "force-new-cluster" | "pre-vote" => Some(FlagKind::Bool),
-        name => ignored_flag_kind(name)
+        name => ignored_flag_kind(release, name)
             .or_else(|| set_flag(&mut Launch::default(), name, "").map(|_| FlagKind::Text)),
     }
 }
 
-fn ignored_flag_kind(name: &str) -> Option<FlagKind> {
+fn ignored_flag_kind(release: &Release, name: &str) -> Option<FlagKind> {
+    if release.graduated_flags.contains(&name) {
+        return ignored_flag_kind(release, &format!("experimental-{name}"));
+    }
     let mut groups = IGNORED_FLAGS.iter();
     let found = groups.find(|(_, names)| names.contains(&name));
     found.map(|(kind, _)| *kind)
 }
 
-/// Applies `etcd` flags, such as `--name=infra1 --force-new-cluster`, to a member's launch settings.
+/// Applies flags of etcd 3.5, such as `--name=infra1 --force-new-cluster`, to a member's launch settings.
 ///
 /// # Errors
 /// Returns etcd's exit code and error message if a flag or value is invalid.
-pub fn apply_etcd_flags(mut launch: Launch, words: &[String]) -> Result<Launch, ExitError> {
-    let mut listen_urls = LISTEN_FLAGS.map(|_| String::new());
-    let args = parse_go_flags(words, flag_kind, |name, value| {
-        if let Some(index) = LISTEN_FLAGS.iter().position(|flag| *flag == name) {
-            value.clone_into(&mut listen_urls[index]);
+pub fn apply_etcd_flags(launch: Launch, words: &[String]) -> Result<Launch, ExitError> {
+    apply_etcd_flags_for(EtcdVersion::default(), launch, words)
+}
+
+/// Applies flags like [`apply_etcd_flags`], for the given version of etcd.
+///
+/// # Errors
+/// Returns etcd's exit code and error message if a flag or value is invalid.
+pub fn apply_etcd_flags_for(
+    version: EtcdVersion,
+    launch: Launch,
+    words: &[String],
+) -> Result<Launch, ExitError> {
+    parse_flags(Release::of(version), launch, words).map(|(launch, _)| launch)
+}
+
+/// The names and values of the flags on a command line, in order.
+type GivenFlags = Vec<(String, String)>;
+
+fn last_value<'a>(given: &'a GivenFlags, flag: &str) -> Option<&'a str> {
+    let found = given.iter().rev().find(|(name, _)| name == flag);
+    found.map(|(_, value)| &value[..])
+}
+
+/// Parses and validates `words`, and applies them to `launch`.
+fn parse_flags(
+    release: &Release,
+    mut launch: Launch,
+    words: &[String],
+) -> Result<(Launch, GivenFlags), ExitError> {
+    let (mut given, mut gates) = (Vec::new(), FeatureGates::default());
+    let kind = |name: &str| flag_kind(release, name);
+    let args = parse_go_flags(words, kind, |name, value| {
+        given.push((name.to_owned(), value.to_owned()));
+        match (name, value) {
+            ("feature-gates", _) => gates.set(release, value),
+            ("v2-deprecation", "not-yet") if !release.has_v2_api => {
+                Err(format!("invalid value \"{value}\""))
+            }
+            _ => set_flag(&mut launch, name, value).unwrap_or(Ok(())),
         }
-        set_flag(&mut launch, name, value).unwrap_or(Ok(()))
     });
+    let quote = release.stray_argument_quote;
     let verified = match args.map_err(|why| (2, why))?.first() {
-        Some(word) => Err(format!("'{word}' is not a valid flag")),
-        None => (listen_urls.iter().flat_map(|urls| urls.split(',')))
-            .try_for_each(|url| check_bind_url(url.trim()))
+        Some(word) => Err(format!("{quote}{word}{quote} is not a valid flag")),
+        None => (gates.validate(release, |flag| last_value(&given, flag)))
+            .and_then(|()| validate_flags(release, &given))
             .and_then(|()| validate_timeouts(&launch)),
     };
     verified.map_err(|why| (1, format!("failed to verify flags: {why}")))?;
-    Ok(launch)
+    Ok((launch, given))
 }
 
-/// Applies one flag to `launch`. Returns `None` if etcd has no flag called `name`.
+/// Checks the flags that don't affect the launch settings, like etcd's `Config.Validate`.
+fn validate_flags(release: &Release, given: &GivenFlags) -> Result<(), String> {
+    let value = |flag: &str| last_value(given, flag);
+    let has_both_names = |flag: &str| {
+        value(flag)
+            .and(value(&format!("experimental-{flag}")))
+            .is_some()
+    };
+    let flag = "warning-unary-request-duration";
+    if has_both_names(flag) {
+        return Err(format!(
+            "both --experimental-{flag} and --{flag} flags are set. Use only --{flag}"
+        ));
+    }
+    if !release.has_v2_api && value("discovery-fallback") == Some("proxy") {
+        let why =
+            "v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"";
+        return Err(why.to_owned());
+    }
+    if let Some(flag) = release
+        .graduated_flags
+        .iter()
+        .find(|flag| has_both_names(flag))
+    {
+        return Err(format!(
+            "cannot set --experimental-{flag} and --{flag} at the same time, please use --{flag} only"
+        ));
+    }
+    let listen_urls = LISTEN_FLAGS.into_iter().filter_map(value);
+    (listen_urls.flat_map(|urls| urls.split(','))).try_for_each(|url| check_bind_url(url.trim()))
+}
+
+/// Applies one flag to `launch`. Returns `None` if the simulation ignores the flag, or etcd has none called `name`.
 fn set_flag(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String>> {
     // The parser has already validated the values of boolean flags.
     let on = go::parse_bool(value).unwrap_or_default();
@@ -333,7 +433,7 @@ fn set_flag(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), S
         name => match UNSUPPORTED_FLAGS.iter().find(|(flag, _)| *flag == name) {
             Some((_, default)) if value == *default => Ok(()),
             Some(_) => Err("not supported in this console; list the members with --initial-cluster and use flags for other settings".to_owned()),
-            None => return ignored_flag_kind(name).map(|_| Ok(())),
+            None => return None,
         },
     })
 }

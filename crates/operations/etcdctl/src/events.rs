@@ -10,6 +10,7 @@ use quorum_cluster::{
     WatchResponse, strip_tls_prefix,
 };
 use quorum_kv::KvError;
+use std::mem::take;
 
 const ERR_WATCH_CANCELED: &str = "watch is canceled by the server";
 
@@ -37,7 +38,6 @@ impl Printer {
                 }
             }
             ProgramEvent::Failed { endpoint, error } => {
-                let error = self.format_error(error);
                 self.on_endpoint_error(strip_tls_prefix(endpoint), error);
             }
             ProgramEvent::Health {
@@ -112,7 +112,8 @@ impl Printer {
         self.print_watch(header, watch)
     }
 
-    fn on_endpoint_error(&mut self, endpoint: &str, why: String) {
+    fn on_endpoint_error(&mut self, endpoint: &str, error: &ProgramError) {
+        let why = self.format_error(error);
         let action = match &mut self.subcommand {
             Subcommand::Status { failed, .. } => {
                 *failed = true;
@@ -122,9 +123,23 @@ impl Printer {
                 *error = Some(why.clone());
                 format!("get the hash of endpoint {endpoint}")
             }
-            Subcommand::Defrag { failed } => {
+            Subcommand::Defrag {
+                failed,
+                round_trip_us,
+                timeout_us,
+            } => {
                 *failed = true;
-                format!("defragment etcd member[{endpoint}]")
+                let mut action = format!("defragment etcd member[{endpoint}]");
+                if self.release.defrag_prints_duration {
+                    let is_timeout = *error == ProgramError::Call(ClientError::DeadlineExceeded);
+                    let took_us = if is_timeout {
+                        timeout_us
+                    } else {
+                        round_trip_us
+                    };
+                    action += &format!(". took {}.", go::format_duration(*took_us));
+                }
+                action
             }
             _ => return,
         };
@@ -189,32 +204,38 @@ impl Printer {
     }
 
     fn print_final_results(&mut self) -> Result<(), StopReason> {
-        let (format, out) = (self.format, &mut self.out);
         match &mut self.subcommand {
             Subcommand::Health { rows, .. } => {
-                formatting::print_health(format, rows, out)?;
+                let rows = take(rows);
+                self.print_health(&rows)?;
                 if rows.iter().any(|row| !row.error.is_empty()) {
                     return fail(exit::ERROR, "unhealthy cluster");
                 }
             }
-            Subcommand::Status { rows, failed } => {
-                formatting::print_status(format, rows, out)?;
-                if *failed {
+            Subcommand::Status {
+                rows,
+                failed,
+                quotas,
+            } => {
+                let (rows, failed, quotas) = (take(rows), *failed, take(quotas));
+                self.print_status(&rows, &quotas)?;
+                if failed {
                     return Err(StopReason::Exit(exit::ERROR));
                 }
             }
-            Subcommand::HashKv { rows, error } => {
-                formatting::print_hash_kv(format, rows, out)?;
-                if let Some(error) = error.take() {
+            Subcommand::HashKv { rows, error, .. } => {
+                let (rows, error) = (take(rows), error.take());
+                self.print_hash_kv(&rows)?;
+                if let Some(error) = error {
                     return fail(exit::ERROR, error);
                 }
             }
-            Subcommand::Defrag { failed: true } => return Err(StopReason::Exit(exit::ERROR)),
+            Subcommand::Defrag { failed: true, .. } => return Err(StopReason::Exit(exit::ERROR)),
             Subcommand::AlarmDisarm(alarms) => {
-                let alarms = std::mem::take(alarms);
+                let alarms = take(alarms);
                 return self.print_alarms(None, &alarms);
             }
-            Subcommand::FixedMessage(text) => out.println(text),
+            Subcommand::FixedMessage(text) => self.out.println(text),
             Subcommand::Watch { .. } => return fail(exit::INTERRUPTED, ERR_WATCH_CANCELED),
             _ => {}
         }
@@ -245,19 +266,27 @@ impl Printer {
         fail(code, text)
     }
 
-    /// Returns the message to print for `error`. As in real etcd, `snapshot save`, `endpoint hashkv` and `defrag`
-    /// report authentication errors in raw gRPC form (`rpc error: code = Unknown …`) instead of as `etcdserver: …`.
+    /// Returns the message to print for `error`. As in real etcd, maintenance commands may report authentication errors
+    /// in raw gRPC form (`rpc error: code = …`) instead of as `etcdserver: …`.
     fn format_error(&self, error: &ProgramError) -> String {
         let text = error_text(error);
-        match (&self.subcommand, error) {
-            (
-                Subcommand::SnapshotSave { .. }
-                | Subcommand::HashKv { .. }
-                | Subcommand::Defrag { .. },
-                ProgramError::Call(ClientError::Refused(
-                    KvError::UserEmpty | KvError::PermissionDenied,
-                )),
-            ) => text.replacen("etcdserver: ", "rpc error: code = Unknown desc = auth: ", 1),
+        let code = match error {
+            ProgramError::Call(ClientError::Refused(KvError::UserEmpty)) => "InvalidArgument",
+            ProgramError::Call(ClientError::Refused(KvError::PermissionDenied)) => {
+                "PermissionDenied"
+            }
+            _ => return text,
+        };
+        match self.subcommand {
+            Subcommand::SnapshotSave { .. }
+            | Subcommand::HashKv { .. }
+            | Subcommand::Defrag { .. }
+                if !self.release.maintenance_errors_have_codes =>
+            {
+                text.replacen("etcdserver: ", "rpc error: code = Unknown desc = auth: ", 1)
+            }
+            // The client doesn't convert the errors of a stream.
+            Subcommand::SnapshotSave { .. } => format!("rpc error: code = {code} desc = {text}"),
             _ => text,
         }
     }

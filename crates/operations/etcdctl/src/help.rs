@@ -1,14 +1,13 @@
 //! Usage text, printed for `--help` and after a usage error.
 
-use super::command::Command;
+use super::command::{Command, inherited_flags, own_flags, path_name, subcommands};
 use super::flags::{Flag, FlagKind, HELP_FLAG};
+use super::version::Release;
 use std::fmt::Write;
 
 /// Returns the help text for the last command in `path`.
-pub(crate) fn usage(path: &[&'static Command]) -> String {
-    let (current, parents) = (path[path.len() - 1], &path[..path.len() - 1]);
-    let names: Vec<&str> = path.iter().map(|command| command.name()).collect();
-    let line = names.join(" ");
+pub(crate) fn usage(release: &Release, path: &[&'static Command]) -> String {
+    let (current, line) = (path[path.len() - 1], path_name(path));
     let name = line.split_once(' ').map_or(&line[..], |(_, name)| name);
     let mut text = format!("NAME:\n\t{name} - {}\n\nUSAGE:\n\t{line}", current.about);
     match current.usage.split_once(' ') {
@@ -18,24 +17,32 @@ pub(crate) fn usage(path: &[&'static Command]) -> String {
     }
     text.push('\n');
     let mut rows = Vec::new();
-    collect_command_rows(current, "", &mut rows);
+    collect_command_rows(release, path, "", &mut rows);
     write_section(&mut text, "COMMANDS", &rows);
-    let local = current.flags.iter().chain(current.persistent_flags);
-    write_flags(&mut text, "OPTIONS", local.chain([&HELP_FLAG]));
-    let inherited = parents.iter().flat_map(|command| command.persistent_flags);
-    write_flags(&mut text, "GLOBAL OPTIONS", inherited);
+    let own = own_flags(release, path).into_iter();
+    write_flags(&mut text, "OPTIONS", own.chain([&HELP_FLAG]));
+    write_flags(
+        &mut text,
+        "GLOBAL OPTIONS",
+        inherited_flags(release, path).into_iter(),
+    );
     text.push('\n');
     text
 }
 
-/// Appends a row of name and description for each runnable descendant of `command`.
-fn collect_command_rows(command: &Command, prefix: &str, rows: &mut Vec<(String, String)>) {
-    for sub in command.subcommands {
+/// Appends a row of name and description for each runnable descendant of the last command in `path`.
+fn collect_command_rows(
+    release: &Release,
+    path: &[&'static Command],
+    prefix: &str,
+    rows: &mut Vec<(String, String)>,
+) {
+    for sub in subcommands(release, path) {
         let name = format!("{prefix}{}", sub.name());
         if sub.handler.is_some() {
             rows.push((name.clone(), sub.about.to_owned()));
         }
-        collect_command_rows(sub, &format!("{name} "), rows);
+        collect_command_rows(release, &[path, &[sub]].concat(), &format!("{name} "), rows);
     }
 }
 
@@ -65,9 +72,9 @@ fn write_section(text: &mut String, title: &str, rows: &[(String, String)]) {
 }
 
 /// Returns the short usage text that cobra prints after an invalid request inside `txn`.
-pub(crate) fn short_usage(command: &Command) -> String {
-    let mut text = format!("Usage:\n  {}\n", command.usage);
-    write_flags(&mut text, "Flags", command.flags.iter());
+pub(crate) fn short_usage(release: &Release, path: &[&'static Command]) -> String {
+    let mut text = format!("Usage:\n  {}\n", path[path.len() - 1].usage);
+    write_flags(&mut text, "Flags", own_flags(release, path).into_iter());
     text.push('\n');
     text
 }

@@ -5,18 +5,20 @@
 //!
 //! The crate does no I/O and has no clock. [`Shell`] takes lines of input. A command that contacts the cluster becomes
 //! a [`Process`], which describes its requests as [`Program`](quorum_cluster::Program)s. The caller runs these in the
-//! simulation and passes the resulting events back to the `Process`. Messages, their order and exit codes match etcdctl
-//! 3.5.16; only the help text differs.
+//! simulation and passes the resulting events back to the `Process`. Messages, their order and exit codes match the
+//! cluster's etcd version; only the help text differs. `version.rs` has the differences between versions.
 
 mod certificates;
 mod cobra;
 mod command;
 mod command_line;
+mod common_commands;
 mod deprecated;
 mod env;
 mod etcd_flags;
 mod etcdutl;
 mod events;
+mod feature_gates;
 mod flags;
 mod formatting;
 mod go;
@@ -37,10 +39,10 @@ mod v3;
 mod version;
 mod writer;
 
-pub use command_line::{CommandLineInfo, inspect_command_line};
+pub use command_line::{CommandLineInfo, inspect_command_line, inspect_command_line_for};
 pub use deprecated::*;
 pub use env::Env;
-pub use etcd_flags::{ExitError, apply_etcd_flags};
+pub use etcd_flags::{ExitError, apply_etcd_flags, apply_etcd_flags_for};
 pub use kubectl::parse_kubectl_command;
 pub use output::{HINT_PREFIX, Output, Stream};
 /// The former name of [`LineResult`]. It isn't marked deprecated because Rust can't deprecate a re-export, and variants

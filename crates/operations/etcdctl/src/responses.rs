@@ -1,7 +1,8 @@
 //! Dispatches each v3 API response to the code that prints it.
 
+use super::go;
 use super::output::{StopReason, exit, fail};
-use super::printer::{HashKvRow, Printer, Subcommand};
+use super::printer::{HashKvRow, Printer, StatusRow, Subcommand};
 use quorum_cluster::{CallResponse, CallResponseBody, Header};
 use quorum_kv::{AuthResponse, ResponseBody};
 
@@ -9,7 +10,7 @@ use quorum_kv::{AuthResponse, ResponseBody};
 ///
 /// The simulated store's hash starts at 0. It is XORed with this value only when printed, because changing the hash
 /// itself would change the replay of saved simulation runs.
-const EMPTY_STORE_HASH: u32 = 1_084_519_789;
+pub(crate) const EMPTY_STORE_HASH: u32 = 1_084_519_789;
 
 impl Printer {
     /// Prints a response from `endpoint`, or collects it if the command prints all results at the end.
@@ -44,18 +45,26 @@ impl Printer {
                 return self.print_member_response(header, member.as_deref(), members);
             }
             (CallResponseBody::Status(status), Subcommand::Status { rows, .. }) => {
-                rows.push((endpoint.to_owned(), *header, status.clone()));
+                rows.push(StatusRow {
+                    endpoint: endpoint.to_owned(),
+                    header: *header,
+                    status: status.clone(),
+                });
             }
             (
                 CallResponseBody::HashKv {
                     hash,
                     compact_revision,
                 },
-                Subcommand::HashKv { rows, .. },
+                Subcommand::HashKv { revision, rows, .. },
             ) => rows.push(HashKvRow {
                 endpoint: endpoint.to_owned(),
                 header: *header,
                 hash: hash ^ EMPTY_STORE_HASH,
+                hash_revision: match *revision {
+                    0 => header.revision.cast_signed(),
+                    revision => revision,
+                },
                 compact_revision: *compact_revision,
             }),
             (
@@ -69,10 +78,16 @@ impl Printer {
                     return fail(exit::INTERRUPTED, message);
                 }
                 self.out.println(&format!("Snapshot saved at {path}"));
+                if let Some(version) = self.release.storage_version {
+                    self.out.println(&format!("Server version {version}"));
+                }
                 self.received_snapshot = Some((path.clone(), bytes.clone(), header.member_id));
             }
-            (CallResponseBody::Done, Subcommand::Defrag { .. }) => {
-                let text = format!("Finished defragmenting etcd member[{endpoint}]");
+            (CallResponseBody::Done, Subcommand::Defrag { round_trip_us, .. }) => {
+                let mut text = format!("Finished defragmenting etcd member[{endpoint}]");
+                if self.release.defrag_prints_duration {
+                    text += &format!(". took {}", go::format_duration(*round_trip_us));
+                }
                 self.out.println(&text);
             }
             _ => {}

@@ -28,17 +28,30 @@ impl SnapshotFile {
             .unwrap_or_default()
             .into_restored_from_backup(0);
         let revision = store.revision().0;
-        let latest = store.latest_versions().map(|kv| kv.mod_revision.0).max();
-        // etcd reports the revision of the last key, so an empty store has revision 0. A revision raised with
-        // `--bump-revision` has its own record.
-        let is_bumped = latest.is_some_and(|latest| latest < revision);
         SnapshotFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),
+            // etcd reports the revision of the last key, so an empty store has revision 0.
             revision: if revision == 1 { 0 } else { revision },
-            keys: store.db_record_count() + member_records + u64::from(is_bumped),
+            keys: store.db_record_count() + member_records + bump_records(&store),
             size: store.size_in_use(),
             content,
             hashed,
         }
     }
+
+    pub(crate) fn store(&self) -> Store {
+        Store::restore(&self.content).unwrap_or_default()
+    }
+
+    /// Returns the number of keys that exist at the latest revision. The record of a bumped revision counts as one.
+    pub(crate) fn live_keys(&self) -> u64 {
+        let store = self.store();
+        store.iter().count() as u64 + bump_records(&store)
+    }
+}
+
+/// Returns 1 if the latest revision was set by `--bump-revision`, which writes a record for it, and 0 otherwise.
+fn bump_records(store: &Store) -> u64 {
+    let latest = store.latest_versions().map(|kv| kv.mod_revision.0).max();
+    u64::from(latest.is_some_and(|latest| latest < store.revision().0))
 }

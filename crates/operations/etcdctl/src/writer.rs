@@ -3,9 +3,10 @@
 use super::go;
 use super::json::{is_empty, to_go_json};
 use super::output::Format;
+use super::version::Release;
 use base64ct::{Base64, Encoding};
 use quorum_cluster::Header;
-use quorum_kv::KeyValue;
+use quorum_kv::{KeyValue, LeaseId};
 use serde_json::{Map, Value};
 
 /// A builder that writes a response in the `json` and `fields` output formats at once. Methods such as `field` take two
@@ -17,9 +18,22 @@ pub(super) struct ResponseWriter {
     pub fields_text: String,
     /// The prefix for names in the `fields` format. For example, `Prev` turns `Key` into `PrevKey`.
     field_name_prefix: &'static str,
+    /// Whether the `fields` format has IDs in hexadecimal.
+    has_hex_ids: bool,
+    /// Whether the `fields` format omits a header's revision if it is 0.
+    omits_zero_revision: bool,
 }
 
 impl ResponseWriter {
+    /// Creates a writer. `hex` is the value of `--hex`.
+    pub fn new(release: &Release, hex: bool) -> ResponseWriter {
+        ResponseWriter {
+            has_hex_ids: hex && release.fields_have_hex_ids,
+            omits_zero_revision: release.fields_omit_zero_revision,
+            ..ResponseWriter::default()
+        }
+    }
+
     /// Returns the finished response in the given format, ending with a newline.
     pub fn finish(self, format: Format) -> String {
         match format {
@@ -45,6 +59,28 @@ impl ResponseWriter {
         if !json.is_empty() {
             self.json_object.insert(json.to_owned(), value);
         }
+    }
+
+    /// Writes a member or cluster ID. The JSON omits it if it is 0.
+    pub fn id_field(&mut self, json: &str, field: &str, id: u64) {
+        self.field(json, "", id);
+        let text = if self.has_hex_ids {
+            format!("{id:x}")
+        } else {
+            id.to_string()
+        };
+        self.raw_field(field, &text);
+    }
+
+    /// Writes a lease ID, and includes it in the JSON even if it is 0.
+    pub fn lease_field(&mut self, json: &str, field: &str, id: LeaseId) {
+        self.force_field(json, "", id.0);
+        let text = if self.has_hex_ids {
+            id.to_string()
+        } else {
+            id.0.to_string()
+        };
+        self.raw_field(field, &text);
     }
 
     /// Writes a byte string: Base64-encoded in `json`, and quoted in `fields`.
@@ -90,9 +126,11 @@ impl ResponseWriter {
     }
 
     pub fn flat_header(&mut self, header: &Header) {
-        self.field("cluster_id", "ClusterID", header.cluster_id);
-        self.field("member_id", "MemberID", header.member_id);
-        self.field("revision", "Revision", header.revision);
+        self.id_field("cluster_id", "ClusterID", header.cluster_id);
+        self.id_field("member_id", "MemberID", header.member_id);
+        if header.revision > 0 || !self.omits_zero_revision {
+            self.field("revision", "Revision", header.revision);
+        }
         self.field("raft_term", "RaftTerm", header.raft_term);
     }
 
@@ -109,7 +147,8 @@ impl ResponseWriter {
         self.field("mod_revision", "ModRevision", kv.mod_revision.0);
         self.field("version", "Version", kv.version);
         self.bytes_field("value", "Value", &kv.value);
-        self.field("lease", "Lease", kv.lease.0);
+        self.field("lease", "", kv.lease.0);
+        self.lease_field("", "Lease", kv.lease);
         self.field_name_prefix = "";
     }
 }

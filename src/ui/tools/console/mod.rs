@@ -238,6 +238,7 @@ impl State {
         let server = member.and_then(|member| member.server());
         let keys = server.into_iter().flat_map(|server| server.store().iter());
         let keys: Vec<String> = keys.map(|kv| lossy_text(&kv.key)).collect();
+        self.shell.env.sync_with(player.session.world());
         let found = self.shell.complete(&self.input, &keys);
         let common = found.common_prefix().to_owned();
         if common.len() > self.input.len() - found.from {

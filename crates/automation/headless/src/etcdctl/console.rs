@@ -23,9 +23,11 @@ pub(super) struct Console {
     pub(super) world_options: WorldOptions,
     /// The version that `@etcd` has selected, if any.
     pub(super) etcd_version: Option<EtcdVersion>,
+    /// Whether `@server` has given `--enable-v2`.
+    pub(super) enables_v2: bool,
     seed: u64,
     pub(super) shell: Shell,
-    normaliser: Normaliser,
+    pub(super) normaliser: Normaliser,
     seen_ids: KnownIds,
     foreground: Option<RunningCommand>,
     background: Vec<(String, RunningCommand)>,
@@ -63,6 +65,7 @@ impl Console {
             world: None,
             world_options: WorldOptions::etcd(),
             etcd_version: None,
+            enables_v2: false,
             seed,
             shell: Shell::new(),
             normaliser: Normaliser::new(),

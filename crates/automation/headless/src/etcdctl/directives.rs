@@ -5,9 +5,10 @@ use super::member_directives::parse_member;
 use super::recorded_defaults::client_endpoint;
 use super::session::{SourceLine, TranscriptItem};
 use quorum_cluster::{
-    Action, ClientSubcommand, EtcdVersion, Links, MemberInfo, default_name, default_peer_url,
-    member_id,
+    Action, ClientSubcommand, EtcdVersion, Launch, Links, MemberInfo, default_name,
+    default_peer_url, member_id,
 };
+use quorum_etcdctl::apply_etcd_flags_for;
 use quorum_raft::NodeId;
 use std::time::Duration;
 
@@ -56,7 +57,8 @@ impl Console {
 
     /// Runs `@latency`: sets the network latency between members, in milliseconds.
     fn set_latency(&mut self, ms: &str) -> Result<(), String> {
-        let latency_us = parse_seconds_as_us(ms)? / 1_000;
+        let not_a_number = |_| format!("{ms} is not a number of milliseconds");
+        let latency_us = parse_seconds_as_us(ms).map_err(not_a_number)? / 1_000;
         self.act(Action::SetDelay {
             links: Links::BetweenMembers,
             latency_us,
@@ -67,13 +69,30 @@ impl Console {
     /// Runs `@etcd`: selects the etcd version. Fails once the cluster has started.
     fn set_etcd_version(&mut self, text: &str) -> Result<(), String> {
         if self.has_started() {
-            return Err("@etcd must come before the first command and @kubernetes".to_owned());
+            return Err(
+                "@etcd must come before the first command, @kubernetes and @members 0".to_owned(),
+            );
         }
         let version = EtcdVersion::parse(text).ok_or_else(|| {
             let known: Vec<&str> = EtcdVersion::ALL.iter().map(|known| known.minor()).collect();
             format!("@etcd takes the version {}", known.join(" or "))
         })?;
         self.etcd_version = Some(version);
+        self.normaliser.etcd_version = version;
+        self.check_v2_flag()
+    }
+
+    /// Fails if `@server --enable-v2` is combined with a version that lacks the flag. Either may come first.
+    fn check_v2_flag(&self) -> Result<(), String> {
+        let (version, flags) = (
+            self.etcd_version.unwrap_or_default(),
+            ["--enable-v2".to_owned()],
+        );
+        if self.enables_v2 && apply_etcd_flags_for(version, Launch::default(), &flags).is_err() {
+            return Err(format!(
+                "etcd {version} has no --enable-v2; remove it from @server, or use @etcd 3.5"
+            ));
+        }
         Ok(())
     }
 
@@ -89,7 +108,7 @@ impl Console {
         for flag in flags.split_whitespace() {
             let (name, value) = flag.split_once('=').unwrap_or((flag, ""));
             match name {
-                "--enable-v2" => {}
+                "--enable-v2" => self.enables_v2 = true,
                 "--quota-backend-bytes" => self.world_options.quota_bytes = parse(value)?,
                 "--heartbeat-interval" => {
                     self.world_options.raft.heartbeat_interval = parse(value)?
@@ -108,7 +127,8 @@ impl Console {
         }
         self.world_options
             .validate()
-            .map_err(|error| error.to_string())
+            .map_err(|error| error.to_string())?;
+        self.check_v2_flag()
     }
 
     /// Runs `@endpoint`: sets `ETCDCTL_ENDPOINTS` to the members in `spec`, or unsets it for `default`.

@@ -3,6 +3,7 @@
 use crate::go;
 use crate::output::StopReason;
 use crate::printer::{Printer, Subcommand};
+use bytes::Bytes;
 use quorum_cluster::Header;
 use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
 
@@ -57,6 +58,17 @@ impl Printer {
         role: &str,
         permissions: &[Permission],
     ) -> Result<(), StopReason> {
+        let all_keys = [Permission {
+            kind: PermissionType::ReadWrite,
+            key: Bytes::new(),
+            range_end: Bytes::from_static(&[0]),
+        }];
+        let lists_all_keys = role == "root" && self.release.root_role_lists_all_keys;
+        let permissions = if lists_all_keys {
+            &all_keys
+        } else {
+            permissions
+        };
         let allowed = |excluded: PermissionType| -> String {
             let all = permissions.iter().filter(|perm| perm.kind != excluded);
             all.map(|perm| format!("\t{}\n", format_key_range(perm)))
@@ -86,7 +98,7 @@ fn format_key_range(permission: &Permission) -> String {
         [0] => format!("[{key}, <open ended>"),
         _ => format!("[{key}, {end})"),
     };
-    if prefix_end(&permission.key) == permission.range_end {
+    if !key.is_empty() && prefix_end(&permission.key) == permission.range_end {
         text.push_str(&format!(" (prefix {key})"));
     }
     text

@@ -13,7 +13,7 @@ impl Printer {
         let text = format!("lease {} granted with TTL({}s)\n", lease.id, lease.ttl);
         self.print(&text, |writer| {
             writer.flat_header(header);
-            writer.force_field("ID", "ID", lease.id.0);
+            writer.lease_field("ID", "ID", lease.id);
             writer.force_field("TTL", "TTL", lease.ttl);
             writer.force_field("Error", "", "");
         })
@@ -28,7 +28,7 @@ impl Printer {
         let text = format!("lease {id} keepalived with TTL({ttl})\n");
         self.print(&text, |writer| {
             writer.flat_header(header);
-            writer.force_field("ID", "ID", id.0);
+            writer.lease_field("ID", "ID", id);
             writer.force_field("TTL", "TTL", ttl);
         })
     }
@@ -55,7 +55,7 @@ impl Printer {
         };
         self.print(&text, |writer| {
             writer.flat_header(header);
-            writer.force_field("id", "ID", id.0);
+            writer.lease_field("id", "ID", id);
             writer.force_field("ttl", "TTL", ttl);
             writer.force_field("granted-ttl", "GrantedTTL", granted);
             keys.iter()
@@ -73,7 +73,7 @@ impl Printer {
             writer.flat_header(header);
             writer.force_field("leases", "", json!([]));
             writer.list("leases", ids, |writer, id| {
-                writer.force_field("id", "ID", id.0)
+                writer.lease_field("id", "ID", *id)
             });
         })
     }

@@ -1,11 +1,11 @@
 //! Prints the responses to `member`, `move-leader` and `alarm` commands.
 
-use super::simulate_panic;
 use crate::go;
 use crate::json::to_go_json;
 use crate::output::{Format, StopReason, Stream};
 use crate::printer::{Printer, Subcommand};
 use crate::table;
+use crate::version::Release;
 use crate::writer::ResponseWriter;
 use quorum_cluster::{Header, MemberInfo};
 use quorum_kv::{AlarmMember, AlarmType};
@@ -28,15 +28,19 @@ impl Printer {
                 // The new member needs these settings to join the cluster.
                 let settings = format_join_env(name, member.id, members);
                 let urls = go::quote(urls.as_bytes());
+                let names_role = member.is_learner && self.release.member_add_names_learner;
+                let role = if names_role { " as learner" } else { "" };
                 format!(
-                    "Member {:16x} added to cluster {cluster:16x}\n\n{settings}ETCD_INITIAL_ADVERTISE_PEER_URLS={urls}\nETCD_INITIAL_CLUSTER_STATE=\"existing\"\n",
+                    "Member {:16x} added{role} to cluster {cluster:16x}\n\n{settings}ETCD_INITIAL_ADVERTISE_PEER_URLS={urls}\nETCD_INITIAL_CLUSTER_STATE=\"existing\"\n",
                     member.id
                 )
             }
             (Subcommand::MemberChange { verb, .. }, _)
-                if *verb == "promoted in" && self.format != Format::Simple =>
+                if *verb == "promoted in"
+                    && self.format != Format::Simple
+                    && self.release.member_promote_panics =>
             {
-                return simulate_panic("a promotion");
+                return self.simulate_panic("a promotion");
             }
             (Subcommand::MemberChange { id, verb }, _) => {
                 format!("Member {id:16x} {verb} cluster {cluster:16x}\n")
@@ -44,9 +48,10 @@ impl Printer {
             _ => String::new(),
         };
         self.reject_fields_format()?;
+        let added = member.filter(|_| matches!(self.subcommand, Subcommand::MemberAdd { .. }));
         self.print(&text, |writer| {
             writer.header(header);
-            if let Some(member) = member {
+            if let Some(member) = added {
                 writer.object("member", |writer| write_member(writer, member));
             }
             writer.list("members", members, write_member);
@@ -59,7 +64,8 @@ impl Printer {
         members: &[MemberInfo],
     ) -> Result<(), StopReason> {
         if self.format == Format::Json && self.hex {
-            self.out.println(&hex_member_list_json(header, members));
+            self.out
+                .println(&hex_member_list_json(self.release, header, members));
             return Ok(());
         }
         let cells = |member: &MemberInfo| {
@@ -113,7 +119,7 @@ impl Printer {
         alarms: &[AlarmMember],
     ) -> Result<(), StopReason> {
         if header.is_none() && self.format == Format::Fields {
-            return simulate_panic("disarmed alarms");
+            return self.simulate_panic("disarmed alarms");
         }
         let name = |alarm: &AlarmMember| match alarm.alarm {
             AlarmType::None => "NONE",
@@ -128,7 +134,7 @@ impl Printer {
                 writer.header(header);
             }
             writer.list("alarms", alarms, |writer, alarm| {
-                writer.field("memberID", "MemberID", alarm.member);
+                writer.id_field("memberID", "MemberID", alarm.member);
                 writer.field("alarm", "", alarm.alarm as i64);
                 writer.push_raw_line(&format!("\"AlarmType\" : {}\n", name(alarm)));
             });
@@ -149,7 +155,7 @@ pub(crate) fn format_join_env(name: &str, id: u64, members: &[MemberInfo]) -> St
 }
 
 fn write_member(writer: &mut ResponseWriter, member: &MemberInfo) {
-    writer.field("ID", "ID", member.id);
+    writer.id_field("ID", "ID", member.id);
     writer.field("name", "Name", &member.name[..]);
     writer.field("peerURLs", "", &member.peer_urls[..]);
     writer.field("clientURLs", "", &member.client_urls[..]);
@@ -164,7 +170,7 @@ fn write_member(writer: &mut ResponseWriter, member: &MemberInfo) {
 }
 
 /// Formats `member list --hex` as JSON. etcdctl has separate code for this case, so the field names differ.
-fn hex_member_list_json(header: &Header, members: &[MemberInfo]) -> String {
+fn hex_member_list_json(release: &Release, header: &Header, members: &[MemberInfo]) -> String {
     let hex = |id: u64| format!("{id:x}");
     let urls = |urls: &[String]| match urls {
         [] => Value::Null,
@@ -175,7 +181,7 @@ fn hex_member_list_json(header: &Header, members: &[MemberInfo]) -> String {
             "ID": hex(member.id),
             "name": member.name,
             "peerURLs": urls(&member.peer_urls),
-            "clientURLS": urls(&member.client_urls),
+            release.hex_client_urls_key: urls(&member.client_urls),
         })
     };
     to_go_json(&json!({

@@ -4,6 +4,7 @@ pub(super) mod v2;
 
 use super::kubectl::KubectlArgs;
 use super::output::{Format, Output};
+use super::version::Release;
 use bytes::Bytes;
 use quorum_cluster::{Header, Input, Status};
 use quorum_kv::{AlarmMember, LeaseId};
@@ -15,6 +16,7 @@ pub(crate) struct Printer {
     pub subcommand: Subcommand,
     pub format: Format,
     pub hex: bool,
+    pub release: &'static Release,
     /// The output that the shell hasn't collected yet.
     pub out: Output,
     /// The child commands that the shell still has to run, in order.
@@ -74,15 +76,26 @@ pub(crate) enum Subcommand {
         endpoints: Vec<String>,
         rows: Vec<HealthRow>,
     },
-    /// `endpoint status`, with the responses so far and whether any endpoint has failed.
-    Status { rows: Vec<StatusRow>, failed: bool },
-    /// `endpoint hashkv`, with the responses so far and the latest endpoint error.
+    /// `endpoint status`, with the responses so far and whether any endpoint has failed. `quotas` has the ID and the
+    /// quota in bytes of each member whose quota is not the default.
+    Status {
+        rows: Vec<StatusRow>,
+        failed: bool,
+        quotas: Vec<(u64, u64)>,
+    },
+    /// `endpoint hashkv`, with the value of `--rev`, the responses so far and the latest endpoint error.
     HashKv {
+        revision: i64,
         rows: Vec<HashKvRow>,
         error: Option<String>,
     },
-    /// `defrag`, with whether any endpoint has failed.
-    Defrag { failed: bool },
+    /// `defrag`, with whether any endpoint has failed. Events carry no times, so the printed duration is `timeout_us`
+    /// after a timeout, and otherwise `round_trip_us`, the configured latency to a member and back.
+    Defrag {
+        failed: bool,
+        round_trip_us: u64,
+        timeout_us: u64,
+    },
     /// The `member list` command.
     MemberList,
     /// `member add`, with the new member's name and the raw value of `--peer-urls`.
@@ -135,8 +148,13 @@ pub(crate) struct HealthRow {
     pub error: String,
 }
 
-/// A row of the `endpoint status` output: the endpoint and its response.
-pub(crate) type StatusRow = (String, Header, Box<Status>);
+/// A row of the `endpoint status` output.
+#[derive(Debug)]
+pub(crate) struct StatusRow {
+    pub endpoint: String,
+    pub header: Header,
+    pub status: Box<Status>,
+}
 
 /// A row of the `endpoint hashkv` output.
 #[derive(Debug)]
@@ -144,5 +162,7 @@ pub(crate) struct HashKvRow {
     pub endpoint: String,
     pub header: Header,
     pub hash: u32,
+    /// The last revision that the hash covers.
+    pub hash_revision: i64,
     pub compact_revision: i64,
 }

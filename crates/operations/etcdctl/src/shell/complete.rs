@@ -3,9 +3,9 @@
 use super::containers::{CONTAINER_CLIS, args_after_exec};
 use super::utilities::COMMAND_NAMES;
 use crate::cobra::find_command;
-use crate::command::all_flags;
-use crate::kubectl;
-use crate::v3;
+use crate::command::{all_flags, subcommands};
+use crate::version::Release;
+use crate::{etcdutl, kubectl, v3};
 use quorum_base::SharedSort;
 use quorum_shell::filter::FILTER_NAMES;
 
@@ -34,7 +34,7 @@ impl Completion {
     }
 }
 
-pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
+pub(super) fn complete(release: &Release, line: &str, keys: &[String]) -> Completion {
     let last = line.rsplit(char::is_whitespace).next().unwrap_or_default();
     let from = line.len() - last.len();
     let mut before: Vec<String> = line[..from].split_whitespace().map(str::to_owned).collect();
@@ -43,7 +43,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         |words: &[String]| matches!(words, [name, ..] if CONTAINER_CLIS.contains(&&name[..]));
     if is_engine(&before)
         && args_after_exec(&before[1..]).is_some()
-        && let Some(inner) = before.iter().position(|word| word == "etcdctl")
+        && let Some(inner) = before.iter().position(|word| is_etcd_tool(word))
     {
         before.drain(..inner);
     }
@@ -61,15 +61,21 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         words.extend(next.iter().map(|name| (*name).to_owned()));
     } else if before.is_empty() {
         words.extend(COMMAND_NAMES.iter().map(|name| (*name).to_owned()));
-    } else if before[0] == "etcdctl" {
-        let (path, _) = find_command(&v3::ROOT, &before[1..]);
-        let commands = path[path.len() - 1].subcommands.iter();
-        if last.starts_with('-') {
-            let flags = all_flags(&path).into_iter();
-            words.extend(flags.map(|flag| format!("--{}", flag.name)));
-        } else if commands.len() > 0 {
-            words.extend(commands.map(|command| command.name().to_owned()));
+    } else if is_etcd_tool(&before[0]) {
+        let is_etcdctl = before[0] == "etcdctl";
+        let root = if is_etcdctl {
+            &v3::ROOT
         } else {
+            &etcdutl::ROOT
+        };
+        let (path, _) = find_command(release, root, &before[1..]);
+        let commands = subcommands(release, &path);
+        if last.starts_with('-') {
+            let flags = all_flags(release, &path).into_iter();
+            words.extend(flags.map(|flag| format!("--{}", flag.name)));
+        } else if !commands.is_empty() {
+            words.extend(commands.iter().map(|command| command.name().to_owned()));
+        } else if is_etcdctl {
             words.extend_from_slice(keys);
         }
     } else if before[0] == "kubectl" {
@@ -81,12 +87,38 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     Completion { from, words }
 }
 
+fn is_etcd_tool(word: &str) -> bool {
+    word == "etcdctl" || word == "etcdutl"
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use quorum_cluster::EtcdVersion;
+
+    #[test]
+    fn completions_follow_the_version() {
+        for (line, old, new) in [
+            ("etcdctl snapshot ", "restore save status", "save"),
+            ("etcdctl d", "defrag del", "defrag del downgrade"),
+            ("etcdctl defrag --da", "--data-dir", ""),
+            ("etcdctl get --min-m", "", "--min-mod-rev"),
+            ("etcdutl h", "help", "hashkv help"),
+            (
+                "crictl exec etcd etcdutl snapshot s",
+                "save status",
+                "status",
+            ),
+        ] {
+            let words = |version| complete(Release::of(version), line, &[]).words.join(" ");
+            assert_eq!(words(EtcdVersion::V3_5), old, "{line}");
+            assert_eq!(words(EtcdVersion::V3_6), new, "{line}");
+        }
+    }
 
     #[test]
     fn commands_flags_and_keys_are_completed() {
+        let complete = |line, keys| complete(Default::default(), line, keys);
         let keys = ["foo", "foobar", "x", "/registry/pods/default/shop-7"].map(str::to_owned);
         for (line, from, words) in [
             ("etcdc", 0, &["etcdctl"][..]),
@@ -107,7 +139,7 @@ mod tests {
             ("kubectl get p", 12, &["pods"]),
             ("kubectl delete pod s", 19, &["shop-7"]),
         ] {
-            let found = complete(line, &keys);
+            let found = complete(line, &keys[..]);
             assert_eq!(found.from, from, "{line}");
             assert_eq!(found.words, words, "{line}");
         }

@@ -150,7 +150,7 @@ impl Shell {
 
     /// Returns the tab completions for the last word of `line`. `keys` are the etcd keys to suggest.
     pub fn complete(&self, line: &str, keys: &[String]) -> Completion {
-        complete::complete(line, keys)
+        complete::complete(self.env.release(), line, keys)
     }
 
     /// Handles Ctrl-C: discards incomplete input and queued commands, and restores variables that a subshell changed.

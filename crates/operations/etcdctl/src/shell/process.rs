@@ -129,8 +129,8 @@ impl Process {
     fn run_from_start(&mut self) -> ProcessEffects {
         let mut reaction = ProcessEffects::default();
         let mut env = self.env.clone();
-        let version = env.getenv("ETCDCTL_API").unwrap_or("3").to_owned();
-        env.unset("ETCDCTL_API");
+        let mut hint = Output::default();
+        let version = select_api(&mut env, &mut hint);
         let input = Stdin {
             text: &self.stdin,
             is_open: self.is_stdin_open,
@@ -140,7 +140,11 @@ impl Process {
                 cobra::execute(&etcdutl::ROOT, &self.argv, &env, input)
             }
             _ if self.argv[0] == "kubectl" => kubectl::run(&self.argv[1..], &env),
-            "3" => cobra::execute(&v3::ROOT, &self.argv, &env, input),
+            "3" => {
+                let (output, result) = cobra::execute(&v3::ROOT, &self.argv, &env, input);
+                hint.append(output);
+                (hint, result)
+            }
             "2" => v2::execute(&self.argv, &env, input),
             other => {
                 let mut out = Output::default();
@@ -543,6 +547,26 @@ impl Process {
         self.exit_code = Some(code);
         reaction.exit = Some(code);
     }
+}
+
+/// Returns the API version that etcdctl uses, and unsets `ETCDCTL_API` if etcdctl reads it. Prints a hint to `out` if
+/// the variable asks for the v2 API in vain.
+fn select_api(env: &mut Env, out: &mut Output) -> String {
+    let (release, requested) = (
+        env.release(),
+        env.getenv("ETCDCTL_API").unwrap_or("3").to_owned(),
+    );
+    if release.has_v2_api {
+        env.unset("ETCDCTL_API");
+        return requested;
+    }
+    if requested == "2" {
+        let version = release.version;
+        out.hint(&format!(
+            "etcd {version} has no API 2, so etcdctl ignores ETCDCTL_API and uses API 3. To try API 2, create a cluster with etcd 3.5."
+        ));
+    }
+    "3".to_owned()
 }
 
 /// Returns whether `event` reports that a simulated etcd client has finished its setup or has exited. After starting a

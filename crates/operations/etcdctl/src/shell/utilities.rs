@@ -23,7 +23,7 @@ ls, cp, mv, rm       manage data directories (infra1.etcd), snapshots and text f
 a; b, a && b, a || b; $(a); for i in 1 2 3; do etcdctl put k$i x; done
 a &, jobs, fg, bg, kill %1, Ctrl-Z: each background job is a separate client
 export NAME=VALUE    set a variable for later commands
-ETCDCTL_API=2        use the old v2 API; real members serve it only with --enable-v2
+ETCDCTL_API=2        use the old v2 API (etcd 3.5 only); real members serve it only with --enable-v2
 NAME=VALUE etcdctl   set a variable for one command
 etcdctl txn <<EOF    pass the lines up to EOF as standard input
 date +%F-%H%M%S      print the simulated time, in UTC

@@ -6,7 +6,6 @@ use crate::env::Env;
 use crate::flags::{Flag, HELP_FLAG, ParsedArgs};
 use crate::help;
 use crate::output::{Output, StopReason, Stream, exit};
-use crate::version::ETCD_VERSION;
 
 /// The exit code when the user asks for help on an unknown command.
 const EXIT_NO_HELP_TOPIC: u8 = 3;
@@ -31,8 +30,8 @@ fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, St
         return print_usage(call);
     }
     if call.flag_bool("version") {
-        call.out
-            .println(&format!("etcdctl version: {ETCD_VERSION}"));
+        let release = call.release().version.release();
+        call.out.println(&format!("etcdctl version: {release}"));
         call.out.println("API version: 2");
         return Ok(NextStep::Done);
     }
@@ -58,7 +57,7 @@ fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, St
         };
         rest.remove(0);
         call.command_path.push(command);
-        call.accepted_flags = all_flags(&call.command_path);
+        call.accepted_flags = all_flags(call.release(), &call.command_path);
         let local_flags: Vec<&Flag> = command.flags.iter().chain([&HELP_FLAG]).collect();
         let (words, title) = match command.subcommands {
             [] => (move_flags_first(&local_flags, &rest), "Incorrect Usage: "),
@@ -78,14 +77,14 @@ fn parse_and_run(call: &mut Invocation, words: &[String]) -> Result<NextStep, St
 }
 
 fn print_usage(call: &mut Invocation) -> Result<NextStep, StopReason> {
-    let usage = help::usage(&call.command_path);
+    let usage = help::usage(call.release(), &call.command_path);
     call.out.print(Stream::Out, &usage);
     Ok(NextStep::Done)
 }
 
 fn fail_with_usage(call: &mut Invocation, title: &str, why: &str) -> Result<NextStep, StopReason> {
     call.out.println(&format!("{title}{why}\n"));
-    let usage = help::usage(&call.command_path);
+    let usage = help::usage(call.release(), &call.command_path);
     call.out.print(Stream::Out, &usage);
     call.out.eprintln(why);
     Err(StopReason::Exit(exit::ERROR))

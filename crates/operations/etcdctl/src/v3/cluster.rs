@@ -1,6 +1,7 @@
 //! The v3 `member`, `move-leader` and `alarm` commands.
 
 use super::connect::{Client, connect, exact_args, run_with_timeout, wrap_store_request};
+use super::keys::CONSISTENCY_FLAG;
 use crate::command::{Command, Invocation, NextStep};
 use crate::flags::Flag;
 use crate::go;
@@ -27,10 +28,9 @@ pub(crate) const MEMBER: Command = Command::new("member <subcommand>", "Manage c
         Command::new("update <memberID> [options]", "Update a member's peer URLs")
             .with_handler(update_member)
             .with_flags(&[PEER_URLS_FLAG]),
-        Command::new("list", "List the members").with_handler(|call| {
-            let job = ClientSubcommand::Call(cluster::Call::MemberList(true));
-            run_with_timeout(call, job, Subcommand::MemberList)
-        }),
+        Command::new("list", "List the members")
+            .with_handler(list_members)
+            .with_flags(&[CONSISTENCY_FLAG]),
         Command::new("promote <memberID>", "Promote a learner to a voting member").with_handler(
             |call| {
                 let id = parse_member_id(call)?;
@@ -40,6 +40,18 @@ pub(crate) const MEMBER: Command = Command::new("member <subcommand>", "Manage c
     ]);
 
 const PEER_URLS_FLAG: Flag = Flag::text("peer-urls", "the member's peer URLs, comma-separated");
+
+fn list_members(call: &mut Invocation) -> Result<NextStep, StopReason> {
+    let consistency = call.flag_text("consistency");
+    if call.parsed.has_flag("consistency") && !["l", "s"].contains(&consistency) {
+        // etcdctl quotes the default of `get --consistency` instead of the given value.
+        call.out.eprintln("Error: unknown consistency flag \"l\"");
+        call.out.hint("--consistency takes l or s.");
+        return Err(StopReason::Exit(exit::BAD_FEATURE));
+    }
+    let job = ClientSubcommand::Call(cluster::Call::MemberList(consistency != "s"));
+    run_with_timeout(call, job, Subcommand::MemberList)
+}
 
 fn add_member(call: &mut Invocation) -> Result<NextStep, StopReason> {
     let name = match call.args() {

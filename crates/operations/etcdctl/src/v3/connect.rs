@@ -1,15 +1,17 @@
 //! The global v3 flags, client setup (endpoints, credentials, TLS), and argument helpers shared by all v3 commands.
 
 use crate::certificates::TlsConfig;
-use crate::command::{Invocation, NextStep};
+use crate::command::{Invocation, NextStep, inherited_flags};
 use crate::flags::{Flag, FlagKind, WRITE_OUT_FLAG};
 use crate::go;
 use crate::output::{Format, StopReason, Stream, exit, fail};
 use crate::printer::{Printer, Subcommand};
+use crate::version::Release;
 use bytes::Bytes;
 use quorum_base::SharedSort;
 use quorum_cluster::{self as cluster, ClientSubcommand, Login, Program, with_tls_prefix};
 use quorum_kv::{Request, prefix_end};
+use serde_json::Value;
 
 pub(super) const GLOBAL_FLAGS: &[Flag] = &[
     Flag::new(
@@ -25,6 +27,8 @@ pub(super) const GLOBAL_FLAGS: &[Flag] = &[
     Flag::duration("command-timeout", "how long to wait for a response").with_default("5s"),
     Flag::duration("keepalive-time", "interval between keepalive probes").with_default("2s"),
     Flag::duration("keepalive-timeout", "timeout for a keepalive probe").with_default("6s"),
+    Flag::int("max-request-bytes", "request size limit (not simulated)"),
+    Flag::int("max-recv-bytes", "response size limit (not simulated)"),
     Flag::bool_on("insecure-transport", "connect without TLS"),
     Flag::bool_on("insecure-discovery", "accept insecure SRV records"),
     Flag::bool_off("insecure-skip-tls-verify", "trust any server certificate"),
@@ -47,6 +51,7 @@ pub(super) struct Client {
     /// Whether to print keys and values in hexadecimal.
     pub hex: bool,
     pub tls: TlsConfig,
+    pub release: &'static Release,
 }
 
 impl Client {
@@ -71,6 +76,7 @@ impl Client {
             subcommand,
             format: self.format,
             hex: self.hex,
+            release: self.release,
             ..Printer::default()
         };
         Ok(NextStep::RunClient(program.into(), printer.into()))
@@ -119,7 +125,11 @@ pub(super) fn key_range(call: &Invocation, key: &str, end: Option<&String>) -> (
 /// flag and its variable are set. The exception is a variable preset with `Env::export_overridable`, which the flag
 /// overrides.
 pub(super) fn set_flags_from_env(call: &mut Invocation) -> Result<(), StopReason> {
+    let inherited = inherited_flags(call.release(), &call.command_path);
     for flag in GLOBAL_FLAGS {
+        if inherited.iter().all(|known| known.name != flag.name) {
+            continue;
+        }
         let name = env_var_name(flag.name);
         let Some(value) = call.env.getenv(&name).map(str::to_owned) else {
             continue;
@@ -135,7 +145,37 @@ pub(super) fn set_flags_from_env(call: &mut Invocation) -> Result<(), StopReason
             return Err(StopReason::Exit(exit::ERROR));
         }
     }
+    if !call.release().has_v2_api {
+        warn_of_unused_variables(call);
+    }
     Ok(())
+}
+
+/// Logs etcdctl's warning for each `ETCDCTL_` variable that sets no flag, such as `ETCDCTL_API`.
+fn warn_of_unused_variables(call: &mut Invocation) {
+    let flags = variable_flags(call);
+    for (name, value) in call.env.exported_vars() {
+        let is_used = !value.is_empty() && flags.iter().any(|(flag, _)| env_var_name(flag) == name);
+        if name.starts_with("ETCDCTL_") && !is_used {
+            let variable = Value::from(format!("{name}={value}"));
+            call.out.eprintln(&format!(
+                r#"{{"level":"warn","caller":"flags/flag.go","msg":"unrecognized environment variable","environment-variable":{variable}}}"#
+            ));
+        }
+    }
+}
+
+/// Returns the names and types of the flags for which the command reads an environment variable.
+fn variable_flags(call: &Invocation) -> Vec<(&'static str, FlagKind)> {
+    let inherited = inherited_flags(call.release(), &call.command_path);
+    let mut flags: Vec<_> = inherited
+        .iter()
+        .map(|flag| (flag.name, flag.kind))
+        .collect();
+    if call.command().name() == "watch" {
+        flags.extend(["watch-key", "watch-range-end"].map(|name| (name, FlagKind::Text)));
+    }
+    flags
 }
 
 /// Returns the values of `--endpoints`, or else the default endpoint.
@@ -182,6 +222,12 @@ pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopRea
     if call.flag_bool("debug") {
         print_debug_env(call);
     }
+    for flag in ["max-request-bytes", "max-recv-bytes"] {
+        if call.flag_int(flag) != 0 {
+            call.out
+                .hint(&format!("--{flag} is not simulated, and has no effect."));
+        }
+    }
     let untrimmed = endpoints(call);
     let endpoints = untrimmed.iter().map(|end| end.trim().to_owned()).collect();
     for flag in ["cert", "key", "cacert"] {
@@ -199,23 +245,18 @@ pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopRea
         format,
         hex: call.flag_bool("hex"),
         tls,
+        release: call.release(),
     })
 }
 
 /// Prints the global flags as environment variables, for `--debug`. The timestamped gRPC connection logs that the real
 /// etcdctl prints next are omitted.
 fn print_debug_env(call: &mut Invocation) {
-    let inherited = call.command_path[..call.command_path.len() - 1].iter();
-    let mut flags: Vec<(&str, FlagKind, &str)> = inherited
-        .flat_map(|command| command.persistent_flags)
-        .map(|flag| (flag.name, flag.kind, call.flag_text(flag.name)))
-        .collect();
-    if call.command().name() == "watch" {
-        flags.extend(["watch-key", "watch-range-end"].map(|name| (name, FlagKind::Text, "")));
-    }
-    flags.shared_sort_by_key(|(name, ..)| *name);
+    let mut flags = variable_flags(call);
+    flags.shared_sort_by_key(|(name, _)| *name);
     let mut text = String::new();
-    for (name, kind, value) in flags {
+    for (name, kind) in flags {
+        let value = call.flag_text(name);
         let value = match kind {
             FlagKind::List if call.parsed.has_flag(name) => {
                 format!("[{}]", call.parsed.flag_list(name).join(","))

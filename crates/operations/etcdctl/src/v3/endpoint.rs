@@ -1,14 +1,16 @@
 //! The v3 `endpoint` and `defrag` commands, which send the same request to each endpoint.
 
-use super::connect::{Client, connect, endpoints, read_login, set_flags_from_env};
+use super::connect::{
+    Client, client_from_flags, connect, endpoints, read_login, set_flags_from_env,
+};
 use crate::certificates::TlsConfig;
 use crate::command::{Command, Invocation, NextStep};
+use crate::env::Env;
 use crate::etcdutl;
 use crate::flags::Flag;
-use crate::formatting;
 use crate::output::{StopReason, exit, fail};
-use crate::printer::Subcommand;
-use quorum_cluster::{self as cluster, ClientSubcommand};
+use crate::printer::{Printer, Subcommand};
+use quorum_cluster::{self as cluster, ClientSubcommand, Member, member_flags};
 
 pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Inspect endpoints")
     .with_persistent_flags(&[CLUSTER_FLAG])
@@ -16,44 +18,61 @@ pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Insp
         Command::new("health", "Check the health of each endpoint").with_handler(check_health),
         Command::new("status", "Print the status of each endpoint").with_handler(|call| {
             let (rows, failed) = (Vec::new(), false);
-            let subcommand = Subcommand::Status { rows, failed };
+            let quotas = configured_quotas(call.env);
+            let subcommand = Subcommand::Status {
+                rows,
+                failed,
+                quotas,
+            };
             run_on_endpoints(call, cluster::Call::Status, subcommand)
         }),
         Command::new("hashkv", "Print a hash of all keys and their history")
             .with_handler(|call| {
                 let (rows, error) = (Vec::new(), None);
-                let request = cluster::Call::HashKv(call.flag_int("rev"));
-                run_on_endpoints(call, request, Subcommand::HashKv { rows, error })
+                let revision = call.flag_int("rev");
+                let subcommand = Subcommand::HashKv {
+                    revision,
+                    rows,
+                    error,
+                };
+                run_on_endpoints(call, cluster::Call::HashKv(revision), subcommand)
             })
             .with_flags(&[Flag::int("rev", "only up to this revision")]),
     ]);
 
 const CLUSTER_FLAG: Flag = Flag::bool_off("cluster", "query all members of the cluster");
 
+/// Returns the member ID and the quota in bytes of each member that runs with `--quota-backend-bytes`.
+fn configured_quotas(env: &Env) -> Vec<(u64, u64)> {
+    let quota = |member: &Member| {
+        let flags = member_flags(env.world()?, member.id());
+        let (_, bytes) = flags
+            .iter()
+            .find(|(flag, _)| *flag == "--quota-backend-bytes")?;
+        Some((member.data_dir_owner().member, bytes.parse().ok()?))
+    };
+    env.members().filter_map(quota).collect()
+}
+
 fn check_health(call: &mut Invocation) -> Result<NextStep, StopReason> {
-    set_flags_from_env(call)?;
-    let format = call.output_format()?;
-    let user = read_login(call)?;
+    let client = health_client(call)?;
     let cluster = call.flag_bool("cluster");
-    let endpoints = endpoints(call);
-    let tls = TlsConfig::from_flags(call)?;
-    if cluster && endpoints.is_empty() {
+    if cluster && client.endpoints.is_empty() {
         return fail(exit::ERROR, "etcdclient: no available endpoints");
     }
-    if endpoints.is_empty() {
-        formatting::print_health(format, &[], &mut call.out)?;
+    if client.endpoints.is_empty() {
+        let mut printer = Printer {
+            format: client.format,
+            release: client.release,
+            ..Printer::default()
+        };
+        printer.print_health(&[])?;
+        call.out.append(printer.out);
         return Ok(NextStep::Done);
     }
     let subcommand = Subcommand::Health {
-        endpoints: endpoints.clone(),
+        endpoints: client.endpoints.clone(),
         rows: Vec::new(),
-    };
-    let client = Client {
-        endpoints,
-        user,
-        format,
-        hex: call.flag_bool("hex"),
-        tls,
     };
     let job = if cluster {
         ClientSubcommand::HealthOfMembers
@@ -63,11 +82,40 @@ fn check_health(call: &mut Invocation) -> Result<NextStep, StopReason> {
     client.into_run_step(call.flag_micros("command-timeout"), job, subcommand)
 }
 
+/// Builds the client of `endpoint health`, which uses its endpoints without trimming them.
+fn health_client(call: &mut Invocation) -> Result<Client, StopReason> {
+    if call.release().health_checks_global_flags {
+        let client = client_from_flags(call)?;
+        let endpoints = endpoints(call);
+        return Ok(Client {
+            endpoints,
+            ..client
+        });
+    }
+    set_flags_from_env(call)?;
+    Ok(Client {
+        format: call.output_format()?,
+        user: read_login(call)?,
+        endpoints: endpoints(call),
+        hex: call.flag_bool("hex"),
+        tls: TlsConfig::from_flags(call)?,
+        release: call.release(),
+    })
+}
+
 pub(crate) const DEFRAG: Command =
     Command::new("defrag", "Defragment members to reclaim unused space")
         .with_handler(|call| {
             if call.flag_text("data-dir").is_empty() {
-                let subcommand = Subcommand::Defrag { failed: false };
+                let latency_us = call
+                    .env
+                    .world()
+                    .map_or(0, |world| world.options().client_network.latency_us);
+                let subcommand = Subcommand::Defrag {
+                    failed: false,
+                    round_trip_us: latency_us.saturating_mul(2),
+                    timeout_us: call.flag_micros("command-timeout"),
+                };
                 return run_on_endpoints(call, cluster::Call::Defragment, subcommand);
             }
             call.out.eprintln(

@@ -12,17 +12,19 @@ use quorum_kv::{
     SortTarget,
 };
 
+pub(super) const CONSISTENCY_FLAG: Flag = Flag::text(
+    "consistency",
+    "l: linearizable; s: serializable (may be stale)",
+)
+.with_default("l");
+
 pub(crate) const GET: Command = Command::new(
     "get [options] <key> [range_end]",
     "Read a key or a range of keys",
 )
 .with_handler(get)
 .with_flags(&[
-    Flag::text(
-        "consistency",
-        "l: linearizable; s: serializable (may be stale)",
-    )
-    .with_default("l"),
+    CONSISTENCY_FLAG,
     Flag::text("order", "sort order: ASCEND or DESCEND"),
     Flag::text("sort-by", "sort by CREATE, KEY, MODIFY, VALUE or VERSION"),
     Flag::int("limit", "maximum number of results"),
@@ -32,6 +34,22 @@ pub(crate) const GET: Command = Command::new(
     Flag::bool_off("keys-only", "print only the keys"),
     Flag::bool_off("count-only", "print only the count"),
     Flag::bool_off("print-value-only", "print only the values (simple output)"),
+    Flag::int(
+        "min-create-rev",
+        "only keys created at or after this revision",
+    ),
+    Flag::int(
+        "max-create-rev",
+        "only keys created at or before this revision",
+    ),
+    Flag::int(
+        "min-mod-rev",
+        "only keys last modified at or after this revision",
+    ),
+    Flag::int(
+        "max-mod-rev",
+        "only keys last modified at or before this revision",
+    ),
 ]);
 
 fn get(call: &mut Invocation) -> Result<NextStep, StopReason> {
@@ -147,6 +165,8 @@ pub(super) fn range_request(call: &mut Invocation) -> Result<RangeRequest, StopR
         // Ascending by key is already the store's natural order.
         sort_order = SortOrder::None;
     }
+    let (min_create_revision, max_create_revision) = revision_bounds(call, "Create")?;
+    let (min_mod_revision, max_mod_revision) = revision_bounds(call, "Mod")?;
     Ok(RangeRequest {
         key,
         range_end,
@@ -157,8 +177,22 @@ pub(super) fn range_request(call: &mut Invocation) -> Result<RangeRequest, StopR
         serializable,
         keys_only: call.flag_bool("keys-only"),
         count_only: call.flag_bool("count-only"),
-        ..RangeRequest::default()
+        min_mod_revision,
+        max_mod_revision,
+        min_create_revision,
+        max_create_revision,
     })
+}
+
+/// Returns the minimum and maximum revision of a `kind`, which is `Create` or `Mod`. 0 means no bound.
+fn revision_bounds(call: &Invocation, kind: &str) -> Result<(i64, i64), StopReason> {
+    let flag = |bound| format!("{bound}-{}-rev", kind.to_ascii_lowercase());
+    let [min, max] = ["min", "max"].map(|bound| call.flag_int(&flag(bound)).max(0));
+    if max > 0 && min > max {
+        let why = format!("getMin{kind}Rev(={min}) > getMax{kind}Rev(={max})");
+        return fail(exit::BAD_FEATURE, why);
+    }
+    Ok((min, max))
 }
 
 pub(super) fn put_request(call: &mut Invocation) -> Result<PutRequest, StopReason> {
@@ -203,16 +237,29 @@ pub(super) fn delete_request(call: &mut Invocation) -> Result<DeleteRangeRequest
     check_exclusive(call, "prefix", "from-key")?;
     let (key, range_end) = checked_range(call, key, args.get(1))?;
     if args.len() > 1 && !call.flag_bool("range") {
-        call.out.eprintln(
-            "In etcd v3.6, the operation will be suspended for a few seconds to provide the user \
-             time to verify range.",
-        );
+        warn_of_range_delete(call, &key, &range_end);
     }
     Ok(DeleteRangeRequest {
         key,
         range_end,
         prev_kv: call.flag_bool("prev-kv"),
     })
+}
+
+fn warn_of_range_delete(call: &mut Invocation, key: &[u8], end: &[u8]) {
+    if call.release().pauses_before_range_delete {
+        let (key, end) = (go::quote(key), go::quote(end));
+        call.out.eprintln(&format!(
+            "Warning: Keys between {key} and {end} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay."
+        ));
+        call.out
+            .hint("the delay is not simulated, so the command goes on at once.");
+    } else {
+        call.out.eprintln(
+            "In etcd v3.6, the operation will be suspended for a few seconds to provide the user \
+             time to verify range.",
+        );
+    }
 }
 
 /// Fails if the boolean flags `first` and `second` are both set.

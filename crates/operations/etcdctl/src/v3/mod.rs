@@ -1,11 +1,12 @@
 //! etcdctl for the v3 API: the command definitions, and handlers that build a [`Program`](quorum_cluster::Program).
 //!
-//! Client-side validation matches etcdctl 3.5.16 in its order, messages and exit codes.
+//! Client-side validation matches etcdctl in its order, messages and exit codes.
 
 mod auth;
 mod cluster;
 mod compare;
 mod connect;
+mod downgrade;
 mod endpoint;
 mod keys;
 mod lease;

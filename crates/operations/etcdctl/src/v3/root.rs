@@ -1,13 +1,11 @@
-//! The v3 root command, and the commands that don't contact the cluster: `help`, `version`, `make-mirror` and `check`.
+//! The v3 root command, and `make-mirror` and `check`, which can't be simulated.
 
 use super::connect::{GLOBAL_FLAGS, exact_args};
-use super::{auth, cluster, endpoint, keys, lease, snapshot, txn, watch};
-use crate::cobra::{check_known_command, find_command};
+use super::{auth, cluster, downgrade, endpoint, keys, lease, snapshot, txn, watch};
 use crate::command::{Command, Invocation, NextStep};
+use crate::common_commands::{COMPLETION, HELP, print_version};
 use crate::flags::Flag;
-use crate::help;
-use crate::output::{StopReason, Stream, exit, fail};
-use crate::version::ETCD_VERSION;
+use crate::output::{StopReason, exit, fail};
 
 pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client for etcd")
     .with_persistent_flags(GLOBAL_FLAGS)
@@ -22,12 +20,7 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         endpoint::ENDPOINT,
         cluster::MOVE_LEADER,
         watch::WATCH,
-        Command::new("version", "Print the etcdctl version").with_handler(|call| {
-            call.out
-                .println(&format!("etcdctl version: {ETCD_VERSION}"));
-            call.out.println("API version: 3.5");
-            Ok(NextStep::Done)
-        }),
+        Command::new("version", "Print the etcdctl version").with_handler(print_version),
         lease::LEASE,
         cluster::MEMBER,
         snapshot::SNAPSHOT,
@@ -38,21 +31,10 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         auth::USER_COMMAND,
         auth::ROLE,
         CHECK,
-        Command::new("help [command]", "Show help for a command").with_handler(run_help),
+        COMPLETION,
+        downgrade::DOWNGRADE,
+        HELP,
     ]);
-
-fn run_help(call: &mut Invocation) -> Result<NextStep, StopReason> {
-    let args = &call.parsed.args;
-    let (mut path, rest) = find_command(&ROOT, args);
-    if check_known_command(&path, &rest).is_err() {
-        let words: Vec<String> = args.iter().map(|word| format!("`{word}`")).collect();
-        let message = format!("Unknown help topic [{}]", words.join(" "));
-        call.out.eprintln(&message);
-        path = vec![&ROOT];
-    }
-    call.out.print(Stream::Out, &help::usage(&path));
-    Ok(NextStep::Done)
-}
 
 const MAKE_MIRROR: Command = Command::new(
     "make-mirror [options] <destination>",
@@ -70,6 +52,8 @@ const MAKE_MIRROR: Command = Command::new(
 })
 .with_flags(&[
     Flag::text("prefix", "key prefix to mirror"),
+    Flag::int("rev", "revision to start from"),
+    Flag::uint("max-txn-ops", "maximum operations per transaction").with_default("128"),
     Flag::text("dest-prefix", "key prefix at the destination"),
     Flag::bool_off("no-dest-prefix", "drop the prefix at the destination"),
     Flag::text("dest-cert", "client certificate for the destination"),

@@ -1,4 +1,4 @@
-//! The v3 `snapshot` commands: `save`, and the deprecated `restore` and `status`.
+//! The v3 `snapshot` commands: `save`, and `restore` and `status`, which etcdutl has taken over.
 
 use super::connect::{client_from_flags, exact_args};
 use crate::command::{Command, Invocation, NextStep};
@@ -34,7 +34,7 @@ fn warn_deprecated(call: &mut Invocation, command: &str) {
 }
 
 fn save(call: &mut Invocation) -> Result<NextStep, StopReason> {
-    let [path] = exact_args(call, "snapshot save expects one argument")?;
+    let [path] = exact_args(call, call.release().snapshot_save_usage)?;
     let client = client_from_flags(call)?;
     if client.endpoints.len() != 1 {
         let all = client.endpoints.join(" ");

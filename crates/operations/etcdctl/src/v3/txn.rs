@@ -10,6 +10,7 @@ use crate::go;
 use crate::help;
 use crate::output::{StopReason, Stream, exit, fail};
 use crate::printer::Subcommand;
+use crate::version::Release;
 use quorum_cluster::{self as cluster, ClientSubcommand};
 use quorum_kv::{Request, RequestOp, TxnRequest};
 
@@ -21,7 +22,7 @@ pub(crate) const TXN: Command = Command::new(
 .with_flags(&[Flag::bool_off("interactive", "prompt for each part").with_short('i')]);
 
 /// The commands that a transaction may contain.
-static TXN_COMMANDS: Command = Command::new("", "").with_subcommands(&[PUT, GET, DEL]);
+static TXN_COMMANDS: Command = Command::new("etcdctl", "").with_subcommands(&[PUT, GET, DEL]);
 
 fn txn(call: &mut Invocation) -> Result<NextStep, StopReason> {
     exact_args::<0>(call, "txn command does not accept argument")?;
@@ -63,13 +64,13 @@ fn read_line<'a>(call: &mut Invocation<'a>) -> Result<Option<&'a str>, StopReaso
 
 /// Parses one request of a transaction, such as `put key value`.
 fn parse_op(call: &mut Invocation, line: &str) -> Result<RequestOp, StopReason> {
-    let words = split_words(line)?;
+    let words = split_words(call.release(), line)?;
     if words.len() < 2 {
         let why = format!("invalid txn compare request: {line}");
         return fail(exit::INVALID_INPUT, why);
     }
     let invalid = || fail(exit::INVALID_INPUT, format!("invalid txn request: {line}"));
-    let (path, rest) = cobra::find_command(&TXN_COMMANDS, &words);
+    let (path, rest) = cobra::find_command(call.release(), &TXN_COMMANDS, &words);
     let [_, command] = path[..] else {
         return invalid();
     };
@@ -79,7 +80,8 @@ fn parse_op(call: &mut Invocation, line: &str) -> Result<RequestOp, StopReason> 
         Ok(values) if !values.has_flag("help") => inner.parsed = values,
         _ => {
             // This is the only place where cobra prints its built-in usage text, and it goes to standard error.
-            call.out.print(Stream::Err, &help::short_usage(command));
+            let usage = help::short_usage(call.release(), &inner.command_path);
+            call.out.print(Stream::Err, &usage);
             return invalid();
         }
     }
@@ -98,7 +100,7 @@ fn parse_op(call: &mut Invocation, line: &str) -> Result<RequestOp, StopReason> 
 /// Reproduces a bug in etcdctl 3.5.16: it strips single quotes with `word[1..n - 1]`, where `n` is mistakenly the
 /// number of words in the line, not the word's length. So `put k 'value'` stores `v`. If the slice is out of range, the
 /// real etcdctl panics, and this function fails with the same exit code, 2.
-pub(super) fn split_words(line: &str) -> Result<Vec<String>, StopReason> {
+pub(super) fn split_words(release: &Release, line: &str) -> Result<Vec<String>, StopReason> {
     let is_space = |c: char| matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c');
     let mut found = Vec::new();
     let mut rest = line;
@@ -119,10 +121,12 @@ pub(super) fn split_words(line: &str) -> Result<Vec<String>, StopReason> {
     }
     let last = found.len().saturating_sub(1);
     let words = found.iter().map(|word| match word.as_bytes()[0] {
+        b'\'' if !release.truncates_single_quotes => Ok(word[1..word.len() - 1].to_owned()),
         b'\'' => match word.as_bytes().get(1..last) {
             Some(bytes) => Ok(String::from_utf8_lossy(bytes).into_owned()),
             None => {
-                let why = format!("etcdctl 3.5.16 cannot parse the quotes in {word}");
+                let version = release.version.release();
+                let why = format!("etcdctl {version} cannot parse the quotes in {word}");
                 fail(2, why)
             }
         },
@@ -155,6 +159,7 @@ mod tests {
 
     #[test]
     fn word_splitting_matches_etcdctl() {
+        let split_words = |line| split_words(Default::default(), line);
         for (line, expected) in [
             ("put a  b", &["put", "a", "b"][..]),
             (r#"put a "b \"c\"\n""#, &["put", "a", "b \"c\"\n"]),

@@ -144,7 +144,7 @@ pub(crate) fn parse_watch_line(
     env: &Env,
     out: &mut Output,
 ) -> Result<Option<(Input, Vec<String>)>, StopReason> {
-    let words = split_words(line)?;
+    let words = split_words(env.release(), line)?;
     let (key, _) = key_range_from_env(env);
     match words.first().map(String::as_str) {
         None => out.eprintln(&format!(

@@ -5,7 +5,8 @@ mod order;
 mod table;
 
 use super::session::{CommandRecord, TranscriptItem};
-use quorum_etcdctl::{CommandLineInfo, inspect_command_line};
+use quorum_cluster::EtcdVersion;
+use quorum_etcdctl::{CommandLineInfo, HINT_PREFIX, inspect_command_line_for};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 
@@ -22,6 +23,8 @@ pub(super) struct KnownIds {
 pub(super) struct Normaliser {
     /// Lease IDs, in order of appearance.
     pub leases: Vec<u64>,
+    /// The version whose commands the transcript uses.
+    pub etcd_version: EtcdVersion,
     hashes: Vec<u64>,
     /// Whether commands without `--endpoints` connect to more than one endpoint.
     has_many_endpoints: bool,
@@ -37,15 +40,19 @@ pub(super) struct Normaliser {
 const VOLATILE_NUMBERS: [(&str, &str); 5] = [
     ("raft_term|raftTerm|RaftTerm", "<TERM>"),
     ("(?:raft|Raft)(?:Applied)?Index", "<INDEX>"),
-    ("dbSize|dbSizeInUse|totalSize|DBSize|Size", "<SIZE>"),
+    (
+        "dbSize|dbSizeInUse|totalSize|DBSize|DBSizeInUse|Size",
+        "<SIZE>",
+    ),
     ("totalKey|Keys", "<KEYS>"),
     ("ttl", "<TTL>"),
 ];
 
 /// `(regex, replacement)` pairs that mask output that differs between runs, such as durations and error details.
-const VOLATILE_VALUES: [(&str, &str); 11] = [
+const VOLATILE_VALUES: [(&str, &str); 12] = [
     ("(Member|cluster) +", "$1 "),
     (r"took = \S+$", "took = <TOOK>"),
+    (r"(member\[.*\]\. took )[\d.hmµn]+s", "$1<TOOK>"),
     (r#""took":"[^"]*""#, r#""took":"<TOOK>""#),
     (r#"^"Took" : .*$"#, r#""Took" : <TOOK>"#),
     (r#""expiration":"[^"]*""#, r#""expiration":"<TIME>""#),
@@ -88,6 +95,7 @@ impl Normaliser {
         let values = VOLATILE_VALUES.map(|(pattern, to)| (regex(pattern), to.to_owned()));
         Normaliser {
             leases: Vec::new(),
+            etcd_version: EtcdVersion::default(),
             hashes: Vec::new(),
             has_many_endpoints: false,
             api_version: "3".to_owned(),
@@ -121,7 +129,8 @@ impl Normaliser {
         if let Some(version) = entry.command.trim().strip_prefix("export ETCDCTL_API=") {
             self.api_version = version.trim_matches(['"', '\'']).to_owned();
         }
-        let command = inspect_command_line(&entry.command, &self.api_version);
+        let command =
+            inspect_command_line_for(self.etcd_version, &entry.command, &self.api_version);
         let api = command.api.as_ref().unwrap_or(&self.api_version).clone();
         let is_log_line = |line: &str| line.starts_with(r#"{"level":""#);
         entry.stderr.retain(|line| !is_log_line(line));
@@ -226,14 +235,25 @@ impl Normaliser {
     fn replace_columns(&mut self, line: &str, command: &CommandLineInfo) -> String {
         let mut cells: Vec<String> = line.split(", ").map(str::to_owned).collect();
         let names: &[(usize, &str)] = match (&command.path[..], cells.len()) {
+            (["endpoint", "status"], 16..) if cells[6].ends_with('%') => &[
+                (4, "DB SIZE"),
+                (5, "IN USE"),
+                (6, "PERCENTAGE NOT IN USE"),
+                (10, "RAFT TERM"),
+                (11, "RAFT INDEX"),
+                (12, "RAFT INDEX"),
+            ],
             (["endpoint", "status"], 10..) if cells[1].starts_with("<ID") => &[
                 (3, "DB SIZE"),
                 (6, "RAFT TERM"),
                 (7, "RAFT INDEX"),
                 (8, "RAFT INDEX"),
             ],
-            (["endpoint", "hashkv"], 2) => &[(1, "HASH")],
-            (["snapshot", "status"], 4) => &[(0, "HEX HASH"), (2, "TOTAL KEYS"), (3, "TOTAL SIZE")],
+            (["endpoint", "hashkv"], 2 | 3) => &[(1, "HASH")],
+            (["hashkv"], 3) => &[(0, "HASH")],
+            (["snapshot", "status"], 4 | 5) => {
+                &[(0, "HEX HASH"), (2, "TOTAL KEYS"), (3, "TOTAL SIZE")]
+            }
             _ => return line.to_owned(),
         };
         for (column, name) in names {
@@ -248,7 +268,8 @@ impl Normaliser {
         let placeholder = match name {
             "HASH" => return Some(hash_placeholder(cell, 10, &mut self.hashes)),
             "HEX HASH" => return Some(hash_placeholder(cell, 16, &mut self.hashes)),
-            "DB SIZE" | "TOTAL SIZE" => "<SIZE>",
+            "DB SIZE" | "IN USE" | "TOTAL SIZE" => "<SIZE>",
+            "PERCENTAGE NOT IN USE" => "<PERCENT>",
             "RAFT TERM" => "<TERM>",
             "RAFT INDEX" | "RAFT APPLIED INDEX" => "<INDEX>",
             "TOTAL KEYS" => "<KEYS>",
@@ -297,7 +318,8 @@ fn collapse_usage(lines: &mut Vec<String>) {
         if starts {
             *line = "<USAGE>".to_owned();
         }
-        in_usage = (in_usage || starts) && !line.starts_with("Error: ");
+        let ends = line.starts_with("Error: ") || line.starts_with(HINT_PREFIX);
+        in_usage = (in_usage || starts) && !ends;
         starts || !in_usage
     });
 }

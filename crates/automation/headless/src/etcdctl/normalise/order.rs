@@ -71,7 +71,7 @@ fn sort_rows(lines: &mut [String], is_row: impl Fn(&str) -> bool) {
 }
 
 /// Sorts the blocks of etcdctl's `-w fields` output, each of which ends with a blank line. A block's sort key is the
-/// line that starts with `key`. A four-line response header before the first block stays in place.
+/// line that starts with `key`. A response header before the first block stays in place.
 fn sort_blocks(lines: &mut Vec<String>, key: &str) {
     if !lines.first().is_some_and(|line| line.starts_with('"')) {
         return;
@@ -79,7 +79,10 @@ fn sort_blocks(lines: &mut Vec<String>, key: &str) {
     // A member or alarm list has a single header, but an endpoint list has one per endpoint.
     let is_header = |line: &&String| line.starts_with(r#""ClusterID" : "#);
     let has_header = lines.iter().filter(is_header).count() == 1 && key != ENDPOINT_PREFIX;
-    let rest = lines.split_off(if has_header { 4.min(lines.len()) } else { 0 });
+    let header_end = lines
+        .iter()
+        .position(|line| line.starts_with(r#""RaftTerm" : "#));
+    let rest = lines.split_off(header_end.filter(|_| has_header).map_or(0, |at| at + 1));
     let mut blocks: Vec<&[String]> = rest.split_inclusive(|line| line.is_empty()).collect();
     let unfinished = blocks.pop_if(|block| !block.ends_with(&[String::new()]));
     blocks.sort_by_cached_key(|block| {
