@@ -27,7 +27,9 @@ fn assert_transcripts_match(folder: &str) {
         if let Some(difference) = files::diff(&transcript, &found) {
             let _ = writeln!(report, "{name}:\n{difference}");
         }
-        for error in errors {
+        // Some transcripts that derive from etcdctl's source show Quorum's own refusals, which count as errors.
+        let is_expected = |error: &String| folder == "more" && error.contains(" simulated");
+        for error in errors.iter().filter(|error| !is_expected(error)) {
             let _ = writeln!(report, "{name}: {error}");
         }
     }
@@ -285,6 +287,10 @@ fn extract_session(transcript: &str) -> String {
             None if line.starts_with('@') || line.starts_with('#') => line,
             None => continue,
         };
+        let mut typed = typed.to_owned();
+        while let Some(next) = lines.next_if(|next| *next == ">" || next.starts_with("> ")) {
+            let _ = write!(typed, "\n{}", next.strip_prefix("> ").unwrap_or(""));
+        }
         let mut input = String::new();
         while let Some(next) = lines.next_if(|next| *next == "<" || next.starts_with("< ")) {
             let _ = writeln!(input, "{}", next.strip_prefix("< ").unwrap_or(""));

@@ -45,3 +45,168 @@ crictl exec $(crictl ps --name etcd -q) etcdctl --endpoints=$E endpoint health 2
     );
     assert!(printed.ends_with("\n3\n"), "{printed}");
 }
+
+/// Returns the transcript of a session in which every line must be able to run.
+fn run_valid_session(session: &str) -> String {
+    let (printed, errors) = run_etcdctl_session(session, true, 1).unwrap();
+    assert!(errors.is_empty(), "{errors:?}\n{printed}");
+    printed
+}
+
+#[test]
+fn continued_lines_run_as_one_command() {
+    let printed = run_valid_session(
+        r#"ETCDCTL_ENDPOINTS=127.0.0.1:22379 \
+  etcdctl endpoint status |
+  cut -d, -f1
+for i in 1 2; do
+# Don't stop here.
+
+  etcdctl put k$i "a
+b" > /dev/null &&
+  cat <<EOF >> log
+@k$i
+EOF
+done
+cat log; etcdctl get k2 -w json | jq -r '.kvs[0].value |
+  @base64d'
+echo '<<EOF' # <<EOF
+"#,
+    );
+    let expected = r#"$ ETCDCTL_ENDPOINTS=127.0.0.1:22379 \
+>   etcdctl endpoint status |
+>   cut -d, -f1
+127.0.0.1:22379
+$ for i in 1 2; do
+> # Don't stop here.
+>
+>   etcdctl put k$i "a
+> b" > /dev/null &&
+>   cat <<EOF >> log
+> @k$i
+> EOF
+> done
+$ cat log; etcdctl get k2 -w json | jq -r '.kvs[0].value |
+>   @base64d'
+@k1
+@k2
+a
+b
+$ echo '<<EOF' # <<EOF
+<<EOF
+"#;
+    assert_eq!(printed, expected);
+}
+
+#[test]
+fn pasted_session_with_continued_lines_runs() {
+    let session = "```sh\netcdctl put \\\n\u{a0}\u{a0}k v\n```\n";
+    assert!(run_valid_session(session).ends_with("\nOK\n"));
+}
+
+#[test]
+fn unfinished_or_unsupported_block_runs_none_of_its_lines() {
+    for (block, why) in [
+        ("for i in 1; do\netcdctl put k v", "incomplete command"),
+        ("etcdctl put k v &&\n# comment", "incomplete command"),
+        ("etcdctl put k \\\nv \\", "incomplete command"),
+        ("echo it's\netcdctl put k v", "incomplete command"),
+        ("if false; then\netcdctl put k v\nfi", "not `if`"),
+        ("while false\ndo\netcdctl put k v\ndone", "not `while`"),
+        ("backup() {\netcdctl put k v\n}", "`(`"),
+    ] {
+        for rest in ["", "@sleep 1\netcdctl get k\n"] {
+            let session = format!("true\n{block}\n{rest}");
+            let (printed, errors) = run_etcdctl_session(&session, false, 1).unwrap();
+            let is_reported = |error: &str| error.starts_with("line 2: ") && error.contains(why);
+            assert!(
+                matches!(&errors[..], [error] if is_reported(error)),
+                "{block}: {errors:?}"
+            );
+            assert!(
+                printed.ends_with(&format!("[exit 2]\n{}", rest.replace("etcd", "$ etcd"))),
+                "{printed}"
+            );
+        }
+    }
+    let error = run_etcdctl_session("true &&\ncat <<EOF > a\nb\n", false, 1).unwrap_err();
+    assert!(error.starts_with("line 2: the here-document"), "{error}");
+}
+
+/// Returns the numbers of the lines that could not run in a session.
+fn refused_lines(lines: &[&str]) -> Vec<usize> {
+    let (_, errors) = run_etcdctl_session(&lines.join("\n"), false, 1).unwrap();
+    let number = |error: &String| error["line ".len()..].split(':').next()?.parse().ok();
+    errors.iter().filter_map(number).collect()
+}
+
+#[test]
+fn every_refusal_is_reported_wherever_it_is_in_the_line() {
+    let lines = [
+        "echo a; ; echo b",
+        "hostname; true",
+        "hostname 2> /dev/null || true",
+        "for i in 1 2; do sort -R; true; done",
+        "etcdctl get a | rev | cat",
+        "echo a | xargs hostname; true",
+        "sh -c 'echo $1'; true",
+        "echo a 2> log; true",
+        "grep a < /dev/null & (true) &",
+        "jobs; true",
+        "etcdctl snapshot save s.db; cat s.db 2> /dev/null; true",
+        "wc < s.db; true",
+        "rm infra1.etcd/member/snap/db; true",
+        "echo -e '\\xff' 2>&1 | cat",
+        "etcdctl make-mirror a:1 2> /dev/null; true",
+        "etcdctl check perf",
+        "etcdctl --discovery-srv a get b",
+        "ETCDCTL_API=2 etcdctl user list",
+        "etcd --config-file a.yaml",
+        "kubectl get pods",
+        "etcdctl lock a -- sh -c 'hostname; true'",
+        "etcdctl lock a -- sleep 1",
+        "@watch-begin w hostname",
+    ];
+    assert_eq!(refused_lines(&lines), Vec::from_iter(1..=lines.len()));
+}
+
+#[test]
+fn failure_of_a_real_program_is_no_refusal() {
+    let lines = [
+        "false",
+        "etcdctl get",
+        "etcdctl lease revoke 1",
+        "etcdctl get a | grep b",
+        "etcd --no-such-flag",
+        "cat none; cat < none; echo a > /none/a",
+        "ls none; rm none; sed -i p none; unalias none",
+        "echo 'not simulated in this console'",
+    ];
+    assert_eq!(refused_lines(&lines), [0; 0]);
+}
+
+#[test]
+fn aliases_supply_certificates_and_wrappers() {
+    let printed = run_valid_session(
+        "@kubernetes
+P=/etc/kubernetes/pki/etcd
+alias etcdctl='ETCDCTL_API=3 etcdctl --cacert $P/ca.crt \\
+  --cert $P/peer.crt --key $P/peer.key'
+alias k=kubectl sudo='sudo '
+alias e=\"k -n kube-system exec etcd-controlplane -- etcdctl --cacert $P/ca.crt --cert $P/peer.crt --key $P/peer.key\"
+sudo etcdctl put a b
+e get a
+",
+    );
+    assert!(printed.ends_with("\nOK\n$ e get a\na\nb\n"), "{printed}");
+}
+
+#[test]
+fn comparable_transcript_is_the_same_with_an_alias() {
+    let plain = run_valid_session("etcdctl endpoint status --cluster\n");
+    let aliased = run_valid_session("alias e=etcdctl\ne endpoint status --cluster\n");
+    assert!(
+        aliased.ends_with(plain.split_once('\n').unwrap().1),
+        "{aliased}"
+    );
+}

@@ -5,6 +5,7 @@
 
 #![doc(hidden)]
 
+pub mod escapes;
 pub mod filter;
 pub mod grammar;
 pub mod options;

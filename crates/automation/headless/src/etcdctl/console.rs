@@ -59,6 +59,8 @@ const START_STOP_WAIT_S: u64 = 10;
 /// Threshold for slow commands: if a command takes at least this long, the transcript shows a `[took …]` line.
 const SLOW_COMMAND_US: u64 = 4_500_000;
 
+const NO_JOB_CONTROL: &str = "sessions have no job control; use @watch-begin and @watch-end";
+
 impl Console {
     pub fn new(seed: u64) -> Console {
         Console {
@@ -88,21 +90,22 @@ impl Console {
     /// Runs one command, directive or comment from a session file. Returns the entry to add to the transcript, and an
     /// error message if `item` could not be run.
     pub fn run_item(&mut self, item: &SessionItem) -> (TranscriptItem, Option<String>) {
-        match item {
-            SessionItem::Comment(line) => (TranscriptItem::Plain(line.clone()), None),
+        let (source, record, error) = match item {
+            SessionItem::Comment(line) => return (TranscriptItem::Plain(line.clone()), None),
             SessionItem::Command(source) => {
                 let (record, error) = self.run_command(source);
-                let error = with_line_number(source, error);
-                (TranscriptItem::Command(record), error)
+                (source, TranscriptItem::Command(record), error)
             }
             SessionItem::Directive(source) => match self.run_directive(source) {
-                Ok(record) => (record, None),
+                Ok(record) => (source, record, None),
                 Err(error) => {
                     let record = TranscriptItem::Plain(format!("@{}", source.text));
-                    (record, with_line_number(source, Some(error)))
+                    (source, record, Some(error))
                 }
             },
-        }
+        };
+        let error = self.shell.take_refusal().or(error);
+        (record, error.map(|error| with_line_number(source, &error)))
     }
 
     /// Returns whether the simulated cluster has been created.
@@ -272,7 +275,7 @@ impl Console {
         let input = self.stdin_text(source);
         let mut record = CommandRecord {
             first_line: format!("$ {}", source.text),
-            command: source.text.clone(),
+            command: self.without_aliases(&source.text),
             stdin: source.stdin.clone().unwrap_or_default(),
             ..CommandRecord::default()
         };
@@ -291,15 +294,9 @@ impl Console {
         let mut in_time = true;
         while let Some(next) = pending {
             match next {
-                LineResult::Done(printed, code) => {
-                    error = (code == 127).then(|| "command not found".to_owned());
-                    output.append(printed);
-                }
+                LineResult::Done(printed, _) => output.append(printed),
                 LineResult::Clear | LineResult::More => {}
-                LineResult::Job(_) => {
-                    let message = "sessions have no job control; use @watch-begin and @watch-end";
-                    error = Some(message.to_owned());
-                }
+                LineResult::Job(_) => self.shell.record_refusal(NO_JOB_CONTROL),
                 LineResult::Begun(process, reaction) => {
                     let running = self.spawn(CommandRecord::default(), process, reaction);
                     self.foreground = Some(running);
@@ -393,7 +390,7 @@ impl Console {
         };
         let record = CommandRecord {
             first_line: format!("@watch-end {name}"),
-            command: command.to_owned(),
+            command: self.without_aliases(command),
             ..CommandRecord::default()
         };
         // The whole here-document is available at once, and standard input then stays open.
@@ -418,7 +415,8 @@ impl Console {
                 };
                 self.background.push((name.to_owned(), running));
             }
-            LineResult::Clear | LineResult::More | LineResult::Job(_) => {}
+            LineResult::Job(_) => self.shell.record_refusal(NO_JOB_CONTROL),
+            LineResult::Clear | LineResult::More => {}
         }
         Ok(TranscriptItem::Command(header))
     }
@@ -466,6 +464,12 @@ impl Console {
         ended
     }
 
+    /// Returns `line` with its aliases expanded, so that the normaliser recognises the etcdctl command in it.
+    fn without_aliases(&self, line: &str) -> String {
+        let expanded = self.shell.expand_aliases(line);
+        expanded.unwrap_or_else(|_| line.to_owned())
+    }
+
     fn stdin_text(&self, source: &SourceLine) -> String {
         let lines = source.stdin.iter().flatten();
         lines
@@ -494,6 +498,10 @@ impl Console {
     }
 }
 
-fn with_line_number(source: &SourceLine, error: Option<String>) -> Option<String> {
-    error.map(|error| format!("line {}: {error}: {}", source.line_number, source.text))
+fn with_line_number(source: &SourceLine, error: &str) -> String {
+    let text = match source.text.split_once('\n') {
+        Some((first, _)) => format!("{first} …"),
+        None => source.text.clone(),
+    };
+    format!("line {}: {error}: {text}", source.line_number)
 }

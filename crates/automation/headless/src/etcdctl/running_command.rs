@@ -59,6 +59,7 @@ impl RunningCommand {
         let next = world.next_process_id();
         let act = |action| world.act(action);
         for error in reaction.apply_to_cluster(&mut self.client_process_ids, next, start, act) {
+            shell.record_refusal(&error.to_string());
             self.fail(1, &error.to_string());
         }
         if let Some((machine, launch)) = reaction.launch {

@@ -1,7 +1,12 @@
 //! Parses session files (console commands and directives) and formats transcripts (the commands with their output).
 
 use quorum_base::pasted::{self, is_fence, is_odd_space};
+use quorum_shell::grammar::Scanner;
 use std::fmt::Write;
+use std::iter::Peekable;
+
+/// The start of the only directive that contains a shell command.
+const WATCH_BEGIN: &str = "@watch-begin ";
 
 /// A comment, directive or shell command in a session file.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -13,12 +18,13 @@ pub(super) enum SessionItem {
     Command(SourceLine),
 }
 
-/// A line of a session file, with its here-document.
+/// A line of a session file, with its continuation lines or its here-document.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct SourceLine {
-    /// 1-based line number.
+    /// 1-based number of the first line.
     pub line_number: usize,
-    /// Text of the line, without a trailing here-document marker such as `<<EOF`.
+    /// Text of all lines of the command. If a one-line command ends with a marker such as `<<EOF`, the marker is left
+    /// out and the here-document is in `stdin`.
     pub text: String,
     /// Lines of the here-document, or `None` if there is none.
     pub stdin: Option<Vec<String>>,
@@ -47,17 +53,19 @@ fn has_paste_artifacts(item: &SessionItem) -> bool {
             words.any(|word| word.contains(is_odd))
         }
         SessionItem::Command(SourceLine { text: line, .. }) => {
-            let trimmed = line.trim_start_matches([' ', '\t']);
-            let program = trimmed.split([' ', '=']).next();
+            let has_odd_start = |line: &str| {
+                let mut words = line.trim_start_matches([' ', '\t']).split([' ', '=']);
+                words.next().is_some_and(|word| word.contains(is_odd))
+            };
             let is_quoted = line.starts_with("> etcd") || line.starts_with("> @");
-            is_fence(line) || is_quoted || program.is_some_and(|name| name.contains(is_odd))
+            is_fence(line) || is_quoted || line.lines().any(has_odd_start)
         }
     }
 }
 
 fn parse_items(text: &str) -> Result<Vec<SessionItem>, String> {
     let mut items = Vec::new();
-    let mut lines = text.lines().enumerate().map(|(at, line)| (at + 1, line));
+    let mut lines = (1..).zip(text.lines()).peekable();
     while let Some((line_number, line)) = lines.next() {
         if line.starts_with('#') {
             items.push(SessionItem::Comment(line.to_owned()));
@@ -66,42 +74,97 @@ fn parse_items(text: &str) -> Result<Vec<SessionItem>, String> {
         if line.trim().is_empty() {
             continue;
         }
-        let (line, end) = split_heredoc_marker(line);
-        let input = match end {
-            None => None,
-            Some(end) => {
-                let mut input = Vec::new();
-                loop {
-                    match lines.next() {
-                        Some((_, line)) if line == end => break Some(input),
-                        Some((_, line)) => input.push(line.to_owned()),
-                        None if let Some(at) = input.iter().position(|line| line.trim() == end) => {
-                            let line_number = line_number + at + 1;
-                            return Err(format!(
-                                "line {line_number}: remove the spaces around `{end}` so that it ends the here-document"
-                            ));
-                        }
-                        None => {
-                            return Err(format!(
-                                "line {line_number}: the here-document has no closing `{end}` line"
-                            ));
-                        }
-                    }
-                }
-            }
-        };
         let directive = line.trim_start().strip_prefix('@');
-        let source = SourceLine {
+        let mut source = SourceLine {
             line_number,
             text: directive.unwrap_or(line).to_owned(),
-            stdin: input,
+            stdin: None,
         };
+        let has_command = directive.is_none() || line.trim_start().starts_with(WATCH_BEGIN);
+        if has_command && !is_fence(line) {
+            read_rest_of_command(&mut source, &mut lines)?;
+        }
         items.push(match directive {
             Some(_) => SessionItem::Directive(source),
             None => SessionItem::Command(source),
         });
     }
     Ok(items)
+}
+
+/// Adds the following `lines` to `source` until its command is complete, as bash does. Stops early at a directive, a
+/// code fence or the end of the file; the shell then rejects the whole command as incomplete.
+fn read_rest_of_command<'a>(
+    source: &mut SourceLine,
+    lines: &mut Peekable<impl Iterator<Item = (usize, &'a str)>>,
+) -> Result<(), String> {
+    let scan = |line: &str| {
+        let mut scanner = Scanner::default();
+        scanner.push_line(line);
+        scanner
+    };
+    let mut scanner = scan(&source.text);
+    let (command, marker) = split_heredoc_marker(&source.text);
+    if let Some(end) = marker
+        && scanner.heredoc_delimiter() == Some(end)
+        && !scan(command).is_unfinished()
+    {
+        let mut body = read_heredoc(&mut scanner, source.line_number, lines)?;
+        body.pop();
+        (source.text, source.stdin) = (command.to_owned(), Some(body));
+        return Ok(());
+    }
+    let mut line_number = source.line_number;
+    loop {
+        for line in read_heredoc(&mut scanner, line_number, lines)? {
+            source.text += &format!("\n{line}");
+        }
+        let continues = |(_, line): &(usize, &str)| {
+            // In quotes, an indented `@` is text, such as `@base64d` in a jq filter.
+            let start = if scanner.is_in_quotes() {
+                line
+            } else {
+                line.trim_start()
+            };
+            scanner.is_unfinished() && !start.starts_with('@') && !is_fence(line)
+        };
+        let Some((number, line)) = lines.next_if(continues) else {
+            return Ok(());
+        };
+        scanner.push_line(line);
+        source.text += &format!("\n{line}");
+        line_number = number;
+    }
+}
+
+/// Returns the lines of the here-documents that `scanner` expects after line `line_number`, with their closing lines.
+fn read_heredoc<'a>(
+    scanner: &mut Scanner,
+    line_number: usize,
+    lines: &mut impl Iterator<Item = (usize, &'a str)>,
+) -> Result<Vec<String>, String> {
+    let mut body: Vec<String> = Vec::new();
+    while let Some(end) = scanner.heredoc_delimiter() {
+        let Some((_, line)) = lines.next() else {
+            return Err(
+                match body
+                    .iter()
+                    .position(|line| line.trim() == end && line != end)
+                {
+                    Some(at) => format!(
+                        "line {}: remove the spaces around `{end}` so that it ends the here-document",
+                        line_number + at + 1
+                    ),
+                    None => {
+                        format!("line {line_number}: the here-document has no closing `{end}` line")
+                    }
+                },
+            );
+        };
+        scanner.push_line(line);
+        body.push(line.to_owned());
+    }
+    Ok(body)
 }
 
 /// Splits a trailing here-document marker off a line: `cat <<EOF` gives `("cat", Some("EOF"))`.
@@ -130,7 +193,7 @@ pub(super) enum TranscriptItem {
 /// A command's input, output and exit status, as shown in a transcript.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) struct CommandRecord {
-    /// First line of the record, such as `$ etcdctl get a` or `@watch-end w`. Omitted if empty.
+    /// Heading of the record, such as `$ etcdctl get a` or `@watch-end w`. Omitted if empty.
     pub first_line: String,
     /// The shell command that produced the output.
     pub command: String,
@@ -148,14 +211,11 @@ impl TranscriptItem {
     /// Appends the item to `text` in transcript format.
     pub fn append_to(&self, text: &mut String) {
         let record = match self {
-            TranscriptItem::Plain(line) => {
-                let _ = writeln!(text, "{line}");
-                return;
-            }
+            TranscriptItem::Plain(line) => return append_typed(line, text),
             TranscriptItem::Command(record) => record,
         };
         if !record.first_line.is_empty() {
-            let _ = writeln!(text, "{}", record.first_line);
+            append_typed(&record.first_line, text);
         }
         for (prefix, lines) in [
             ("<", &record.stdin),
@@ -180,6 +240,18 @@ impl TranscriptItem {
     }
 }
 
+/// Appends a command or directive to `text`, with bash's prompt `>` before each continuation line.
+fn append_typed(typed: &str, text: &mut String) {
+    for (index, line) in typed.split('\n').enumerate() {
+        let prompt = match (index, line) {
+            (0, _) => "",
+            (_, "") => ">",
+            _ => "> ",
+        };
+        let _ = writeln!(text, "{prompt}{line}");
+    }
+}
+
 pub(super) fn split_lines(text: &str) -> Vec<String> {
     text.lines().map(str::to_owned).collect()
 }
@@ -193,7 +265,20 @@ pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
         let digits: String = text.chars().filter(char::is_ascii_digit).collect();
         digits.parse().unwrap()
     };
-    for line in text.lines() {
+    let mut lines = text.lines().peekable();
+    while let Some(line) = lines.next() {
+        let (mut line, mut scanner) = (line.to_owned(), Scanner::default());
+        if let Some(typed) = line.strip_prefix("$ ").or(line.strip_prefix(WATCH_BEGIN)) {
+            scanner.push_line(typed);
+        }
+        while let Some(next) =
+            lines.next_if(|next| scanner.is_unfinished() && next.starts_with('>'))
+        {
+            let next = next.strip_prefix("> ").unwrap_or_default();
+            scanner.push_line(next);
+            line = format!("{line}\n{next}");
+        }
+        let line = line.as_str();
         let plain = line.starts_with('#') || line.starts_with('@');
         let command = |heading: &str, line: &str| {
             TranscriptItem::Command(CommandRecord {
@@ -206,7 +291,7 @@ pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
             let watch = watches.iter().rfind(|(known, _)| known == name).unwrap();
             records.push(command(line, &watch.1));
         } else if plain {
-            let watch = line.strip_prefix("@watch-begin ");
+            let watch = line.strip_prefix(WATCH_BEGIN);
             if let Some((name, text)) = watch.and_then(|rest| rest.split_once(' ')) {
                 watches.push((name.to_owned(), text.to_owned()));
                 // Only its standard input follows, which is never normalised.
@@ -272,6 +357,30 @@ mod tests {
         assert_eq!(source.stdin.as_deref(), Some(&["watch a".to_owned()][..]));
         let error = parse("etcdctl put k <<EOF\na\n").unwrap_err();
         assert!(error.contains("line 1"));
+    }
+
+    #[test]
+    fn transcript_with_multi_line_commands_round_trips() {
+        let session =
+            "for i in 1; do\n\n# a\n  echo '> b'\ndone\n@watch-begin w echo \\\n c\n@watch-end w\n";
+        let (text, _) = super::super::transcript(session, false, 1).unwrap();
+        let records = parse_transcript(&text);
+        let [
+            TranscriptItem::Command(first),
+            _,
+            TranscriptItem::Command(last),
+        ] = &records[..]
+        else {
+            panic!("{text}");
+        };
+        assert_eq!(first.command, "for i in 1; do\n\n# a\n  echo '> b'\ndone");
+        assert_eq!(first.stdout, ["> b"]);
+        assert_eq!(last.command, "echo \\\n c");
+        let mut written = String::new();
+        records
+            .iter()
+            .for_each(|record| record.append_to(&mut written));
+        assert_eq!(written, text);
     }
 
     #[test]

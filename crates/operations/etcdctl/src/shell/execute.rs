@@ -45,9 +45,10 @@ impl Shell {
                 });
             }
             CommandForm::Subshell(list, child) => {
-                let variables = Some(self.env.variables.clone());
+                let saved = Some((self.env.variables.clone(), self.aliases.clone()));
                 if let Some(child) = child {
                     self.env.clear_uninherited_vars(child.clean_env);
+                    self.aliases = Default::default();
                     for (name, value) in assignments(&child.assignments) {
                         self.env.export(name, value);
                     }
@@ -57,7 +58,7 @@ impl Shell {
                 }
                 return self.push_scope(Scope {
                     redirections: streams,
-                    saved_variables: variables,
+                    saved_definitions: saved,
                     ..Scope::from_list(&list)
                 });
             }
@@ -96,7 +97,10 @@ impl Shell {
         };
         if is_filter && open && pipe.awaits_input() {
             let why = format!("{} needs a file or piped input", words[0]);
-            return Some(self.fail(&why, 1));
+            return Some(self.fail_unsupported(&why, 1));
+        }
+        if let Some(why) = &pipe.refusal {
+            self.record_refusal(why);
         }
         let result = if is_filter {
             let mut output = Output::default();
@@ -108,6 +112,11 @@ impl Shell {
                 Err((code, why)) => self.fail_unsupported(&why, code),
             }
         };
+        if let LineResult::Done(output, _) | LineResult::Begun(_, ProcessEffects { output, .. }) =
+            &result
+        {
+            self.record_refusal_in(output);
+        }
         Some(match result {
             LineResult::Done(output, code) if !pipe.is_passthrough() => {
                 let mut exit = Some(code);
@@ -135,7 +144,7 @@ impl Shell {
     }
 
     /// Runs a simple command with `input` as its standard input; `open` means that more input may follow. Returns `Err`
-    /// with an exit status and an error message if the command fails without any other output.
+    /// with an exit status and an error message if the console refuses the command.
     fn run_simple_command(
         &mut self,
         words: Vec<String>,
@@ -170,7 +179,13 @@ impl Shell {
                 });
             }
             "etcd" => {
-                match etcd_flags::parse_command(args, &self.child_env(clean_env, assigned))? {
+                let command =
+                    match etcd_flags::parse_command(args, &self.child_env(clean_env, assigned)) {
+                        Ok(command) => command,
+                        // etcd itself rejects most bad flags, which is not a refusal by the console.
+                        Err((code, why)) => return Ok(self.fail(&why, code)),
+                    };
+                match command {
                     EtcdCommand::Start(machine, launch, ignored) => {
                         if !ignored.is_empty() {
                             let ignored = ignored.join(", --");
@@ -242,7 +257,18 @@ impl Shell {
                 let listed = containers::run_ps(engine, args, &self.env).map_err(failed)?;
                 out.print(Stream::Out, &listed);
             }
-            "echo" => echo(args, &mut out),
+            "echo" => {
+                let code = echo(args, &mut out);
+                return Ok(self.finish(out, code));
+            }
+            "alias" => {
+                let code = self.aliases.run_alias(args, &mut out).map_err(failed)?;
+                return Ok(self.finish(out, code));
+            }
+            "unalias" => {
+                let code = self.aliases.run_unalias(args, &mut out).map_err(failed)?;
+                return Ok(self.finish(out, code));
+            }
             "printf" => out.print(Stream::Out, &utilities::printf(args).map_err(failed)?),
             "seq" => {
                 let numbers = utilities::seq(args).map_err(failed)?.take(MAX_WORDS);
@@ -268,6 +294,8 @@ impl Shell {
                 let mut commands = v3::ROOT.subcommands.iter();
                 let advice = if commands.any(|command| command.name() == other) {
                     format!("Did you mean: etcdctl {other}")
+                } else if self.aliases.contains(other) {
+                    "An alias works only as the unquoted first word of a command, from the line after its definition".to_owned()
                 } else if other == "$" {
                     "Leave out the $ prompt".to_owned()
                 } else if ["sh", "bash"].contains(&other) {

@@ -11,10 +11,11 @@ use quorum_shell::grammar::{
 pub(super) enum ExpandError {
     /// A command substitution (`$(…)`) must run first; expansion is then retried with its output.
     NeedsSubstitution(CommandList),
-    /// An unsupported parameter, a bad redirection or too many words, with the error message.
+    /// An unsupported parameter, redirection or use of a wrapper such as `docker exec`, or too many words, with the
+    /// error message.
     Invalid(String),
-    /// The command inside a wrapper such as `docker exec` cannot be run, with the error message.
-    WrapperFailed(String),
+    /// The file of a redirection cannot be opened, with the error message.
+    BadFile(String),
 }
 
 pub(super) struct Expander<'a> {
@@ -43,7 +44,7 @@ impl Expander<'_> {
     /// Expands the words of a command. Each word yields zero or more fields.
     pub fn expand_words(&mut self, words: &[Word]) -> Result<Vec<String>, ExpandError> {
         let mut all = Vec::new();
-        // Assignments precede the command name or follow `export`. Their values undergo no field splitting.
+        // Assignments precede the command name or follow `export` or `alias`. Their values undergo no field splitting.
         let (mut assigns, mut exports) = (true, false);
         for word in words {
             if assigns && let Some(WordPart::Unquoted(prefix)) = word.first() {
@@ -53,7 +54,8 @@ impl Expander<'_> {
                     continue;
                 }
             }
-            assigns = exports || assigns && word[..] == [WordPart::Unquoted("export".to_owned())];
+            let declares = matches!(&word[..], [WordPart::Unquoted(name)] if name == "export" || name == "alias");
+            assigns = exports || assigns && declares;
             exports = assigns;
             let mut fields = Vec::new();
             self.split_fields(word, &mut fields)?;
@@ -282,12 +284,12 @@ fn parse_bracket_expr(pattern: &[WordChar]) -> Option<(impl Fn(char) -> bool + '
         let mut at = 0;
         let mut found = false;
         while at < inside.len() {
-            let last = match inside[at..] {
-                [_, WordChar('-', _), last, ..] => last.0,
-                _ => inside[at].0,
+            let (last, len) = match inside[at..] {
+                [_, WordChar('-', quoting), last, ..] if quoting != Quoting::Quoted => (last.0, 3),
+                _ => (inside[at].0, 1),
             };
             found |= (inside[at].0..=last).contains(&c);
-            at += if last == inside[at].0 { 1 } else { 3 };
+            at += len;
         }
         found != negated
     };

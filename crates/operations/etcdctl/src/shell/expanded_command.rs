@@ -31,7 +31,7 @@ pub(super) fn expand_command(
         ShellCommandKind::Simple(words) => {
             let words = expander.expand_words(words)?;
             word_count = words.len();
-            strip_wrappers(words, expander.env).map_err(ExpandError::WrapperFailed)?
+            strip_wrappers(words, expander.env).map_err(ExpandError::Invalid)?
         }
         ShellCommandKind::For(name, words, body) => {
             CommandForm::For(name.clone(), expander.expand_words(words)?, body.clone())
@@ -72,7 +72,7 @@ impl ExpandedCommand {
             Redirect::HereDoc(text) => self.stdin = Some(expander.expand_unsplit(text)?),
             Redirect::Input(file) => {
                 let path = expander.expand_unsplit(file)?;
-                self.stdin = Some(read_file(&path, expander.env).map_err(ExpandError::Invalid)?);
+                self.stdin = Some(read_file(&path, expander.env).map_err(ExpandError::BadFile)?);
             }
             Redirect::Duplicate(fd, to) => {
                 let to = if *to == 1 { *out } else { *err };
@@ -96,7 +96,7 @@ impl ExpandedCommand {
                 } else if *err == Sink::Stdout {
                     "put > FILE before 2>&1, or stderr will not go to the file".into()
                 } else if let Some(why) = obstacle {
-                    format!("{path}: {why}")
+                    return Err(ExpandError::BadFile(format!("{path}: {why}")));
                 } else {
                     self.output_file = Some((path, *appends));
                     return Ok(());

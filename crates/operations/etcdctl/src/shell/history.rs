@@ -1,4 +1,32 @@
-//! History expansion as in bash: `!!` and `!$`.
+//! The command history as in bash: its entries, and the expansion of `!!` and `!$`.
+
+use quorum_shell::grammar::Scanner;
+
+/// Joins a multi-line command into one history entry. Keeps the line breaks if it has quotes, a comment or a
+/// here-document.
+pub(super) fn entry(mut text: &str) -> String {
+    let keeps_lines = text.contains(['\'', '"', '<', '#']);
+    let (mut line, mut scanner) = (String::new(), Scanner::default());
+    loop {
+        if text.starts_with('\n') && !keeps_lines {
+            // A blank ends the last word, so that the scanner knows whether it is a reserved word such as `do`.
+            scanner.next_token(&mut " ");
+            let separator = if scanner.is_at_command_start() {
+                " "
+            } else {
+                "; "
+            };
+            line = line.trim_end().to_owned() + separator;
+            scanner.next_token(&mut "\n");
+            text = text.trim_start();
+        }
+        match scanner.next_token(&mut text) {
+            Some("\\\n") => {}
+            Some(token) => line += token,
+            None => return line,
+        }
+    }
+}
 
 /// Replaces `!!` in `line` with the previous command (`last`), and `!$` with its last word. `pending` holds the earlier
 /// lines of a multi-line command, which may have left a quote open.

@@ -1,8 +1,10 @@
 //! The shell interpreter: runs a parsed command line step by step, with a stack of scopes for nested constructs.
 
+use super::alias::Aliases;
 use super::command_form::CommandForm;
 use super::expand::{ExpandError, Expander};
 use super::expanded_command::{ExpandedCommand, expand_command};
+use super::refusal::{find_refusal, summary};
 use super::streams::Redirections;
 use super::wrappers::strip_wrappers;
 use super::{EXIT_USAGE, JobCommand, LineResult, Shell};
@@ -26,8 +28,8 @@ pub(super) struct Scope {
     pub output: String,
     /// The redirections that apply to all commands in the scope, as in `( … ) 2>&1`.
     pub redirections: Redirections,
-    /// The variables to restore when the scope ends; set for subshells and `$(…)`.
-    pub saved_variables: Option<Variables>,
+    /// The variables and aliases to restore when the scope ends; set for subshells and `$(…)`.
+    pub saved_definitions: Option<(Variables, Aliases)>,
     /// The error message and exit status of the first command in this `$(…)` that the shell doesn't support. Always
     /// `None` in other kinds of scope.
     pub unsupported_error: Option<(String, u8)>,
@@ -74,7 +76,9 @@ impl Scope {
 
     /// Returns whether the scope has no remaining steps, captures no output and has no variables to restore.
     pub fn is_finished(&self) -> bool {
-        self.steps.is_empty() && self.capture == Capture::Inherit && self.saved_variables.is_none()
+        self.steps.is_empty()
+            && self.capture == Capture::Inherit
+            && self.saved_definitions.is_none()
     }
 }
 
@@ -89,6 +93,7 @@ impl Shell {
             let Some(step) = scope.steps.pop_front() else {
                 if let Some((why, code)) = scope.unsupported_error.take() {
                     self.abort_line();
+                    self.record_refusal(&why);
                     out.eprintln(&format!(
                         "skipped the rest of the line: a command in $(…) could not run ({why})"
                     ));
@@ -136,8 +141,8 @@ impl Shell {
         let Some(scope) = self.scopes.pop() else {
             return;
         };
-        if let Some(variables) = scope.saved_variables {
-            self.env.variables = variables;
+        if let Some(saved) = scope.saved_definitions {
+            (self.env.variables, self.aliases) = saved;
         }
         let Some(outer) = self.scopes.last_mut() else {
             return;
@@ -158,14 +163,12 @@ impl Shell {
         }
     }
 
-    /// Fails a command that the simulated shell doesn't support. Inside `$(…)`, this also aborts the command line,
-    /// because the outer command would otherwise run with an empty value instead of the real output.
-    pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
+    /// Makes a running `$(…)` abort the command line when it ends, because one of its commands could not run. The outer
+    /// command would otherwise run with an empty value instead of the real output.
+    pub(super) fn fail_substitution(&mut self, why: &str, code: u8) {
         if let Some(scope) = self.current_substitution() {
-            let summary = why.split(". ").next().unwrap_or(why).to_owned();
-            scope.unsupported_error.get_or_insert((summary, code));
+            scope.unsupported_error.get_or_insert((summary(why), code));
         }
-        self.fail(why, code)
     }
 
     /// Returns the scope of the innermost running command substitution (`$(…)`).
@@ -186,7 +189,7 @@ impl Shell {
     pub(super) fn push_scope(&mut self, scope: Scope) -> Option<LineResult> {
         if self.scopes.len() >= MAX_SCOPE_DEPTH {
             self.abort_line();
-            return Some(self.fail("commands are nested too deeply", EXIT_USAGE));
+            return Some(self.fail_unsupported("commands are nested too deeply", EXIT_USAGE));
         }
         self.scopes.push(scope);
         None
@@ -298,8 +301,12 @@ impl Shell {
                 self.status = if values.is_empty() { 0 } else { self.status };
                 self.run_pipeline(commands, pipeline.background)
             }
-            Err(ExpandError::Invalid(why)) => Some(self.fail(&why, 1)),
-            Err(ExpandError::WrapperFailed(why)) => Some(self.fail_unsupported(&why, 1)),
+            Err(ExpandError::BadFile(why)) if find_refusal(&why).is_none() => {
+                Some(self.fail(&why, 1))
+            }
+            Err(ExpandError::Invalid(why) | ExpandError::BadFile(why)) => {
+                Some(self.fail_unsupported(&why, 1))
+            }
             Err(ExpandError::NeedsSubstitution(list)) => {
                 self.scopes.last_mut()?.substitutions = values;
                 // `&&` and `||` are already evaluated; the exit status of the `$(…)` must not affect the retry.
@@ -310,7 +317,7 @@ impl Shell {
                 }));
                 self.push_scope(Scope {
                     capture: Capture::Substitution,
-                    saved_variables: Some(self.env.variables.clone()),
+                    saved_definitions: Some((self.env.variables.clone(), self.aliases.clone())),
                     ..Scope::from_list(&list)
                 })
             }
@@ -335,7 +342,7 @@ impl Shell {
         let split = (1..commands.len()).rev().find(is_boundary).unwrap_or(0);
         if background && (file.is_some() || split > 0 || commands[0].form.is_compound()) {
             let why = "a background job must be a single command, not redirected to a file";
-            return Some(self.fail(why, EXIT_USAGE));
+            return Some(self.fail_unsupported(why, EXIT_USAGE));
         }
         let capture = match file {
             Some((path, appends)) => Capture::File(path, appends),

@@ -1,10 +1,12 @@
 //! The console's bash-like shell: runs command lines, and holds the variables and the command history.
 
+mod alias;
 mod command_form;
 mod complete;
 mod containers;
 mod date;
 mod effects;
+mod escapes;
 mod execute;
 mod expand;
 mod expanded_command;
@@ -17,6 +19,7 @@ mod lookalikes;
 mod ls;
 mod pipe;
 mod process;
+mod refusal;
 mod sed_in_place;
 mod streams;
 mod utilities;
@@ -29,6 +32,7 @@ pub use process::{Process, is_ready_or_ended, was_interrupted};
 
 use super::env::Env;
 use super::output::Output;
+use alias::Aliases;
 use expand::Expander;
 use interpreter::{Scope, ScopeStep};
 use quorum_shell::EXIT_USAGE;
@@ -40,6 +44,7 @@ pub struct Shell {
     /// The shell variables and the simulated file system.
     pub env: Env,
     history: Vec<String>,
+    aliases: Aliases,
     /// The exit status of the last command (`$?`).
     status: u8,
     /// The execution stack: the command line at the bottom, and nested constructs such as `$(…)` above it.
@@ -52,6 +57,8 @@ pub struct Shell {
     last_is_background: bool,
     /// The lines typed so far of an incomplete multi-line command.
     partial_command: String,
+    /// The first refusal that [`Shell::take_refusal`] hasn't returned yet.
+    refusal: Option<String>,
 }
 
 /// The result of running a command line up to the next point at which the shell's caller must act.
@@ -84,7 +91,7 @@ impl Shell {
         Shell::default()
     }
 
-    /// Returns the shell for a newly opened terminal, which keeps the history and the files but no variables.
+    /// Returns the shell for a newly opened terminal, which keeps the history and the files but no variables or aliases.
     pub fn into_new_terminal(mut self) -> Shell {
         self.env.clear_uninherited_vars(true);
         Shell {
@@ -128,6 +135,7 @@ impl Shell {
     /// captured stdout, and sets `$?` if it has exited.
     pub fn record_effects(&mut self, reaction: &ProcessEffects) {
         self.save_snapshot_files(reaction);
+        self.record_refusal_in(&reaction.output);
         if let Some(text) = &reaction.captured {
             self.capture_output(text);
         }
@@ -157,8 +165,8 @@ impl Shell {
     pub fn abort_line(&mut self) {
         self.partial_command.clear();
         while let Some(scope) = self.scopes.pop() {
-            if let Some(variables) = scope.saved_variables {
-                self.env.variables = variables;
+            if let Some(saved) = scope.saved_definitions {
+                (self.env.variables, self.aliases) = saved;
             }
         }
     }
@@ -180,12 +188,12 @@ impl Shell {
         } else {
             format!("{pending}\n{line}")
         };
-        let list = grammar::parse(&text);
+        let list = self.parse(&text);
         if list == Err(SyntaxError::Incomplete) {
             self.partial_command = text;
             return LineResult::More;
         }
-        let line = history_entry(&text);
+        let line = history::entry(&text);
         if !line.trim().is_empty() && self.history.last() != Some(&line) {
             self.history.push(line);
             let excess = self.history.len().saturating_sub(MAX_HISTORY_LINES);
@@ -198,7 +206,19 @@ impl Shell {
     /// Runs a line with `input` as its standard input. `open` means that more input may follow.
     pub fn enter_with_input(&mut self, line: &str, input: &str, open: bool) -> LineResult {
         self.stdin = Some((input.to_owned(), open));
-        self.run_parsed(grammar::parse(line))
+        self.run_parsed(self.parse(line))
+    }
+
+    /// Returns `line` with its aliases expanded, as the shell would run it now.
+    ///
+    /// # Errors
+    /// Returns a message if the aliases are nested so that they expand too often.
+    pub fn expand_aliases(&self, line: &str) -> Result<String, String> {
+        self.aliases.expand(line)
+    }
+
+    fn parse(&self, text: &str) -> Result<CommandList, SyntaxError> {
+        grammar::parse(&self.expand_aliases(text).map_err(SyntaxError::Invalid)?)
     }
 
     fn run_parsed(&mut self, list: Result<CommandList, SyntaxError>) -> LineResult {
@@ -210,8 +230,8 @@ impl Shell {
                 }
                 self.run_steps()
             }
-            Err(SyntaxError::Incomplete) => self.fail("incomplete command", EXIT_USAGE),
-            Err(SyntaxError::Invalid(why)) => self.fail(&why, EXIT_USAGE),
+            Err(SyntaxError::Incomplete) => self.fail_unsupported("incomplete command", EXIT_USAGE),
+            Err(SyntaxError::Invalid(why)) => self.fail_unsupported(&why, EXIT_USAGE),
         }
     }
 
@@ -231,26 +251,6 @@ impl Shell {
         self.status = code;
         LineResult::Done(out, code)
     }
-}
-
-/// Joins a multi-line command into one history entry. Keeps the line breaks if it has quotes or a here-document.
-fn history_entry(text: &str) -> String {
-    let text = text.replace("\\\n", "");
-    if text.contains(['\'', '"', '<']) {
-        return text;
-    }
-    let mut line = String::new();
-    for part in text.split('\n').map(str::trim_end) {
-        if line.is_empty() {
-            part.clone_into(&mut line);
-            continue;
-        }
-        let mut connectors = ["&&", "||", "|", "do", ";"].into_iter();
-        let continues = connectors.any(|end| line.ends_with(end));
-        line += if continues { " " } else { "; " };
-        line += part.trim_start();
-    }
-    line
 }
 
 /// Expands the first simple command of `line` into words, with no variables set. Returns `None` if it is invalid.

@@ -2,12 +2,14 @@
 
 use super::command_form::CommandForm;
 use super::expanded_command::{ExpandedCommand, read_file};
+use super::refusal::find_refusal;
 use super::streams::{Redirections, Sink};
 use crate::env::Env;
 use crate::etcd_flags::ExitError;
 use crate::output::{Output, Stream};
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::filter::{self, FilterProcess};
+use std::cell::OnceCell;
 
 /// The running filters of a shell pipeline, with the stdout and stderr redirections of each stage.
 #[derive(Debug, Default)]
@@ -15,6 +17,8 @@ pub(crate) struct Pipe {
     source_streams: Redirections,
     filters: Vec<(FilterProcess, Redirections)>,
     outer_streams: Redirections,
+    /// The error for the first file operand that exists but that this console can't read, such as a snapshot.
+    pub(super) refusal: Option<String>,
 }
 
 impl Pipe {
@@ -26,7 +30,14 @@ impl Pipe {
         outer: Redirections,
         env: &Env,
     ) -> Result<Pipe, ExitError> {
-        let read = |path: &str| read_file(path, env);
+        let refusal = OnceCell::new();
+        let read = |path: &str| {
+            read_file(path, env).inspect_err(|why| {
+                if find_refusal(why).is_some() {
+                    refusal.get_or_init(|| why.clone());
+                }
+            })
+        };
         let filters = commands.iter().map(|command| match &command.form {
             CommandForm::Simple(words, _) => {
                 Ok((filter::start(words, &read)?, command.redirections))
@@ -40,6 +51,7 @@ impl Pipe {
             source_streams: source,
             filters: filters.collect::<Result<_, ExitError>>()?,
             outer_streams: outer,
+            refusal: refusal.into_inner(),
         })
     }
 

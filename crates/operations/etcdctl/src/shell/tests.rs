@@ -113,8 +113,9 @@ mod bash_parity {
         let script: String = all
             .map(|(command, _)| format!("{command}\nprintf '\\001%d\\001' $?\n"))
             .collect();
-        let script =
-            format!("{{ {GNU_CHECK_COMMAND} && {tools}; }} > /dev/null || exit 77\n{script}");
+        let script = format!(
+            "{{ {GNU_CHECK_COMMAND} && {tools}; }} > /dev/null || exit 77\nshopt -s expand_aliases\n{script}"
+        );
         std::fs::write(folder.join(".script"), script).unwrap();
         let path = std::env::var_os("PATH").unwrap_or_default();
         let ran = Command::new("bash")
@@ -187,6 +188,23 @@ fn unsupported_input_fails_with_error_message() {
         ("echo a | sed 's//x/'", "empty regular expression"),
         ("echo a | sort -R", "-R"),
         ("echo a | tr", "usage"),
+        ("echo a | tr a '\\303'", "up to \\177"),
+        ("echo a | tr ab '[x*]'", "[x*]"),
+        ("echo a | tr '[=a=]' b", "[=a=]"),
+        ("echo é | tr é e", "only ASCII"),
+        ("echo -e '\\xff'", "UTF-8"),
+        ("printf '\\ud800'", "UTF-8"),
+        ("alias -g a=b", "-g"),
+        ("alias a=echo; a b", "from the line after its definition"),
+        ("alias a=echo\nsudo a b", "first word"),
+        ("alias a=echo\nsh -c 'a b'", "a: command not found"),
+        (
+            "alias a='b;b;b;b;b' b='c;c;c;c;c' c='d;d;d;d;d' d='e;e;e;e;e' e=:\na",
+            "at most 500",
+        ),
+        ("if false; then\necho a\nfi", "not `if`"),
+        ("for i in $((1)); do\necho a\ndone", "no arithmetic"),
+        ("A=${B:-c} \\\necho a", "${B:-c}"),
         ("echo a | jq '.a | foo'", "foo"),
         ("echo a | jq --arg a b .", "--arg"),
         ("echo a | xargs -P 4 echo", "-P"),
@@ -290,6 +308,34 @@ fn incomplete_command_waits_for_more_lines() {
 }
 
 #[test]
+fn history_entry_runs_like_the_lines_typed() {
+    for (lines, entry) in [
+        (
+            "for i in 1; do\necho undo\necho do\n\ndone",
+            "for i in 1; do echo undo; echo do; done",
+        ),
+        ("(A=1\necho $A |\ncat)", "(A=1; echo $A | cat)"),
+        (
+            "for i in 1; do # a\necho b\ndone",
+            "for i in 1; do # a\necho b\ndone",
+        ),
+        ("echo 'a\\\nb' \\\nc", "echo 'a\\\nb' c"),
+    ] {
+        let mut shell = Shell::new();
+        let result = run(&mut shell, lines);
+        assert_eq!(shell.history(), [entry]);
+        assert_eq!(run(&mut shell, entry), result);
+    }
+}
+
+/// Not in a golden file, because the result depends on the locale.
+#[test]
+fn unicode_escapes_print_utf8() {
+    let line = "echo -e '\\u00e9\\U1F600'; printf '\\u41\\303\\251'";
+    assert_eq!(run(&mut Shell::new(), line).0, "é😀\nAé");
+}
+
+#[test]
 fn job_commands_are_returned_to_caller() {
     let mut shell = Shell::new();
     let result = shell.enter("jobs");
@@ -338,7 +384,7 @@ fn command_text_has_variables_expanded() {
 #[test]
 fn reopened_shell_keeps_history_and_files_but_not_variables() {
     let mut shell = Shell::new();
-    run(&mut shell, "export A=1\necho b > b.txt");
+    run(&mut shell, "export A=1\necho b > b.txt; alias cat=false");
     let mut shell = shell.into_new_terminal();
     let (printed, _, _) = run(&mut shell, "echo \"a$A\"; cat b.txt");
     assert_eq!(printed, "a\nb\n");

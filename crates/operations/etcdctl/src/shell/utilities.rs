@@ -1,5 +1,6 @@
 //! The shell's command list and help text, and the utilities `echo`, `printf`, `seq`, `sleep` and `xargs`.
 
+use super::escapes::{Dialect, into_text, unescape};
 use crate::output::{Output, Stream};
 use quorum_shell::filter::FILTER_NAMES;
 use std::collections::VecDeque;
@@ -39,8 +40,8 @@ pub(super) fn is_on_path(name: &str) -> bool {
     !is_builtin && known.any(|known| *known == name)
 }
 
-/// Runs `echo [-n] [-e | -E] TEXT …` as bash does.
-pub(crate) fn echo(args: &[String], out: &mut Output) {
+/// Runs `echo [-n] [-e | -E] TEXT …` as bash does, and returns its exit status.
+pub(crate) fn echo(args: &[String], out: &mut Output) -> u8 {
     let is_option = |word: &&String| {
         let letters = word.strip_prefix('-').unwrap_or_default();
         !letters.is_empty() && letters.chars().all(|c| "neE".contains(c))
@@ -51,29 +52,20 @@ pub(crate) fn echo(args: &[String], out: &mut Output) {
     let newline = !letters.clone().any(|c| c == 'n');
     // The last of `-e` and `-E` wins.
     let escapes = letters.rfind(|c| "eE".contains(*c)) == Some('e');
-    let mut text = args.join(" ");
-    if escapes {
-        text = unescape(&text);
+    let (text, mut bytes) = (args.join(" "), Vec::new());
+    let is_complete = if escapes {
+        unescape(&text, Dialect::Echo, &mut bytes)
+    } else {
+        bytes = text.into_bytes();
+        true
+    };
+    bytes.extend((newline && is_complete).then_some(b'\n'));
+    let text = into_text("echo", bytes);
+    match &text {
+        Ok(text) => out.print(Stream::Out, text),
+        Err(why) => out.eprintln(why),
     }
-    text.push_str(if newline { "\n" } else { "" });
-    out.print(Stream::Out, &text);
-}
-
-/// Expands the escape sequences `\n`, `\t`, `\r` and `\\`, and leaves others unchanged.
-fn unescape(text: &str) -> String {
-    let mut plain = String::new();
-    let mut rest = text.chars();
-    while let Some(c) = rest.next() {
-        match (c, if c == '\\' { rest.next() } else { None }) {
-            ('\\', Some('n')) => plain.push('\n'),
-            ('\\', Some('t')) => plain.push('\t'),
-            ('\\', Some('r')) => plain.push('\r'),
-            ('\\', Some('\\')) => plain.push('\\'),
-            ('\\', Some(other)) => plain.extend(['\\', other]),
-            (c, _) => plain.push(c),
-        }
-    }
-    plain
+    u8::from(text.is_err())
 }
 
 /// Returns the output of `printf FORMAT VALUE …`. Supports `%s`, `%d` and `%%`.
@@ -88,41 +80,43 @@ pub(super) fn printf(args: &[String]) -> Result<String, String> {
     let [format, values @ ..] = args else {
         return Err("usage: printf FORMAT VALUES".to_owned());
     };
-    let format = unescape(format);
-    let mut text = String::new();
+    let mut bytes = Vec::new();
     let mut values = values.iter().peekable();
     loop {
         let before = values.len();
-        let mut parts = format.split('%');
-        text += parts.next().unwrap_or_default();
-        while let Some(part) = parts.next() {
-            match part.chars().next() {
-                Some('s') => text += values.next().map_or("", String::as_str),
+        let mut rest = format.as_str();
+        while let Some((text, conversion)) = rest.split_once('%') {
+            unescape(text, Dialect::Printf, &mut bytes);
+            match conversion.chars().next() {
+                Some('s') => bytes.extend(values.next().map_or("", String::as_str).bytes()),
                 Some('d') => {
-                    let number = values.next().map_or("0", String::as_str);
-                    let parsed = number.parse::<i64>();
-                    let error = |_| format!("printf: {number}: invalid number");
-                    text += &parsed.map_err(error)?.to_string();
+                    let text = values.next().map_or("0", String::as_str);
+                    let number = parse_c_integer(text);
+                    let number = number.ok_or_else(|| format!("printf: {text}: invalid number"))?;
+                    bytes.extend(number.to_string().bytes());
                 }
-                // `%%`
-                None => {
-                    text.push('%');
-                    text += parts.next().unwrap_or_default();
-                    continue;
-                }
+                Some('%') => bytes.push(b'%'),
                 Some(other) => {
                     return Err(format!(
                         "printf: this console supports %s and %d, not %{other}"
                     ));
                 }
+                None => return Err("printf: `%': missing format character".to_owned()),
             }
-            text += &part[1..];
+            rest = &conversion[1..];
         }
+        unescape(rest, Dialect::Printf, &mut bytes);
         // The format is reused until all values are consumed.
         if values.peek().is_none() || values.len() == before {
-            return Ok(text);
+            return into_text("printf", bytes);
         }
     }
+}
+
+/// Parses a decimal integer, or an octal one if it has a leading zero.
+fn parse_c_integer(text: &str) -> Option<i64> {
+    let is_octal = text.trim_start_matches(['-', '+']).starts_with('0');
+    i64::from_str_radix(text, if is_octal { 8 } else { 10 }).ok()
 }
 
 /// Returns the integers that `seq [FIRST [STEP]] LAST` prints.

@@ -164,7 +164,7 @@ impl Parser<'_> {
         let end = ends.find(|at| !text[..*at].ends_with('\\'));
         let end = end.ok_or_else(usage)?;
         self.0 = text[end + 1..].trim_start();
-        let text = text[..end].replace("\\/", "/");
+        let text = text[..end].replace("\\/", "/").replace("\\t", "\t");
         compile_regex("awk", &text, Syntax::Extended, false, false)
     }
 

@@ -1,6 +1,7 @@
 //! Filters that aren't line-based: `cat`, `wc`, `tr`, `base64` and `hexdump`.
 
 use super::{ExitCodeAndError, Filter, FilterProcess, wrap_filter};
+use crate::escapes::{control_char, split_number};
 use crate::options::{OptionSpec, flags_only};
 use base64ct::{Base64, Encoding};
 
@@ -110,22 +111,32 @@ fn parse_tr_set(text: &str) -> Result<Vec<char>, String> {
     for (class, range) in classes {
         text = text.replace(class, range);
     }
-    if text.contains("[:") {
+    // `[=a=]` is an equivalence class, and `[a*3]` a repetition.
+    let is_repetition = |inside: &str| {
+        let count = inside
+            .split_once(']')
+            .and_then(|(inside, _)| inside.rsplit_once('*'));
+        count.is_some_and(|(c, count)| !c.is_empty() && count.bytes().all(|b| b.is_ascii_digit()))
+    };
+    if text.contains("[:") || text.contains("[=") || text.split('[').skip(1).any(is_repetition) {
         return Err(format!("tr: this console does not support {text}"));
     }
     // Each character, and whether it was escaped; an escaped `-` is literal.
     let mut letters = Vec::new();
     let mut rest = text.chars();
     while let Some(c) = rest.next() {
-        let escaped = if c == '\\' { rest.next() } else { None };
-        let letter = match escaped {
-            Some('n') => '\n',
-            Some('t') => '\t',
-            Some('r') => '\r',
-            Some('0') => '\0',
-            other => other.unwrap_or(c),
+        let octal = split_number(rest.as_str(), 8, 3).filter(|_| c == '\\');
+        let letter = if let Some((number, after)) = octal {
+            rest = after.chars();
+            let ascii = char::from_u32(number).filter(char::is_ascii);
+            ascii.ok_or("tr: this console supports octal escapes only up to \\177")?
+        } else if c == '\\' {
+            rest.next()
+                .map_or(c, |letter| control_char(letter).unwrap_or(letter))
+        } else {
+            c
         };
-        letters.push((letter, escaped.is_some()));
+        letters.push((letter, c == '\\'));
     }
     let (mut all, mut rest) = (Vec::new(), &letters[..]);
     while let [(first, _), more @ ..] = rest {
@@ -160,6 +171,10 @@ pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
     };
     if second.is_empty() && !deletes && !squeezes {
         return Err("tr: the second set is empty".to_owned());
+    }
+    // The real `tr` translates the bytes of a multi-byte character separately.
+    if !second.is_empty() && !first.iter().chain(&second).all(char::is_ascii) {
+        return Err("tr: this console translates only ASCII characters; use sed".to_owned());
     }
     buffered(&[], move |text, out| {
         let mut prev = None;

@@ -1,6 +1,7 @@
 //! The `paste` filter, which merges the lines of its input files.
 
 use super::{Filter, FilterProcess, print_line, wrap_filter};
+use crate::escapes::control_char;
 use crate::options::OptionSpec;
 
 const OPTIONS: OptionSpec = OptionSpec {
@@ -45,10 +46,8 @@ fn parse_delimiters(list: &str) -> Result<Vec<String>, String> {
             ('\\', None) => {
                 return Err("paste: double a backslash to use it as a delimiter".to_owned());
             }
-            (_, Some('n')) => "\n".to_owned(),
-            (_, Some('t')) => "\t".to_owned(),
-            (_, Some('r')) => "\r".to_owned(),
             (_, Some('0')) => String::new(),
+            (_, Some(c)) if c != 'a' => control_char(c).unwrap_or(c).to_string(),
             (_, Some(c)) | (c, None) => c.to_string(),
         });
     }

@@ -2,8 +2,10 @@
 //! loops. Unsupported syntax is rejected with an error that names it, and is never misparsed.
 
 mod redirects;
+mod scanner;
 mod words;
 
+pub use scanner::{Scanner, first_word};
 use std::sync::Arc;
 pub use words::{is_variable_name, unsupported_parameter_error};
 
@@ -92,8 +94,18 @@ const CONTINUATION_KEYWORDS: [&str; 8] = ["do", "done", "then", "elif", "else", 
 /// The characters that end a word unless they are quoted.
 const METACHARS: &str = " \t\n;&|<>()";
 
+/// Parses a command line. An invalid command is [`SyntaxError::Incomplete`] until its last line, so that a caller that
+/// reads line by line rejects it as a whole.
 pub fn parse(text: &str) -> Result<CommandList, SyntaxError> {
-    Parser::new(text).parse_list(ListEnd::Eof)
+    Parser::new(text).parse_list(ListEnd::Eof).map_err(|error| {
+        let mut scanner = Scanner::default();
+        scanner.push_line(text);
+        if scanner.is_unfinished() {
+            SyntaxError::Incomplete
+        } else {
+            error
+        }
+    })
 }
 
 #[derive(Default)]
@@ -159,8 +171,7 @@ impl<'a> Parser<'a> {
 
     /// Returns the raw text of the next word without consuming it, for matching reserved words.
     fn peek_word(&self) -> &'a str {
-        let end = self.rest().find(|c| METACHARS.contains(c));
-        &self.rest()[..end.unwrap_or(self.rest().len())]
+        first_word(self.rest())
     }
 
     /// Skips blanks, comments and line continuations (backslash-newline).

@@ -72,7 +72,9 @@ impl Parser<'_> {
         if end.is_empty() {
             return syntax_error("expected a delimiter after <<, as in <<EOF");
         }
-        let line = self.rest().find('\n').ok_or(SyntaxError::Incomplete)? + self.pos;
+        let mut newlines = self.rest().match_indices('\n').map(|(at, _)| at + self.pos);
+        let line = newlines.find(|at| !self.text[..*at].ends_with('\\'));
+        let line = line.ok_or(SyntaxError::Incomplete)?;
         let (line, mut at) = self.heredoc_span.unwrap_or((line, line + 1));
         let mut text = String::new();
         loop {

@@ -1,0 +1,56 @@
+//! Refusals: commands that the console couldn't parse or doesn't support, as opposed to those that ran and failed.
+
+use super::{LineResult, Shell};
+use crate::output::{HINT_PREFIX, Output, Stream};
+
+/// The phrases that mark an error message as the console's own. A program such as `etcdctl` or `cp` reports both its
+/// real errors and the console's limits on standard error, so a message about a limit must contain one of these.
+const REFUSAL_PHRASES: [&str; 7] = [
+    "this console",
+    "not simulate",
+    "is simulated",
+    "are simulated",
+    "demo is not running",
+    ": command not found",
+    "started by another command",
+];
+
+/// Returns the first line of `stderr` that reports a limit of the console. Hints accompany real errors, so don't count.
+pub(super) fn find_refusal(stderr: &str) -> Option<&str> {
+    let mut lines = stderr.lines().filter(|line| !line.starts_with(HINT_PREFIX));
+    lines.find(|line| REFUSAL_PHRASES.iter().any(|phrase| line.contains(phrase)))
+}
+
+/// Returns the first sentence of an error message.
+pub(super) fn summary(why: &str) -> String {
+    let line = why.lines().next().unwrap_or(why);
+    line.split(". ").next().unwrap_or(line).to_owned()
+}
+
+impl Shell {
+    /// Returns and forgets the first refusal since the last call: the reason why a command could not run in this
+    /// console. A refusal counts even if its message is redirected or a later command succeeds.
+    pub fn take_refusal(&mut self) -> Option<String> {
+        self.refusal.take()
+    }
+
+    /// Records a refusal, unless an earlier one is still waiting for [`Shell::take_refusal`].
+    pub fn record_refusal(&mut self, why: &str) {
+        self.refusal.get_or_insert_with(|| summary(why));
+    }
+
+    /// Records a refusal if a program's `output` contains one.
+    pub(super) fn record_refusal_in(&mut self, output: &Output) {
+        if let Some(why) = find_refusal(&output.stream_text(Stream::Err)) {
+            self.record_refusal(why);
+        }
+    }
+
+    /// Fails a command that the simulated shell doesn't support, and records the refusal. Inside `$(…)`, this also
+    /// aborts the command line.
+    pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
+        self.record_refusal(why);
+        self.fail_substitution(why, code);
+        self.fail(why, code)
+    }
+}
