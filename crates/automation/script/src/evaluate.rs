@@ -1,5 +1,6 @@
 //! Evaluates script conditions, and describes the actual state when a condition is false.
 
+use super::backup::{is_snapshot_restored, is_snapshot_saved};
 use super::comparison::MemberMetric;
 use super::kubernetes;
 use super::member_state::{MemberState, format_bytes, format_entry, format_request};
@@ -110,6 +111,8 @@ impl Evaluator<'_> {
             Predicate::LacksOwnWrite(client) => Ok(self.is_last_read_stale(*client, true)),
             Predicate::Awaited(request) => Ok(self.is_request_pending(request)),
             Predicate::CanWrite => Ok(self.moment.world().is_write_available()),
+            Predicate::SnapshotSaved => Ok(is_snapshot_saved(self.moment)),
+            Predicate::SnapshotRestored => Ok(is_snapshot_restored(self.moment)),
             Predicate::Shop(predicate) => {
                 kubernetes::evaluate_predicate(self.moment.world(), *predicate)
             }
@@ -199,6 +202,10 @@ impl Evaluator<'_> {
                 "the cluster accepts writes".to_owned()
             }
             Predicate::CanWrite => "the cluster cannot accept writes".to_owned(),
+            Predicate::SnapshotSaved | Predicate::SnapshotRestored => {
+                let holds = self.evaluate_predicate(predicate) == Ok(true);
+                if holds { "one is" } else { "none is" }.to_owned()
+            }
             Predicate::Shop(_) => kubernetes::describe_status(self.moment.world()),
         }
     }

@@ -52,7 +52,8 @@
 //! 2. `lexer` and `parser` build the tree from text, and `error` formats parse errors.
 //! 3. `resolver` resolves member expressions.
 //! 4. `evaluate` evaluates conditions, and describes the actual state when a condition is false.
-//! 5. `runner` executes statements. `kubernetes` adds the statements and predicates of the Kubernetes demo.
+//! 5. `runner` executes statements. `kubernetes` adds the statements and predicates of the Kubernetes demo, and
+//!    `backup` those for snapshot backups.
 //!
 //! # Limits
 //!
@@ -62,6 +63,7 @@
 
 #![warn(missing_docs)]
 
+mod backup;
 mod comparison;
 mod deprecated;
 mod edition;
@@ -79,6 +81,7 @@ mod runner;
 mod scenarios;
 mod syntax;
 
+pub use backup::Backup;
 pub use comparison::{Comparison, MemberMetric, NumericPredicate};
 pub use edition::edition_advice;
 pub use error::closest_match;

@@ -431,6 +431,7 @@ impl Runner {
                 Ok(vec![Action::Signal { client, signal }])
             }
             StatementKind::Restore(members, from) => restore_actions(&resolver, members, from),
+            StatementKind::Backup(step) => Ok(vec![step.to_action(&resolver)?]),
             StatementKind::Join(members) => {
                 resolver.fault_action_per_member(members, MemberFault::Join)
             }

@@ -1,6 +1,7 @@
 //! The syntax tree of a script. The parser has already checked everything that can be checked without running the
 //! script: member names exist, keys and values are within etcd's limits, and the options are consistent.
 
+use super::backup::Backup;
 use super::comparison::NumericPredicate;
 use super::faults::{Fault, Timing};
 use super::members::{MemberSelection, Members, Target};
@@ -174,6 +175,8 @@ pub enum StatementKind {
     RestartWorkers(Vec<ClientId>),
     /// `kubectl get pods`: runs a kubectl command in the Kubernetes demo. Holds the parsed command and its source text.
     Kubectl(Kubectl, String),
+    /// `snapshot save`, `snapshot restore` or `start-kubeadm … at`: a step in backing up a member or in restoring it.
+    Backup(Backup),
 }
 
 /// An etcd maintenance operation that a client can request in a script.
@@ -269,6 +272,10 @@ pub enum Predicate {
     /// [`shop`](StatementKind::Shop) statement, which starts the demo.
     #[doc(alias = "Kubernetes")]
     Shop(KubernetesPredicate),
+    /// `snapshot is saved`: a script or a client has saved a snapshot backup.
+    SnapshotSaved,
+    /// `snapshot is restored`: a data directory exists that was restored from a snapshot backup.
+    SnapshotRestored,
 }
 
 /// A predicate on the Kubernetes demo, a simulated Kubernetes cluster whose Pods run an example shop.

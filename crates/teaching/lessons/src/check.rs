@@ -97,6 +97,7 @@ fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static 
         } => None,
         StatementKind::Membership { .. }
         | StatementKind::Maintenance { .. }
+        | StatementKind::Backup(_)
         | StatementKind::Kubectl(..) => Some(("console", &[UiPart::Console])),
         _ => None,
     }

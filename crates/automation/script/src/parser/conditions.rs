@@ -9,7 +9,8 @@ use super::super::syntax::{
 use super::cursor::{Cursor, ParseResult};
 use super::members::{can_start_selection, parse_members, parse_selection, parse_target};
 use super::{
-    ParseContext, ParsedPredicate, kubernetes, parse_client, parse_text_as_bytes, validate_request,
+    ParseContext, ParsedPredicate, backup, kubernetes, parse_client, parse_text_as_bytes,
+    validate_request,
 };
 use quorum_cluster::ClientId;
 use quorum_kv::Request;
@@ -71,6 +72,9 @@ fn parse_predicate(
     }
     if let Some(predicate) = kubernetes::maybe_parse_predicate(cursor, context)? {
         return Ok(predicate);
+    }
+    if let Some(predicate) = backup::maybe_parse_predicate(cursor, context)? {
+        return Ok(predicate.into());
     }
     if cursor.peek_second_word() == Some("can")
         && let Some(nobody) = cursor.eat_one_of(&[("somebody", false), ("nobody", true)])

@@ -1,11 +1,13 @@
 //! Parses fault injection statements, and the timing clauses `at`, `after` and `for`.
 
+use super::super::backup::Backup;
 use super::super::faults::{Fault, LinkEndpoints, Side, StartTime, Timing};
 use super::super::lexer::TokenKind;
+use super::super::members::MembersItem;
 use super::super::syntax::StatementKind;
 use super::cursor::{Cursor, ParseResult};
 use super::start::parse_delay_and_jitter;
-use super::{ParseContext, members, parse_client, parse_duration, split_decimal};
+use super::{ParseContext, backup, members, parse_client, parse_duration, split_decimal};
 use quorum_cluster::{LinkFault, Links, MemberFault, MessageFault};
 use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, DiskOptions, FlightId, PPM};
@@ -67,6 +69,13 @@ pub(super) fn parse_fault(
     };
     if let Some(fault) = member_fault {
         let members = members::parse_members(cursor, context)?;
+        if fault == MemberFault::StartKubeadm
+            && let ([MembersItem::One(member)], []) = (&members.items[..], &members.except[..])
+            && let Some(directory) = cursor.parse_after_keyword("at", backup::parse_path)?
+        {
+            let start = Backup::StartKubeadm(member.clone(), directory);
+            return Ok(StatementKind::Backup(start));
+        }
         return Ok(StatementKind::Fault(Fault::Members(fault, members)));
     }
     let mut message_faults = MESSAGE_FAULT_KEYWORDS.into_iter();

@@ -4,6 +4,7 @@
 //! later lines. Unless noted otherwise, the function for a statement is called after the statement's first keyword has
 //! been consumed.
 
+mod backup;
 mod conditions;
 mod cursor;
 mod faults;
@@ -49,7 +50,7 @@ const MAX_EVENTS_PER_STEP: u64 = 1_000_000;
 const DEFAULT_WAIT_TIMEOUT_US: u64 = 5_000_000;
 
 /// The keywords that begin a statement, except for `start` and the maintenance and fault keywords.
-const STATEMENT_KEYWORDS: [&str; 21] = [
+const STATEMENT_KEYWORDS: [&str; 22] = [
     "put",
     "get",
     "delete",
@@ -71,6 +72,7 @@ const STATEMENT_KEYWORDS: [&str; 21] = [
     "join",
     "shop",
     "kubectl",
+    "snapshot",
 ];
 
 const MAINTENANCE_KEYWORDS: [&str; 5] = ["compact", "defrag", "disarm", "move-leader", "restore"];
@@ -240,6 +242,7 @@ fn parse_untimed_statement(
         "put" | "get" | "delete" => parse_request(cursor, context, verb)?,
         "shop" => kubernetes::parse_start_demo(cursor, context)?,
         "kubectl" => kubernetes::parse_kubectl(cursor, context)?,
+        "snapshot" => backup::parse_snapshot_statement(cursor, context)?,
         "crash" if kubernetes::is_worker_next(cursor, context) => {
             StatementKind::CrashWorkers(kubernetes::parse_workers(cursor, context)?)
         }

@@ -27,6 +27,11 @@ pub struct Directory {
 }
 
 impl Directory {
+    /// Returns whether `snapshot restore` created the directory. All other directories start from an empty log.
+    pub fn is_restored(&self) -> bool {
+        self.base_state.snapshot.index > Index(0)
+    }
+
     /// Creates a data directory with an empty WAL.
     pub(crate) fn new(owner: DataDirOwner, base_state: PersistentState) -> Directory {
         Directory {
