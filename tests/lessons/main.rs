@@ -142,6 +142,25 @@ fn submission_stays_valid_when_earlier_steps_are_split_differently() {
     assert_eq!(grade.fingerprint, 1_552_366_683_443_265_573);
 }
 
+/// The submission was made before the lesson had a step on `ETCDCTL_API`, and before clusters had a version.
+#[test]
+fn submission_for_talk_to_etcd_stays_valid() {
+    const SUBMISSION_LINK: &str = "?proofs#by=Ana&lesson=talk-to-etcd&p=Aw3Q2ZZzMAAA4P-FnGPEUhf_RZDYiTQYbpyW2toptVU9_cwrfJPwH4I0INmkR9qBHSloK8HQrPgsmFbW6v4qH7HE60cB33Nm3OwwKyBP-xL72Fi8vby6JmigVyb6CdLLTUObiNg-FKZ6mgC4cVzsBNxAZnbRHX-kPTUYzrMrSNm4tOJ9hfm4YcJH39-6kADb-kxGihuBQlfbx_TL8caHOCwbFW1uRiGVQPGCZmGIbljKq0sWxibl21YPUE-VvS3LRJ2z-NyUBAVjXfhSeozVXmxDI8zvxDzrZH9Wygyx17m5LmSnNUUxO3daYDhJ8rVKHDMJUTSbhCaJmuMlDvgjD-jdUwdF_ybwxyUEoaD8cVG8HyHL3WjwPUfvHsiVdLfNmndcaxPCS6fNlEsRbe_GB8rnFuIOeimkfHW1nQevazLzzWdT3-QXIGvPwld92J89GGx-f5geSX72ZlUMZuXBrpKs83BQowkCXY1hbMjJvOjGmhoXzA-m9PVzGsVJ7V1ZxHcC9sIJ7QLNtJK9c2V-JiU2fO71ALUK3gDVFkN7UqP4tC1RPi62eWhYXbvSXC-lxpO-iIL6ys_t1ctJMPrF6Lv55mEVC3Np2wOtDjm0kPXpr3MSH3LmuORZh42zdj78BR-7-Ds";
+    for language in ["en", "pt"] {
+        let text = files::read(files::path(&format!(
+            "../lessons/talk-to-etcd/{language}.md"
+        )));
+        let homework = lessons::Homework::from_link(SUBMISSION_LINK).unwrap();
+        let lesson = Lesson::parse(&text).unwrap();
+        let tasks = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].task.is_some());
+        assert_eq!(tasks.clone().count(), homework.runs.len());
+        for step in tasks {
+            let grade = homework.step_submission(step).unwrap().grade(&lesson);
+            assert!(grade.unwrap().is_reached, "{language}, step {}", step + 1);
+        }
+    }
+}
+
 /// A one-letter key such as `a` looks like a word of the sentence unless its value follows.
 #[test]
 fn lesson_texts_name_no_bare_key_of_one_letter() {

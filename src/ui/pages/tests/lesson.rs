@@ -225,7 +225,7 @@ fn milestones_separate_the_time_at_risk_from_certain_committed_and_acknowledged(
 #[test]
 fn summary_of_a_lesson_renders_backticks_as_code() {
     let mut page = lesson_page("talk-to-etcd");
-    page.send(lesson::Message::GoToStep(5));
+    page.send(lesson::Message::GoToStep(6));
     assert_eq!(page.text(".known code"), "etcdctl");
     assert!(!page.text(".lesson-text").contains('`'));
     assert!(!page.tools.lesson.announcement.contains('`'));
