@@ -163,7 +163,7 @@ impl Saved {
 
 impl SavedBranch {
     /// Returns the actions without the run's set-up, which only the first branch may have.
-    fn actions_after_setup(&self) -> &[RecordedAction] {
+    pub(super) fn actions_after_setup(&self) -> &[RecordedAction] {
         match self.parent {
             None => split_setup(&self.actions).1,
             Some(_) => &self.actions,

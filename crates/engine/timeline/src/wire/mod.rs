@@ -77,7 +77,10 @@ impl Saved {
     /// Encodes the session as the contents of a file: a human-readable header followed by a link. The length limit
     /// [`MAX_LINK`] doesn't apply.
     pub fn to_file(&self) -> String {
-        let actions = self.branches.iter().map(|branch| branch.actions.len());
+        let actions = self
+            .branches
+            .iter()
+            .map(|branch| branch.actions_after_setup().len());
         format!(
             "{FILE_HEADER} {FORMAT_VERSION}\n\
              members: {}, seed: {}, branches: {}, actions: {}\n\

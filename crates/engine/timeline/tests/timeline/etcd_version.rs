@@ -1,6 +1,7 @@
 //! The etcd version is set-up: it holds at every position of every branch, and isn't a step of the run.
 
 use super::crash;
+use crate::support::files;
 use crate::support::sessions::{SECOND, session};
 use quorum_cluster::{Action, ActionError, EtcdVersion};
 use quorum_timeline::{Position, RecordedAction, ReplayError, Saved, Session};
@@ -26,6 +27,7 @@ fn version_is_not_a_step_an_edit_or_an_event() {
     assert_eq!((with.edits(), with.last_action()), (0, None));
     assert!(!with.undo());
     assert!(with.recording().actions_after_setup().is_empty());
+    assert!(with.save().to_file().contains("actions: 0\n"));
 }
 
 #[test]
@@ -79,4 +81,12 @@ fn recording_with_misplaced_setup_is_rejected() {
         let error = recording.replay().unwrap_err();
         assert!(matches!(error, ReplayError::Action { .. }), "{error}");
     }
+}
+
+#[test]
+fn stored_link_keeps_its_version() {
+    let text = files::read(files::path("links/etcd-3.6.txt"));
+    let link = text.lines().next().unwrap();
+    let session = Saved::from_text(link).unwrap().replay().unwrap();
+    assert_eq!(session.etcd_version(), VERSION);
 }
