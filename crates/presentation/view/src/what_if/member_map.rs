@@ -93,7 +93,7 @@ fn has_lasting_effect(action: &Action) -> bool {
 /// that run a command, set etcd flags or touch a data directory, since those are tied to a specific machine.
 fn for_each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
     match action {
-        Action::Request { member, .. } => change(member),
+        Action::Request { member, .. } | Action::SaveSnapshot { member, .. } => change(member),
         Action::Partition { groups } => groups.iter_mut().flatten().for_each(change),
         Action::During { action, .. } | Action::At { action, .. } => {
             for_each_member(action, change)

@@ -131,7 +131,7 @@ impl ViolationMoment {
 
 impl WhatIf {
     /// Prepares to compare `session` with a replay that uses the `chosen` options and `seed`. Only the options that the
-    /// user can edit in the settings form are taken from `chosen`; the rest come from `session`.
+    /// user can edit in the settings form are taken from `chosen`; the rest, and the etcd version, come from `session`.
     ///
     /// # Errors
     /// Returns a message if the settings are unchanged or invalid. The number of members also can't be changed if the
@@ -253,7 +253,13 @@ impl WhatIf {
     fn start_replay(&self, seed_offset: u64, side: usize) -> Option<ScheduleReplay> {
         let (options, seed) = &self.settings_by_side[side];
         let is_same = (seed_offset, side) == (0, 0);
-        ScheduleReplay::new(options.clone(), seed.wrapping_add(seed_offset), is_same)
+        let seed = seed.wrapping_add(seed_offset);
+        ScheduleReplay::new(
+            options.clone(),
+            seed,
+            self.recording.etcd_version(),
+            is_same,
+        )
     }
 
     /// Returns whether both runs have finished for the first seed. Web Workers can then take over the remaining seeds.

@@ -2,7 +2,7 @@
 
 use super::member_map::MemberMap;
 use super::metrics::{MessageCounter, RunMetrics};
-use quorum_cluster::{Action, ActionError, Packet, TraceEventKind, WorldOptions};
+use quorum_cluster::{Action, ActionError, EtcdVersion, Packet, TraceEventKind, WorldOptions};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session};
@@ -18,7 +18,8 @@ pub struct ActionSchedule {
 impl ActionSchedule {
     /// Extracts the actions from the session's current branch of history.
     pub fn from_session(session: &Session) -> ActionSchedule {
-        let actions = session.recording().actions.into_iter();
+        let recording = session.recording();
+        let actions = recording.actions_after_setup().iter().cloned();
         let with_leader = |action: RecordedAction| {
             let leader = leader_before(session, action.step);
             (action, leader)
@@ -79,9 +80,14 @@ pub struct FinishedReplay {
 impl ScheduleReplay {
     /// Starts a replay in a new simulation, or returns `None` if `options` is invalid. `is_original` means that the
     /// options and seed are those of the recorded run.
-    pub fn new(options: WorldOptions, seed: u64, is_original: bool) -> Option<ScheduleReplay> {
+    pub fn new(
+        options: WorldOptions,
+        seed: u64,
+        version: EtcdVersion,
+        is_original: bool,
+    ) -> Option<ScheduleReplay> {
         Some(ScheduleReplay {
-            session: Session::new(options, seed).ok()?,
+            session: Session::with_etcd_version(options, seed, version).ok()?,
             has_original_settings: is_original,
             member_map: MemberMap::default(),
             next_action: 0,
@@ -212,8 +218,8 @@ mod tests {
         session.act(Action::Crash { member: leader }).unwrap();
         session.advance(2_345_678);
         let schedule = ActionSchedule::from_session(&session);
-        let mut replay =
-            ScheduleReplay::new(session.options().clone(), session.seed(), true).unwrap();
+        let (options, version) = (session.options().clone(), session.etcd_version());
+        let mut replay = ScheduleReplay::new(options, session.seed(), version, true).unwrap();
         while !replay.advance(&schedule, 100) {}
         assert_eq!(replay.session.trace_hash(), session.trace_hash());
         let finished = replay.finish();

@@ -472,3 +472,15 @@ fn watch_is_excluded_from_latency() {
     assert!(first_seed_values(&what_if, Metric::Slowest)[0] < 100_000);
     assert_eq!(first_seed_values(&what_if, Metric::Unknown), [0, 0]);
 }
+
+#[test]
+fn variant_keeps_the_etcd_version() {
+    let version = quorum_cluster::EtcdVersion::V3_6;
+    let mut session =
+        Session::with_etcd_version(WorldOptions::with_members(3), 1, version).unwrap();
+    session.advance(2_000_000);
+    let what_if = compare_with(&session, slower_elections(2), 1);
+    assert_eq!(what_if.schedule.len(), 0);
+    let variant = what_if.variant_session(&session).unwrap();
+    assert_eq!(variant.etcd_version(), version);
+}

@@ -136,9 +136,6 @@ impl SpanBuilder<'_> {
                 };
                 self.push_tr(key, &[("client", MemberOrClient(Address::Client(*client)))]);
             }
-            Action::SetEtcdVersion { version } => {
-                self.push_tr(key!("said.etcd-version"), &[("version", Text(version))]);
-            }
             Action::SetKubelet { machine, .. } => {
                 self.push_tr_with_member(key!("said.kubelet-changed"), *machine);
             }
