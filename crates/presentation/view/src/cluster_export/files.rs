@@ -1,8 +1,11 @@
 //! The exported files that start a real etcd cluster: a Procfile, systemd units or a Docker Compose file.
 
-use super::{ETCD_IMAGE, File, MemberSpec, flag_value, format_flag, sanitize_comment, shell_quote};
+use super::{File, MemberSpec, flag_value, format_flag, sanitize_comment, shell_quote};
+use quorum_cluster::EtcdVersion;
 use quorum_words::tr;
 use std::fmt::Write;
+
+const ETCD_IMAGE: &str = "gcr.io/etcd-development/etcd";
 
 /// Renders a Procfile for goreman, with one line per member.
 pub(super) fn procfile(servers: &[MemberSpec]) -> File {
@@ -39,7 +42,11 @@ pub(super) fn initial_unit_names(servers: &[MemberSpec]) -> String {
 }
 
 /// Renders the systemd unit file of `server`.
-pub(super) fn systemd_unit(server: &MemberSpec, servers: &[MemberSpec]) -> File {
+pub(super) fn systemd_unit(
+    server: &MemberSpec,
+    servers: &[MemberSpec],
+    version: EtcdVersion,
+) -> File {
     let file = format!("quorum-{}.service", server.name);
     let units = initial_unit_names(servers);
     let instructions = tr!("real.start-unit", file = file, units = units);
@@ -51,7 +58,7 @@ pub(super) fn systemd_unit(server: &MemberSpec, servers: &[MemberSpec]) -> File 
         text,
         "[Unit]
 Description=etcd member {name}
-Documentation=https://etcd.io/docs/v3.5/
+Documentation=https://etcd.io/docs/v{version}/
 After=network-online.target
 Wants=network-online.target
 
@@ -99,14 +106,15 @@ pub(super) fn container_ip(server: &MemberSpec) -> String {
 
 /// Renders a Docker Compose file. Each member gets a container with its own IP address. The client ports are published
 /// on localhost, so clients use the same endpoints as with a Procfile or systemd.
-pub(super) fn compose_file(servers: &[MemberSpec]) -> File {
+pub(super) fn compose_file(servers: &[MemberSpec], version: EtcdVersion) -> File {
     let instructions = sanitize_comment(tr!("real.start-compose"));
     let mut text = format!("# {instructions}\nname: quorum\nservices:\n");
     for server in servers {
         let _ = write!(
             text,
-            "  {}:\n    image: {ETCD_IMAGE}\n    # {}\n    restart: \"no\"\n",
+            "  {}:\n    image: {ETCD_IMAGE}:v{}\n    # {}\n    restart: \"no\"\n",
             server.name,
+            version.release(),
             sanitize_comment(tr!("real.restart"))
         );
         if server.is_added_later {

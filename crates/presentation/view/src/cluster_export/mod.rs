@@ -1,5 +1,5 @@
-//! Export of a simulated cluster to real etcd 3.5: a Procfile, systemd units or a Docker Compose file, plus a shell
-//! script that replays the actions recorded in the simulation.
+//! Export of a simulated cluster to real etcd of the same version: a Procfile, systemd units or a Docker Compose file,
+//! plus a shell script that replays the actions recorded in the simulation.
 //!
 //! Users execute the exported files, and the recorded simulation may come from an untrusted source. Every value taken
 //! from it must therefore be quoted or sanitized.
@@ -10,13 +10,11 @@ mod shell_script;
 #[cfg(test)]
 mod tests;
 
-use quorum_cluster::{Action, ClientSubcommand, Member, World, member_flags};
+use quorum_cluster::{Action, ClientSubcommand, EtcdVersion, Member, World, member_flags};
 use quorum_raft::{NodeId, ReadMode};
 use quorum_sim::SimTime;
 use quorum_timeline::{RecordedAction, Session};
 use quorum_words::{key, tr};
-
-const ETCD_IMAGE: &str = "gcr.io/etcd-development/etcd:v3.5.16";
 
 /// The minimum ratio of election timeout to heartbeat interval. etcd refuses to start with less.
 const MIN_HEARTBEATS_PER_TIMEOUT: u64 = 5;
@@ -24,9 +22,34 @@ const MIN_HEARTBEATS_PER_TIMEOUT: u64 = 5;
 /// The longest election timeout that etcd accepts.
 const MAX_ELECTION_MS: u64 = 50_000;
 
-/// etcd 3.5's default for `--snapshot-count`, the number of entries between Raft snapshots.
-const DEFAULT_SNAPSHOT_COUNT: u64 = 100_000;
 const DEFAULT_CATCHUP_ENTRIES: u64 = 5_000;
+
+/// The exported `etcd` flags that differ between versions.
+struct VersionFlags {
+    /// The default of `--snapshot-count`, the number of entries between Raft snapshots.
+    default_snapshot_count: u64,
+    /// The name of the flag for the number of log entries that are kept after a snapshot.
+    catchup_entries: &'static str,
+    has_enable_v2: bool,
+}
+
+impl VersionFlags {
+    fn of(version: EtcdVersion) -> VersionFlags {
+        if version >= EtcdVersion::V3_6 {
+            VersionFlags {
+                default_snapshot_count: 10_000,
+                catchup_entries: "--snapshot-catchup-entries",
+                has_enable_v2: false,
+            }
+        } else {
+            VersionFlags {
+                default_snapshot_count: 100_000,
+                catchup_entries: "--experimental-snapshot-catchup-entries",
+                has_enable_v2: true,
+            }
+        }
+    }
+}
 
 /// The process manager that runs the exported etcd cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -72,7 +95,8 @@ struct MemberSpec {
 /// Generates the files that start an equivalent real etcd cluster and replay the simulation's actions so far.
 pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport {
     let world = session.world();
-    let mut actions = session.recording().actions;
+    let version = world.etcd_version();
+    let mut actions = session.recording().actions_after_setup().to_vec();
     actions.retain(|action| action.step <= session.steps());
     let old_api = actions.iter().any(|recorded| match &recorded.action {
         Action::Run { program, .. } => matches!(program.job, ClientSubcommand::V2(_)),
@@ -96,7 +120,7 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
             } else {
                 member_spec(beginning.world(), id)
             };
-            if old_api {
+            if old_api && VersionFlags::of(version).has_enable_v2 {
                 server.flags.push(("--enable-v2", "true".to_owned()));
             }
             server
@@ -106,9 +130,9 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
         ExportTarget::Procfile => vec![files::procfile(&servers)],
         ExportTarget::Systemd => servers
             .iter()
-            .map(|server| files::systemd_unit(server, &servers))
+            .map(|server| files::systemd_unit(server, &servers, version))
             .collect(),
-        ExportTarget::Compose => vec![files::compose_file(&servers)],
+        ExportTarget::Compose => vec![files::compose_file(&servers, version)],
     };
     files.push(File {
         name: "commands.sh".to_owned(),
@@ -123,12 +147,15 @@ fn is_added_later(world: &World, id: NodeId) -> bool {
     world.options().member_ids().all(|first| first != id)
 }
 
-/// Returns whether an action happens at time zero and is a member's crash, data change or launch. Such actions only set
-/// up the cluster, by restarting members with custom flags.
+/// Returns whether an action happens at time zero and is a member's crash, data change, launch or manifest change. Such
+/// actions only set up the cluster, by restarting members with custom flags.
 fn is_setup_action(recorded: &RecordedAction) -> bool {
     let starts = matches!(
         recorded.action,
-        Action::Crash { .. } | Action::Data { .. } | Action::Launch { .. }
+        Action::Crash { .. }
+            | Action::Data { .. }
+            | Action::Launch { .. }
+            | Action::SetKubelet { .. }
     );
     starts && recorded.time == SimTime::ZERO
 }
@@ -233,13 +260,14 @@ fn member_spec(world: &World, id: NodeId) -> MemberSpec {
             _ => value.retain(|c| !c.is_control()),
         }
     }
+    let version_flags = VersionFlags::of(world.etcd_version());
     let has_count = flag_value(&args, "--snapshot-count").is_some();
-    if raft.compaction_distance != DEFAULT_SNAPSHOT_COUNT && !has_count {
+    if raft.compaction_distance != version_flags.default_snapshot_count && !has_count {
         args.push(("--snapshot-count", raft.compaction_distance.to_string()));
     }
     if raft.compaction_tail != DEFAULT_CATCHUP_ENTRIES {
         let tail = raft.compaction_tail.to_string();
-        args.push(("--experimental-snapshot-catchup-entries", tail));
+        args.push((version_flags.catchup_entries, tail));
     }
     // The simulation's certificate files do not exist, so each real member generates a self-signed certificate.
     let secured = |flags: &[(&'static str, String)], urls: &str| {

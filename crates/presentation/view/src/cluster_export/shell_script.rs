@@ -2,7 +2,10 @@
 
 use super::faults::{FaultTranslator, format_seconds};
 use super::files::{initial_unit_names, use_container_hostnames};
-use super::{ExportTarget, MemberSpec, flag_value, is_setup_action, sanitize_comment, shell_quote};
+use super::{
+    ExportTarget, MemberSpec, flag_value, is_setup_action, is_shell_safe, sanitize_comment,
+    shell_quote,
+};
 use crate::inspector::keys::clipped;
 use crate::member_names::Names;
 use quorum_cluster::{
@@ -145,6 +148,15 @@ fn client_command(
             }))
         }
         Action::Run { program, typed, .. } => Some(sanitize_typed_command(program, typed, servers)),
+        Action::SaveSnapshot { member, path } => {
+            // The directory exists only in the simulation, so the file is saved in the current one.
+            let file = path.rsplit('/').next().filter(|file| is_shell_safe(file));
+            let endpoint = shell_quote(world.member(*member)?.client_url());
+            let tls_flags = insecure_flags(servers);
+            Some(file.map(|file| {
+                format!("etcdctl{tls_flags} --endpoints {endpoint} snapshot save {file}")
+            }))
+        }
         Action::Feed { .. }
         | Action::Interrupt { .. }
         | Action::SetLoad { .. }

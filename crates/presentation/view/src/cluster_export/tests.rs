@@ -462,3 +462,66 @@ fn restarted_container_gets_its_cuts_again() {
     ];
     assert_eq!(lines, expected);
 }
+
+#[test]
+fn etcd_3_6_is_exported_with_its_image_docs_and_flags() {
+    let start = "start 3 members with etcd 3.6 snapshot-count 10000 tail 10";
+    let mut session = run_script(start);
+    let script = exported_script(&session, ExportTarget::Procfile);
+    assert!(script.contains("No actions yet"), "{script}");
+    let action = Action::Run {
+        client: ClientId(1),
+        program: Box::new(Program::new(
+            vec!["127.0.0.1:2379".to_owned()],
+            ClientSubcommand::V2(Default::default()),
+        )),
+        typed: "etcdctl ls".to_owned(),
+    };
+    session.act(action).unwrap();
+    let text = TARGETS
+        .map(|target| export_as_text(&session, target))
+        .concat();
+    for present in [
+        "image: gcr.io/etcd-development/etcd:v3.6.14\n",
+        "https://etcd.io/docs/v3.6/",
+        " --snapshot-catchup-entries 10",
+    ] {
+        assert!(text.contains(present), "{present}: {text}");
+    }
+    for absent in ["v3.5", "--experimental", "--enable-v2", "--snapshot-count"] {
+        assert!(!text.contains(absent), "{absent}: {text}");
+    }
+    let session = run_script(&start.replace("10000", "100000"));
+    let command = multiline_start_command(session.world(), NodeId(1));
+    assert!(command.contains("--snapshot-count 100000"), "{command}");
+}
+
+#[test]
+fn snapshot_is_saved_in_the_current_directory_and_host_changes_get_a_note() {
+    let mut session = run_script("start 3 members\nwait until leader");
+    let member = NodeId(1);
+    let save = |path: &str| Action::SaveSnapshot {
+        member,
+        path: path.to_owned(),
+    };
+    for action in [
+        save("/opt/backup.db"),
+        save("/opt/$(reboot)"),
+        Action::MoveDataDir {
+            member,
+            to: "old\nreboot".to_owned(),
+        },
+        Action::SetKubelet {
+            machine: member,
+            kubelet: Box::default(),
+        },
+    ] {
+        session.act(action).unwrap();
+    }
+    for target in TARGETS {
+        let script = exported_script(&session, target);
+        let saves = "etcdctl --endpoints http://127.0.0.1:2379 snapshot save backup.db &";
+        assert_eq!(command_lines(&script)[1..], [saves, "wait"], "{script}");
+        assert_eq!(script.matches("no equivalent command").count(), 3);
+    }
+}
