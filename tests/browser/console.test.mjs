@@ -9,9 +9,9 @@ leftOpen('log', 'inspector');
 
 const holds = (page, text) => until(page, (wanted) => document.querySelector('.screen').textContent.includes(wanted), text);
 
-async function console_(page, members = 3) {
+async function console_(page, members = 3, version = '') {
   await setSpeed(page, speeds.real);
-  await newCluster(page, members);
+  await newCluster(page, members, 7, version);
   await untilLeader(page);
   await page.keyboard.press('/');
   await until(page, () => document.activeElement?.id === 'console-line');
@@ -23,7 +23,8 @@ async function enter(page, line) {
 }
 
 pageTest('a command is typed, takes the time of the run, and prints what etcdctl prints', { main: true }, async (page) => {
-  await console_(page);
+  // The test ends with API 2, which only etcd 3.5 has.
+  await console_(page, 3, '3.5');
   await enter(page, 'etcdctl put name joe');
   await holds(page, 'OK');
   await enter(page, 'etcdctl get name');

@@ -17,7 +17,13 @@ pub(super) fn initial_page() -> Page {
     };
     // The URL may have changed since the chunks were chosen.
     let url = browser::playground_url_kind().filter(|_| Chunk::Playground.is_loaded());
-    url.and_then(create).unwrap_or_else(Page::default_workbench)
+    url.and_then(create).unwrap_or_else(|| {
+        if browser::is_in_iframe() || browser::query_param("show").is_some() {
+            Page::embedded_workbench()
+        } else {
+            Page::default_workbench()
+        }
+    })
 }
 
 impl App {

@@ -1,9 +1,10 @@
 //! The playground route: the home page's interactive cluster, which `?playground` shows on its own.
 
 use super::{Page, Route, TargetRoute, chunks};
+use crate::cluster::EtcdVersion;
 use crate::ui::player::{Navigation, PlaybackHold, ViewId};
 use crate::ui::tools::{Message, log, playground, stage};
-use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster};
+use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster_with_version};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -79,7 +80,10 @@ impl Page {
     /// Creates the playground (the home page's interactive cluster), with automatically chosen playback speed.
     /// `is_embedded` selects the iframe variant, which has no guided tour and no links to other routes.
     pub(crate) fn new_playground(is_embedded: bool, has_finished_tour: bool) -> Page {
-        let mut page = Page::new(new_cluster(TOUR_CLUSTER_SIZE));
+        let mut page = Page::new(new_cluster_with_version(
+            TOUR_CLUSTER_SIZE,
+            EtcdVersion::LATEST,
+        ));
         (page.route, page.is_embedded) = (&PlaygroundRoute, is_embedded);
         // A recording that the playground can't continue opens on the embed route, with these views.
         page.layout.embed_views = vec![ViewId::Log, ViewId::Write];

@@ -2,6 +2,7 @@
 
 use super::url_parameters::invalid_step_error;
 use super::{Page, SavedPosition, TargetRoute, decode_saved_run};
+use crate::cluster::EtcdVersion;
 use crate::timeline::Session;
 use crate::ui::player::{FastForwardTarget, Speed, ViewId};
 use crate::ui::tools::{lesson, what_if};
@@ -13,8 +14,19 @@ const DEFAULT_MEMBERS_AND_SEED: (usize, u64) = (5, 7);
 impl Page {
     /// Creates the workbench as it appears on a first visit.
     pub(crate) fn default_workbench() -> Page {
+        Page::workbench_with_version(EtcdVersion::LATEST)
+    }
+
+    /// Creates the workbench for an embed. An embed that has no run or lesson names no etcd version, so it gets the
+    /// default: the page around it may tell readers which commands to type.
+    pub(crate) fn embedded_workbench() -> Page {
+        Page::workbench_with_version(EtcdVersion::default())
+    }
+
+    fn workbench_with_version(version: EtcdVersion) -> Page {
         let (members, seed) = DEFAULT_MEMBERS_AND_SEED;
-        let session = Session::new(Preset::default().options_with_members(members), seed);
+        let options = Preset::default().options_with_members(members);
+        let session = Session::with_etcd_version(options, seed, version);
         let mut page = Page::new(session.expect("the default cluster is valid"));
         page.player.playback.enable_auto_speed();
         page

@@ -73,7 +73,7 @@ impl Tool for State {
         }
     }
 
-    fn view(&self, _: &Player) -> Html {
+    fn view(&self, player: &Player) -> Html {
         let Some(file) = self.selected_file() else {
             return Html::default();
         };
@@ -86,7 +86,7 @@ impl Tool for State {
         let remarks = remarks.map(|remark| html! { <li>{remark.clone()}</li> });
         html! {
             <div class="sect real" data-testid="real">
-                <p class="dim">{tr!("real.about")}</p>
+                <p class="dim">{tr!("real.about", version = player.session.etcd_version())}</p>
                 {view_target_picker(self.target)}
                 <div class="row">
                     <select aria-label={tr!("real.file")} onchange={choose}>{for names}</select>

@@ -2,14 +2,15 @@
 
 mod zones;
 
+use crate::cluster::EtcdVersion;
 use crate::raft::quorum::majority;
 use crate::timeline::Session;
 use crate::ui::components::{button, on_click, on_input, segment_button};
 use crate::ui::player::{Effect, Player, Tool};
 use crate::view::planner::{
     DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, NetworkSplit,
-    availability_percent, fault_tolerance, isolated_zone_cluster, nines, partitioned_cluster,
-    splits, yearly_downtime,
+    availability_percent, fault_tolerance, isolated_zone_cluster_with_version, nines,
+    partitioned_cluster_with_version, splits, yearly_downtime,
 };
 use crate::view::topology::Zone;
 use crate::words::{Key, key, tr};
@@ -61,12 +62,18 @@ impl Tool for State {
                     [all] => tr!("planner.started", n = all),
                     _ => tr!("planner.tried", shape = format_side_sizes(&sides, " | ")),
                 };
-                open_session(partitioned_cluster(&sides).ok(), status, player);
+                let session = partitioned_cluster_with_version(&sides, EtcdVersion::LATEST);
+                open_session(session.ok(), status, player);
             }
             Message::SetZones(zones) => self.zone_count = zones.clamp(1, MAX_ZONES),
             Message::SimulateZoneLoss(zone) => {
                 let status = tr!("planner.lost", zone = zone.letter());
-                let session = isolated_zone_cluster(self.member_count, self.zone_count, zone);
+                let session = isolated_zone_cluster_with_version(
+                    self.member_count,
+                    self.zone_count,
+                    zone,
+                    EtcdVersion::LATEST,
+                );
                 open_session(session, status, player);
             }
         }

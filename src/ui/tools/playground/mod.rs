@@ -13,7 +13,7 @@ pub use status::view_status_line;
 pub use tour::{view_restart_tour_button, view_tour};
 pub use write_list::view_writes;
 
-use crate::cluster::{Action, ClientId};
+use crate::cluster::{Action, ClientId, EtcdVersion};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Session};
@@ -270,7 +270,8 @@ impl State {
     fn start_new_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
         let initial = self.initial_session.as_deref();
         let initial = initial.filter(|s| s.options().members == members).cloned();
-        let session = initial.unwrap_or_else(|| playground::new_cluster(members));
+        let session = initial
+            .unwrap_or_else(|| playground::new_cluster_with_version(members, EtcdVersion::LATEST));
         player.replace_session(session, true);
         self.init_for_session(player, with_tour);
         player.emit(Effect::ClusterRestarted);

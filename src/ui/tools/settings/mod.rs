@@ -1,4 +1,5 @@
-//! The settings panel for starting a new cluster: member count, seed, preset and all options, with live warnings.
+//! The settings panel for starting a new cluster: member count, seed, preset, etcd version and all options, with live
+//! warnings.
 
 mod options;
 mod panel;
@@ -7,7 +8,7 @@ mod tests;
 mod topology;
 
 use crate::base::CollectByInsert;
-use crate::cluster::WorldOptions;
+use crate::cluster::{EtcdVersion, WorldOptions};
 use crate::raft::rules::{Rule, Rules};
 use crate::sim::LinkOptions;
 use crate::timeline::Session;
@@ -35,6 +36,7 @@ pub enum Message {
     SetRandomSeed(Option<u64>),
     /// Selects a preset and discards the edited options.
     SetPreset(Preset),
+    SetEtcdVersion(EtcdVersion),
     SetField(Field, String),
     /// Toggles a boolean option.
     ToggleField(Field),
@@ -64,6 +66,8 @@ pub struct State {
     seed_input: NumberInputState,
     /// The preset that supplies the value of every option without an override.
     preset: Preset,
+    /// The etcd version that the user has chosen, if any. See [`State::etcd_version`].
+    chosen_version: Option<EtcdVersion>,
     /// The text of each option that the user has edited or that was loaded from the current run.
     overrides: BTreeMap<Field, String>,
     /// The Raft rules that are enabled.
@@ -140,6 +144,7 @@ impl Tool for State {
                     self.use_intra_region_latency();
                 }
             }
+            Message::SetEtcdVersion(version) => self.chosen_version = Some(version),
             Message::SetField(field, text) => {
                 if field == Field::ElectionLeast {
                     self.overrides.remove(&Field::ElectionMost);
@@ -187,7 +192,8 @@ impl Tool for State {
 }
 
 impl State {
-    /// Fills the form with the settings of the current simulation run.
+    /// Fills the form with the settings of the current simulation run. The run's etcd version is kept only if the user
+    /// chose it here: scenarios, lessons and old links use 3.5 merely because they name no version.
     pub fn load_from_run(&mut self, player: &Player) {
         let options = player.session.options();
         let preset = Preset::from_options(options);
@@ -202,12 +208,20 @@ impl State {
             member_count_input: NumberInputState::from_number(options.members),
             seed_input: NumberInputState::from_number(player.session.seed()),
             preset: preset.unwrap_or_default(),
+            chosen_version: self
+                .chosen_version
+                .filter(|chosen| *chosen == player.session.etcd_version()),
             overrides: typed,
             rules: options.raft.rules,
             placement: Placement::from_session(&player.session),
             has_kubernetes_demo: player.kubernetes.is_some(),
             ..State::default()
         };
+    }
+
+    /// Returns the etcd version of the new cluster: the latest, unless the user has chosen another.
+    fn etcd_version(&self) -> EtcdVersion {
+        self.chosen_version.unwrap_or(EtcdVersion::LATEST)
     }
 
     /// Returns the options and the seed. If any input is invalid, shows the errors, focuses one, and returns `None`.
@@ -249,7 +263,8 @@ impl State {
     }
 
     fn build_session(&self, options: WorldOptions, seed: u64) -> Result<Session, String> {
-        let mut session = Session::new(options, seed).map_err(|error| error.wording())?;
+        let session = Session::with_etcd_version(options, seed, self.etcd_version());
+        let mut session = session.map_err(|error| error.wording())?;
         if self.uses_kubeadm {
             set_up_by_kubeadm(&mut session).map_err(|error| error.wording())?;
         } else if let Some(plan) = &self.placement {

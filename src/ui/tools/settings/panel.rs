@@ -3,9 +3,11 @@
 use super::options::view_option_sections;
 use super::topology::{view_member_locations, view_topology_preset_select};
 use super::{Message, NumberInputState, State};
+use crate::cluster::EtcdVersion;
 use crate::ui::browser::random_seed;
 use crate::ui::components::{
-    button, error_alert, glossary_term_button, on_click, segment_button, validated_input,
+    button, error_alert, glossary_term_button, on_click, segment_button, selected_index,
+    validated_input,
 };
 use crate::ui::player::{Navigation, Player, ViewId, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
@@ -66,6 +68,7 @@ impl Memo for PanelProps {
                     <span id="preset">{tr!("set.preset")}</span>
                     {self.view_presets()}
                 </div>
+                {view_version_select(state.etcd_version())}
                 <label class="switch">
                     <input type="checkbox" checked={state.has_kubernetes_demo} onclick={on_click(Message::ToggleKubernetesDemo)} />
                     {tr!("set.shop")}
@@ -102,6 +105,23 @@ impl PanelProps {
             segment_button(tr(preset.name()), is_chosen, Message::SetPreset(preset))
         });
         html! { <div class="segments" role="group" aria-labelledby="preset">{for buttons}</div> }
+    }
+}
+
+fn view_version_select(current: EtcdVersion) -> Html {
+    let onchange = dispatcher().reform(move |event: Event| {
+        let chosen = EtcdVersion::ALL.get(selected_index(&event));
+        Message::SetEtcdVersion(chosen.copied().unwrap_or(current))
+    });
+    let options = EtcdVersion::ALL.iter().map(|version| {
+        html! { <option selected={*version == current}>{version.minor()}</option> }
+    });
+    html! {
+        <div class="field">
+            <label for="etcd-version">{tr!("new.version")}</label>
+            <select id="etcd-version" aria-describedby="etcd-version-note" {onchange}>{for options}</select>
+            <small id="etcd-version-note" class="dim">{tr!("new.version-note")}</small>
+        </div>
     }
 }
 

@@ -5,10 +5,12 @@
 
 mod zones;
 
-pub use zones::{MAX_ZONES, ZoneLoss, isolated_zone_cluster, zone_losses};
+pub use zones::{
+    MAX_ZONES, ZoneLoss, isolated_zone_cluster, isolated_zone_cluster_with_version, zone_losses,
+};
 
 use crate::settings::Preset;
-use quorum_cluster::{Action, Member, WorldOptionsError};
+use quorum_cluster::{Action, EtcdVersion, Member, WorldOptionsError};
 use quorum_raft::NodeId;
 use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
@@ -192,8 +194,19 @@ fn run_until_leader(session: &mut Session) -> Option<NodeId> {
 /// # Errors
 /// Fails if the total number of members is invalid.
 pub fn partitioned_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
-    let members = sides.iter().sum();
-    let mut session = Session::new(Preset::default().options_with_members(members), SEED)?;
+    partitioned_cluster_with_version(sides, EtcdVersion::default())
+}
+
+/// Like [`partitioned_cluster`], but with the given version of etcd.
+///
+/// # Errors
+/// Fails if the total number of members is invalid.
+pub fn partitioned_cluster_with_version(
+    sides: &[usize],
+    version: EtcdVersion,
+) -> Result<Session, WorldOptionsError> {
+    let options = Preset::default().options_with_members(sides.iter().sum());
+    let mut session = Session::with_etcd_version(options, SEED, version)?;
     if let (Some(leader), 2..) = (run_until_leader(&mut session), sides.len()) {
         let mut ids: Vec<NodeId> = session.options().member_ids().collect();
         ids.retain(|id| *id != leader);

@@ -3,6 +3,7 @@
 use super::{SEED, run_until_leader};
 use crate::settings::Preset;
 use crate::topology::{Location, Placement, Region, Zone, failure_domains};
+use quorum_cluster::EtcdVersion;
 use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 
@@ -48,7 +49,18 @@ pub fn zone_losses(members: usize, zones: usize) -> Vec<ZoneLoss> {
 /// Creates a cluster spread over `zones` zones, lets it elect a leader, and isolates the zone `lost`. Returns `None`
 /// unless there are members both inside and outside that zone.
 pub fn isolated_zone_cluster(members: usize, zones: usize, lost: Zone) -> Option<Session> {
-    let mut session = Session::new(Preset::default().options_with_members(members), SEED).ok()?;
+    isolated_zone_cluster_with_version(members, zones, lost, EtcdVersion::default())
+}
+
+/// Like [`isolated_zone_cluster`], but with the given version of etcd.
+pub fn isolated_zone_cluster_with_version(
+    members: usize,
+    zones: usize,
+    lost: Zone,
+    version: EtcdVersion,
+) -> Option<Session> {
+    let options = Preset::default().options_with_members(members);
+    let mut session = Session::with_etcd_version(options, SEED, version).ok()?;
     let placement = spread_over_zones(members, zones);
     placement.apply_to_session(&mut session).ok()?;
     run_until_leader(&mut session)?;

@@ -25,7 +25,7 @@ use crate::auto_speed::has_workload;
 use crate::frame::{LinkView, MemberView};
 use crate::replication::{Cache, ReplicationView};
 use crate::settings::Preset;
-use quorum_cluster::{Action, Member, World};
+use quorum_cluster::{Action, EtcdVersion, Member, World};
 use quorum_kv::Request;
 use quorum_raft::{ConfState, NodeId};
 use quorum_timeline::Session;
@@ -45,9 +45,15 @@ const FIRST_VALUE: &str = "joe";
 /// Returns a session whose cluster has elected a leader and replicated a first value. `members` is clamped to
 /// [`CLUSTER_SIZES`].
 pub fn new_cluster(members: usize) -> Session {
+    new_cluster_with_version(members, EtcdVersion::default())
+}
+
+/// Like [`new_cluster`], but with the given version of etcd.
+pub fn new_cluster_with_version(members: usize, version: EtcdVersion) -> Session {
     let members = members.clamp(*CLUSTER_SIZES.start(), *CLUSTER_SIZES.end());
     let options = Preset::default().options_with_members(members);
-    let mut session = Session::new(options, SEED).expect("the default options are valid");
+    let session = Session::with_etcd_version(options, SEED, version);
+    let mut session = session.expect("the default options are valid");
     let settle = |session: &mut Session| {
         /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
         const SETTLE_US: u64 = 200_000;
