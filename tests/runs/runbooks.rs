@@ -210,3 +210,103 @@ fn comparable_transcript_is_the_same_with_an_alias() {
         "{aliased}"
     );
 }
+
+#[test]
+fn ls_shows_snapshot_size_and_time_of_saving() {
+    let printed = run_session(
+        "etcdctl snapshot save /tmp/b.db; sleep 60; etcdctl snapshot save /tmp/a.db
+@sleep 600
+etcdutl snapshot status /tmp/a.db -w json | jq '.totalSize + 32'
+ls -ltr /tmp
+",
+    );
+    let (before, listing) = printed.split_once("\n$ ls -ltr /tmp\n").unwrap();
+    let size = before.lines().last().unwrap();
+    let line = |rest: &str| format!("-rw------- 1 root root {size} Nov 21 {rest}\n");
+    assert!(
+        listing.ends_with(&(line("20:00 b.db") + &line("20:01 a.db"))),
+        "{printed}"
+    );
+}
+
+#[test]
+fn restored_directory_belongs_to_root_until_chown() {
+    let printed = run_valid_session(
+        "etcdctl snapshot save s.db
+etcdutl snapshot restore s.db --data-dir new
+ls -l new | cut -c1-22
+chown -R etcd:etcd new && mv new moved && ls -l moved/member/snap/db | cut -c1-22
+",
+    );
+    assert!(printed.contains("\ndrwx------ 3 root root\n"), "{printed}");
+    assert!(printed.ends_with("\n-rw------- 1 etcd etcd\n"), "{printed}");
+}
+
+#[test]
+fn kubeadm_node_has_no_etcd_user() {
+    let printed = run_valid_session("@kubernetes\nchown -R etcd:etcd /var/lib/etcd\n");
+    let error = "! chown: invalid user: 'etcd:etcd'\n! Quorum: a kubeadm node has no user";
+    assert!(
+        printed.contains(error) && printed.ends_with("[exit 1]\n"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn image_of_3_6_has_only_etcd_programs() {
+    const KUBECTL: &str = "kubectl -n kube-system exec -it etcd-controlplane --";
+    let not_found = |name: &str| format!("exec: \"{name}\": executable file not found in $PATH");
+    let no_file = |path: &str| format!("exec: \"{path}\": stat {path}: no such file or directory");
+    let mut session = "@etcd 3.6\n@kubernetes\n".to_owned();
+    let mut expected = Vec::new();
+    for exec in [KUBECTL, "docker exec etcd", "crictl exec $(crictl ps -q)"] {
+        for (command, error) in [
+            ("sh -c 'etcdctl version'", not_found("sh")),
+            ("/bin/sh", no_file("/bin/sh")),
+            ("bash", not_found("bash")),
+            ("env ETCDCTL_API=3 etcdctl version", not_found("env")),
+            ("ETCDCTL_API=3 etcdctl version", not_found("ETCDCTL_API=3")),
+            ("ls /", not_found("ls")),
+            (
+                "/usr/local/bin/etcdctl version",
+                "etcdctl version: 3.6.14".to_owned(),
+            ),
+        ] {
+            session += &format!("{exec} {command}\n");
+            expected.push(error);
+        }
+    }
+    let printed = run_valid_session(&session);
+    let records: Vec<&str> = printed.split("\n$ ").skip(1).collect();
+    assert_eq!(records.len(), expected.len(), "{printed}");
+    for (record, expected) in records.iter().zip(expected) {
+        assert!(record.contains(&format!("{expected}\n")), "{record}");
+        let has_hint = record.contains("\n! Quorum: ") && record.contains("Run etcdctl directly");
+        assert_eq!(
+            has_hint && record.contains("[exit "),
+            expected.starts_with("exec"),
+            "{record}"
+        );
+    }
+}
+
+#[test]
+fn containers_follow_the_version_and_state_of_their_member() {
+    const EXEC: &str = "kubectl exec etcd-controlplane -- sh -c 'echo a'";
+    for (minor, release) in [("3.5", "3.5.16"), ("3.6", "3.6.14")] {
+        let printed = run_session(&format!(
+            "@etcd {minor}\n@kubernetes\n{EXEC}\ncrictl ps | grep etcd\n@kill 1\ncrictl ps -a --name etcd\n{EXEC}\n"
+        ));
+        let (up, down) = printed.split_once("@kill 1").unwrap();
+        assert_eq!(up.contains("\na\n"), minor == "3.5", "{up}");
+        assert!(up.contains(&format!("etcd:{release}    Running")), "{up}");
+        assert!(
+            down.contains(&format!("etcd:{release}    Exited")),
+            "{down}"
+        );
+        assert!(
+            down.contains("container not found") && down.ends_with("[exit 1]\n"),
+            "{down}"
+        );
+    }
+}

@@ -1,5 +1,6 @@
 //! The kinds of shell command after word expansion: simple command, `for` loop and subshell.
 
+use crate::output::Output;
 use quorum_shell::filter::{FILTER_NAMES, InPlaceSed};
 use quorum_shell::grammar::CommandList;
 
@@ -12,6 +13,8 @@ pub(super) enum CommandForm {
     /// A subshell: its commands, and its initial environment if it is an `sh -c`. The environment is `None` for
     /// `( … )`, which inherits all variables.
     Subshell(CommandList, Option<ChildShellEnv>),
+    /// A command that a wrapper such as `docker exec` couldn't start: the wrapper's output and exit status.
+    Failed(Output, u8),
 }
 
 /// The initial variables of an `sh -c` child shell: the exported ones, plus the assignments that precede `sh`.
@@ -41,7 +44,8 @@ impl CommandForm {
     pub fn is_compound(&self) -> bool {
         match self {
             CommandForm::Simple(words, _) => words.first().is_some_and(|name| name == "xargs"),
-            _ => true,
+            CommandForm::For(..) | CommandForm::Subshell(..) => true,
+            CommandForm::Failed(..) => false,
         }
     }
 }

@@ -1,39 +1,34 @@
-//! The `ps` and `exec` subcommands of `docker` and `crictl`, which runbooks use to run commands in etcd's container.
+//! The containers of etcd members as `docker` and `crictl` see them: their names and IDs, and the `ps` subcommand.
 
-use crate::env::{CONTAINER_ENV_VAR, Env};
-use crate::version::ETCD_VERSION;
+use crate::env::Env;
 use quorum_cluster::Member;
 use quorum_raft::NodeId;
-use quorum_shell::options::OptionSpec;
+use quorum_shell::options::{OptionSpec, ParsedArgs};
 
 pub(super) const CONTAINER_CLIS: [&str; 5] =
     ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
 
-const EXEC_OPTIONS: OptionSpec = OptionSpec {
-    flags: "itTs",
-    flags_with_value: "eu",
-    long: &[
-        ("interactive", 'i'),
-        ("tty", 't'),
-        ("no-TTY", 'T'),
-        ("sync", 's'),
-        ("env", 'e'),
-        ("user", 'u'),
-    ],
+const DOCKER_PS_OPTIONS: OptionSpec = OptionSpec {
+    flags: "qa",
+    flags_with_value: "f",
+    long: &[("quiet", 'q'), ("all", 'a'), ("filter", 'f')],
 };
 
-const PS_OPTIONS: OptionSpec = OptionSpec {
+const CRICTL_PS_OPTIONS: OptionSpec = OptionSpec {
     flags: "qa",
-    flags_with_value: "fNLS",
+    flags_with_value: "NLS",
     long: &[
         ("quiet", 'q'),
         ("all", 'a'),
-        ("filter", 'f'),
         ("name", 'N'),
         ("label", 'L'),
         ("state", 'S'),
     ],
 };
+
+/// The letters that stand for crictl's filter options, each with the name of docker's equivalent filter.
+pub(super) const CRICTL_FILTERS: [(char, &str); 3] =
+    [('N', "name"), ('L', "label"), ('S', "status")];
 
 /// Returns the subcommand and its arguments, skipping `compose`, `container` and `crictl`'s `--runtime-endpoint`.
 fn split_subcommand(args: &[String]) -> Option<(&str, &[String])> {
@@ -51,62 +46,9 @@ pub(super) fn args_after_exec(args: &[String]) -> Option<&[String]> {
     split_subcommand(args).and_then(|(name, rest)| (name == "exec").then_some(rest))
 }
 
-/// Parses the arguments of `docker exec` into the inner command, prefixed with its environment as `NAME=value` words.
-/// `host_var` looks up the value for `-e NAME`.
-pub(super) fn parse_exec(
-    engine: &str,
-    args: &[String],
-    env: &Env,
-    host_var: impl Fn(&str) -> Option<String>,
-) -> Result<Vec<String>, String> {
-    // Options end at the container name; any later ones belong to the inner command.
-    let mut end = 0;
-    while let Some(option) = args.get(end).filter(|word| word.starts_with('-')) {
-        let is_short =
-            !option.starts_with("--") && option.find(['e', 'u']) == Some(option.len() - 1);
-        let takes_value = is_short || option == "--env" || option == "--user";
-        end += if takes_value { 2 } else { 1 };
-    }
-    let (options, rest) = args.split_at(end.min(args.len()));
-    let options = EXEC_OPTIONS.parse(&format!("{engine} exec"), options)?;
-    let (container, command) = match rest {
-        [container, dashes, command @ ..] if dashes == "--" => (container.as_str(), command),
-        [container, command @ ..] => (container.as_str(), command),
-        [] => ("", rest),
-    };
-    // If a `$(…)` that should name the container expands to nothing, the command name takes its position.
-    if command.is_empty() || ["", "etcdctl", "etcdutl", "sh", "bash"].contains(&container) {
-        return Err(format!(
-            "{engine} exec: specify a container and a command, as in {engine} exec etcd etcdctl member list; `{engine} ps` lists running containers"
-        ));
-    }
-    let mut words = Vec::new();
-    if let Some(member) = find_member(container, env).map_err(|why| format!("{engine}: {why}"))? {
-        if member.server().is_none() {
-            let name = member.name();
-            return Err(format!("{engine}: {name}'s container is not running"));
-        }
-        if member.machine() != env.current_machine() {
-            words.push(format!("{CONTAINER_ENV_VAR}={}", member.name()));
-        }
-    }
-    for variable in options.values('e') {
-        words.extend(match variable.split_once('=') {
-            Some(_) if super::parse_assignment(variable).is_none() => {
-                return Err(format!(
-                    "{engine} exec: -e takes NAME=VALUE, not {variable}"
-                ));
-            }
-            Some(_) => Some(variable.to_owned()),
-            None => host_var(variable).map(|value| format!("{variable}={value}")),
-        });
-    }
-    Ok([&words, command].concat())
-}
-
 /// Resolves a container name to a member: by member name or container ID, or by machine number (`etcd2`, `etcd-2`). Any
 /// other name means the member that the console is connected to. Returns `Ok(None)` if there is no cluster.
-fn find_member<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, String> {
+pub(super) fn find_member<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, String> {
     let is_match =
         |member: &&Member| member.name() == container || container_id(member) == container;
     let named = env.members().find(is_match).map(Member::machine);
@@ -126,21 +68,28 @@ fn find_member<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, 
     })
 }
 
-fn container_id(member: &Member) -> String {
-    format!("{:012x}", member.data_dir_owner().member >> 16)
+/// Returns the short container ID that `ps` prints.
+pub(super) fn container_id(member: &Member) -> String {
+    full_container_id(member)[..12].to_owned()
 }
 
-/// Runs `docker ps` and returns its output; other subcommands are errors. Lists at most one etcd container: that of the
-/// member selected by a name filter, or by default the one on the machine that the shell is running on.
-pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
-    let Some(("ps" | "ls", args)) = split_subcommand(args) else {
-        return Err(format!(
-            "{engine}: containers are not simulated; only `{engine} ps` and `{engine} exec etcd etcdctl …` work"
-        ));
-    };
-    let options = PS_OPTIONS.parse(&format!("{engine} ps"), args)?;
+/// Returns the 64 hexadecimal digits of a container's ID, which derive from the member's ID.
+pub(super) fn full_container_id(member: &Member) -> String {
+    let id = member.data_dir_owner().member;
+    [0, 13, 26, 39]
+        .map(|bits| format!("{:016x}", id.rotate_left(bits)))
+        .concat()
+}
+
+/// Returns the member whose container matches the filters in `options`: the one that a name filter selects, or by
+/// default the one on the machine that the shell is running on.
+pub(super) fn filter_containers<'a>(
+    utility: &str,
+    options: &ParsedArgs<'_>,
+    env: &'a Env,
+) -> Result<Option<&'a Member>, String> {
     let mut filters: Vec<(&str, &str)> = Vec::new();
-    for (letter, kind) in [('N', "name"), ('L', "label"), ('S', "status")] {
+    for (letter, kind) in CRICTL_FILTERS {
         filters.extend(options.values(letter).map(|value| (kind, value)));
     }
     let given = options.values('f').chain(options.operands.iter().copied());
@@ -153,7 +102,7 @@ pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String,
             "status" if value.eq_ignore_ascii_case("running") => all = false,
             _ => {
                 return Err(format!(
-                    "{engine} ps: unsupported filter {kind}={value}; use name, label or status=running"
+                    "{utility}: unsupported filter {kind}={value}; use name, label or status=running"
                 ));
             }
         }
@@ -162,6 +111,25 @@ pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String,
         let is_named = name.contains("etcd") || member.name() == name;
         matches && is_named && (all || member.server().is_some())
     });
+    Ok(member)
+}
+
+/// Runs `docker ps` and returns its output; other subcommands are errors. Lists at most one etcd container.
+pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
+    let Some(("ps" | "ls", args)) = split_subcommand(args) else {
+        let container = if engine == "crictl" { "ID" } else { "etcd" };
+        return Err(format!(
+            "{engine}: containers are not simulated; only `{engine} ps` and `{engine} exec {container} etcdctl …` work"
+        ));
+    };
+    let spec = if engine == "crictl" {
+        CRICTL_PS_OPTIONS
+    } else {
+        DOCKER_PS_OPTIONS
+    };
+    let utility = format!("{engine} ps");
+    let options = spec.parse(&utility, args)?;
+    let member = filter_containers(&utility, &options, env)?;
     let line = |id: &str, image: &str, state: &str, name: &str| {
         if options.has('q') {
             format!("{id}\n")
@@ -177,7 +145,7 @@ pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String,
         } else {
             member.name()
         };
-        let image = format!("etcd:{ETCD_VERSION}");
+        let image = format!("etcd:{}", env.etcd_version().release());
         line(&container_id(member), &image, state, &name)
     });
     Ok(header.into_iter().chain(row).collect())

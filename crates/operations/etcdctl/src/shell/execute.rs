@@ -10,7 +10,7 @@ use super::interpreter::{Scope, ScopeStep};
 use super::pipe::Pipe;
 use super::process::Process;
 use super::utilities::{self, COMMAND_NAMES, HELP, echo};
-use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job_control};
+use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, chown, job_control, ls, sed_in_place};
 use super::{assignments, count_assignments, parse_assignment};
 use crate::certificates;
 use crate::env::Env;
@@ -29,18 +29,25 @@ impl Shell {
     ) -> Option<LineResult> {
         let (streams, outer) = (first.redirections, self.effective_streams());
         let input = first.stdin.take();
-        if first.form.is_compound() && input.is_some() {
-            // The first inner command that reads standard input consumes all of it.
-            self.stdin = input.clone().map(|input| (input, false));
-        }
+        // In a loop or a subshell, the first command that reads standard input consumes all of it.
+        let own_input = input.clone().filter(|_| first.form.is_compound());
+        let saved_stdin = own_input.map(|input| self.stdin.replace((input, false)));
+        self.metadata.refresh(&self.env);
         let is_filter = first.form.is_filter();
+        let mut failure = None;
         let (words, clean_env) = match first.form {
             CommandForm::Simple(words, clean_env) => (words, clean_env),
+            CommandForm::Failed(output, code) => {
+                self.fail_substitution(&output.stream_text(Stream::Err), code);
+                failure = Some(LineResult::Done(output, code));
+                (Vec::new(), false)
+            }
             CommandForm::For(name, values, body) => {
                 let steps = [ScopeStep::ForLoop(name, values.into(), body)].into();
                 return self.push_scope(Scope {
                     steps,
                     redirections: streams,
+                    saved_stdin,
                     ..Scope::default()
                 });
             }
@@ -58,6 +65,7 @@ impl Shell {
                 }
                 return self.push_scope(Scope {
                     redirections: streams,
+                    saved_stdin,
                     saved_definitions: saved,
                     ..Scope::from_list(&list)
                 });
@@ -74,6 +82,7 @@ impl Shell {
                 Ok(commands) => self.push_scope(Scope {
                     steps: [ScopeStep::Xargs(commands, None)].into(),
                     redirections: streams,
+                    saved_stdin,
                     ..Scope::default()
                 }),
                 Err(why) => Some(self.fail_unsupported(&why, 1)),
@@ -102,7 +111,9 @@ impl Shell {
         if let Some(why) = &pipe.refusal {
             self.record_refusal(why);
         }
-        let result = if is_filter {
+        let result = if let Some(failure) = failure {
+            failure
+        } else if is_filter {
             let mut output = Output::default();
             output.print(Stream::Out, &input);
             LineResult::Done(output, 0)
@@ -202,13 +213,17 @@ impl Shell {
                 }
             }
             "ls" => {
-                let code = super::ls::run(args, &self.env, &mut out).map_err(failed)?;
+                let code = ls::run(args, &self.env, &self.metadata, &mut out).map_err(failed)?;
+                return Ok(self.finish(out, code));
+            }
+            "chown" => {
+                let code =
+                    chown::run(args, &self.env, &mut self.metadata, &mut out).map_err(failed)?;
                 return Ok(self.finish(out, code));
             }
             // Without `-i`, sed runs as a filter.
             "sed" => {
-                let code =
-                    super::sed_in_place::run(args, &mut self.env, &mut out).map_err(failed)?;
+                let code = sed_in_place::run(args, &mut self.env, &mut out).map_err(failed)?;
                 return Ok(self.finish(out, code));
             }
             "tee" => {

@@ -26,12 +26,14 @@ pub(super) fn expand_command(
     command: &ShellCommand,
     expander: &mut Expander<'_>,
 ) -> Result<ExpandedCommand, ExpandError> {
-    let mut word_count = 0;
+    let (mut word_count, mut has_stdin) = (0, true);
     let kind = match &command.kind {
         ShellCommandKind::Simple(words) => {
             let words = expander.expand_words(words)?;
             word_count = words.len();
-            strip_wrappers(words, expander.env).map_err(ExpandError::Invalid)?
+            let inner = strip_wrappers(words, expander.env).map_err(ExpandError::Invalid)?;
+            has_stdin = inner.has_stdin;
+            inner.form
         }
         ShellCommandKind::For(name, words, body) => {
             CommandForm::For(name.clone(), expander.expand_words(words)?, body.clone())
@@ -57,6 +59,9 @@ pub(super) fn expand_command(
     };
     for redirect in &command.redirects {
         expanded.apply_redirect(redirect, expander)?;
+    }
+    if !has_stdin {
+        expanded.stdin = Some(String::new());
     }
     Ok(expanded)
 }

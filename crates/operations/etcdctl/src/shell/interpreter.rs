@@ -30,6 +30,8 @@ pub(super) struct Scope {
     pub redirections: Redirections,
     /// The variables and aliases to restore when the scope ends; set for subshells and `$(…)`.
     pub saved_definitions: Option<(Variables, Aliases)>,
+    /// The standard input of the command line, to restore when a scope with its own input ends.
+    pub saved_stdin: Option<Option<(String, bool)>>,
     /// The error message and exit status of the first command in this `$(…)` that the shell doesn't support. Always
     /// `None` in other kinds of scope.
     pub unsupported_error: Option<(String, u8)>,
@@ -144,6 +146,9 @@ impl Shell {
         if let Some(saved) = scope.saved_definitions {
             (self.env.variables, self.aliases) = saved;
         }
+        if let Some(stdin) = scope.saved_stdin {
+            self.stdin = stdin;
+        }
         let Some(outer) = self.scopes.last_mut() else {
             return;
         };
@@ -246,7 +251,7 @@ impl Shell {
                 };
                 self.prepend_step(ScopeStep::Xargs(left, Some(failed)));
                 let kind = match strip_wrappers(words, &self.env) {
-                    Ok(kind) => kind,
+                    Ok(inner) => inner.form,
                     Err(why) => return Some(self.fail_unsupported(&why, EXIT_USAGE)),
                 };
                 let typed = match &kind {

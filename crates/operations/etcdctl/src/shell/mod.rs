@@ -1,8 +1,10 @@
 //! The console's bash-like shell: runs command lines, and holds the variables and the command history.
 
 mod alias;
+mod chown;
 mod command_form;
 mod complete;
+mod container_exec;
 mod containers;
 mod date;
 mod effects;
@@ -17,6 +19,7 @@ mod job_control;
 mod kubectl;
 mod lookalikes;
 mod ls;
+mod metadata;
 mod pipe;
 mod process;
 mod refusal;
@@ -35,6 +38,7 @@ use super::output::Output;
 use alias::Aliases;
 use expand::Expander;
 use interpreter::{Scope, ScopeStep};
+use metadata::Metadata;
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::grammar::{self, CommandList, ShellCommandKind, SyntaxError};
 
@@ -45,6 +49,7 @@ pub struct Shell {
     pub env: Env,
     history: Vec<String>,
     aliases: Aliases,
+    metadata: Metadata,
     /// The exit status of the last command (`$?`).
     status: u8,
     /// The execution stack: the command line at the bottom, and nested constructs such as `$(…)` above it.
@@ -97,6 +102,7 @@ impl Shell {
         Shell {
             env: self.env,
             history: self.history,
+            metadata: self.metadata,
             ..Shell::default()
         }
     }

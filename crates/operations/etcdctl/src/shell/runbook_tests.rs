@@ -112,7 +112,10 @@ fn container_exec_gets_only_passed_variables() {
             "export A=1; sudo docker exec -u root -e A etcd sh -c 'echo a$A'",
             "a",
         ),
-        ("sudo crictl -r unix:///a.sock exec -it 5f2a echo -e a", "a"),
+        (
+            "sudo crictl -r unix:///a.sock exec -it $(crictl ps -q | cut -c1-4) echo -e a",
+            "a",
+        ),
         ("echo a > f; docker compose exec -T infra1 cat f", "a"),
     ]);
     assert_fails(&[
@@ -131,7 +134,148 @@ fn container_exec_gets_only_passed_variables() {
             "Available: etcd, infra1, infra2, infra3",
         ),
         ("docker restart etcd", "not simulated"),
+        ("docker exec -T etcd date", "docker compose exec"),
+        (
+            "docker exec etcd -- date",
+            "exec: \"--\": executable file not found",
+        ),
+        (
+            "docker exec etcd A=1 date",
+            "exec: \"A=1\": executable file not found",
+        ),
+        ("docker ps --name etcd", "--name"),
         ("docker ps -f health=healthy", "health=healthy"),
+    ]);
+}
+
+#[test]
+fn container_gets_standard_input_only_with_option_i() {
+    assert_prints(&[
+        ("echo a | docker exec etcd wc -l", "0"),
+        ("echo a | docker exec -i etcd wc -l", "1"),
+        ("echo a | docker compose exec -T etcd wc -l", "1"),
+        ("crictl exec $(crictl ps -q) sh -c 'wc -l' <<< a", "0"),
+        ("crictl exec -i $(crictl ps -q) sh -c 'wc -l' <<< a", "1"),
+        ("(docker exec etcd sh -c true; cat) <<< a", "a"),
+    ]);
+}
+
+#[test]
+fn crictl_exec_refuses_what_the_real_one_refuses() {
+    assert_fails(&[
+        (
+            "crictl exec -u root $(crictl ps -q) date",
+            "flag provided but not defined: -u\n",
+        ),
+        (
+            "crictl exec --env=A=1 $(crictl ps -q) date",
+            "flag provided but not defined: -env\n",
+        ),
+        (
+            "crictl exec -e A=1 $(crictl ps -q) date",
+            "-e means --ignore-errors",
+        ),
+        (
+            "crictl exec etcd date",
+            "failed to find container \"etcd\" in store",
+        ),
+        (
+            "crictl exec $(crictl ps -q) -- date",
+            "exec: \"--\": executable file not found",
+        ),
+        (
+            "crictl exec $(crictl ps -aq --name infra3) date",
+            "CONTAINER_EXITED",
+        ),
+        (
+            "crictl exec --name kube-apiserver date",
+            "No containers found",
+        ),
+        (
+            "crictl exec --name etcd",
+            "specify a container and a command",
+        ),
+        ("crictl ps -f name=etcd", "-f"),
+    ]);
+    assert_prints(&[
+        ("crictl exec -q --name etcd echo 'a  $b'", "a  $b"),
+        (
+            "crictl exec --name=etcd echo 'a  $b' | sed -E 's/^[0-9a-f]{64}/ID/'",
+            "ID:\na  $b",
+        ),
+    ]);
+}
+
+#[test]
+fn ls_long_format_shows_mode_owner_size_and_time() {
+    assert_prints(&[
+        (
+            "mkdir -p d/e; seq 1000 > d/a; echo > d/.b; chown etcd: d/a; chown :7 d/e; ls -la d",
+            "total 20
+drwxr-xr-x 3 root root 4096 Nov 21 20:01 .
+drwxr-xr-x 6 root root 4096 Nov 21 20:01 ..
+-rw-r--r-- 1 root root    1 Nov 21 20:01 .b
+-rw-r--r-- 1 etcd etcd 3893 Nov 21 20:01 a
+drwxr-xr-x 2 root 7    4096 Nov 21 20:01 e",
+        ),
+        (
+            "seq 3000 > /tmp/a; seq 1000 > /tmp/.b; echo > /tmp/c; ls -lhA /tmp",
+            "total 24K
+-rw-r--r-- 1 root root 3.9K Nov 21 20:01 .b
+-rw-r--r-- 1 root root  14K Nov 21 20:01 a
+-rw-r--r-- 1 root root    1 Nov 21 20:01 c",
+        ),
+        (
+            "ls -ld /opt",
+            "drwxr-xr-x 2 root root 4096 Nov 21 20:00 /opt",
+        ),
+        ("ls -l /opt", "total 0"),
+    ]);
+}
+
+#[test]
+fn ls_sorts_by_time_of_last_change() {
+    assert_prints(&[
+        ("echo > b; echo > c; echo > a; ls -t ?", "a\nc\nb"),
+        (
+            "echo > b; echo > c; echo > a; echo >> b; ls -tr ?",
+            "c\na\nb",
+        ),
+        ("echo 1 > b; echo 2 > c; mv b a; ls -t ?", "c\na"),
+        ("mkdir b; mkdir a; echo > b/c; ls -dt ?", "b\na"),
+    ]);
+}
+
+#[test]
+fn owner_follows_a_moved_file_but_not_a_new_one() {
+    let owners = "ls -ld d d/f | cut -d' ' -f3,4";
+    for (commands, printed) in [
+        ("chown etcd:etcd d", "etcd etcd\nroot root"),
+        ("chown -R etcd d; echo b >> d/f", "etcd root\netcd root"),
+        (
+            "chown -R etcd.etcd d; chown 0:0 d/f",
+            "etcd etcd\nroot root",
+        ),
+        ("chown -R etcd d; mv d e; mv e d", "etcd root\netcd root"),
+        (
+            "chown -R etcd d; rm d/f; echo a > d/f",
+            "etcd root\nroot root",
+        ),
+    ] {
+        assert_prints(&[(
+            &format!("mkdir d; echo a > d/f; {commands}; {owners}"),
+            printed,
+        )]);
+    }
+    assert_fails(&[
+        ("chown", "chown: missing operand\n"),
+        ("chown etcd", "missing operand after 'etcd'"),
+        ("chown bob:etcd .", "chown: invalid user: 'bob:etcd'"),
+        ("chown etcd:staff .", "chown: invalid group: 'etcd:staff'"),
+        (
+            "chown etcd none",
+            "cannot access 'none': No such file or directory",
+        ),
     ]);
 }
 
@@ -142,6 +286,7 @@ fn etcdctl_in_a_container_talks_to_its_member() {
         ("docker exec etcd etcdctl get a", ":22379"),
         ("docker exec infra1 /usr/local/bin/etcdctl get a", ":2379"),
         ("docker exec etcd1 sh -c 'etcdctl get a'", ":2379"),
+        ("crictl exec --name infra1 etcdctl get a", ":2379"),
         (
             "docker exec etcd1 etcdctl --endpoints=127.0.0.1:32379 get a",
             ":32379",

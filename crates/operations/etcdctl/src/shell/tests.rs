@@ -210,7 +210,8 @@ fn unsupported_input_fails_with_error_message() {
         ("echo a | xargs -P 4 echo", "-P"),
         ("echo a | tee -x", "-x"),
         ("cat -n a.txt", "cat: this console does not support -n"),
-        ("ls -l", "ls: this console does not support -l"),
+        ("ls -S", "ls: this console does not support -S"),
+        ("chown -h root .", "chown: this console does not support -h"),
         ("rm -rf /", "cannot remove '/'"),
         ("echo a > /no/b.txt", "/no/b.txt: No such file or directory"),
         ("echo a > /tmp", "/tmp: Is a directory"),
@@ -218,8 +219,8 @@ fn unsupported_input_fails_with_error_message() {
         ("printf %x 5", "%x"),
         ("echo {1..9999999}", "at most"),
         (
-            "vi x",
-            "vi: command not found. Available commands: etcdctl, etcdutl",
+            "emacs x",
+            "emacs: command not found. Available commands: etcdctl, etcdutl",
         ),
         ("get k", "get: command not found. Did you mean: etcdctl get"),
     ] {

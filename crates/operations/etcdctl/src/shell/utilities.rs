@@ -6,10 +6,43 @@ use quorum_shell::filter::FILTER_NAMES;
 use std::collections::VecDeque;
 
 /// The command names offered by tab completion and listed in the "command not found" message.
-pub(super) const COMMAND_NAMES: [&str; 29] = [
-    "etcdctl", "etcdutl", "etcd", "kubectl", "docker", "crictl", "ls", "mkdir", "cp", "mv", "rm",
-    "cat", "tee", "xargs", "echo", "printf", "seq", "sleep", "date", "export", "unset", "env",
-    "jobs", "fg", "bg", "kill", "history", "clear", "help",
+pub(super) const COMMAND_NAMES: [&str; 36] = [
+    "etcdctl",
+    "etcdutl",
+    "etcd",
+    "kubectl",
+    "docker",
+    "crictl",
+    "ls",
+    "mkdir",
+    "cp",
+    "mv",
+    "rm",
+    "chown",
+    "cat",
+    "tee",
+    "sed",
+    "vi",
+    "nano",
+    "systemctl",
+    "xargs",
+    "echo",
+    "printf",
+    "seq",
+    "sleep",
+    "date",
+    "export",
+    "unset",
+    "env",
+    "alias",
+    "unalias",
+    "jobs",
+    "fg",
+    "bg",
+    "kill",
+    "history",
+    "clear",
+    "help",
 ];
 
 pub(super) const HELP: &str = "\
@@ -19,11 +52,14 @@ etcd --name infra1 … start a member; select a member that is down to have its 
 etcdutl              work on snapshots and on a stopped member's files
 kubectl get pods     requires the Kubernetes demo; `kubectl help` lists the other commands
 docker exec etcd …   run a command in a member's container (or `crictl exec`); `ps` lists containers
-ls, cp, mv, rm       manage data directories (infra1.etcd), snapshots and text files; also mkdir, cat, tee, > FILE
+systemctl stop etcd  stop this machine's member; also start, restart
+ls -l, cp, mv, rm    manage data directories (infra1.etcd), snapshots and text files; also mkdir, chown, cat, tee, > FILE
+vi FILE, nano FILE   edit a text file, such as etcd.yaml; or sed -i 's|OLD|NEW|' FILE
 … | grep, head, tail, wc, sort, uniq, cut, paste, awk, sed, tr, base64, hexdump, jq, xargs
 a; b, a && b, a || b; $(a); for i in 1 2 3; do etcdctl put k$i x; done
 a &, jobs, fg, bg, kill %1, Ctrl-Z: each background job is a separate client
 export NAME=VALUE    set a variable for later commands
+alias k=kubectl      define a short name for a command and its flags; `unalias k` removes it
 ETCDCTL_API=2        use the old v2 API (etcd 3.5 only); real members serve it only with --enable-v2
 NAME=VALUE etcdctl   set a variable for one command
 etcdctl txn <<EOF    pass the lines up to EOF as standard input
@@ -33,7 +69,10 @@ Ctrl-C interrupts a command. Tab completes a word.";
 
 /// Returns whether `name` is an executable on the simulated `PATH`, as opposed to a built-in or an unknown command.
 pub(super) fn is_on_path(name: &str) -> bool {
-    let is_builtin = ["export", "unset", "jobs", "fg", "bg", "history", "help"].contains(&name);
+    let is_builtin = [
+        "export", "unset", "alias", "unalias", "jobs", "fg", "bg", "history", "help",
+    ]
+    .contains(&name);
     let others = ["true", "false", "kubeadm"];
     let shells = ["sh", "bash", "/bin/sh", "/bin/bash"];
     let mut known = (COMMAND_NAMES.iter().chain(&FILTER_NAMES)).chain(others.iter().chain(&shells));
