@@ -15,9 +15,12 @@ const REFUSAL_PHRASES: [&str; 7] = [
     "started by another command",
 ];
 
-/// Returns the first line of `stderr` that reports a limit of the console. Hints accompany real errors, so don't count.
+/// Returns the first line of `stderr` that reports a limit of the console. Skips hints and the indented lines of usage
+/// texts, which accompany real errors.
 pub(super) fn find_refusal(stderr: &str) -> Option<&str> {
-    let mut lines = stderr.lines().filter(|line| !line.starts_with(HINT_PREFIX));
+    let mut lines = stderr
+        .lines()
+        .filter(|line| !line.starts_with(HINT_PREFIX) && !line.starts_with([' ', '\t']));
     lines.find(|line| REFUSAL_PHRASES.iter().any(|phrase| line.contains(phrase)))
 }
 
