@@ -204,6 +204,13 @@ mod tests {
     }
 
     #[test]
+    fn etcd_version_is_not_a_user_action() {
+        let version = quorum_cluster::EtcdVersion::V3_6;
+        let session = Session::with_etcd_version(WorldOptions::with_members(3), 7, version);
+        assert_eq!(action_positions(&session.unwrap()).count(), 0);
+    }
+
+    #[test]
     fn crash_storyboard_shows_before_crash_election_after() {
         let (session, old) = session_with_leader_crash();
         let new = format!("infra{}", session.world().leader().unwrap().id());

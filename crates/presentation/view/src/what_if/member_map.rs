@@ -147,3 +147,19 @@ fn remove_missing_members(action: &mut Action, world: &World) {
         _ => {}
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn snapshot_is_saved_from_the_counterpart() {
+        let save = |member| Action::SaveSnapshot {
+            member: NodeId(member),
+            path: "backup.db".to_owned(),
+        };
+        let mut action = save(1);
+        for_each_member(&mut action, &mut |member| *member = NodeId(2));
+        assert_eq!(action, save(2));
+    }
+}
