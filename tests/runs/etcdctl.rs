@@ -28,7 +28,8 @@ fn assert_transcripts_match(folder: &str) {
             let _ = writeln!(report, "{name}:\n{difference}");
         }
         // Some transcripts that derive from etcdctl's source show Quorum's own refusals, which count as errors.
-        let is_expected = |error: &String| folder == "more" && error.contains(" simulated");
+        let is_expected =
+            |error: &String| ["more", "3.6"].contains(&folder) && error.contains(" simulated");
         for error in errors.iter().filter(|error| !is_expected(error)) {
             let _ = writeln!(report, "{name}: {error}");
         }
@@ -141,7 +142,8 @@ fn real_commands_of_3_5_are_never_called_unknown() {
         "etcdutl backup --data-dir infra1.etcd --backup-dir b",
         "etcd gateway start",
     ] {
-        let printed = run_raw(&format!("{line}\n"));
+        let (printed, errors) = run_etcdctl_session(line, false, 1).unwrap();
+        assert_eq!(errors.len(), 1, "{errors:?}");
         let end = "exists in etcd 3.5, but is not simulated.";
         assert!(
             printed.contains(end) && printed.ends_with("[exit 1]\n"),

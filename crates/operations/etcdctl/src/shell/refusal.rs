@@ -5,23 +5,33 @@ use crate::output::{HINT_PREFIX, Output, Stream};
 
 /// The phrases that mark an error message as the console's own. A program such as `etcdctl` or `cp` reports both its
 /// real errors and the console's limits on standard error, so a message about a limit must contain one of these.
-const REFUSAL_PHRASES: [&str; 7] = [
+const REFUSAL_PHRASES: [&str; 8] = [
     "this console",
     "not simulate",
     "is simulated",
     "are simulated",
+    "no simulated",
     "demo is not running",
     ": command not found",
     "started by another command",
 ];
 
-/// Returns the first line of `stderr` that reports a limit of the console. Skips hints and the indented lines of usage
-/// texts, which accompany real errors.
+/// The phrase that marks a hint as a refusal. Other hints only comment on a real error or on a flag without effect.
+const REFUSAL_HINT_PHRASE: &str = ", but is not simulated";
+
+/// Returns the first line of `stderr` that reports a limit of the console.
 pub(super) fn find_refusal(stderr: &str) -> Option<&str> {
-    let mut lines = stderr
+    stderr
         .lines()
-        .filter(|line| !line.starts_with(HINT_PREFIX) && !line.starts_with([' ', '\t']));
-    lines.find(|line| REFUSAL_PHRASES.iter().any(|phrase| line.contains(phrase)))
+        .find_map(|line| match line.strip_prefix(HINT_PREFIX) {
+            Some(hint) => hint.contains(REFUSAL_HINT_PHRASE).then_some(hint),
+            // A usage text lists all subcommands, including those that aren't simulated.
+            None if line.starts_with([' ', '\t']) => None,
+            None => REFUSAL_PHRASES
+                .iter()
+                .any(|phrase| line.contains(phrase))
+                .then_some(line),
+        })
 }
 
 /// Returns the first sentence of an error message.
