@@ -53,6 +53,7 @@ async function weigh({ files, chunks, script, style }) {
     [[...core, ...of('lesson')], 'a lesson, without its text'],
     [afterLesson('translations'), 'more in another language'],
     [afterLesson('console'), 'more with the console'],
+    [of('jq').filter((address) => !of('lesson', 'console').includes(address)), 'more with jq'],
     [[...core, ...of('lesson', 'workbench', 'console')], 'the workbench'],
     [[...core, ...of('lesson', 'workbench', 'console', 'incident')], 'the logs of a real cluster'],
   ]) table += `${await kB(addresses)} kB  ${what}\n`;

@@ -121,6 +121,39 @@ pageTest('a chunk that could not be loaded is tried again', { address }, async (
   page.problems.length = 0; // The requests that failed are what is tested.
 });
 
+pageTest('jq is loaded when a line mentions it, and stops a runaway filter', { address }, async (page) => {
+  const go = await withhold(page, /\/jq-\w+\.wasm$/);
+  const chunks = asked(page);
+  await visit(page, '?show=console');
+  await isThere(page);
+  const enter = async (line) => {
+    await page.locator('#console-line').fill(line);
+    await page.keyboard.press('Enter');
+  };
+  const shows = (text) => page.locator('.screen').filter({ hasText: text }).waitFor();
+  await enter('echo early | tr a-z A-Z');
+  await shows('EARLY');
+  assert.deepEqual(chunks.toSorted(), ['console', 'program']);
+
+  await enter('J=jq');
+  await page.getByRole('status').filter({ hasText: 'Loading…' }).waitFor();
+  go();
+  await shows('J=jq');
+  await enter(`echo '{"ID":18249187646912138824,"n":3e9}' | $J -c '[.ID, .n * 4 / 2]'`);
+  await shows('[18249187646912138824,6000000000]');
+  for (const [filter, message] of [['def f: [1, 2] | sort_by(f); f', 'more deeply'], ['[range(1e9)]', 'more time or memory']]) {
+    await enter(`jq -n '${filter}'`);
+    await shows(message);
+  }
+});
+
+test('only the jq chunk contains jq', async () => {
+  const names = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.wasm'));
+  const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
+  const holders = names.filter((_, i) => files[i].includes('def with_entries'));
+  assert.deepEqual(holders.map((name) => name.split('-')[0]), ['jq']);
+});
+
 const tools = ['console', 'lesson', 'program', 'workbench'];
 for (const [query, expected, soak = true] of [
   ['?workbench', tools, false],

@@ -6,7 +6,7 @@ use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, Navigation, ViewId};
-use crate::ui::tools::{Message, share};
+use crate::ui::tools::{Message, console, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
@@ -38,7 +38,24 @@ fn is_navigation(message: &Message) -> bool {
     matches!(message, Message::Navigate(_) | Message::Layout(_))
 }
 
+/// Returns whether console input may need `Chunk::Jq`, now or later through an alias, a variable or a file.
+fn mentions_jq(text: &str) -> bool {
+    text.contains("jq")
+}
+
 impl Page {
+    /// Returns whether `message` submits console input that mentions `jq`.
+    fn submits_jq(&self, message: &Message) -> bool {
+        let input = &self.tools.console.input;
+        match message {
+            Message::Console(console::Message::Submit) => mentions_jq(input),
+            Message::Console(console::Message::Paste(text)) => {
+                mentions_jq(input) || mentions_jq(text)
+            }
+            _ => false,
+        }
+    }
+
     /// Returns the Wasm chunks that must be loaded before `message` can be handled.
     fn chunks_for_message(&self, message: &Message) -> &'static [Chunk] {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
@@ -46,7 +63,12 @@ impl Page {
             TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
             _ => &[],
         };
+        let mut queue = self.chunk_queue.deferred_messages.iter().chain([message]);
         match message {
+            // Later console input waits too, so that it stays in order.
+            Message::Console(_) if queue.any(|queued| self.submits_jq(queued)) => {
+                &[Chunk::Console, Chunk::Jq]
+            }
             Message::Navigate(Navigation::OpenView(view) | Navigation::ToggleView(view)) => {
                 for_view(*view)
             }
@@ -73,7 +95,7 @@ impl Page {
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],
                 Chunk::Incident => Chunk::FOR_INCIDENT,
-                Chunk::Core | Chunk::Translations => &[],
+                Chunk::Core | Chunk::Jq | Chunk::Translations => &[],
             },
         }
     }
@@ -122,6 +144,7 @@ impl Page {
         let blocking = self.blocking_chunks().into_iter();
         let needed = blocking
             .chain(self.visible_tool_chunks())
+            .chain(mentions_jq(&self.tools.console.input).then_some(Chunk::Jq))
             .chain(self.host_calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
         // An embed can't open the workbench, and compiling it would make the playground stutter.

@@ -135,6 +135,11 @@ chunk! { console with the tools of Chunk::Console {
     fn sync_to_playhead(page: &mut Page) { page.tools.console.sync(&mut page.player) }
 }}
 
+chunk! { jq {
+    /// Gives the shell its `jq`. Until then, a `jq` command fails with a message instead of calling into this chunk.
+    fn link() { quorum_shell::filter::link_jq() }
+}}
+
 chunk! { incident with the tools of Chunk::Incident {
     fn view(page: &Page) -> Html { IncidentRoute::view(page) }
     fn reset(page: &mut Page) { page.tools.incident.clear(&mut page.player) }
@@ -155,6 +160,7 @@ impl Chunk {
             Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
             Chunk::Console => console::LOADED.get().is_some(),
+            Chunk::Jq => jq::LOADED.get().is_some(),
             Chunk::Incident => incident::LOADED.get().is_some(),
             Chunk::Translations => translations::LOADED.get().is_some(),
         }
@@ -168,6 +174,12 @@ impl Chunk {
             Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
             Chunk::Console => console::load().await,
+            Chunk::Jq => {
+                jq::load().await;
+                if self.is_loaded() {
+                    jq::link();
+                }
+            }
             Chunk::Incident => incident::load().await,
             Chunk::Translations => translations::load().await,
         }
@@ -180,6 +192,7 @@ impl Chunk {
         lesson::LOADED.take();
         workbench::LOADED.take();
         console::LOADED.take();
+        jq::LOADED.take();
         incident::LOADED.take();
         translations::LOADED.take();
     }
@@ -195,7 +208,7 @@ impl Page {
             Chunk::Workbench => workbench::update(tools, message, player),
             Chunk::Console => console::update(tools, message, player),
             Chunk::Incident => incident::update(tools, message, player),
-            Chunk::Core | Chunk::Translations => {
+            Chunk::Core | Chunk::Jq | Chunk::Translations => {
                 return tools.update::<CORE_CHUNK_ID>(message, player);
             }
         }

@@ -13,6 +13,8 @@ pub enum Chunk {
     Workbench,
     /// The `etcdctl` console.
     Console,
+    /// The console's `jq`.
+    Jq,
     /// The analysis of a real cluster's etcd logs.
     Incident,
     /// All languages except English.

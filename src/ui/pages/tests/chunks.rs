@@ -6,7 +6,7 @@ use super::*;
 use crate::lessons::StepPhase;
 use crate::ui::browser::HostCall;
 use crate::ui::player::Chunk;
-use crate::ui::tools::{lesson, share};
+use crate::ui::tools::{console, lesson, share};
 use crate::words::language;
 
 /// Opens a lesson with only the core and lesson chunks loaded, as on a first visit.
@@ -204,6 +204,22 @@ fn chunk_needed_by_a_step_loads_first_behind_a_placeholder() {
         let dom = page.dom();
         assert!(dom.has(selector) && !dom.has(".chunk-place"), "{name}");
     }
+}
+
+#[test]
+fn console_input_waits_in_order_once_it_mentions_jq() {
+    let mut page = core_only_embed();
+    page.load_chunk(Chunk::Console);
+    page.send(console::Message::Paste("echo early\n".to_owned()));
+    assert_eq!(page.chunks_to_load(), []);
+    page.send(console::Message::SetInput("A=$(jq -n 6*7)".to_owned()));
+    assert_eq!(page.chunks_to_load(), [Chunk::Jq]);
+    page.send(console::Message::Submit);
+    page.send(console::Message::SetInput("echo $A".to_owned()));
+    assert_eq!(page.tools.console.input, "A=$(jq -n 6*7)");
+    page.load_chunk(Chunk::Jq);
+    assert_eq!(page.tools.console.input, "echo $A");
+    assert_eq!(page.chunks_to_load(), []);
 }
 
 #[test]

@@ -206,7 +206,7 @@ fn unsupported_input_fails_with_error_message() {
         ("for i in $((1)); do\necho a\ndone", "no arithmetic"),
         ("A=${B:-c} \\\necho a", "${B:-c}"),
         ("echo a | jq '.a | foo'", "foo"),
-        ("echo a | jq --arg a b .", "--arg"),
+        ("echo a | jq --stream .", "--stream"),
         ("echo a | xargs -P 4 echo", "-P"),
         ("echo a | tee -x", "-x"),
         ("cat -n a.txt", "cat: this console does not support -n"),

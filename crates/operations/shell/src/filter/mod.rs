@@ -13,6 +13,7 @@ mod regex_dialects;
 mod sed;
 
 use crate::EXIT_USAGE;
+pub use jq::link_jq;
 pub use process::FilterProcess;
 use process::wrap_filter;
 pub use sed::InPlaceSed;
@@ -35,6 +36,11 @@ trait Filter {
     fn feed(&mut self, text: &str, out: &mut String);
 
     fn is_line_based(&self) -> bool {
+        true
+    }
+
+    /// Returns whether the filter uses its input. `jq -n` doesn't.
+    fn reads_input(&self) -> bool {
         true
     }
 

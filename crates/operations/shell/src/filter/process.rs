@@ -72,7 +72,8 @@ impl FilterProcess {
 
     /// Returns whether the filter reads standard input, rather than only files.
     pub fn reads_stdin(&self) -> bool {
-        self.file_contents.is_empty() || self.file_contents.contains(&None)
+        let has_stdin = self.file_contents.is_empty() || self.file_contents.contains(&None);
+        has_stdin && self.filter.reads_input()
     }
 
     /// Writes `text` to the filter's standard input, and appends any resulting output to `out`.

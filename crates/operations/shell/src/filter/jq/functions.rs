@@ -1,159 +1,173 @@
-//! The functions of jq that take values, and its operators.
+//! Native functions: the operators, and the parts of jaq's library that are left out of the build or differ from jq's.
 
-use super::value::{
-    Failure, contains, is_true, item, items, kind, number, order, plain, rank, tidy,
-};
-use base64ct::{Base64, Encoding};
-use quorum_base::SharedSort;
-use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use super::limits::{Checked, Limits};
+use super::program::Jq;
+use super::value::{as_float, as_text, calculate, describe, error, number, parse_json, type_name};
+use base64ct::{Base64, Base64Unpadded, Encoding};
+use jaq_core::box_iter::box_once;
+use jaq_core::native::{Fun, v};
+use jaq_core::ops::Math;
+use jaq_core::{Cv, Native, ValT};
+use jaq_json::Val;
+use regex_lite::{Match, RegexBuilder};
 
-/// The functions without an argument, and those with one.
-const FUNCTIONS: [&str; 2] = [
-    "length keys not first last add tostring tonumber type sort unique reverse to_entries ascii_downcase empty min max \
-     @text @json @base64 @base64d @tsv @csv",
-    "select map sort_by join split has test startswith endswith contains",
-];
-
-/// The name of a function with this number of arguments, if there is one.
-pub(super) fn known(name: &str, arguments: usize) -> Option<&'static str> {
-    let mut names = FUNCTIONS[arguments].split(' ');
-    names.find(|known| *known == name)
-}
-
-/// Calls a function. `given` is its argument, or null if it has none.
-pub(super) fn call(name: &str, input: &Value, given: &Value) -> Result<Value, Failure> {
-    let unknown = || Failure::Unknown(format!("{name} for {input}"));
-    let sorted = |items: &[Value]| {
-        let mut items = items.to_vec();
-        items.shared_sort_by(order);
-        items
-    };
-    Ok(match (name, input, given) {
-        ("not", ..) => Value::from(!is_true(input)),
-        ("type", ..) => Value::from(kind(input)),
-        ("tostring" | "@text", ..) => Value::from(plain(input)),
-        ("@json", ..) => Value::from(input.to_string()),
-        ("@base64", ..) => Value::from(Base64::encode_string(plain(input).as_bytes())),
-        ("@base64d", ..) => {
-            let bytes = Base64::decode_vec(&plain(input)).ok();
-            let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
-            let what = || format!("{name} for {input}, which is not base64-encoded text");
-            Value::from(text.ok_or_else(|| Failure::Unknown(what()))?)
-        }
-        ("@tsv" | "@csv", Value::Array(_), _) | ("join", _, Value::String(_) | Value::Null) => {
-            let cell = |value: Value| match (name, value) {
-                (_, Value::Null) => Ok(String::new()),
-                (_, value @ (Value::Array(_) | Value::Object(_))) => {
-                    Err(Failure::Error(format!("{value} cannot be joined")))
-                }
-                ("@csv", Value::String(text)) => Ok(format!("\"{}\"", text.replace('"', "\"\""))),
-                ("@tsv", Value::String(text)) => {
-                    let text = text.replace('\\', "\\\\").replace('\t', "\\t");
-                    Ok(text.replace('\n', "\\n").replace('\r', "\\r"))
-                }
-                (_, value) => Ok(plain(&value)),
-            };
-            let cells = items(input.clone())?.into_iter().map(cell);
-            let between = match (name, given) {
-                ("@tsv", _) => "\t",
-                ("@csv", _) => ",",
-                (_, given) => given.as_str().unwrap_or_default(),
-            };
-            Value::from(cells.collect::<Result<Vec<_>, _>>()?.join(between))
-        }
-        ("length", Value::Null, _) => Value::from(0),
-        ("length", Value::String(text), _) => Value::from(text.chars().count()),
-        ("length", Value::Array(_) | Value::Object(_), _) => items(input.clone())?.len().into(),
-        ("keys", Value::Array(items), _) => (0..items.len()).collect(),
-        ("keys", Value::Object(items), _) => json!(items.keys().collect::<BTreeSet<_>>()),
-        ("to_entries", Value::Object(items), _) => {
-            let entry = |(name, item)| json!({ "key": name, "value": item });
-            items.iter().map(entry).collect()
-        }
-        ("first", ..) => item(input, &Value::from(0))?,
-        ("last", ..) => item(input, &Value::from(-1))?,
-        ("sort", Value::Array(items), _) => Value::Array(sorted(items)),
-        ("min", Value::Array(items), _) => sorted(items).first().cloned().unwrap_or_default(),
-        ("max", Value::Array(items), _) => sorted(items).pop().unwrap_or_default(),
-        ("unique", Value::Array(items), _) => {
-            let mut items = sorted(items);
-            items.dedup_by(|one, other| order(one, other).is_eq());
-            Value::Array(items)
-        }
-        ("reverse", Value::Null, _) => json!([]),
-        ("reverse", Value::Array(items), _) => items.iter().rev().cloned().collect(),
-        ("add", ..) => {
-            let mut items = items(input.clone())?.into_iter();
-            items.try_fold(Value::Null, |sum, item| two("+", &sum, &item))?
-        }
-        ("ascii_downcase", Value::String(text), _) => Value::from(text.to_ascii_lowercase()),
-        ("tonumber", Value::Number(_), _) => input.clone(),
-        ("tonumber", Value::String(text), _) => match serde_json::from_str(text) {
-            Ok(found @ Value::Number(_)) => tidy(found).ok_or_else(unknown)?,
-            _ => {
-                return Err(Failure::Error(format!(
-                    "{input} cannot be parsed as a number"
-                )));
+/// Defines a native function with one output. Its arguments are listed last first.
+macro_rules! native {
+    ($name:literal, |$limits:pat_param, $input:pat_param $(, $argument:ident)*| $body:expr) => {
+        ($name, v(<[&str]>::len(&[$(stringify!($argument)),*])), Native::<Jq>::new(|cv| {
+            fn call(#[allow(unused_mut)] mut cv: Cv<'_, Jq>) -> Checked<Val> {
+                $(let $argument = cv.0.pop_var();)*
+                let ($limits, $input) = (cv.0.data().limits, cv.1);
+                $body
             }
-        },
-        ("split", Value::String(text), Value::String(between)) => match between.as_str() {
-            _ if text.is_empty() => json!([]),
-            "" => text.chars().map(String::from).collect(),
-            between => text.split(between).collect(),
-        },
-        ("has", Value::Object(items), Value::String(name)) => Value::from(items.contains_key(name)),
-        ("has", Value::Array(items), Value::Number(place)) => {
-            let places = 0.0..items.len() as f64;
-            Value::from(place.as_f64().is_some_and(|place| places.contains(&place)))
-        }
-        ("test", Value::String(text), Value::String(pattern)) => {
-            // jq also knows the letters of other languages, and for it a text may end before its last line break.
-            let is_simple = text.is_ascii() && !text.contains('\n');
-            let is_known = is_simple || !pattern.contains(['\\', '$']);
-            let pattern = regex_lite::Regex::new(pattern).ok().filter(|_| is_known);
-            Value::from(pattern.ok_or_else(unknown)?.is_match(text))
-        }
-        ("startswith", Value::String(text), Value::String(part)) => text.starts_with(part).into(),
-        ("endswith", Value::String(text), Value::String(part)) => text.ends_with(part).into(),
-        ("contains", ..) if rank(input) == rank(given) => Value::from(contains(input, given)),
-        ("length", Value::Number(_), _) | ("test", _, Value::Array(_)) | ("join", ..) => {
-            return Err(unknown());
-        }
-        (.., Value::Null) => return Err(Failure::Error(format!("{} has no {name}", kind(input)))),
-        _ => return Err(Failure::Error(format!("{input} has no {name}({given})"))),
-    })
+            box_once(call(cv))
+        }))
+    };
 }
 
-/// Applies an operator to two values.
-pub(super) fn two(operator: &str, left: &Value, right: &Value) -> Result<Value, Failure> {
-    let order = order(left, right);
-    Ok(match (operator, left, right) {
-        ("==", ..) => Value::from(order.is_eq()),
-        ("!=", ..) => Value::from(order.is_ne()),
-        ("<", ..) => Value::from(order.is_lt()),
-        (">", ..) => Value::from(order.is_gt()),
-        ("<=", ..) => Value::from(order.is_le()),
-        (">=", ..) => Value::from(order.is_ge()),
-        ("+", Value::Null, other) | ("+", other, Value::Null) => other.clone(),
-        ("+", Value::String(one), Value::String(two)) => Value::from(format!("{one}{two}")),
-        ("+", Value::Array(one), Value::Array(two)) => Value::Array([&one[..], &two[..]].concat()),
-        ("+", Value::Object(one), Value::Object(two)) => {
-            let mut both = one.clone();
-            both.extend(two.clone());
-            Value::Object(both)
+#[rustfmt::skip]
+pub(super) fn natives() -> Vec<Fun<Jq>> {
+    vec![
+        native!("+", |limits, _, left, right| operate(limits, left, Math::Add, right)),
+        native!("-", |limits, _, left, right| operate(limits, left, Math::Sub, right)),
+        native!("*", |limits, _, left, right| operate(limits, left, Math::Mul, right)),
+        native!("/", |limits, _, left, right| operate(limits, left, Math::Div, right)),
+        native!("%", |limits, _, left, right| operate(limits, left, Math::Rem, right)),
+        native!("!compare", |limits, _, left, right| compare(limits, &left, &right)),
+        native!("!key", |_, key| object_key(key)),
+        native!("_sum", |limits, items| sum(limits, items)),
+        native!("_spend_on_search", |limits, whole, part| {
+            limits.spend(limits.measure(&whole)?.saturating_mul(limits.measure(&part)?) / 16)?;
+            Ok(whole)
+        }),
+        native!("_type", |_, value| Ok(type_name(&value).to_owned().into())),
+        native!("fromjson", |_, text| {
+            parse_json(&as_text(&text)?).map_err(|why| error(format!("{why} (while parsing {text})")))
+        }),
+        native!("sqrt", |_, value| Ok(number(float(&value)?.sqrt()))),
+        native!("pow", |_, _, exponent, base| power(float(&base)?, float(&exponent)?)),
+        native!("encode_base64", |_, text| Ok(Base64::encode_string(as_text(&text)?.as_bytes()).into())),
+        native!("decode_base64", |_, text| decode_base64(&text)),
+        native!("matches", |limits, text, flags, regex| search(limits, &text, &regex, &flags, Keep::Matches)),
+        native!("split_", |limits, text, flags, regex| search(limits, &text, &regex, &flags, Keep::Gaps)),
+        native!("split_matches", |limits, text, flags, regex| search(limits, &text, &regex, &flags, Keep::Both)),
+        ("inputs", v(0), Native::new(|cv| {
+            let inputs = cv.0.data().inputs;
+            Box::new(std::iter::from_fn(|| inputs.borrow_mut().pop_front().map(Ok)))
+        })),
+    ]
+}
+
+fn operate(limits: &Limits, left: Val, operator: Math, right: Val) -> Checked<Val> {
+    limits.measure(&left)?;
+    limits.measure(&right)?;
+    calculate(limits, left, operator, right)
+}
+
+/// Returns -1, 0 or 1.
+fn compare(limits: &Limits, left: &Val, right: &Val) -> Checked<Val> {
+    if type_name(left) == type_name(right) {
+        limits.measure(left)?;
+        limits.measure(right)?;
+    }
+    Ok(Val::from(left.cmp(right) as isize))
+}
+
+fn object_key(key: Val) -> Checked<Val> {
+    let message = || format!("Object keys must be strings, not {}", describe(&key));
+    as_text(&key).map_err(|_| error(message()))?;
+    Ok(key)
+}
+
+/// Adds the items of an array in linear time. With `reduce`, each partial sum would be measured.
+fn sum(limits: &Limits, items: Val) -> Checked<Val> {
+    limits.measure(&items)?;
+    let add = |sum, item: Result<_, _>| calculate(limits, sum, Math::Add, item?);
+    items.values().try_fold(Val::Null, add)
+}
+
+fn float(value: &Val) -> Checked<f64> {
+    as_float(value).ok_or_else(|| error(format!("{} is not a number", describe(value))))
+}
+
+/// Supports only integer exponents, because `powf` rounds differently on different platforms.
+fn power(base: f64, exponent: f64) -> Checked<Val> {
+    if exponent.fract() != 0.0 || exponent.abs() > 1024.0 {
+        let message = "this console's pow needs an integer exponent from -1024 to 1024";
+        return Err(error(message.to_owned()));
+    }
+    let power: f64 = std::iter::repeat_n(base, exponent.abs() as usize).product();
+    Ok(number(if exponent < 0.0 { 1.0 / power } else { power }))
+}
+
+fn decode_base64(text: &Val) -> Checked<Val> {
+    let bytes = Base64Unpadded::decode_vec(as_text(text)?.trim_end_matches('='));
+    let bytes = bytes.map_err(|_| error(format!("{} is not valid base64 data", describe(text))))?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned().into())
+}
+
+/// The parts of a string that a regex search returns.
+#[derive(PartialEq)]
+enum Keep {
+    Matches,
+    Gaps,
+    Both,
+}
+
+/// Searches with the regex engine that `grep` uses. Returns each match as an array of its groups, as `jaq-std` expects.
+fn search(limits: &Limits, text: &Val, regex: &Val, flags: &Val, keep: Keep) -> Checked<Val> {
+    let (text, pattern) = (as_text(text)?, as_text(regex)?);
+    let flags = match flags {
+        Val::Null => "".into(),
+        flags => as_text(flags)?,
+    };
+    if let Some(flag) = flags.chars().find(|flag| !"ginx".contains(*flag)) {
+        let message = format!("this console supports the regex flags g, i, n and x, not {flag}");
+        return Err(error(message));
+    }
+    limits.spend((text.len() / 8 + 16).saturating_mul(pattern.len() + 8))?;
+    let regex = RegexBuilder::new(&pattern)
+        .case_insensitive(flags.contains('i'))
+        .ignore_whitespace(flags.contains('x'))
+        .size_limit(50_000)
+        .build()
+        .map_err(|why| error(format!("this console cannot use the regex {regex}: {why}")))?;
+
+    let string = |text: &str| Val::from(text.to_owned());
+    let group = |(position, (found, name)): (usize, (Option<Match>, Option<&str>))| {
+        let count = |text: &str| text.chars().count() as isize;
+        let offset = found.map_or(-1, |found| count(&text[..found.start()]));
+        let found = found.map(|found| found.as_str());
+        let fields = [
+            ("offset", offset.into()),
+            ("length", found.map_or(0, count).into()),
+            ("string", found.map_or(Val::Null, string)),
+            ("name", name.map_or(Val::Null, string)),
+        ];
+        let fields = fields.into_iter().take(if position == 0 { 3 } else { 4 });
+        Val::obj(fields.map(|(key, value)| (string(key), value)).collect())
+    };
+    let (mut parts, mut end) = (Vec::new(), 0);
+    for groups in regex.captures_iter(&text) {
+        limits.spend(groups.len().saturating_mul(64 + text.len() / 64))?;
+        let skips_empty = flags.contains('n');
+        let Some(whole) = (groups.get(0)).filter(|whole| !(skips_empty && whole.is_empty())) else {
+            continue;
+        };
+        if keep != Keep::Matches {
+            parts.push(string(&text[end..whole.start()]));
         }
-        _ => {
-            let what = format!("{} {operator} {}", kind(left), kind(right));
-            let result = match (operator, left.as_f64(), right.as_f64()) {
-                ("+", Some(one), Some(two)) => number(one + two),
-                ("-", Some(one), Some(two)) => number(one - two),
-                ("*", Some(one), Some(two)) => number(one * two),
-                ("/", Some(one), Some(two)) => number(one / two),
-                ("+", ..) => return Err(Failure::Error(format!("cannot compute {what}"))),
-                _ => None,
-            };
-            result.ok_or(Failure::Unknown(what))?
+        if keep != Keep::Gaps {
+            let named = groups.iter().zip(regex.capture_names());
+            parts.push(named.enumerate().map(group).collect());
         }
-    })
+        end = whole.end();
+        if !flags.contains('g') {
+            break;
+        }
+    }
+    if keep != Keep::Matches {
+        parts.push(string(&text[end..]));
+    }
+    Ok(parts.into_iter().collect())
 }

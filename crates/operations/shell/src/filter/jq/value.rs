@@ -1,148 +1,122 @@
-//! What jq says of JSON values.
+//! JSON values: parsing, and jq's numbers and operators.
+//!
+//! jaq has integers of any size and prints `4 / 2` as `2.0`. Here, as in jq, arithmetic uses floats. Integers of up to 64
+//! bits, such as member ids, stay exact until they are used in arithmetic.
 
+use super::limits::{Checked, Limits};
+use jaq_core::ops::Math;
+use jaq_core::{Error, Exn, ValT as _};
+use jaq_json::{Num, Val};
 use serde_json::Value;
-use std::cmp::Ordering;
+use std::borrow::Cow;
 
-/// Why a filter ends.
-#[derive(Debug)]
-pub(super) enum Failure {
-    /// An error that jq has, too. `?` ignores it.
-    Error(String),
-    /// What only the real jq knows.
-    Unknown(String),
+pub(super) fn error(message: String) -> Exn<'static, Val> {
+    Error::new(message.into()).into()
 }
 
-/// For jq everything is true but null and false.
-pub(super) fn is_true(value: &Value) -> bool {
-    rank(value) > 1
-}
-
-/// The place of a value's type in the order of jq, where false comes before true.
-pub(super) fn rank(value: &Value) -> usize {
+pub(super) fn type_name(value: &Val) -> &'static str {
     match value {
-        Value::Null => 0,
-        Value::Bool(value) => 1 + usize::from(*value),
-        Value::Number(_) => 3,
-        Value::String(_) => 4,
-        Value::Array(_) => 5,
-        Value::Object(_) => 6,
+        Val::Null => "null",
+        Val::Bool(_) => "boolean",
+        Val::Num(_) => "number",
+        Val::TStr(_) | Val::BStr(_) => "string",
+        Val::Arr(_) => "array",
+        Val::Obj(_) => "object",
     }
 }
 
-/// The name of a value's type, as jq's `type` prints it.
-pub(super) fn kind(value: &Value) -> &'static str {
-    let kinds = [
-        "null", "boolean", "boolean", "number", "string", "array", "object",
-    ];
-    kinds[rank(value)]
-}
-
-/// The order of jq.
-pub(super) fn order(one: &Value, other: &Value) -> Ordering {
-    match (one, other) {
-        (Value::Number(one), Value::Number(other)) => {
-            let order = one.as_f64().partial_cmp(&other.as_f64());
-            // Ids have 64 bits, more than a float can hold.
-            let exact = || one.as_u64().cmp(&other.as_u64());
-            order.unwrap_or(Ordering::Equal).then_with(exact)
-        }
-        (Value::String(one), Value::String(other)) => one.cmp(other),
-        (Value::Array(one), Value::Array(other)) => {
-            let mut differs = one.iter().zip(other).map(|(one, other)| order(one, other));
-            let differs = differs.find(|order| order.is_ne());
-            differs.unwrap_or(one.len().cmp(&other.len()))
-        }
-        // First by their names, then by their values, in whatever order they are written.
-        (Value::Object(one), Value::Object(other)) => {
-            let [mut one, mut other] = [one.clone(), other.clone()];
-            one.sort_keys();
-            other.sort_keys();
-            let [values, others] = [&one, &other].map(|object| object.values().cloned().collect());
-            let names = one.keys().cmp(other.keys());
-            names.then_with(|| order(&values, &others))
-        }
-        _ => rank(one).cmp(&rank(other)),
-    }
-}
-
-/// A string without its quotes; any other value as JSON.
-pub(super) fn plain(value: &Value) -> String {
+/// Describes a value in an error message, as in `number (3)`. Arrays and objects are only named.
+pub(super) fn describe(value: &Val) -> String {
     match value {
-        Value::String(text) => text.clone(),
-        other => other.to_string(),
+        Val::Arr(_) | Val::Obj(_) => type_name(value).to_owned(),
+        _ => format!("{} ({value})", type_name(value)),
     }
 }
 
-/// The items of an array, or the values of an object.
-pub(super) fn items(of: Value) -> Result<Vec<Value>, Failure> {
-    match of {
-        Value::Array(items) => Ok(items),
-        Value::Object(items) => Ok(items.into_values().collect()),
-        of => {
-            let kind = kind(&of);
-            Err(Failure::Error(format!("Cannot iterate over {kind}")))
-        }
+pub(super) fn as_text(value: &Val) -> Checked<Cow<'_, str>> {
+    match value {
+        Val::TStr(text) => Ok(String::from_utf8_lossy(text)),
+        _ => Err(error(format!("{} is not a string", describe(value)))),
     }
 }
 
-/// `.name` or `.[0]`.
-pub(super) fn item(of: &Value, which: &Value) -> Result<Value, Failure> {
-    let found = match (of, which) {
-        (Value::Null, Value::Null | Value::String(_) | Value::Number(_)) => None,
-        (Value::Object(items), Value::String(name)) => items.get(name),
-        (Value::Array(items), Value::Number(place)) => {
-            let place = place.as_i64().unwrap_or(i64::MAX);
-            let from = if place < 0 { items.len() as i64 } else { 0 };
-            let place = usize::try_from(from + place).ok();
-            place.and_then(|place| items.get(place))
+pub(super) fn as_float(value: &Val) -> Option<f64> {
+    jaq_std::ValT::as_f64(value)
+}
+
+/// Returns a number that prints as in jq. NaN becomes null, because it can't be sorted.
+pub(super) fn number(float: f64) -> Val {
+    if float.is_nan() {
+        return Val::Null;
+    }
+    if f64::from(float as i32) == float {
+        return Val::from(float as isize);
+    }
+    let float = float.clamp(f64::MIN, f64::MAX);
+    let scientific = format!("{float:e}");
+    let text = match scientific.split_once('e') {
+        Some((digits, exponent)) if !(1e-4..1e20).contains(&float.abs()) => {
+            format!("{digits}e{:+03}", exponent.parse().unwrap_or(0))
         }
-        (_, Value::Array(_) | Value::Object(_)) => {
-            return Err(Failure::Unknown(format!("the index {which}")));
-        }
-        _ => {
-            let kind = kind(of);
-            return Err(Failure::Error(format!("Cannot index {kind} with {which}")));
-        }
+        _ => float.to_string(),
     };
-    Ok(found.cloned().unwrap_or_default())
+    Val::from_num(&text).unwrap_or_default()
 }
 
-/// Whether a value holds another one: a string a part of it, an array or object something that holds each item.
-pub(super) fn contains(whole: &Value, part: &Value) -> bool {
-    match (whole, part) {
-        (Value::String(whole), Value::String(part)) => whole.contains(part.as_str()),
-        (Value::Array(whole), Value::Array(part)) => {
-            let mut parts = part.iter();
-            parts.all(|part| whole.iter().any(|item| contains(item, part)))
+pub(super) fn from_json(json: Value) -> Val {
+    match json {
+        Value::Null => Val::Null,
+        Value::Bool(value) => value.into(),
+        Value::Number(value) => match value.as_i128() {
+            Some(integer) => Val::Num(Num::from_integral(integer)),
+            None => value.as_f64().map_or(Val::Null, number),
+        },
+        Value::String(text) => text.into(),
+        Value::Array(items) => items.into_iter().map(from_json).collect(),
+        Value::Object(fields) => {
+            let field = |(name, value): (String, _)| (name.into(), from_json(value));
+            Val::obj(fields.into_iter().map(field).collect())
         }
-        (Value::Object(whole), Value::Object(part)) => {
-            let mut parts = part.iter();
-            parts.all(|(name, part)| whole.get(name).is_some_and(|item| contains(item, part)))
-        }
-        _ => order(whole, part).is_eq(),
     }
 }
 
-/// A number as jq writes it: `1.0` is `1`. `None` if it is too large or too small to be exact.
-pub(super) fn number(value: f64) -> Option<Value> {
-    // From here on, not every whole number has a float of its own.
-    const TOO_LARGE: f64 = (1_u64 << 53) as f64;
-    match value.abs() {
-        size if size < TOO_LARGE && value.fract() == 0.0 => Some(Value::from(value as i64)),
-        size if (1e-4..TOO_LARGE).contains(&size) => Some(Value::from(value)),
-        _ => None,
-    }
+pub(super) fn parse_json(text: &str) -> serde_json::Result<Val> {
+    serde_json::from_str(text).map(from_json)
 }
 
-/// Writes all numbers of a value as jq does.
-pub(super) fn tidy(value: Value) -> Option<Value> {
-    Some(match value {
-        Value::Number(float) if float.is_f64() => number(float.as_f64()?)?,
-        Value::Array(items) => items.into_iter().map(tidy).collect::<Option<_>>()?,
-        Value::Object(items) => {
-            let tidied = |(name, item)| Some((name, tidy(item)?));
-            Value::Object(items.into_iter().map(tidied).collect::<Option<_>>()?)
-        }
-        other => other,
-    })
+/// Applies an arithmetic operator.
+pub(super) fn calculate(limits: &Limits, left: Val, operator: Math, right: Val) -> Checked<Val> {
+    let fail = |why: &str| {
+        let verb = match operator {
+            Math::Add => "added",
+            Math::Sub => "subtracted",
+            Math::Mul => "multiplied",
+            Math::Div | Math::Rem => "divided",
+        };
+        let (left, right) = (describe(&left), describe(&right));
+        Err(error(format!("{left} and {right} cannot be {verb}{why}")))
+    };
+    const BY_ZERO: &str = " because the divisor is zero";
+    let repeat = |text: &[u8], count: f64| {
+        let times = (count as usize).max(1);
+        limits.spend(times.saturating_mul(text.len().div_ceil(4)))?;
+        let repeated = (count > 0.0).then(|| Val::utf8_str(text.repeat(times)));
+        Ok(repeated.unwrap_or_default())
+    };
+    match (operator, as_float(&left), as_float(&right), &left, &right) {
+        (Math::Div, Some(_), Some(0.0), ..) => fail(BY_ZERO),
+        (Math::Rem, Some(left), Some(right), ..) => match right as i64 {
+            0 => fail(BY_ZERO),
+            right => Ok(number((left as i64).wrapping_rem(right) as f64)),
+        },
+        (_, Some(left), Some(right), ..) => Ok(number(operator.run(left, right))),
+        (Math::Mul, _, Some(count), Val::TStr(text), _)
+        | (Math::Mul, Some(count), _, _, Val::TStr(text)) => repeat(text, count),
+        (Math::Add, .., Val::Null, _)
+        | (Math::Add, .., Val::Null)
+        | (Math::Add | Math::Div, .., Val::TStr(_), Val::TStr(_))
+        | (Math::Add | Math::Sub, .., Val::Arr(_), Val::Arr(_))
+        | (Math::Add | Math::Mul, .., Val::Obj(_), Val::Obj(_)) => Ok(operator.run(left, right)?),
+        _ => fail(""),
+    }
 }
