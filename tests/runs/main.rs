@@ -9,6 +9,7 @@ mod histories;
 mod kubernetes;
 mod leader_removal;
 mod pasted;
+mod restore_drill;
 mod runbooks;
 mod script_language;
 mod scripts;

@@ -25,12 +25,13 @@ mod go;
 mod help;
 mod json;
 mod kubectl;
-mod manifest;
+mod kubelet;
 mod output;
 mod paths;
 mod printer;
 mod responses;
 mod restore;
+mod service;
 mod shell;
 mod snapshot_file;
 mod table;
@@ -49,7 +50,7 @@ pub use output::{HINT_PREFIX, Output, Stream};
 /// can't be imported through a type alias.
 pub use shell::LineResult as Entered;
 pub use shell::{
-    Completion, JobCommand, JobSignal, JobState, LineResult, Process, ProcessEffects,
+    Completion, EditedFile, JobCommand, JobSignal, JobState, LineResult, Process, ProcessEffects,
     SIGKILL_EXIT_CODE, Shell, is_ready_or_ended, job_line, was_interrupted,
 };
 pub use snapshot_file::SnapshotFile;

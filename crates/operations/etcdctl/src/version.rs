@@ -8,8 +8,6 @@
 use crate::env::Env;
 use quorum_cluster::EtcdVersion;
 
-pub(super) const ETCD_VERSION: &str = "3.5.16";
-
 /// The behaviour of one etcd release, as far as it differs from another.
 #[derive(Debug)]
 pub(crate) struct Release {

@@ -64,6 +64,13 @@ impl ConsoleCommand {
         Action::Signal { client, signal }
     }
 
+    /// Ends a `sleep` command whose time is up.
+    pub fn end_sleep_if_due(&mut self, now: SimTime) {
+        if self.sleep_until.is_some_and(|wakes| wakes <= now) {
+            self.exit_code.get_or_insert(0);
+        }
+    }
+
     pub fn first_line(&self) -> &str {
         self.command_line.lines().next().unwrap_or_default()
     }

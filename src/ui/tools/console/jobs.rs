@@ -5,6 +5,7 @@ use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
 use crate::cluster::Signal;
 use crate::etcdctl::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, was_interrupted};
+use crate::sim::SimTime;
 use crate::ui::player::Player;
 use crate::view::client_name;
 
@@ -24,9 +25,10 @@ impl State {
     }
 
     /// Removes the background jobs that have ended, and prints a status line for each.
-    pub(super) fn report_ended_jobs(&mut self) {
+    pub(super) fn report_ended_jobs(&mut self, now: SimTime) {
         let latest = self.latest_job_number();
-        self.background.retain(|running| {
+        self.background.retain_mut(|running| {
+            running.end_sleep_if_due(now);
             let Some(code) = running.exit_code else {
                 return true;
             };

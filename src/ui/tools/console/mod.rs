@@ -6,14 +6,18 @@
 //! output from after the fork.
 
 mod console_command;
+mod editor;
 mod history_search;
 mod jobs;
 mod panel;
+#[cfg(test)]
+mod restore_tests;
 mod screen;
 mod sync;
 #[cfg(test)]
 mod tests;
 
+pub use editor::EditorMessage;
 pub use panel::view;
 pub use screen::{OutputBlock, OutputStyle, Screen};
 
@@ -52,6 +56,8 @@ pub enum Message {
     CloseStdin,
     /// Ctrl-L: clears the screen.
     Clear,
+    /// Input to the text box of `vi` or `nano`.
+    Editor(EditorMessage),
 }
 
 #[derive(Default)]
@@ -67,6 +73,8 @@ pub struct State {
     background: Vec<ConsoleCommand>,
     /// Lines submitted while the foreground command was not reading input. They run after it ends.
     typeahead: VecDeque<String>,
+    /// The text in the editor, or `None` if it is closed or hasn't been typed in.
+    editor_text: Option<String>,
     /// The simulation step and exit code of the last finished command. The code is printed only after all commands on
     /// the line (as in `a; b`) have run.
     unprinted_exit_status: Option<(u64, u8)>,
@@ -102,6 +110,7 @@ impl Tool for State {
             Message::Suspend => self.suspend(player),
             Message::CloseStdin => self.close_stdin(player),
             Message::Clear => self.screen.clear(),
+            Message::Editor(message) => self.update_editor(message, player),
         }
         // Show the output immediately, even while playback is paused.
         self.sync(player);
@@ -144,6 +153,10 @@ impl State {
         if !player.permits(Permission::Write) {
             return self.print_info(tr!("embed.not-allowed"), player);
         }
+        if self.shell.edited_file().is_some() {
+            // The remaining lines of a pasted procedure wait until the file has been edited.
+            return self.typeahead.push_back(line);
+        }
         let Some(mut running) = self.foreground.take() else {
             return self.run_line(line, player);
         };
@@ -154,7 +167,7 @@ impl State {
             let reaction = running.send_input(&line);
             self.apply_process_effects(&mut running, reaction, player);
         } else {
-            if !line.is_empty() {
+            if !line.is_empty() && self.typeahead.iter().all(String::is_empty) {
                 self.print_info(tr!("console.waits"), player);
             }
             self.typeahead.push_back(line);
@@ -178,6 +191,7 @@ impl State {
         let endpoint = member.map(|member| member.address.clone());
         self.shell.env.set_endpoint(endpoint);
         self.shell.env.sync_with(player.session.world());
+        self.shell.enable_editor();
         let entered = self.shell.enter(&line);
         self.handle_line_result(entered, Some(player.session.steps()), player);
     }
@@ -199,12 +213,14 @@ impl State {
             LineResult::Clear => self.screen.clear(),
             LineResult::More => {}
             LineResult::Job(job) => self.run_job_builtin(job, player),
-            LineResult::Begun(process, reaction) => {
+            LineResult::Begun(mut process, reaction) => {
                 // Read the clients from the session, because the displayed frame may predate the last command.
                 let any = || choose_client(&client_views(&player.session), player.endpoint);
                 let required = reaction.start.first().and_then(required_client_for);
                 let client = required.unwrap_or_else(any);
-                let acts = will_change_simulation(&reaction, player.session.world());
+                let action = process.take_action();
+                let acts =
+                    action.is_some() || will_change_simulation(&reaction, player.session.world());
                 if acts && !player.session.is_live() {
                     player.session.fork();
                     self.sync_branch(player);
@@ -221,6 +237,9 @@ impl State {
                     self.assign_job_number(&mut running);
                 }
                 self.apply_process_effects(&mut running, reaction, player);
+                if let Some(Err(error)) = action.map(|action| player.session.act(action)) {
+                    self.report_rejected_action(&mut running, &error, player);
+                }
                 self.set_foreground_or_background(running);
             }
         }

@@ -1,7 +1,8 @@
 //! The console's view: the output, the input field, and its keyboard and paste handling.
 
 use super::screen::join_partial_lines;
-use super::{Message, OutputBlock, OutputStyle, State};
+use super::{Message, OutputBlock, OutputStyle, State, editor};
+use crate::cluster::EtcdVersion;
 use crate::raft::NodeId;
 use crate::ui::browser::{focus, scroll_to_end};
 use crate::ui::components::{
@@ -38,15 +39,20 @@ pub fn view(state: &State, player: &Player) -> Html {
         member_names: player.side_panel_frame.names.clone(),
         endpoint: player.endpoint,
         has_kubernetes: player.kubernetes.is_some(),
+        etcd_version: player.session.world().etcd_version(),
     });
     // The request form and the console share the dock (the bottom panel), so both show the same error.
-    html! { <>{console}{error_alert("write-error", player.error_for_view(ViewId::Write))}</> }
+    let error = error_alert("write-error", player.error_for_view(ViewId::Write));
+    let file = state.shell.edited_file();
+    let editor = file.map(|file| editor::view(file, state.editor_text.as_ref()));
+    html! { <>{console}{error}{editor}</> }
 }
 
 #[derive(PartialEq)]
 struct ConsoleProps {
     output: Shared<Vec<OutputBlock>>,
     has_kubernetes: bool,
+    etcd_version: EtcdVersion,
     prompt: String,
     /// The text shown during a Ctrl-R history search: the matching history line, a usage hint or a "not found" message.
     /// `None` if no search is active.
@@ -118,6 +124,7 @@ impl Memo for OutputBlock {
             OutputStyle::Stdout => "out",
             OutputStyle::Stderr => "err",
             OutputStyle::Info => "remark",
+            OutputStyle::Hint => "hint-line",
         };
         let text = self.text.strip_suffix('\n').unwrap_or(&self.text);
         html! { <pre {class}>{text.to_owned()}</pre> }
@@ -139,7 +146,7 @@ impl Memo for ConsoleProps {
         let output = html! {
             <>
                 // On a phone the input field may be off screen, so tapping the placeholder focuses it.
-                if self.output.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{examples}</p> }
+                if self.output.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{format!("etcd {} · {examples}", self.etcd_version)}</p> }
                 {for texts}
                 if self.is_waiting_for_play {
                     <p class="waits" data-testid="stands">

@@ -1,6 +1,6 @@
 //! The console's scrollback buffer, in which all output is tagged with the simulation step that printed it.
 
-use crate::etcdctl::{Output, Stream, was_interrupted};
+use crate::etcdctl::{HINT_PREFIX, Output, Stream, was_interrupted};
 use crate::ui::scheduler::Shared;
 use crate::words::tr;
 
@@ -14,6 +14,8 @@ pub enum OutputStyle {
     Stderr,
     /// A message from the console itself, such as an exit code or tab completion candidates.
     Info,
+    /// Advice that Quorum adds to the output of a real program.
+    Hint,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -79,11 +81,18 @@ impl Screen {
 
     pub fn print_output(&mut self, step: u64, output: &Output) {
         for (stream, text) in &output.texts {
-            let style = match stream {
-                Stream::Out => OutputStyle::Stdout,
-                Stream::Err => OutputStyle::Stderr,
-            };
-            self.print(step, style, text);
+            if *stream == Stream::Out {
+                self.print(step, OutputStyle::Stdout, text);
+                continue;
+            }
+            for line in text.split_inclusive('\n') {
+                let style = if line.starts_with(HINT_PREFIX) {
+                    OutputStyle::Hint
+                } else {
+                    OutputStyle::Stderr
+                };
+                self.print(step, style, line);
+            }
         }
     }
 

@@ -3,7 +3,9 @@
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
-use crate::cluster::{Action, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind};
+use crate::cluster::{
+    Action, ActionError, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind,
+};
 use crate::etcdctl::ProcessEffects;
 use crate::timeline::{BranchId, BranchInfo, Session};
 use crate::ui::player::Player;
@@ -100,9 +102,7 @@ impl State {
         let refused = reaction.apply_to_cluster(&mut programs, next, start, act);
         running.client_process_ids = programs;
         for error in refused {
-            let text = player.scene().names().localize(&error);
-            self.screen.print_line(step, OutputStyle::Stderr, &text);
-            running.exit_code = Some(1);
+            self.report_rejected_action(running, &error, player);
         }
         if let Some((machine, launch)) = reaction.launch {
             let started = player.session.act(Action::Launch { machine, launch });
@@ -129,6 +129,19 @@ impl State {
         running.exit_code = running.exit_code.or(reaction.exit);
     }
 
+    /// Prints why the simulation rejected one of a command's actions, and fails the command.
+    pub(super) fn report_rejected_action(
+        &mut self,
+        running: &mut ConsoleCommand,
+        error: &ActionError,
+        player: &Player,
+    ) {
+        let step = running.last_event_step.max(running.start_step);
+        let text = player.scene().names().localize(error);
+        self.screen.print_line(step, OutputStyle::Stderr, &text);
+        running.exit_code = Some(1);
+    }
+
     /// Stores `running` as a background job if it has a job number, and as the foreground command otherwise.
     pub(super) fn set_foreground_or_background(&mut self, running: ConsoleCommand) {
         match running.job_number {
@@ -140,23 +153,15 @@ impl State {
     /// Removes finished commands. Once the foreground is free, runs the rest of the command line and any typed-ahead
     /// lines.
     pub(super) fn reap_finished(&mut self, player: &mut Player) {
-        let now = player.session.now();
-        if let Some(running) = &mut self.foreground
-            && running.sleep_until.is_some_and(|wakes| wakes <= now)
-        {
-            running.exit_code = Some(0);
-        }
-        if let Some(running) = self.foreground.take_if(|job| job.exit_code.is_some()) {
-            let code = running.exit_code.unwrap_or_default();
-            self.shell.set_status(code);
-            // Later commands on the same line must see the current time and members.
-            self.shell.env.sync_with(player.session.world());
-            self.unprinted_exit_status = Some((running.last_event_step, code));
-        }
-        self.report_ended_jobs();
+        self.reap_foreground(player);
+        self.report_ended_jobs(player.session.now());
         while self.foreground.is_none() && player.session.is_live() {
+            if self.shell.edited_file().is_some() {
+                return;
+            }
             if let Some(next) = self.shell.advance() {
                 self.handle_line_result(next, None, player);
+                self.reap_foreground(player);
                 continue;
             }
             if let Some((step, code)) = self.unprinted_exit_status.take() {
@@ -166,6 +171,20 @@ impl State {
                 Some(line) => self.run_line(line, player),
                 None => return,
             }
+        }
+    }
+
+    /// Removes the foreground command if it has finished.
+    fn reap_foreground(&mut self, player: &Player) {
+        if let Some(running) = &mut self.foreground {
+            running.end_sleep_if_due(player.session.now());
+        }
+        if let Some(running) = self.foreground.take_if(|job| job.exit_code.is_some()) {
+            let code = running.exit_code.unwrap_or_default();
+            self.shell.set_status(code);
+            // Later commands on the same line must see the current time and members.
+            self.shell.env.sync_with(player.session.world());
+            self.unprinted_exit_status = Some((running.last_event_step, code));
         }
     }
 }

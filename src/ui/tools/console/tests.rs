@@ -11,13 +11,13 @@ use crate::view::inspector::checks::checks_view;
 use crate::view::settings::set_up_by_kubeadm;
 
 /// A simulation run with its console.
-struct Harness {
-    player: Player,
-    console: State,
+pub(super) struct Harness {
+    pub player: Player,
+    pub console: State,
 }
 
 impl Harness {
-    fn new() -> Harness {
+    pub fn new() -> Harness {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let mut page = Harness {
             player: Player::new(session),
@@ -27,51 +27,51 @@ impl Harness {
         page
     }
 
-    fn refresh(&mut self) {
+    pub fn refresh(&mut self) {
         self.console.sync(&mut self.player);
         self.player.refresh(0);
     }
 
-    fn advance(&mut self, us: u64) {
+    pub fn advance(&mut self, us: u64) {
         self.player.session.advance(us);
         self.refresh();
     }
 
     /// Advances the simulation by `seconds`, in frames of 20 ms.
-    fn play_secs(&mut self, seconds: u64) {
+    pub fn play_secs(&mut self, seconds: u64) {
         (0..seconds * 50).for_each(|_| self.advance(20_000));
     }
 
-    fn send(&mut self, message: Message) {
+    pub fn send(&mut self, message: Message) {
         self.console.update(message, &mut self.player);
         self.refresh();
     }
 
-    fn run_line(&mut self, line: &str) {
+    pub fn run_line(&mut self, line: &str) {
         self.send(Message::SetInput(line.to_owned()));
         self.send(Message::Submit);
     }
 
-    fn output(&self) -> String {
+    pub fn output(&self) -> String {
         let blocks = join_partial_lines(&self.console.screen.visible).into_iter();
         let lines = blocks.map(|block| block.text.trim_end().to_owned() + "\n");
         lines.collect()
     }
 
     #[track_caller]
-    fn assert_output_contains(&self, part: &str) {
+    pub fn assert_output_contains(&self, part: &str) {
         let output = self.output();
         assert!(output.contains(part), "{output}");
     }
 
     #[track_caller]
-    fn assert_output_ends_with(&self, end: &str) {
+    pub fn assert_output_ends_with(&self, end: &str) {
         let output = self.output();
         assert!(output.ends_with(end), "{output}");
     }
 
     /// Crashes every member and returns their IDs.
-    fn crash_all(&mut self) -> Vec<NodeId> {
+    pub fn crash_all(&mut self) -> Vec<NodeId> {
         let session = &mut self.player.session;
         let members: Vec<NodeId> = session.world().members().map(|m| m.id()).collect();
         for &member in &members {
@@ -654,4 +654,19 @@ fn date_advances_within_a_line() {
     page.run_line("date +%T; sleep 3; date +%T");
     page.play_secs(4);
     page.assert_output_contains("20:00:01\n20:00:04\n");
+}
+
+#[test]
+fn background_sleep_ends() {
+    let mut page = Harness::new();
+    page.run_line("sleep 1 &");
+    page.play_secs(2);
+    page.assert_output_contains("Done");
+}
+
+#[test]
+fn line_continues_at_once_after_commands_that_take_no_time() {
+    let mut page = Harness::new();
+    page.run_line("cp -r infra1.etcd a; cp -r a b; cp -r b c; cp -r c d; cp -r d e; echo copied");
+    page.assert_output_ends_with("\ncopied\n");
 }

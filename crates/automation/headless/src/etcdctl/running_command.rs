@@ -2,7 +2,7 @@
 
 use super::recorded_defaults::swap_cluster_token;
 use super::session::{CommandRecord, split_lines};
-use quorum_cluster::{Action, ClientId, DataChange, ProcessId, World};
+use quorum_cluster::{Action, ActionError, ClientId, DataChange, ProcessId, World, default_name};
 use quorum_etcdctl::{Output, Process, ProcessEffects, Shell, Stream, was_interrupted};
 use quorum_sim::SimTime;
 use std::mem::take;
@@ -51,6 +51,9 @@ impl RunningCommand {
                 swap_cluster_token(&mut restore.token);
             }
         }
+        if let Some(Err(error)) = self.process.take_action().map(|action| world.act(action)) {
+            self.fail(1, &describe(&error, world));
+        }
         let start = |program| Action::Run {
             client: CONSOLE_CLIENT,
             program: Box::new(program),
@@ -59,20 +62,33 @@ impl RunningCommand {
         let next = world.next_process_id();
         let act = |action| world.act(action);
         for error in reaction.apply_to_cluster(&mut self.client_process_ids, next, start, act) {
-            shell.record_refusal(&error.to_string());
-            self.fail(1, &error.to_string());
+            shell.record_refusal(&describe(&error, world));
+            self.fail(1, &describe(&error, world));
         }
         if let Some((machine, launch)) = reaction.launch {
             let started = world.act(Action::Launch { machine, launch });
             let member = world.member_on_machine(machine);
             let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
             match (started, failure) {
-                (Err(error), _) => self.fail(1, &error.to_string()),
+                (Err(error), _) => self.fail(1, &describe(&error, world)),
                 (Ok(()), Some((code, error))) => self.fail(code, error),
                 (Ok(()), None) => {}
             }
         }
         self.exit_code = self.exit_code.or(reaction.exit);
+    }
+}
+
+/// Returns the message of `error`, with the member's own name instead of its default name.
+fn describe(error: &ActionError, world: &World) -> String {
+    let message = error.to_string();
+    match error {
+        ActionError::DiskInUse(id) | ActionError::AlreadyRunning(id)
+            if let Some(member) = world.member(*id) =>
+        {
+            message.replacen(&default_name(*id), &member.name(), 1)
+        }
+        _ => message,
     }
 }
 

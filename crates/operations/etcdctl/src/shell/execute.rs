@@ -172,9 +172,9 @@ impl Shell {
             return Ok(self.finish(Output::default(), self.status));
         };
         if let Some((tool, spec)) = FILE_UTILITIES.iter().find(|(tool, _)| tool == program) {
-            let (output, code, changes) =
-                files::run(tool, spec, args, &mut self.env).map_err(failed)?;
-            return Ok(self.finish_with_data_changes(output, code, changes));
+            let result = files::run(tool, spec, args, &mut self.env).map_err(failed)?;
+            self.services.extend(result.service_steps);
+            return Ok(self.finish_with_data_changes(result.out, result.code, result.changes));
         }
         let mut out = Output::default();
         match program.as_str() {
@@ -244,6 +244,10 @@ impl Shell {
                     }
                 }
                 return Ok(self.finish(out, code));
+            }
+            "systemctl" | "service" => return self.run_systemctl(program, args),
+            editor if super::editor::EDITOR_NAMES.contains(&editor) => {
+                return self.open_editor(editor, args);
             }
             "kubeadm" => {
                 let changes =

@@ -1,9 +1,11 @@
 //! The file utilities `mkdir`, `cp`, `mv` and `rm`, for simulated data directories, snapshots and text files.
 
-use crate::env::Env;
+use crate::env::{Env, member_directory};
+use crate::kubelet;
 use crate::output::{Output, Stream};
-use crate::paths::{absolute, is_within, split_parent};
-use quorum_cluster::{DataChange, DataCopy};
+use crate::paths::{absolute, certificate_files, is_within, split_parent};
+use crate::service::ServiceStep;
+use quorum_cluster::{Action, DataChange, DataCopy};
 use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
 
 const CP_RM_LONG_OPTIONS: &[(&str, char)] = &[("recursive", 'r'), ("force", 'f')];
@@ -18,22 +20,31 @@ pub(super) const FILE_UTILITIES: [(&str, OptionSpec); 4] = [
 
 const NO_SUCH_FILE: &str = "No such file or directory";
 
-/// Runs a file utility. Returns its output, its exit status, and the data directory changes for the caller to apply.
-/// Fails only on an unsupported option.
+/// The outcome of a file utility.
+#[derive(Default)]
+pub(super) struct FileResult {
+    pub out: Output,
+    pub code: u8,
+    /// The changes to data directories that aren't in use.
+    pub changes: Vec<DataChange>,
+    /// The steps that change the data directory of a running static Pod.
+    pub service_steps: Vec<ServiceStep>,
+}
+
+/// Runs a file utility. Fails only on an unsupported option.
 pub(super) fn run(
     program: &str,
     spec: &OptionSpec,
     args: &[String],
     env: &mut Env,
-) -> Result<(Output, u8, Vec<DataChange>), String> {
+) -> Result<FileResult, String> {
     let options = spec.parse(program, args)?;
     let names = &options.operands[..];
     let mut tool = FileUtility {
         program,
         parsed: &options,
         env,
-        out: Output::default(),
-        data_dir_changes: Vec::new(),
+        result: FileResult::default(),
     };
     match (program, names) {
         ("mkdir", [_, ..]) => names.iter().for_each(|name| tool.make_directory(name)),
@@ -44,11 +55,17 @@ pub(super) fn run(
         ("cp" | "mv", [from @ .., to]) if !from.is_empty() => {
             from.iter().for_each(|from| tool.copy_or_move(from, to));
         }
-        ("cp" | "mv", _) => tool.out.eprintln(&format!("usage: {program} FROM TO")),
-        _ => tool.out.eprintln(&format!("usage: {program} NAME …")),
+        ("cp" | "mv", _) => tool
+            .result
+            .out
+            .eprintln(&format!("usage: {program} FROM TO")),
+        _ => tool
+            .result
+            .out
+            .eprintln(&format!("usage: {program} NAME …")),
     }
-    let code = u8::from(!tool.out.stream_text(Stream::Err).is_empty());
-    Ok((tool.out, code, tool.data_dir_changes))
+    tool.result.code = u8::from(!tool.result.out.stream_text(Stream::Err).is_empty());
+    Ok(tool.result)
 }
 
 /// One invocation of `mkdir`, `cp`, `mv` or `rm`.
@@ -56,14 +73,14 @@ struct FileUtility<'a> {
     program: &'a str,
     parsed: &'a ParsedArgs<'a>,
     env: &'a mut Env,
-    out: Output,
-    /// The changes to members' data directories, for the caller to apply.
-    data_dir_changes: Vec<DataChange>,
+    result: FileResult,
 }
 
 impl FileUtility<'_> {
     fn print_error(&mut self, why: &str) {
-        self.out.eprintln(&format!("{}: {why}", self.program));
+        self.result
+            .out
+            .eprintln(&format!("{}: {why}", self.program));
     }
 
     fn is_recursive(&self) -> bool {
@@ -88,14 +105,10 @@ impl FileUtility<'_> {
             } else if self.env.is_directory(name) && !self.is_recursive() {
                 "Is a directory"
             } else {
-                let path = absolute(name);
-                let emptied = path.strip_suffix("/member");
-                let emptied = emptied.filter(|data| self.env.is_data_dir_locked(data).is_some());
-                let data = self.env.data_dirs_within(emptied.unwrap_or(&path));
+                let data = self.env.data_dirs_within(name);
                 self.env.remove_path(name);
                 let is_kept = data.is_empty() && self.env.path_exists(name);
-                self.data_dir_changes
-                    .extend(data.into_iter().map(DataChange::Remove));
+                data.into_iter().for_each(|name| self.remove_data_dir(name));
                 if !is_kept {
                     return;
                 }
@@ -111,17 +124,10 @@ impl FileUtility<'_> {
 
     /// Copies or moves `from` to `to`, or into `to` if that is a directory.
     fn copy_or_move(&mut self, from: &str, to: &str) {
-        let (mut source, mut target) = (absolute(from), absolute(to));
+        let (source, mut target) = (absolute(from), absolute(to));
         // A source such as `old/.` means the contents of `old`.
         if self.env.is_directory(to) && !from.ends_with("/.") {
             target = absolute(&format!("{target}/{}", split_parent(&source).1));
-        }
-        // A data directory contains only `member`, so copying that copies the data directory.
-        if let Some(data) = source.strip_suffix("/member")
-            && let Some(copy) = target.strip_suffix("/member")
-            && self.env.is_data_dir_locked(data).is_some()
-        {
-            (source, target) = (data.to_owned(), copy.to_owned());
         }
         let is_directory = self.env.is_directory(&source);
         let obstacle = if to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
@@ -141,6 +147,11 @@ impl FileUtility<'_> {
                 (_, true) => format!("cannot create directory '{to}': {why}"),
                 (_, false) => format!("cannot create regular file '{to}': {why}"),
             }
+        } else if self.program == "mv"
+            && is_directory
+            && !self.env.data_dirs_within(&target).is_empty()
+        {
+            format!("cannot move '{from}' to '{target}': Directory not empty")
         } else if self.try_copy(&source, &target) {
             return;
         } else {
@@ -151,25 +162,56 @@ impl FileUtility<'_> {
         self.print_error(&why);
     }
 
-    /// Copies `source` to `target`, then removes `source` for `mv`. Returns `false` if there was nothing to copy.
+    /// Copies `source` to `target`, then removes `source` for `mv`. Returns `false` if that isn't supported.
     fn try_copy(&mut self, source: &str, target: &str) -> bool {
+        if self.env.is_control_plane() && certificate_files().any(|file| is_within(&file, source)) {
+            return false;
+        }
         let data = self.env.data_dirs_within(source);
         let copied = self.env.copy_path(source, target) || !data.is_empty();
         let moves = self.program == "mv";
         for from in data {
-            let suffix = absolute(&from)[source.len()..].to_owned();
-            let to = self.env.data_dir_name(&(target.to_owned() + &suffix));
+            let files = member_directory(&from);
+            let below_source = &files[source.len()..];
+            let to = self
+                .env
+                .data_dir_with_files_in(&format!("{target}{below_source}"));
+            // A container's mount follows a renamed data directory, but not a renamed `member` inside it.
+            if moves && !below_source.is_empty() && self.is_used_by_static_pod(&from) {
+                let steps = kubelet::move_open_data_dir(self.env, to);
+                self.result.service_steps.extend(steps);
+                continue;
+            }
             let copy = DataCopy {
                 from: from.clone(),
                 to,
             };
-            self.data_dir_changes.push(DataChange::Copy(copy));
-            self.data_dir_changes
-                .extend(moves.then_some(DataChange::Remove(from)));
+            self.result.changes.push(DataChange::Copy(copy));
+            if moves {
+                self.remove_data_dir(from);
+            }
         }
         if copied && moves {
             self.env.remove_path(source);
         }
         copied
+    }
+
+    fn remove_data_dir(&mut self, name: String) {
+        if !self.is_used_by_static_pod(&name) {
+            return self.result.changes.push(DataChange::Remove(name));
+        }
+        let change = Box::new(DataChange::Remove(name));
+        let steps = &mut self.result.service_steps;
+        steps.extend(kubelet::exit_without_data(self.env));
+        steps.push(ServiceStep::Act(Action::Data { change }));
+    }
+
+    /// Returns whether the kubelet's etcd is running on the data directory `name`. The simulation rejects changes to
+    /// any other directory that is in use.
+    fn is_used_by_static_pod(&self, name: &str) -> bool {
+        let member = self.env.member_on_machine(self.env.current_machine());
+        self.env.kubelet().is_some()
+            && member.is_some_and(|member| member.server().is_some() && member.data_dir() == name)
     }
 }

@@ -89,9 +89,17 @@ impl Shell {
     pub(super) fn run_steps(&mut self) -> LineResult {
         let mut out = Output::default();
         loop {
-            let Some(scope) = self.scopes.last_mut() else {
+            if let Some(result) = self.run_service_steps(&mut out) {
+                return result;
+            }
+            let Some(scope) = self
+                .scopes
+                .last_mut()
+                .filter(|_| self.edited_file.is_none())
+            else {
                 return LineResult::Done(out, self.status);
             };
+            self.services.is_kubelet_due = true;
             let Some(step) = scope.steps.pop_front() else {
                 if let Some((why, code)) = scope.unsupported_error.take() {
                     self.abort_line();

@@ -7,6 +7,7 @@ mod complete;
 mod container_exec;
 mod containers;
 mod date;
+mod editor;
 mod effects;
 mod escapes;
 mod execute;
@@ -24,11 +25,14 @@ mod pipe;
 mod process;
 mod refusal;
 mod sed_in_place;
+mod service_steps;
 mod streams;
+mod systemctl;
 mod utilities;
 mod wrappers;
 
 pub use complete::Completion;
+pub use editor::EditedFile;
 pub use effects::ProcessEffects;
 pub use job_control::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, job_line};
 pub use process::{Process, is_ready_or_ended, was_interrupted};
@@ -64,6 +68,10 @@ pub struct Shell {
     partial_command: String,
     /// The first refusal that [`Shell::take_refusal`] hasn't returned yet.
     refusal: Option<String>,
+    services: service_steps::ServiceQueue,
+    /// Whether the caller can show an editor for `vi` and `nano`.
+    has_editor: bool,
+    edited_file: Option<EditedFile>,
 }
 
 /// The result of running a command line up to the next point at which the shell's caller must act.
@@ -99,6 +107,7 @@ impl Shell {
     /// Returns the shell for a newly opened terminal, which keeps the history and the files but no variables or aliases.
     pub fn into_new_terminal(mut self) -> Shell {
         self.env.clear_uninherited_vars(true);
+        self.env.forget_run();
         Shell {
             env: self.env,
             history: self.history,
@@ -170,6 +179,7 @@ impl Shell {
     /// Handles Ctrl-C: discards incomplete input and queued commands, and restores variables that a subshell changed.
     pub fn abort_line(&mut self) {
         self.partial_command.clear();
+        self.edited_file = None;
         while let Some(scope) = self.scopes.pop() {
             if let Some(saved) = scope.saved_definitions {
                 (self.env.variables, self.aliases) = saved;
@@ -243,7 +253,10 @@ impl Shell {
 
     /// Runs the rest of the command line after a command has finished. Returns `None` if nothing is left to run.
     pub fn advance(&mut self) -> Option<LineResult> {
-        let is_finished = self.scopes.iter().all(Scope::is_finished);
+        if self.edited_file.is_some() {
+            return None;
+        }
+        let is_finished = !self.has_service_work() && self.scopes.iter().all(Scope::is_finished);
         (!is_finished).then(|| self.run_steps())
     }
 

@@ -58,6 +58,8 @@ pub struct Process {
     pipe: Pipe,
     /// Whether the shell captures the process's stdout, as in `$(…)`.
     is_captured: bool,
+    /// An action for the caller to apply, which [`ProcessEffects`] has no field for.
+    action: Option<cluster::Action>,
 }
 
 /// The maximum nesting depth of child commands spawned by `etcdctl watch` and `etcdctl lock`.
@@ -114,6 +116,20 @@ impl Process {
             exit_code: Some(code),
             ..Process::default()
         }
+    }
+
+    /// Creates a process that has already exited with `code`, and leaves `action` for the caller to apply.
+    pub(super) fn with_action(action: cluster::Action, code: u8) -> Process {
+        Process {
+            action: Some(action),
+            ..Process::already_exited(code)
+        }
+    }
+
+    /// Removes and returns the action with which `systemctl` or the kubelet changes the cluster. The caller must apply
+    /// it when the process begins, and call [`Env::sync_with`] before it advances the shell.
+    pub fn take_action(&mut self) -> Option<cluster::Action> {
+        self.action.take()
     }
 
     /// Returns whether the process is waiting for standard input.
@@ -311,7 +327,7 @@ impl Process {
                 }
                 Some(LineResult::Begun(mut child, mut inner)) => {
                     shell.record_effects(&inner);
-                    if inner.sleeps.is_none() && inner.launch.is_none() {
+                    if inner.sleeps.is_none() && inner.launch.is_none() && child.action.is_none() {
                         child.offset_program_ids(self.next_client_program_id, &mut inner);
                         child.depth = self.depth + 1;
                         self.child = Some(child);
@@ -544,6 +560,10 @@ impl Process {
             StopReason::Exit(code) => code,
             StopReason::Usage(_) | StopReason::Hang | StopReason::NeedsInput => 0,
         };
+        let has_failed = self.printer.is_some() && code != 0 && !was_interrupted(code);
+        if has_failed && let Some(reason) = crate::kubelet::outage_reason(&self.env) {
+            reaction.output.hint(&reason);
+        }
         self.exit_code = Some(code);
         reaction.exit = Some(code);
     }

@@ -1,11 +1,14 @@
 //! The shell's environment: variables, a simulated file system, and a read-only copy of the cluster.
 
-use super::manifest::{self, render_manifest};
-use super::paths::{self, HOME, STANDARD_DIRS, absolute, is_within, split_parent};
+mod files;
+mod machine;
+
+pub(crate) use files::member_directory;
+
 use super::snapshot_file::SnapshotFile;
-use quorum_base::CollectByInsert;
+use bytes::Bytes;
 use quorum_base::calendar::{SIMULATION_START, Timestamp};
-use quorum_cluster::{Directory, EtcdVersion, Member, World, WorldOptions};
+use quorum_cluster::{EtcdVersion, Kubelet, Member, World, WorldOptions};
 use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,6 +31,11 @@ pub struct Env {
     world_copy: Option<Arc<World>>,
     /// The number of database records that each member uses to store the cluster's membership, by member ID.
     membership_record_counts: BTreeMap<u64, u64>,
+    /// The kubelet of the current machine, with the manifests as it last saw them.
+    kubelet: Option<Arc<Kubelet>>,
+    is_kubelet_recorded: bool,
+    /// The snapshot backups of scripts that have been copied to `files`, by path.
+    loaded_snapshots: BTreeMap<String, Bytes>,
 }
 
 /// Two environments are equal if commands see the same variables and files in both.
@@ -54,6 +62,8 @@ impl Eq for Env {}
 enum FsEntry {
     Directory,
     Text(String),
+    /// A static Pod manifest or a copy of one, which exists only on the current machine.
+    Manifest(String),
     Snapshot(SnapshotFile),
 }
 
@@ -134,20 +144,17 @@ impl Env {
         self.variables.retain(|_, v| v.exported && !all);
     }
 
+    /// Returns a copy of the environment without any variables, as a container sees it.
+    pub(crate) fn without_variables(&self) -> Env {
+        Env {
+            variables: Variables::new(),
+            ..self.clone()
+        }
+    }
+
     pub(crate) fn exported_vars(&self) -> impl Iterator<Item = (&str, &str)> {
         let exported = self.variables.iter().filter(|(_, v)| v.exported);
         exported.map(|(name, v)| (name.as_str(), v.value.as_str()))
-    }
-
-    /// Returns the snapshot file or the member's database file (`member/snap/db`) at `path`, if there is one.
-    pub(crate) fn snapshot_file(&self, path: &str) -> Option<SnapshotFile> {
-        if let Some(FsEntry::Snapshot(file)) = self.files.get(&absolute(path)) {
-            return Some(file.clone());
-        }
-        let (_, _, data) = self.find_data_dir_by_db(path)?;
-        let records = self.membership_record_count(data.owner.member);
-        let content = data.store(self.world_copy.as_ref()?.options()).save();
-        Some(SnapshotFile::new(content, records, false))
     }
 
     /// Refreshes the copy of the cluster from which commands read data directories, certificates and the time.
@@ -159,6 +166,8 @@ impl Env {
         });
         // A stopped member keeps its last count, because its files don't change.
         self.membership_record_counts.extend(running);
+        self.load_manifests();
+        self.load_saved_snapshots();
     }
 
     /// Returns the simulation's options if a Kubernetes cluster is being simulated on top of etcd, and `None`
@@ -186,9 +195,14 @@ impl Env {
         self.world_copy.iter().flat_map(|world| world.members())
     }
 
-    /// Returns whether the shell runs on a kubeadm control plane node, which is assumed if any member uses TLS.
+    /// Returns whether the shell runs on a kubeadm control plane node, which is assumed if any member uses TLS or
+    /// has a kubelet.
     pub(crate) fn is_control_plane(&self) -> bool {
-        self.members().any(member_uses_tls)
+        let world = self.world_copy.as_ref();
+        let has_kubelet =
+            |member: &Member| world.is_some_and(|world| world.kubelet(member.machine()).is_some());
+        self.members()
+            .any(|member| member_uses_tls(member) || has_kubelet(member))
     }
 
     /// Returns the machine that the shell runs on. This is the machine of the member at the default endpoint, or
@@ -205,11 +219,12 @@ impl Env {
         self.world_copy.as_ref()?.member_on_machine(machine)
     }
 
-    /// Returns a copy of the environment in which `time_of_day` returns `None`. It is for child commands, such as `CMD`
+    /// Returns a copy of the environment without a time of day and a kubelet. It is for child commands, such as `CMD`
     /// in `etcdctl watch -- CMD`, which may start long after the environment's clock was last updated.
     pub(crate) fn with_stale_clock(&self) -> Env {
         Env {
             is_clock_stale: true,
+            kubelet: None,
             ..self.clone()
         }
     }
@@ -226,15 +241,6 @@ impl Env {
     pub(crate) fn has_expired_certs(&self, machine: NodeId) -> bool {
         let world = self.world_copy.as_ref();
         world.is_some_and(|world| world.has_expired_certificates(machine))
-    }
-
-    /// Returns etcd's static Pod manifest on the current machine, or `None` if it isn't a control plane node.
-    fn etcd_manifest(&self) -> Option<String> {
-        let world = self
-            .world_copy
-            .as_ref()
-            .filter(|_| self.is_control_plane())?;
-        render_manifest(world, self.current_machine())
     }
 
     /// Returns the number of records in `member`'s database that store the cluster's membership: one per current or
@@ -273,163 +279,6 @@ impl Env {
     pub(crate) fn cert_days_left(&self) -> u64 {
         let now = self.world_copy.as_ref().map_or(0, |world| world.now().0);
         364_u64.saturating_sub(now / 86_400_000_000)
-    }
-
-    /// Returns all etcd data directories, as `(name in the simulation, whether a process has locked it, contents)`.
-    fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
-        let world = self.world_copy.as_ref();
-        world.map_or(Vec::new(), |world| world.data_dirs())
-    }
-
-    /// Finds the data directory whose database file (`member/snap/db`) is at `path`. Returns the directory as
-    /// `(name, whether a process has locked it, contents)`.
-    fn find_data_dir_by_db(&self, path: &str) -> Option<(String, bool, Directory)> {
-        self.find_data_dir(absolute(path).strip_suffix("/member/snap/db")?)
-    }
-
-    fn find_data_dir(&self, path: &str) -> Option<(String, bool, Directory)> {
-        let path = absolute(path);
-        let mut all = self.data_dirs().into_iter();
-        all.find(|(name, ..)| absolute(name) == path)
-    }
-
-    /// Returns whether `path` is a database file that a running member has locked.
-    pub(crate) fn is_db_locked(&self, path: &str) -> bool {
-        self.find_data_dir_by_db(path)
-            .is_some_and(|(_, in_use, _)| in_use)
-    }
-
-    /// Returns whether a running member has locked the data directory, or `None` if the directory doesn't exist.
-    pub(crate) fn is_data_dir_locked(&self, directory: &str) -> Option<bool> {
-        self.find_data_dir(directory).map(|(_, in_use, _)| in_use)
-    }
-
-    /// Returns the name that identifies the data directory at `path` in the simulation. An existing directory keeps its
-    /// name. A new one is named by its path: relative to the home directory if it is inside it, and absolute otherwise.
-    pub(crate) fn data_dir_name(&self, path: &str) -> String {
-        if let Some((name, ..)) = self.find_data_dir(path) {
-            return name;
-        }
-        let path = absolute(path);
-        let relative = path.strip_prefix(&format!("{HOME}/"));
-        relative.map_or(path.clone(), str::to_owned)
-    }
-
-    /// Returns the names of the data directories at or below `directory`.
-    pub(crate) fn data_dirs_within(&self, directory: &str) -> Vec<String> {
-        let directory = absolute(directory);
-        let names = self.data_dirs().into_iter().map(|(name, ..)| name);
-        names
-            .filter(|name| is_within(&absolute(name), &directory))
-            .collect()
-    }
-
-    /// Returns a map from the absolute path of every file and directory to whether it is a directory.
-    pub(crate) fn all_paths(&self) -> BTreeMap<String, bool> {
-        let standard = STANDARD_DIRS.into_iter();
-        let standard = standard.map(|path| (path.to_owned(), true));
-        let certificates = paths::certificate_files().filter(|_| self.is_control_plane());
-        let written = self.files.iter();
-        let written = written.map(|(path, entry)| (path.clone(), *entry == FsEntry::Directory));
-        let data = self.data_dirs().into_iter().flat_map(|(name, ..)| {
-            ["snap/db", "wal"].map(|file| (format!("{}/member/{file}", absolute(&name)), false))
-        });
-        let mut tree: BTreeMap<String, bool> = standard.chain(written).collect_by_insert();
-        tree.extend(certificates.map(|path| (path, false)).chain(data));
-        let manifest = self.etcd_manifest();
-        tree.extend(manifest.map(|_| (manifest::PATH.to_owned(), false)));
-        for path in tree.keys().cloned().collect::<Vec<_>>() {
-            let mut parent = split_parent(&path).0;
-            while !parent.is_empty() && tree.insert(parent.to_owned(), true).is_none() {
-                parent = split_parent(parent).0;
-            }
-        }
-        tree
-    }
-
-    pub(crate) fn path_exists(&self, path: &str) -> bool {
-        self.all_paths().contains_key(&absolute(path))
-    }
-
-    pub(crate) fn is_directory(&self, path: &str) -> bool {
-        self.all_paths().get(&absolute(path)) == Some(&true)
-    }
-
-    pub(crate) fn is_empty_directory(&self, path: &str) -> bool {
-        let path = absolute(path);
-        let tree = self.all_paths();
-        let inside = tree.keys().filter(|other| is_within(other, &path));
-        tree.get(&path) == Some(&true) && inside.count() == 1
-    }
-
-    /// Returns why a file can't be written at `path`, such as "Is a directory", or `None` if it can.
-    pub(crate) fn unwritable_reason(&self, path: &str) -> Option<&'static str> {
-        let (tree, absolute) = (self.all_paths(), absolute(path));
-        match (tree.get(split_parent(&absolute).0), tree.get(&absolute)) {
-            (None, _) => Some("No such file or directory"),
-            (Some(false), _) => Some("Not a directory"),
-            (_, Some(true)) => Some("Is a directory"),
-            (_, None) if path.ends_with('/') => Some("Is a directory"),
-            (_, Some(false)) if !self.files.contains_key(&absolute) => {
-                Some("that file is read-only in this console")
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns the contents of the text file at `path`, or `None` if there is no text file.
-    pub(crate) fn read_file(&self, path: &str) -> Option<String> {
-        match self.files.get(&absolute(path)) {
-            Some(FsEntry::Text(text)) => Some(text.clone()),
-            None if absolute(path) == manifest::PATH => self.etcd_manifest(),
-            _ => None,
-        }
-    }
-
-    /// Writes a text file. If `appends` is set, appends to it like `>>`.
-    pub(crate) fn write_file(&mut self, path: &str, text: &str, appends: bool) {
-        let before = self.read_file(path).filter(|_| appends).unwrap_or_default();
-        let text = before + text;
-        self.files.insert(absolute(path), FsEntry::Text(text));
-    }
-
-    pub(crate) fn make_directory(&mut self, path: &str) {
-        self.files.insert(absolute(path), FsEntry::Directory);
-    }
-
-    /// Copies `from` to `to`, like `cp -r`. Only user-created files and a member's database file can be copied. Returns
-    /// whether there was anything to copy.
-    pub(crate) fn copy_path(&mut self, from: &str, to: &str) -> bool {
-        let (from, to) = (absolute(from), absolute(to));
-        let written = self.files.iter();
-        let written = written.filter(|(path, _)| is_within(path, &from));
-        let mut copies: Vec<(String, FsEntry)> = written
-            .map(|(path, entry)| (to.clone() + &path[from.len()..], entry.clone()))
-            .collect();
-        if copies.is_empty() {
-            let file = self.snapshot_file(&from).map(FsEntry::Snapshot);
-            copies.extend(file.map(|file| (to, file)));
-        }
-        let found = !copies.is_empty();
-        self.files.extend(copies);
-        found
-    }
-
-    /// Recursively removes the user-created files at `path`. The parent directory remains.
-    pub(crate) fn remove_path(&mut self, path: &str) {
-        let path = absolute(path);
-        self.files.retain(|other, _| !is_within(other, &path));
-        self.make_directory(split_parent(&path).0);
-    }
-
-    /// Returns whether both environments contain the same user-created files.
-    pub(crate) fn has_same_files(&self, other: &Env) -> bool {
-        self.files == other.files
-    }
-
-    /// Saves a snapshot file at `path`, replacing any existing file.
-    pub fn save_snapshot(&mut self, path: &str, file: SnapshotFile) {
-        self.files.insert(absolute(path), FsEntry::Snapshot(file));
     }
 }
 

@@ -1,0 +1,81 @@
+//! `systemctl` and `service`, for the units `etcd` and `kubelet` on the console's machine.
+
+use super::{LineResult, Shell};
+use crate::etcd_flags::ExitError;
+use crate::kubelet;
+use crate::output::Output;
+use crate::service::ServiceStep;
+
+/// The exit status of `systemctl` for a unit that doesn't exist.
+const EXIT_NO_UNIT: u8 = 5;
+
+impl Shell {
+    /// Runs `systemctl VERB UNIT…` or `service UNIT VERB`.
+    pub(super) fn run_systemctl(
+        &mut self,
+        program: &str,
+        args: &[String],
+    ) -> Result<LineResult, ExitError> {
+        let mut words: Vec<&str> = args.iter().map(String::as_str).collect();
+        if program == "service" {
+            words.reverse();
+        }
+        let mut out = Output::default();
+        let (verb, units) = match words[..] {
+            // There are no unit files to reload.
+            ["daemon-reload"] => return Ok(self.finish(out, 0)),
+            [verb @ ("start" | "stop" | "restart"), ref units @ ..]
+                if !units.is_empty() && !units.iter().any(|unit| unit.starts_with('-')) =>
+            {
+                (verb, units)
+            }
+            _ => {
+                let why = format!(
+                    "{program}: this console supports only systemctl start, stop and restart, for etcd and kubelet. To check etcd, use etcdctl endpoint health"
+                );
+                return Err((1, why));
+            }
+        };
+        let is_control_plane = self.env.is_control_plane();
+        let mut code = 0;
+        for unit in units {
+            let unit = unit.strip_suffix(".service").unwrap_or(unit);
+            let steps = match (unit, verb) {
+                ("kubelet", "stop") if is_control_plane => kubelet::stop(&mut self.env),
+                ("kubelet", _) if is_control_plane => kubelet::start(&mut self.env),
+                ("etcd", _) if !is_control_plane => etcd_unit_steps(verb),
+                ("etcd" | "kube-apiserver" | "kube-controller-manager" | "kube-scheduler", _)
+                    if is_control_plane =>
+                {
+                    let state = if verb == "stop" { "loaded" } else { "found" };
+                    out.eprintln(&format!(
+                        "Failed to {verb} {unit}.service: Unit {unit}.service not {state}."
+                    ));
+                    out.hint(&format!(
+                        "kubeadm runs {unit} as a static Pod. To stop it, move {unit}.yaml out of {}. To start it, move the file back.",
+                        kubelet::MANIFEST_DIRECTORY
+                    ));
+                    code = EXIT_NO_UNIT;
+                    continue;
+                }
+                _ => {
+                    let known = if is_control_plane { "kubelet" } else { "etcd" };
+                    let why = format!(
+                        "{program}: the only unit on this simulated machine is {known}, not {unit}"
+                    );
+                    return Err((EXIT_NO_UNIT, why));
+                }
+            };
+            self.services.extend(steps);
+        }
+        Ok(self.finish(out, code))
+    }
+}
+
+fn etcd_unit_steps(verb: &str) -> Vec<ServiceStep> {
+    let stop = (verb != "start").then_some(ServiceStep::Stop);
+    let start = (verb != "stop").then_some([ServiceStep::Restart, ServiceStep::ReportUnit]);
+    stop.into_iter()
+        .chain(start.into_iter().flatten())
+        .collect()
+}
