@@ -375,7 +375,9 @@ fn lesson_hints_name_existing_ui_labels() {
         let ending = format!("{}.md", language.code());
         for (path, lesson) in lessons.iter().filter(|(path, _)| path.ends_with(&ending)) {
             for hint in lesson.lines().filter(|line| line.starts_with("hint ")) {
-                let hint = hint.replace("**", "");
+                // An asterisk in code isn't emphasis.
+                let prose: String = hint.split('`').step_by(2).collect();
+                let hint = prose.replace("**", "");
                 for name in hint.split('*').skip(1).step_by(2) {
                     let exists = texts.iter().any(|text| matches_template(text, name));
                     assert!(exists, "{}: there is no *{name}*", path.display());

@@ -22,6 +22,7 @@ mod playground;
 mod puzzle;
 mod reload;
 mod rendering;
+mod restore_drill;
 mod scheduler;
 mod titles_and_links;
 mod why;

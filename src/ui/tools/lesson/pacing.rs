@@ -77,7 +77,8 @@ impl Pacer {
     }
 
     /// Returns whether the student has just taken a kind of action that the task's solution doesn't use, ignoring
-    /// client requests. Also `true` if the student paused playback when the task is to pause a member, a common mix-up.
+    /// client requests and changes to manifests. Also `true` if the student paused playback when the task is to pause a
+    /// member, a common mix-up.
     pub fn is_off_track(&mut self, guide: &Guide, player: &Player) -> bool {
         if !gives_automatic_hints(guide, &player.session) {
             return false;
@@ -89,7 +90,10 @@ impl Pacer {
         let script = &guide.played_step().actions;
         let needs = |action: &Action| {
             let is_same_kind = |needed| discriminant(needed) == discriminant(action);
-            is_client_action(action) || script.iter().any(|item| is_same_kind(&item.action))
+            // Scripts don't edit manifests. They stop and start etcd, as the kubelet does after an edit.
+            is_client_action(action)
+                || matches!(action, Action::SetKubelet { .. })
+                || script.iter().any(|item| is_same_kind(&item.action))
         };
         let strays = actions.iter().skip(seen).any(|item| !needs(&item.action));
         let is_pause = |action: &Action| matches!(action, Action::Pause { .. });
@@ -248,7 +252,10 @@ fn is_client_action(action: &Action) -> bool {
 fn highlight_for_action(action: &Action) -> Option<Highlight> {
     Some(match action {
         Action::Request { .. } => Highlight::Part(UiPart::Write),
-        Action::Run { .. } | Action::Feed { .. } => Highlight::Part(UiPart::Console),
+        Action::Run { .. }
+        | Action::Feed { .. }
+        | Action::SaveSnapshot { .. }
+        | Action::Data { .. } => Highlight::Part(UiPart::Console),
         Action::Crash { member }
         | Action::Restart { member }
         | Action::Pause { member }
