@@ -129,12 +129,52 @@ fn full_database_commands_free_space_with_one_or_several_endpoints() {
 
 #[test]
 fn commands_with_certificates_succeed_on_a_kubeadm_cluster() {
-    for name in ["database-space-exceeded", "etcdctl-api-3"] {
+    for name in ["database-space-exceeded", "etcdctl-api-3", "no-shell"] {
         for page in translations(name) {
-            let transcript = run_in_console(&[vec!["@kubernetes"], page.shell_lines()].concat());
-            let path = page.path.display();
-            assert!(!transcript.contains("[exit"), "{path}:\n{transcript}");
+            for version in ["@etcd 3.5", "@etcd 3.6"] {
+                let lines = [vec![version, "@kubernetes"], page.shell_lines()].concat();
+                let (transcript, path) = (run_in_console(&lines), page.path.display());
+                assert!(!transcript.contains("[exit"), "{path}:\n{transcript}");
+            }
         }
+    }
+}
+
+#[test]
+fn etcdctl_restore_fails_as_quoted_and_the_pages_commands_restore_the_key() {
+    for page in translations("unknown-flag-data-dir") {
+        let mut lines = vec![
+            "@etcd 3.6",
+            "@kubernetes",
+            "P=/etc/kubernetes/pki/etcd",
+            "export ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key",
+            "etcdctl put name joe",
+            "etcdctl snapshot save backup.db",
+            "etcdctl del name",
+            "etcdctl snapshot restore backup.db --data-dir /var/lib/restored",
+        ];
+        lines.extend(page.shell_lines());
+        lines.push("etcdctl get name");
+        let transcript = run_in_console(&lines);
+        let (before, after) = transcript.split_once("$ etcdutl").unwrap();
+        assert!(before.contains("unknown flag: --data-dir"), "{before}");
+        assert!(after.contains("\nname\njoe\n"), "{after}");
+        assert!(!after.contains("[exit"), "{after}");
+    }
+}
+
+#[test]
+fn shell_in_the_etcd_pod_fails_as_quoted_and_the_backup_appears_on_the_node() {
+    const ERROR: &str = r#"exec: "sh": executable file not found in $PATH"#;
+    for page in translations("no-shell") {
+        assert!(fs::read_to_string(&page.path).unwrap().contains(ERROR));
+        let shell = "kubectl -n kube-system exec etcd-controlplane -- sh -c 'etcdctl version'";
+        let mut lines = vec!["@etcd 3.6", "@kubernetes", shell];
+        lines.extend(page.shell_lines());
+        lines.push("etcdutl snapshot status /var/lib/etcd/backup.db");
+        let transcript = run_in_console(&lines);
+        assert!(transcript.contains(ERROR), "{transcript}");
+        assert_eq!(transcript.matches("[exit").count(), 1, "{transcript}");
     }
 }
 
