@@ -28,8 +28,12 @@ fn assert_transcripts_match(folder: &str) {
             let _ = writeln!(report, "{name}:\n{difference}");
         }
         // Some transcripts that derive from etcdctl's source show Quorum's own refusals, which count as errors.
-        let is_expected =
-            |error: &String| ["more", "3.6"].contains(&folder) && error.contains(" simulated");
+        let is_expected = |error: &String| {
+            ["more", "3.6"].contains(&folder)
+                && [" simulated", "protobuf not supported"]
+                    .iter()
+                    .any(|phrase| error.contains(phrase))
+        };
         for error in errors.iter().filter(|error| !is_expected(error)) {
             let _ = writeln!(report, "{name}: {error}");
         }

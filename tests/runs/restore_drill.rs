@@ -188,11 +188,6 @@ fn broken_manifest_stops_etcd_and_says_where_to_look() {
             "journalctl",
         ),
         (
-            "s|/etcd:3|/etcd:2|",
-            "can't change it to the image",
-            "journalctl",
-        ),
-        (
             "s/- etcd$/- etdc/",
             "\"etdc\": executable file not found",
             "journalctl",
@@ -220,10 +215,9 @@ fn broken_manifest_stops_etcd_and_says_where_to_look() {
 }
 
 #[test]
-fn yaml_that_would_exhaust_memory_or_the_stack_is_refused() {
+fn yaml_that_would_exhaust_the_stack_is_rejected() {
     let deep = format!("echo '{}' > $M", "- ".repeat(5_000));
     check(&deep, Etcd::Down, &["nested too deeply"]);
-    check("echo '[&a [1], *a]' > $M", Etcd::Down, &["YAML aliases"]);
 }
 
 #[test]
@@ -294,7 +288,7 @@ systemctl restart kubelet";
 #[test]
 fn etcd_exits_when_its_data_is_deleted() {
     let deleted = "rm -rf /var/lib/etcd";
-    check(deleted, Etcd::Down, &["its data was deleted"]);
+    check(deleted, Etcd::Down, &["its files were deleted"]);
     check(
         &format!("{deleted}\nsystemctl restart kubelet"),
         Etcd::Empty,
@@ -343,7 +337,9 @@ fn etcd_is_no_systemd_unit_on_a_kubeadm_node() {
 
 #[test]
 fn error_names_the_member_as_the_member_list_does() {
-    let session = "@kubernetes\ncp -r /var/lib/etcd copy; cp -r copy/member /var/lib/etcd/\n";
+    let session = "@kubernetes
+etcd --data-dir other
+";
     let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
     assert!(
         transcript.contains("! controlplane is running"),
@@ -403,4 +399,74 @@ fn unsupported_forms_are_refused() {
             "{transcript}"
         );
     }
+}
+
+#[test]
+fn limits_of_the_simulation_are_refusals_and_not_errors_of_the_kubelet() {
+    for (line, reason) in [
+        ("sed -i s/etcd:3/etcd:2/ $M", "only an etcd 3.5 image"),
+        ("sed -i /hostNetwork/d $M", "needs hostNetwork: true"),
+        (
+            "cp -r /var/lib/etcd a; cp -r a/member /var/lib/etcd/",
+            "Stop it first: move",
+        ),
+        ("echo '[&a [1], *a]' > $M", "YAML aliases"),
+        ("etcdctl get a -w protobuf", "not supported"),
+    ] {
+        let session = format!("@kubernetes\nM={MANIFEST}\n{PREPARATION}{line}\n");
+        let (transcript, errors) = run_etcdctl_session(&session, false, 1).unwrap();
+        assert!(
+            transcript.contains(reason) && errors.len() == 1,
+            "{transcript}"
+        );
+        assert!(!transcript.contains("journalctl"), "{transcript}");
+    }
+    check(
+        "sed -i 's/Network: true/Network: True/' $M",
+        Etcd::Unchanged,
+        &[],
+    );
+}
+
+#[test]
+fn redirecting_sed_onto_the_manifest_empties_it() {
+    check("sed s/a/a/ $M > $M", Etcd::Down, &["can't parse"]);
+    let unchanged = "cp $M /tmp/copy; cat /tmp/copy > $M";
+    check(unchanged, Etcd::Unchanged, &["> $M\n$ etcdctl get"]);
+}
+
+#[test]
+fn manifest_of_a_member_with_a_relative_data_dir_is_valid() {
+    let commands = "mv /var/lib/restored here\n@kill 1\n@launch 1 --data-dir here
+mv $M /tmp; mv /tmp/etcd.yaml $M";
+    check(commands, Etcd::Restored, &[]);
+}
+
+#[test]
+fn member_does_not_restart_while_the_kubelet_is_stopped() {
+    let commands = "systemctl stop kubelet\n@kill 1\n@start 1\netcdctl get a";
+    let session = format!("@kubernetes\n{PREPARATION}{commands}\n");
+    let (transcript, _) = run_etcdctl_session(&session, false, 1).unwrap();
+    assert!(
+        transcript.contains("Run `systemctl start kubelet`"),
+        "{transcript}"
+    );
+}
+
+#[test]
+fn tls_on_another_machine_leaves_etcd_a_systemd_unit() {
+    let session = "@kill 3\n@launch 3 --listen-client-urls=https://127.0.0.1:32379 --advertise-client-urls=https://127.0.0.1:32379
+systemctl restart etcd && echo restarted\n";
+    let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
+    assert!(transcript.ends_with("\nrestarted\n"), "{transcript}");
+}
+
+#[test]
+fn removed_flag_is_rejected_before_the_version_is_printed() {
+    let session = "@etcd 3.6\netcd --enable-v2=1 --version\n";
+    let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
+    assert!(
+        transcript.contains("not defined: -enable-v2"),
+        "{transcript}"
+    );
 }

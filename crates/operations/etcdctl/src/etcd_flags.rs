@@ -5,13 +5,11 @@ use super::feature_gates::FeatureGates;
 use super::flags::{FlagKind, parse_go_flags};
 use super::go;
 use super::output::HINT_PREFIX;
+use super::timers::check_timers;
 use super::version::Release;
 use quorum_cluster::{EtcdVersion, Launch, check_url, default_data_dir, machine_listening_at};
 use quorum_raft::NodeId;
 use std::net::IpAddr;
-
-/// The longest election timeout that etcd accepts.
-const MAX_ELECTION_MS: u64 = 50_000;
 
 /// The exit code and error message with which `etcd` fails at startup.
 pub type ExitError = (u8, String);
@@ -209,6 +207,14 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
         flags.any(|word| word.trim_start_matches('-') == flag)
     };
     if has_flag("version") {
+        // etcd parses all flags before it prints its version.
+        let others = args
+            .iter()
+            .filter(|word| word.trim_start_matches('-') != "version");
+        let others: Vec<String> = others.cloned().collect();
+        if let Err(error @ (2, _)) = parse_flags(release, Launch::default_flags(), &others) {
+            return Err(error);
+        }
         let version = format!(
             "etcd Version: {}\n{}",
             release.version.release(),
@@ -458,17 +464,7 @@ fn validate_timeouts(launch: &Launch) -> Result<(), String> {
     let or_default = |value: u64, default: u64| if value > 0 { value } else { default };
     let heartbeat = or_default(settings.heartbeat_ms, 100);
     let election = or_default(settings.election_ms, 1_000);
-    if 5 * heartbeat > election {
-        return Err(format!(
-            "--election-timeout[{election}ms] should be at least as 5 times as --heartbeat-interval[{heartbeat}ms]"
-        ));
-    }
-    if election > MAX_ELECTION_MS {
-        return Err(format!(
-            "--election-timeout[{election}ms] is too long, and should be set less than {MAX_ELECTION_MS}ms"
-        ));
-    }
-    Ok(())
+    check_timers(heartbeat, election)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The steps with which systemd and the kubelet stop and start etcd on the console's machine.
 //!
-//! The shell runs them between two commands, and keeps the exit status of the first. Ctrl-C doesn't cancel them.
+//! The shell runs them between two commands, and keeps the exit status of the first. Ctrl-C only shortens the shutdown.
 
 use quorum_cluster::Action;
 

@@ -5,7 +5,6 @@
 //! removes, and overrides the rows in which it differs from the previous release. The 3.5 column is checked against
 //! recorded sessions. The 3.6 column is derived from etcd's source.
 
-use crate::env::Env;
 use quorum_cluster::EtcdVersion;
 
 /// The behaviour of one etcd release, as far as it differs from another.
@@ -328,13 +327,6 @@ impl Release {
 impl Default for &'static Release {
     fn default() -> Self {
         Release::of(EtcdVersion::default())
-    }
-}
-
-impl Env {
-    /// Returns the release of the cluster's members, and of `etcdctl` and `etcdutl`.
-    pub(crate) fn release(&self) -> &'static Release {
-        Release::of(self.etcd_version())
     }
 }
 

@@ -28,6 +28,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         Some(_) => tr!("console.search").to_owned(),
         None => state.prompt(player),
     };
+    let endpoint = player.session.world().member(player.endpoint);
     let console = memo(ConsoleProps {
         output: state.screen.visible.clone(),
         prompt,
@@ -39,6 +40,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         member_names: player.side_panel_frame.names.clone(),
         endpoint: player.endpoint,
         has_kubernetes: player.kubernetes.is_some(),
+        uses_tls: endpoint.is_some_and(|member| member.client_url().starts_with("https://")),
         etcd_version: player.session.world().etcd_version(),
     });
     // The request form and the console share the dock (the bottom panel), so both show the same error.
@@ -52,6 +54,8 @@ pub fn view(state: &State, player: &Player) -> Html {
 struct ConsoleProps {
     output: Shared<Vec<OutputBlock>>,
     has_kubernetes: bool,
+    /// Whether the selected member requires a client certificate, as on a kubeadm cluster.
+    uses_tls: bool,
     etcd_version: EtcdVersion,
     prompt: String,
     /// The text shown during a Ctrl-R history search: the matching history line, a usage hint or a "not found" message.
@@ -140,6 +144,8 @@ impl Memo for ConsoleProps {
         let texts = texts.map(|(at, printed)| keyed_memo(at as u64, printed));
         let examples = if self.has_kubernetes {
             tr!("console.empty-shop")
+        } else if self.uses_tls {
+            tr!("console.empty-kubeadm")
         } else {
             tr!("console.empty")
         };

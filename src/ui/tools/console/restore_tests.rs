@@ -4,6 +4,7 @@ use super::tests::Harness;
 use super::{EditorMessage, Message, OutputStyle, State};
 use crate::cluster::{Action, WorldOptions};
 use crate::raft::NodeId;
+use crate::sim::SimTime;
 use crate::timeline::Session;
 use crate::ui::player::{Player, Tool};
 use crate::view::settings::set_up_by_kubeadm;
@@ -194,4 +195,43 @@ fn mistyped_host_path_and_its_correction_violate_no_safety_property() {
     page.run_and_wait(&format!("sed -i s/-typo// {MANIFEST}; etcdctl get a"));
     page.assert_output_ends_with("\na\n1\n");
     page.assert_no_violation();
+}
+
+#[test]
+fn shell_in_another_container_leaves_the_manifests_of_this_machine() {
+    let mut page = Harness::kubeadm(3);
+    page.run_and_wait(&format!(
+        "docker exec cp2 sh -c 'sleep 0.1'; mv {MANIFEST} /tmp; grep -e --name= /tmp/etcd.yaml"
+    ));
+    page.assert_output_ends_with("--name=cp1\n");
+}
+
+/// Returns a console whose `systemctl restart etcd` is waiting for the leader to exit, and the time before it began.
+fn waiting_for_shutdown() -> (Harness, SimTime) {
+    let mut page = Harness::new();
+    page.player.endpoint = page.player.session.world().leader().unwrap().id();
+    let before = page.player.session.now();
+    page.advance(100_000);
+    page.run_line("systemctl restart etcd");
+    assert!(page.console.is_busy());
+    (page, before)
+}
+
+#[test]
+fn restart_does_not_continue_on_another_branch() {
+    let (mut page, before) = waiting_for_shutdown();
+    page.player.session.seek(before);
+    page.player.session.fork();
+    page.play_secs(35);
+    let member = page.player.session.world().member(page.player.endpoint);
+    assert_eq!(member.unwrap().starts(), 1);
+}
+
+#[test]
+fn interrupt_finishes_a_restart_at_once() {
+    let (mut page, _) = waiting_for_shutdown();
+    page.send(Message::Interrupt);
+    let member = page.player.session.world().member(page.player.endpoint);
+    assert_eq!(member.unwrap().starts(), 2);
+    assert!(!page.console.is_busy());
 }

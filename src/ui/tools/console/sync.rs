@@ -61,7 +61,7 @@ impl State {
         self.screen.truncate_after(shared);
         let is_after_fork = |command: &ConsoleCommand| command.start_step > shared;
         if self.foreground.take_if(|job| is_after_fork(job)).is_some() {
-            self.shell.abort_line();
+            self.shell.discard_line();
         }
         self.background.retain(|job| !is_after_fork(job));
         // Binary search for the first trace event after the fork.

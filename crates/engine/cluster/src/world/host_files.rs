@@ -49,10 +49,15 @@ impl World {
         let Some(kubelet) = kubelet.filter(|_| self.check_launch(machine).is_ok()) else {
             return false;
         };
-        match kubelet.launch {
-            Some(launch) => self.launch_member(machine, launch),
-            None => self.with_member(id, |member, out| member.fail_startup(kubelet.problem, out)),
-        }
+        let problem = match kubelet.launch {
+            _ if kubelet.is_stopped => "the kubelet is stopped".to_owned(),
+            Some(launch) => {
+                self.launch_member(machine, launch);
+                return true;
+            }
+            None => kubelet.problem,
+        };
+        self.with_member(id, |member, out| member.fail_startup(problem, out));
         true
     }
 

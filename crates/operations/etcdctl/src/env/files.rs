@@ -1,7 +1,7 @@
 //! The simulated file system: files that commands have created, members' data directories, and system files.
 
 use super::{Env, FsEntry};
-use crate::kubelet::MANIFEST_DIRECTORY;
+use crate::manifests::MANIFEST_DIRECTORY;
 use crate::paths::{self, HOME, STANDARD_DIRS, absolute, is_within, split_parent};
 use crate::snapshot_file::SnapshotFile;
 use quorum_base::CollectByInsert;

@@ -4,7 +4,7 @@
 //! All other files belong to the console. They are shared by all machines, and aren't rewound or saved with the run.
 
 use super::{Env, FsEntry};
-use crate::kubelet;
+use crate::manifests::initial_state;
 use crate::paths::absolute;
 use crate::snapshot_file::SnapshotFile;
 use quorum_cluster::{Kubelet, ManifestFile};
@@ -47,12 +47,11 @@ impl Env {
         if self.has_changed_manifests() {
             return;
         }
-        let machine = self.current_machine();
+        let machine = self.host_machine();
         let world = self.world_copy.as_ref().filter(|_| self.is_control_plane());
         let recorded = world.and_then(|world| world.kubelet(machine)).cloned();
         self.is_kubelet_recorded = recorded.is_some();
-        let mut state =
-            recorded.or_else(|| kubelet::initial_state(world?, machine, self.release()));
+        let mut state = recorded.or_else(|| initial_state(world?, machine, self.release()));
         self.files
             .retain(|_, entry| !matches!(entry, FsEntry::Manifest(_)));
         for file in state.iter().flat_map(|state| &state.manifests) {

@@ -6,6 +6,7 @@ mod machine;
 pub(crate) use files::member_directory;
 
 use super::snapshot_file::SnapshotFile;
+use super::version::Release;
 use bytes::Bytes;
 use quorum_base::calendar::{SIMULATION_START, Timestamp};
 use quorum_cluster::{EtcdVersion, Kubelet, Member, World, WorldOptions};
@@ -191,6 +192,11 @@ impl Env {
         world.map_or_else(EtcdVersion::default, |world| world.etcd_version())
     }
 
+    /// Returns the column of the version table for the cluster's version.
+    pub(crate) fn release(&self) -> &'static Release {
+        Release::of(self.etcd_version())
+    }
+
     pub(crate) fn members(&self) -> impl Iterator<Item = &Member> {
         self.world_copy.iter().flat_map(|world| world.members())
     }
@@ -208,7 +214,25 @@ impl Env {
     /// Returns the machine that the shell runs on. This is the machine of the member at the default endpoint, or
     /// machine 1 if no member has that address.
     pub(crate) fn current_machine(&self) -> NodeId {
-        let endpoint = self.default_endpoint();
+        self.machine_at(self.default_endpoint())
+    }
+
+    /// Returns the machine that the console is logged in to, even while a command runs in another member's container.
+    pub(crate) fn host_machine(&self) -> NodeId {
+        self.machine_at(self.endpoint.as_deref())
+    }
+
+    /// Returns the member that is running on the console's machine, or that last ran there.
+    pub(crate) fn host_member(&self) -> Option<&Member> {
+        self.member_on_machine(self.host_machine())
+    }
+
+    /// Returns whether the kubelet, rather than systemd, runs etcd on the console's machine.
+    pub(crate) fn has_static_pod(&self) -> bool {
+        self.is_kubelet_recorded || self.host_member().is_some_and(member_uses_tls)
+    }
+
+    fn machine_at(&self, endpoint: Option<&str>) -> NodeId {
         let is_default = |member: &&Member| client_address(member) == endpoint;
         let member = self.members().find(is_default);
         member.map_or(NodeId(1), Member::machine)

@@ -4,20 +4,17 @@
 //! returns the steps that stop and start etcd. A real kubelet needs up to 20 seconds to notice a change, and retries a
 //! failed container with a growing delay. This one acts at once, and retries when the cause may be gone.
 
-mod manifests;
 mod pod;
 mod yaml;
 
-pub(crate) use manifests::{DIRECTORY as MANIFEST_DIRECTORY, initial_state};
-
 use crate::env::Env;
+use crate::manifests::ETCD_MANIFEST;
 use crate::service::ServiceStep;
-use manifests::ETCD_MANIFEST;
 use pod::{Container, Pod, SEE_CONTAINER_LOG};
 use quorum_cluster::{Action, DataChange, Kubelet, Member};
 
-/// The `Kubelet::problem` after the files of a running etcd were deleted.
-const DATA_DELETED: &str = "its data was deleted while it was running. A real kubelet restarts it within a minute, with an empty database unless you have restored one by then. Here it waits until the directory has data again.";
+/// The `Kubelet::problem` after the files of a running etcd have disappeared.
+const DATA_GONE: &str = "its files were deleted or moved away while it was running. A real kubelet restarts it within a minute, with an empty database unless you have restored one by then. Here it waits until the directory has data again.";
 
 /// Applies changes to the manifests or the data directories. Returns no steps if there is nothing to do.
 pub(crate) fn sync(env: &mut Env) -> Vec<ServiceStep> {
@@ -28,14 +25,17 @@ pub(crate) fn sync(env: &mut Env) -> Vec<ServiceStep> {
     if !may_recover && !env.has_changed_manifests() {
         return Vec::new();
     }
-    let mut state = known.clone();
+    let known_hash = pod_hash(known);
+    let Some(mut state) = known_state(env) else {
+        return Vec::new();
+    };
     state.manifests = env.manifests();
     if !state.is_stopped {
         let note = shadowing_copy_note(&state).filter(|_| env.has_changed_manifests());
         let steps = reconcile(env, state, false).into_iter();
         return steps.chain(note.map(ServiceStep::Hint)).collect();
     }
-    let is_deferred = pod_hash(&state) != pod_hash(known);
+    let is_deferred = pod_hash(&state) != known_hash;
     let note = "the kubelet is stopped, so etcd is unaffected until `systemctl start kubelet`.";
     let note = is_deferred.then(|| ServiceStep::Hint(note.to_owned()));
     record(env, state).into_iter().chain(note).collect()
@@ -58,7 +58,7 @@ fn has_etcd_manifest(state: &Kubelet) -> bool {
 
 /// Stops the kubelet's service, which leaves its containers running.
 pub(crate) fn stop(env: &mut Env) -> Vec<ServiceStep> {
-    let Some(mut state) = env.kubelet().cloned() else {
+    let Some(mut state) = known_state(env) else {
         return Vec::new();
     };
     state.is_stopped = true;
@@ -69,7 +69,7 @@ pub(crate) fn stop(env: &mut Env) -> Vec<ServiceStep> {
 
 /// Starts or restarts the kubelet's service. It starts etcd if that is down, but doesn't restart an unchanged Pod.
 pub(crate) fn start(env: &mut Env) -> Vec<ServiceStep> {
-    let Some(mut state) = env.kubelet().cloned() else {
+    let Some(mut state) = known_state(env) else {
         return Vec::new();
     };
     state.is_stopped = false;
@@ -86,28 +86,33 @@ pub(crate) fn start(env: &mut Env) -> Vec<ServiceStep> {
 
 /// Returns the steps that precede the deletion of the running etcd's files: its process exits.
 pub(crate) fn exit_without_data(env: &mut Env) -> Vec<ServiceStep> {
-    let (Some(state), Some(member)) = (env.kubelet(), running_etcd(env)) else {
+    let (Some(mut state), Some(member)) = (known_state(env), running_etcd(env)) else {
         return Vec::new();
     };
-    let (mut state, member) = (state.clone(), member.id());
-    (state.launch, state.problem) = (None, DATA_DELETED.to_owned());
+    let member = member.id();
+    (state.launch, state.problem) = (None, DATA_GONE.to_owned());
     let mut steps = record(env, state);
     steps.push(ServiceStep::Act(Action::Crash { member }));
-    steps.push(ServiceStep::Hint(format!("etcd is down: {DATA_DELETED}")));
+    steps.push(ServiceStep::Hint(format!("etcd is down: {DATA_GONE}")));
     steps
 }
 
 /// Returns the steps that rename the running etcd's data directory to `to`. The Pod keeps its `hostPath`.
 pub(crate) fn move_open_data_dir(env: &mut Env, to: String) -> Vec<ServiceStep> {
-    let (Some(state), Some(member)) = (env.kubelet(), running_etcd(env)) else {
+    let (Some(state), Some(member)) = (known_state(env), running_etcd(env)) else {
         return Vec::new();
     };
-    let (state, member) = (state.clone(), member.id());
-    let note = ServiceStep::Hint(moved_while_running(&to));
+    let member = member.id();
+    let is_back = state
+        .launch
+        .as_ref()
+        .is_some_and(|launch| launch.data_dir == to);
+    let note = (!is_back).then(|| ServiceStep::Hint(moved_while_running(&to)));
     let moved = ServiceStep::Act(Action::MoveDataDir { member, to });
     record(env, state)
         .into_iter()
-        .chain([moved, note])
+        .chain([moved])
+        .chain(note)
         .collect()
 }
 
@@ -120,10 +125,10 @@ fn moved_while_running(data_dir: &str) -> String {
 /// Returns the reason why the Pod's etcd is down, or `None` if it is running or the kubelet isn't the cause.
 pub(crate) fn outage_reason(env: &Env) -> Option<String> {
     let state = env.kubelet().filter(|_| env.is_kubelet_recorded())?;
-    let member = env.member_on_machine(env.current_machine())?;
+    let member = env.host_member()?;
     match (&state.launch, member.failure()) {
         _ if member.server().is_some() => None,
-        (None, _) if state.is_stopped => Some(
+        _ if state.is_stopped => Some(
             "etcd is down, and the kubelet is stopped. Run `systemctl start kubelet`.".to_owned(),
         ),
         (None, _) => Some(format!("etcd is down: {}", state.problem)),
@@ -150,7 +155,7 @@ fn reconcile(env: &mut Env, mut state: Kubelet, has_just_started: bool) -> Vec<S
         Ok(container) => !was_running && (has_just_started || can_recover(env, &state, container)),
     };
     if !is_due {
-        let is_changed = env.kubelet() != Some(&state);
+        let is_changed = known_state(env).as_ref() != Some(&state);
         return if is_changed {
             record(env, state)
         } else {
@@ -180,9 +185,9 @@ fn reconcile(env: &mut Env, mut state: Kubelet, has_just_started: bool) -> Vec<S
 fn can_recover(env: &Env, state: &Kubelet, container: &Container) -> bool {
     let data_dir = &container.launch.data_dir;
     match state.launch {
-        None => state.problem != DATA_DELETED || env.is_data_dir_locked(data_dir).is_some(),
+        None => state.problem != DATA_GONE || env.is_data_dir_locked(data_dir).is_some(),
         Some(_) => {
-            let member = env.member_on_machine(env.current_machine());
+            let member = env.host_member();
             member.is_some_and(|member| member.failure().is_some()) && env.is_new_data_dir(data_dir)
         }
     }
@@ -210,10 +215,19 @@ fn start_steps(env: &Env, pod: &Pod, container: Container, was_running: bool) ->
             "an empty database, because {data_dir} had no etcd data. Compare the hostPath in {path} with the --data-dir of your restore."
         );
     }
-    let (machine, launch) = (env.current_machine(), Box::new(container.launch));
+    let (machine, launch) = (env.host_machine(), Box::new(container.launch));
     steps.push(ServiceStep::Act(Action::Launch { machine, launch }));
     steps.push(ServiceStep::ReportPod(note));
     steps
+}
+
+/// Returns the kubelet's state, with the manifests as it last saw them.
+fn known_state(env: &Env) -> Option<Kubelet> {
+    let mut state = env.kubelet()?.clone();
+    if !env.is_kubelet_recorded() {
+        state.pod_hash = pod_hash(&state);
+    }
+    Some(state)
 }
 
 /// Makes `state` the kubelet's state, and returns the step that stores it in the simulation.
@@ -222,7 +236,7 @@ fn record(env: &mut Env, state: Kubelet) -> Vec<ServiceStep> {
         return Vec::new();
     }
     env.set_kubelet(state.clone());
-    let (machine, kubelet) = (env.current_machine(), Box::new(state));
+    let (machine, kubelet) = (env.host_machine(), Box::new(state));
     vec![ServiceStep::Act(Action::SetKubelet { machine, kubelet })]
 }
 
@@ -232,7 +246,7 @@ fn pod_hash(state: &Kubelet) -> u64 {
 }
 
 fn running_etcd(env: &Env) -> Option<&Member> {
-    let member = env.member_on_machine(env.current_machine());
+    let member = env.host_member();
     member.filter(|member| member.server().is_some())
 }
 

@@ -1,9 +1,9 @@
 //! Finds etcd's static Pod among the manifests, and derives the `etcd` process from its command and volumes.
 
-use super::manifests::{DIRECTORY, ETCD_MANIFEST};
 use super::yaml;
 use crate::env::Env;
 use crate::etcd_flags::{EtcdCommand, parse_command};
+use crate::manifests::{ETCD_MANIFEST, MANIFEST_DIRECTORY};
 use crate::paths::{absolute, is_within, split_parent};
 use quorum_cluster::{Launch, ManifestFile};
 use serde_json::Value;
@@ -39,11 +39,12 @@ impl Pod {
     /// # Errors
     /// Returns the reason why there is no such Pod.
     pub fn find(manifests: &[ManifestFile]) -> Result<Pod, String> {
-        let mut problem =
-            format!("{DIRECTORY} has no manifest for it. To start it, put etcd.yaml there.");
+        let mut problem = format!(
+            "{MANIFEST_DIRECTORY} has no manifest for it. To start it, put etcd.yaml there."
+        );
         for file in manifests.iter().rev() {
             let (directory, name) = split_parent(&file.path);
-            if directory != DIRECTORY || name.starts_with('.') {
+            if directory != MANIFEST_DIRECTORY || name.starts_with('.') {
                 continue;
             }
             let path = file.path.clone();
@@ -53,6 +54,9 @@ impl Pod {
                 }
                 Ok(_) if path == ETCD_MANIFEST => {
                     problem = format!("{path} must have the metadata.name etcd in this console.");
+                }
+                Err(why) if name.contains("etcd") && why.ends_with(yaml::NO_ALIASES) => {
+                    problem = format!("{path}, {why}.");
                 }
                 Err(why) if name.contains("etcd") => {
                     problem = format!("the kubelet can't parse {path}: {why}. {SEE_KUBELET_LOG}");
@@ -80,11 +84,11 @@ impl Pod {
         };
         let exits = |why| format!("it exits with: {why}. Check {path}. {SEE_CONTAINER_LOG}");
         let mounts = self.mounts(env).map_err(rejected)?;
-        let args = without_cluster_timers(self.etcd_args(env).map_err(rejected)?, env);
+        let args = self.etcd_args().map_err(rejected)?;
+        self.check_supported(env)
+            .map_err(|why| format!("{why}. Check {path}."))?;
         let mut launch = match parse_command(&args, &env.without_variables()) {
-            Ok(EtcdCommand::Start(machine, launch, _)) if machine == env.current_machine() => {
-                *launch
-            }
+            Ok(EtcdCommand::Start(machine, launch, _)) if machine == env.host_machine() => *launch,
             Ok(EtcdCommand::Start(..)) => {
                 return Err(exits("the URLs belong to another machine".to_owned()));
             }
@@ -100,7 +104,7 @@ impl Pod {
         let inside = absolute(&launch.data_dir);
         let mounted = host_path(&mounts, &inside);
         let unmounted_data_dir = mounted.is_none().then(|| inside.clone());
-        let in_container = || format!("/run/containerd/etcd{}{inside}", env.current_machine());
+        let in_container = || format!("/run/containerd/etcd{}{inside}", env.host_machine());
         launch.data_dir = env.data_dir_name(&mounted.unwrap_or_else(in_container));
         Ok(Container {
             launch,
@@ -112,23 +116,29 @@ impl Pod {
         &self.definition["spec"]["containers"][0]
     }
 
-    /// Returns the arguments of the container's `etcd` command.
-    fn etcd_args(&self, env: &Env) -> Result<Vec<String>, String> {
-        let container = self.first_container();
-        let image = text(&container["image"]);
-        let repository = split_parent(image).1.split([':', '@']).next();
-        if repository != Some("etcd") {
-            return Err(format!("the image {image:?} is not etcd's"));
-        }
-        let version = env.etcd_version();
-        if !image.contains(&format!("{version}.")) {
+    /// Rejects a Pod that a real kubelet might run, but that can't be simulated.
+    fn check_supported(&self, env: &Env) -> Result<(), String> {
+        let (image, version) = (text(&self.first_container()["image"]), env.etcd_version());
+        let (repository, tag) = split_parent(image).1.split_once(':').unwrap_or_default();
+        if repository != "etcd"
+            || !tag
+                .trim_start_matches('v')
+                .starts_with(&format!("{version}."))
+        {
             return Err(format!(
-                "this cluster runs etcd {version}, and Quorum can't change it to the image {image:?}"
+                "this console can run only an etcd {version} image here, not {image:?}"
             ));
         }
-        if self.definition["spec"]["hostNetwork"] != "true" {
+        let host_network = text(&self.definition["spec"]["hostNetwork"]).to_ascii_lowercase();
+        if !["true", "yes", "on"].contains(&&host_network[..]) {
             return Err("this console needs hostNetwork: true".to_owned());
         }
+        Ok(())
+    }
+
+    /// Returns the arguments of the container's `etcd` command.
+    fn etcd_args(&self) -> Result<Vec<String>, String> {
+        let container = self.first_container();
         let words = list(&container["command"])
             .iter()
             .chain(list(&container["args"]));
@@ -167,24 +177,6 @@ impl Pod {
         }
         Ok(mounts)
     }
-}
-
-/// Removes the timer flags if they only repeat the simulation's own timers. These may be outside etcd's limits, such as
-/// the Raft paper's 150 ms election timeout, and must not keep an unchanged manifest from starting.
-fn without_cluster_timers(mut args: Vec<String>, env: &Env) -> Vec<String> {
-    let Some(raft) = env.world().map(|world| &world.options().raft) else {
-        return args;
-    };
-    let timers = [
-        format!("--heartbeat-interval={}", raft.heartbeat_interval),
-        format!("--election-timeout={}", raft.election_timeout),
-    ];
-    let is_timer =
-        |arg: &&String| arg.contains("heartbeat-interval") || arg.contains("election-timeout");
-    if args.iter().filter(is_timer).all(|arg| timers.contains(arg)) {
-        args.retain(|arg| !timers.contains(arg));
-    }
-    args
 }
 
 fn parse_pod(text: &str) -> Result<Value, String> {

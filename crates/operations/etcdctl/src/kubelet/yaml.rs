@@ -6,6 +6,9 @@ use yaml_rust2::parser::{Event, Parser};
 /// The maximum nesting depth, which keeps the recursion within the stack.
 const MAX_DEPTH: usize = 32;
 
+/// The error for an alias. Expanding aliases could exhaust the memory.
+pub(super) const NO_ALIASES: &str = "this console does not support YAML aliases";
+
 /// Parses the first document of `text`. Every scalar becomes a string, and a repeated key replaces the earlier one.
 ///
 /// # Errors
@@ -35,10 +38,7 @@ fn read_node(
                 return Ok(None);
             }
             _ if depth > MAX_DEPTH => return Err((at.line(), "nested too deeply".to_owned())),
-            Event::Alias(_) => {
-                let why = "this console does not support YAML aliases";
-                return Err((at.line(), why.to_owned()));
-            }
+            Event::Alias(_) => return Err((at.line(), NO_ALIASES.to_owned())),
             Event::Scalar(text, ..) => Value::String(text),
             Event::SequenceStart(..) => {
                 let mut items = Vec::new();

@@ -2,6 +2,7 @@
 
 use crate::env::{Env, member_directory};
 use crate::kubelet;
+use crate::manifests::ETCD_MANIFEST;
 use crate::output::{Output, Stream};
 use crate::paths::{absolute, certificate_files, is_within, split_parent};
 use crate::service::ServiceStep;
@@ -152,6 +153,15 @@ impl FileUtility<'_> {
             && !self.env.data_dirs_within(&target).is_empty()
         {
             format!("cannot move '{from}' to '{target}': Directory not empty")
+        } else if self
+            .env
+            .data_dirs_within(&target)
+            .iter()
+            .any(|name| self.is_used_by_static_pod(name))
+        {
+            format!(
+                "this console cannot overwrite the files of a running etcd. Stop it first: move {ETCD_MANIFEST} away"
+            )
         } else if self.try_copy(&source, &target) {
             return;
         } else {
@@ -210,8 +220,8 @@ impl FileUtility<'_> {
     /// Returns whether the kubelet's etcd is running on the data directory `name`. The simulation rejects changes to
     /// any other directory that is in use.
     fn is_used_by_static_pod(&self, name: &str) -> bool {
-        let member = self.env.member_on_machine(self.env.current_machine());
-        self.env.kubelet().is_some()
+        let member = self.env.host_member();
+        self.env.has_static_pod()
             && member.is_some_and(|member| member.server().is_some() && member.data_dir() == name)
     }
 }

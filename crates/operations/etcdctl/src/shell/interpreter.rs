@@ -358,7 +358,12 @@ impl Shell {
             return Some(self.fail_unsupported(why, EXIT_USAGE));
         }
         let capture = match file {
-            Some((path, appends)) => Capture::File(path, appends),
+            Some((path, appends)) => {
+                self.metadata.refresh(&self.env);
+                // `>` empties the file before the command can read it.
+                self.env.write_file(&path, "", appends);
+                Capture::File(path, appends)
+            }
             None if split > 0 => Capture::Pipe(commands.split_off(split)),
             None => {
                 self.last_is_background = background;

@@ -180,6 +180,7 @@ impl Shell {
     pub fn abort_line(&mut self) {
         self.partial_command.clear();
         self.edited_file = None;
+        self.services.end_grace_period();
         while let Some(scope) = self.scopes.pop() {
             if let Some(saved) = scope.saved_definitions {
                 (self.env.variables, self.aliases) = saved;

@@ -5,7 +5,8 @@ use crate::output::{HINT_PREFIX, Output, Stream};
 
 /// The phrases that mark an error message as the console's own. A program such as `etcdctl` or `cp` reports both its
 /// real errors and the console's limits on standard error, so a message about a limit must contain one of these.
-const REFUSAL_PHRASES: [&str; 8] = [
+const REFUSAL_PHRASES: [&str; 9] = [
+    "protobuf not supported",
     "this console",
     "not simulate",
     "is simulated",

@@ -1,7 +1,9 @@
 //! Runs the [`ServiceStep`]s that stop and start etcd, between two commands.
 
 use super::effects::ProcessEffects;
+use super::interpreter::Capture;
 use super::process::Process;
+use super::refusal::find_refusal;
 use super::{LineResult, Shell};
 use crate::kubelet;
 use crate::output::Output;
@@ -28,13 +30,33 @@ impl ServiceQueue {
     pub fn extend(&mut self, steps: impl IntoIterator<Item = ServiceStep>) {
         self.steps.extend(steps);
     }
+
+    /// Ends the wait for etcd's graceful shutdown, if there is one, so that etcd is killed instead.
+    pub fn end_grace_period(&mut self) {
+        if let Some(ServiceStep::AwaitExit(waited)) = self.steps.front_mut() {
+            *waited = GRACE_PERIOD_US;
+        }
+    }
 }
 
 impl Shell {
+    /// Discards the rest of the line and any unfinished restart of etcd. Call it when the run has switched to a branch
+    /// on which the line was never typed.
+    pub fn discard_line(&mut self) {
+        self.abort_line();
+        self.services = ServiceQueue::default();
+    }
+
     /// Lets the kubelet react to the last command, and returns whether any service steps remain.
     pub(super) fn has_service_work(&mut self) -> bool {
+        // A manifest that is the target of `>` is complete only when the command has ended.
+        let is_writing = self
+            .scopes
+            .iter()
+            .any(|scope| matches!(scope.capture, Capture::File(..)));
         let services = &mut self.services;
-        if services.steps.is_empty() && std::mem::take(&mut services.is_kubelet_due) {
+        if !is_writing && services.steps.is_empty() && std::mem::take(&mut services.is_kubelet_due)
+        {
             services.steps.extend(kubelet::sync(&mut self.env));
         }
         !services.steps.is_empty() || services.saved_status.is_some()
@@ -63,7 +85,7 @@ impl Shell {
         step: ServiceStep,
         out: &mut Output,
     ) -> Option<(Process, ProcessEffects)> {
-        let etcd = self.env.member_on_machine(self.env.current_machine())?;
+        let etcd = self.env.host_member()?;
         let (member, is_running) = (etcd.id(), etcd.server().is_some());
         let mut reaction = ProcessEffects::default();
         let action = match step {
@@ -88,7 +110,11 @@ impl Shell {
                 return None;
             }
             ServiceStep::ReportPod(text) => {
-                out.hint(&kubelet::outage_reason(&self.env).unwrap_or(text));
+                let text = kubelet::outage_reason(&self.env).unwrap_or(text);
+                if let Some(why) = find_refusal(&text) {
+                    self.record_refusal(why);
+                }
+                out.hint(&text);
                 return None;
             }
             ServiceStep::ReportUnit => {

@@ -3,6 +3,7 @@
 use super::{LineResult, Shell};
 use crate::etcd_flags::ExitError;
 use crate::kubelet;
+use crate::manifests::MANIFEST_DIRECTORY;
 use crate::output::Output;
 use crate::service::ServiceStep;
 
@@ -36,30 +37,29 @@ impl Shell {
                 return Err((1, why));
             }
         };
-        let is_control_plane = self.env.is_control_plane();
+        let has_static_pod = self.env.has_static_pod();
         let mut code = 0;
         for unit in units {
             let unit = unit.strip_suffix(".service").unwrap_or(unit);
             let steps = match (unit, verb) {
-                ("kubelet", "stop") if is_control_plane => kubelet::stop(&mut self.env),
-                ("kubelet", _) if is_control_plane => kubelet::start(&mut self.env),
-                ("etcd", _) if !is_control_plane => etcd_unit_steps(verb),
+                ("kubelet", "stop") if has_static_pod => kubelet::stop(&mut self.env),
+                ("kubelet", _) if has_static_pod => kubelet::start(&mut self.env),
+                ("etcd", _) if !has_static_pod => etcd_unit_steps(verb),
                 ("etcd" | "kube-apiserver" | "kube-controller-manager" | "kube-scheduler", _)
-                    if is_control_plane =>
+                    if has_static_pod =>
                 {
                     let state = if verb == "stop" { "loaded" } else { "found" };
                     out.eprintln(&format!(
                         "Failed to {verb} {unit}.service: Unit {unit}.service not {state}."
                     ));
                     out.hint(&format!(
-                        "kubeadm runs {unit} as a static Pod. To stop it, move {unit}.yaml out of {}. To start it, move the file back.",
-                        kubelet::MANIFEST_DIRECTORY
+                        "kubeadm runs {unit} as a static Pod. To stop it, move {unit}.yaml out of {MANIFEST_DIRECTORY}. To start it, move the file back."
                     ));
                     code = EXIT_NO_UNIT;
                     continue;
                 }
                 _ => {
-                    let known = if is_control_plane { "kubelet" } else { "etcd" };
+                    let known = if has_static_pod { "kubelet" } else { "etcd" };
                     let why = format!(
                         "{program}: the only unit on this simulated machine is {known}, not {unit}"
                     );

@@ -1,7 +1,7 @@
 //! Native functions: the operators, and the parts of jaq's library that are left out of the build or differ from jq's.
 
+use super::context::Jq;
 use super::limits::{Checked, Limits};
-use super::program::Jq;
 use super::value::{as_float, as_text, calculate, describe, error, number, parse_json, type_name};
 use base64ct::{Base64, Base64Unpadded, Encoding};
 use jaq_core::box_iter::box_once;

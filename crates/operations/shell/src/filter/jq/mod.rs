@@ -4,7 +4,9 @@
 //! chunk of its own, so the console can start without this code.
 
 mod command;
+mod context;
 mod functions;
+mod guards;
 mod limits;
 mod paths;
 mod program;

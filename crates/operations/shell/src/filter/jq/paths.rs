@@ -2,8 +2,8 @@
 //!
 //! jaq's own differ: `{} | .[0]` is null, assignment doesn't create missing parents, and `del` reorders an object.
 
+use super::context::Jq;
 use super::limits::{Checked, Limits};
-use super::program::Jq;
 use super::value::{as_float, describe, error, type_name};
 use jaq_core::box_iter::{box_once, then};
 use jaq_core::native::{Fun, v};

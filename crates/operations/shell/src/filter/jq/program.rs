@@ -1,13 +1,13 @@
 //! Compiles a filter together with its library, and runs it.
 
-use super::limits::{self, Limits, TOO_DEEP};
+use super::context::{Globals, Jq};
+use super::limits::{Limits, TOO_DEEP};
 use super::rewrite::Rewriter;
-use super::{functions, paths, syntax};
+use super::{functions, guards, paths, syntax};
 use jaq_core::compile::Undefined;
-use jaq_core::data::HasLut;
 use jaq_core::load::parse::Def;
 use jaq_core::load::{self, Arena, File, Loader};
-use jaq_core::{Compiler, Ctx, DataT, Filter, Lut, ValXs, Vars};
+use jaq_core::{Compiler, Ctx, Filter, ValXs, Vars};
 use jaq_json::Val;
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -23,28 +23,6 @@ const NOT_BUILDERS: [&str; 9] = [
 
 /// The name of the definition that holds the user's filter.
 const MAIN: &str = "_main_filter";
-
-/// The types that jaq works with.
-pub(super) struct Jq;
-
-impl DataT for Jq {
-    type V<'a> = Val;
-    type Data<'a> = Globals<'a>;
-}
-
-/// The state that native functions can use.
-#[derive(Clone)]
-pub(super) struct Globals<'a> {
-    lut: &'a Lut<Jq>,
-    pub limits: &'a Limits,
-    pub inputs: &'a RefCell<VecDeque<Val>>,
-}
-
-impl<'a> HasLut<'a, Jq> for Globals<'a> {
-    fn lut(&self) -> &'a Lut<Jq> {
-        self.lut
-    }
-}
 
 pub(super) struct Program {
     filter: Filter<Jq>,
@@ -62,7 +40,7 @@ impl Program {
         let is_included = |name: &str| !OMITTED.split(' ').any(|omitted| omitted == name);
         // Of two native functions with the same name, jaq uses the first.
         let mut natives = functions::natives();
-        natives.extend(limits::guards().into_iter().chain(paths::natives()));
+        natives.extend(guards::natives().into_iter().chain(paths::natives()));
         natives.extend((jaq_core::funs().chain(jaq_std::base_funs())).chain(jaq_json::funs()));
         natives.retain(|(name, ..)| is_included(name));
         let prelude = load::parse(include_str!("prelude.jq"), |parser| parser.defs());

@@ -1,4 +1,4 @@
-//! Rewrites jaq's syntax tree, to add the guards of `limits.rs` and to give operators the meaning that they have in jq.
+//! Rewrites jaq's syntax tree, to add the guards of `guards.rs` and to give operators the meaning that they have in jq.
 //!
 //! The functions and variables that it adds have names that a filter can't spell, so a filter can't redefine them.
 

@@ -1,13 +1,14 @@
 //! The static Pod manifests that kubeadm writes to `/etc/kubernetes/manifests`.
 
-use super::pod::Pod;
+use crate::paths::absolute;
+use crate::timers::check_timers;
 use crate::version::Release;
 use quorum_base::SharedSort;
 use quorum_cluster::{Kubelet, Launch, ManifestFile, Member, World, member_flags};
 use quorum_raft::NodeId;
 
-pub(crate) const DIRECTORY: &str = "/etc/kubernetes/manifests";
-pub(super) const ETCD_MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
+pub(crate) const MANIFEST_DIRECTORY: &str = "/etc/kubernetes/manifests";
+pub(crate) const ETCD_MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
 /// The etcd flags that kubeadm puts in etcd's Pod manifest, with their values. A member's own flags take precedence.
 const KUBEADM_FLAGS: [(&str, &str); 10] = [
@@ -23,8 +24,10 @@ const KUBEADM_FLAGS: [(&str, &str); 10] = [
     ("--trusted-ca-file", "/etc/kubernetes/pki/etcd/ca.crt"),
 ];
 
+const TIMER_FLAGS: [&str; 2] = ["--heartbeat-interval", "--election-timeout"];
+
 /// Returns the kubelet as kubeadm would have set it up for the member that runs on `machine` or last ran there, or
-/// `None` if there is no such member.
+/// `None` if there is no such member. Its `pod_hash` is not set.
 pub(crate) fn initial_state(world: &World, machine: NodeId, release: &Release) -> Option<Kubelet> {
     let member = world.member_on_machine(machine)?;
     let api_server_flags = format!(
@@ -35,7 +38,7 @@ pub(crate) fn initial_state(world: &World, machine: NodeId, release: &Release) -
 ",
         member.client_url()
     );
-    let file = |name: &str, text| ManifestFile::new(format!("{DIRECTORY}/{name}"), text);
+    let file = |name: &str, text| ManifestFile::new(format!("{MANIFEST_DIRECTORY}/{name}"), text);
     let stand_in = |name: &str, flags| file(&format!("{name}.yaml"), render_stand_in(name, flags));
     let mut state = Kubelet::default();
     state.manifests = vec![
@@ -46,7 +49,6 @@ pub(crate) fn initial_state(world: &World, machine: NodeId, release: &Release) -
         stand_in("kube-controller-manager", ""),
         stand_in("kube-scheduler", ""),
     ];
-    state.pod_hash = Pod::find(&state.manifests).map_or(0, |pod| pod.hash());
     state.launch = Some(member.launch_config().cloned().unwrap_or_else(|| Launch {
         data_dir: member.data_dir(),
         ..Launch::for_machine(machine, world.options())
@@ -74,13 +76,19 @@ spec:
 }
 
 fn render_etcd(world: &World, member: &Member, release: &Release) -> String {
-    let data_dir = member.data_dir();
+    let data_dir = absolute(&member.data_dir());
     let mut all = member_flags(world, member.id());
     // kubeadm leaves the cluster token, and the state of a new cluster, at etcd's defaults.
     all.retain(|(flag, value)| {
         *flag != "--initial-cluster-token"
             && (*flag, &value[..]) != ("--initial-cluster-state", "new")
     });
+    // The simulation's own timers may be outside etcd's limits, like the Raft paper's. They apply without flags too.
+    let raft = &world.options().raft;
+    if check_timers(raft.heartbeat_interval, raft.election_timeout).is_err() {
+        let inherited = [raft.heartbeat_interval, raft.election_timeout].map(|ms| ms.to_string());
+        all.retain(|(flag, value)| !(TIMER_FLAGS.contains(flag) && inherited.contains(value)));
+    }
     all.push(("--data-dir", data_dir.clone()));
     for &(flag, value) in KUBEADM_FLAGS.iter().chain(release.kubeadm_flags) {
         if all.iter().all(|(given, _)| *given != flag) {
