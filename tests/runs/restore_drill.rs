@@ -375,6 +375,7 @@ fn systemctl_fails_if_etcd_exits_at_startup() {
     let session = "systemctl stop etcd; rm -rf infra1.etcd; systemctl start etcd\n";
     let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
     for text in [
+        "is /root/infra1.etcd. It has no etcd data.",
         "Job for etcd.service failed",
         "already been bootstrapped",
         "[exit 1]",
@@ -387,6 +388,8 @@ fn systemctl_fails_if_etcd_exits_at_startup() {
 fn unsupported_forms_are_refused() {
     for (line, advice) in [
         ("vi notes.txt", "sed -i"),
+        ("cd /tmp", "use absolute paths"),
+        ("./etcdctl version", "Leave out the ./"),
         ("systemctl status etcd", "etcdctl endpoint health"),
         (
             "systemctl restart kubelet",
@@ -458,7 +461,7 @@ fn tls_on_another_machine_leaves_etcd_a_systemd_unit() {
     let session = "@kill 3\n@launch 3 --listen-client-urls=https://127.0.0.1:32379 --advertise-client-urls=https://127.0.0.1:32379
 systemctl restart etcd && echo restarted\n";
     let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
-    assert!(transcript.ends_with("\nrestarted\n"), "{transcript}");
+    assert!(transcript.contains("\nrestarted\n"), "{transcript}");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::{PlaybackHold, Player};
 use crate::sim::SimTime;
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
 use crate::view::auto_speed::{
-    SpeedInputs, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
+    SpeedInputs, SpeedLevel, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
 };
 
 /// The wall-clock time for which playback holds still after a commit or an election win.
@@ -58,7 +58,10 @@ impl Player {
         if action.is_some_and(|last| may_cost_leader_quorum(&last.action, session.world())) {
             self.playback.start_post_fault_slowdown();
         }
-        self.playback.set_auto_speed_level(state.speed());
+        self.playback.set_auto_speed_level(match state.speed() {
+            SpeedLevel::Idle if self.is_console_waiting => SpeedLevel::RealTime,
+            level => level,
+        });
         state
     }
 

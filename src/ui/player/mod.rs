@@ -95,6 +95,9 @@ pub struct Player {
     predicted_events: LookAhead,
     /// The time of the next simulation event, while playback is sped up because no message is in flight.
     idle_until: Option<SimTime>,
+    /// Whether the user is waiting for a console command, such as `sleep`. Automatic speed then plays idle time in real
+    /// time.
+    pub is_console_waiting: bool,
     /// The position at which playback pauses automatically.
     pub auto_pause_at: Option<Position>,
     fast_forward: Option<fast_forward::FastForward>,
@@ -131,6 +134,7 @@ impl Player {
             replication_cache: replication::Cache::default(),
             predicted_events: LookAhead::default(),
             idle_until: None,
+            is_console_waiting: false,
             auto_pause_at: None,
             fast_forward: None,
             look_ahead_us: 0,

@@ -28,6 +28,8 @@ pub struct ConsoleCommand {
     pub kill_signal: Option<JobSignal>,
     /// The simulated time at which a `sleep` command ends; `None` for other commands.
     pub sleep_until: Option<SimTime>,
+    /// Whether the command has finished its setup and runs until it is interrupted, like `etcdctl watch`.
+    is_set_up: bool,
     /// The exit code, or `None` while the command is running.
     pub exit_code: Option<u8>,
 }
@@ -44,6 +46,7 @@ impl ConsoleCommand {
             job_number: None,
             kill_signal: None,
             sleep_until: None,
+            is_set_up: false,
             exit_code: None,
         }
     }
@@ -62,6 +65,11 @@ impl ConsoleCommand {
     pub fn signal_action(&self, signal: Signal) -> Action {
         let client = self.client;
         Action::Signal { client, signal }
+    }
+
+    /// Returns whether the command will end by itself, after a response, a timeout or a `sleep`.
+    pub fn is_waiting(&self) -> bool {
+        !self.is_set_up && !self.process.awaits_input()
     }
 
     /// Ends a `sleep` command whose time is up.
@@ -101,6 +109,7 @@ impl ConsoleCommand {
             .client_process_ids
             .iter()
             .position(|known| *known == program)?;
+        self.is_set_up |= *event == ProgramEvent::Ready;
         Some(self.process.handle_event(index, event))
     }
 }

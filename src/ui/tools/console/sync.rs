@@ -33,6 +33,11 @@ impl State {
                 .for_each(|running| self.set_foreground_or_background(running));
         }
         self.reap_finished(player);
+        let is_waiting = self
+            .foreground
+            .as_ref()
+            .is_some_and(ConsoleCommand::is_waiting);
+        player.is_console_waiting = is_waiting && player.session.is_live();
         self.screen.show_up_to_step(player.session.steps());
     }
 

@@ -670,3 +670,30 @@ fn line_continues_at_once_after_commands_that_take_no_time() {
     page.run_line("cp -r infra1.etcd a; cp -r a b; cp -r b c; cp -r c d; cp -r d e; echo copied");
     page.assert_output_ends_with("\ncopied\n");
 }
+
+#[test]
+fn automatic_speed_is_real_time_only_while_a_command_is_waiting() {
+    let mut page = Harness::new();
+    page.player.playback.is_playing = true;
+    page.player.playback.enable_auto_speed();
+    let mut speed_after = |line: &str| {
+        page.send(Message::Interrupt);
+        page.play_secs(1);
+        page.run_line(line);
+        page.play_secs(1);
+        page.player.advance_time_slice(1, &|| false);
+        page.player.playback.speed_label()
+    };
+    assert_eq!(speed_after("sleep 30"), "1×");
+    assert_eq!(speed_after("etcdctl --endpoints 127.0.0.1:9 get a"), "1×");
+    assert_eq!(speed_after("etcdctl watch a"), "1/10×");
+    assert_eq!(speed_after("echo"), "1/10×");
+}
+
+#[test]
+fn exclamation_mark_in_a_comment_is_not_a_history_expansion() {
+    let mut page = Harness::new();
+    page.run_line("#!/bin/bash");
+    page.run_line("echo a#b # done!x");
+    page.assert_output_ends_with("#!/bin/bash\ninfra1 $ echo a#b # done!x\na#b\n");
+}

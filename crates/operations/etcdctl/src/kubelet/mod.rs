@@ -210,9 +210,12 @@ fn start_steps(env: &Env, pod: &Pod, container: Container, was_running: bool) ->
         );
     } else if has_data {
         note += &format!("the data in {data_dir}.");
+        if env.is_new_data_dir(data_dir) {
+            note += " Later writes are lost, which Quorum's safety checks may report.";
+        }
     } else {
         note += &format!(
-            "an empty database, because {data_dir} had no etcd data. Compare the hostPath in {path} with the --data-dir of your restore."
+            "an empty database, because {data_dir} had no etcd data. Check that your restore succeeded, and that its --data-dir is the hostPath in {path}."
         );
     }
     let (machine, launch) = (env.host_machine(), Box::new(container.launch));

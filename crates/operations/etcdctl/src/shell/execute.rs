@@ -16,6 +16,7 @@ use crate::certificates;
 use crate::env::Env;
 use crate::etcd_flags::{self, EtcdCommand, ExitError};
 use crate::output::{Output, Stream};
+use crate::paths::HOME;
 use crate::v3;
 use quorum_cluster::DataChange;
 
@@ -315,6 +316,13 @@ impl Shell {
                     format!("Did you mean: etcdctl {other}")
                 } else if self.aliases.contains(other) {
                     "An alias works only as the unquoted first word of a command, from the line after its definition".to_owned()
+                } else if other == "cd" {
+                    format!("The working directory is always {HOME}, so use absolute paths")
+                } else if let Some(name) = other
+                    .strip_prefix("./")
+                    .filter(|name| COMMAND_NAMES.contains(name))
+                {
+                    format!("Leave out the ./, because {name} is installed")
                 } else if other == "$" {
                     "Leave out the $ prompt".to_owned()
                 } else if ["sh", "bash"].contains(&other) {

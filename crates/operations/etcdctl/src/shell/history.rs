@@ -40,6 +40,11 @@ pub(super) fn expand(pending: &str, line: &str, last: Option<&str>) -> Result<St
     }
     let mut rest = line.chars().peekable();
     while let Some(c) = rest.next() {
+        if c == '#' && quote.is_none() && prev.is_none_or(char::is_whitespace) {
+            text.push(c);
+            text.extend(rest);
+            break;
+        }
         let next = rest.peek().copied();
         let is_plain = match next {
             None => true,

@@ -1,10 +1,12 @@
 //! `systemctl` and `service`, for the units `etcd` and `kubelet` on the console's machine.
 
 use super::{LineResult, Shell};
+use crate::env::Env;
 use crate::etcd_flags::ExitError;
 use crate::kubelet;
 use crate::manifests::MANIFEST_DIRECTORY;
 use crate::output::Output;
+use crate::paths::absolute;
 use crate::service::ServiceStep;
 
 /// The exit status of `systemctl` for a unit that doesn't exist.
@@ -44,7 +46,7 @@ impl Shell {
             let steps = match (unit, verb) {
                 ("kubelet", "stop") if has_static_pod => kubelet::stop(&mut self.env),
                 ("kubelet", _) if has_static_pod => kubelet::start(&mut self.env),
-                ("etcd", _) if !has_static_pod => etcd_unit_steps(verb),
+                ("etcd", _) if !has_static_pod => etcd_unit_steps(verb, &self.env),
                 ("etcd" | "kube-apiserver" | "kube-controller-manager" | "kube-scheduler", _)
                     if has_static_pod =>
                 {
@@ -72,10 +74,22 @@ impl Shell {
     }
 }
 
-fn etcd_unit_steps(verb: &str) -> Vec<ServiceStep> {
-    let stop = (verb != "start").then_some(ServiceStep::Stop);
-    let start = (verb != "stop").then_some([ServiceStep::Restart, ServiceStep::ReportUnit]);
-    stop.into_iter()
-        .chain(start.into_iter().flatten())
-        .collect()
+/// Returns the steps that start, stop or restart the unit `etcd`. They name its data directory, because there is no
+/// unit file to look it up in.
+fn etcd_unit_steps(verb: &str, env: &Env) -> Vec<ServiceStep> {
+    let Some(data_dir) = env.host_member().map(|member| absolute(&member.data_dir())) else {
+        return Vec::new();
+    };
+    let mut note = format!("etcd's data directory on this machine is {data_dir}.");
+    if env.is_data_dir_locked(&data_dir).is_none() {
+        note += " It has no etcd data.";
+    }
+    let mut steps = vec![ServiceStep::Hint(note)];
+    if verb != "start" {
+        steps.push(ServiceStep::Stop);
+    }
+    if verb != "stop" {
+        steps.extend([ServiceStep::Restart, ServiceStep::ReportUnit]);
+    }
+    steps
 }
