@@ -30,7 +30,7 @@ const median = (values) => Math.round(values.toSorted((a, b) => a - b)[Math.floo
  */
 async function record(browser, url) {
   const page = await open(browser, `${url}?workbench`);
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill(String(MEMBERS));
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
   await page.getByRole('button', { name: 'Start', exact: true }).click();

@@ -180,7 +180,7 @@ try {
   const clusters = [];
   for (const hasShop of [false, true]) {
     const one = await open(browser, `${url}?workbench`, size);
-    await one.getByRole('button', { name: 'New cluster' }).click();
+    await one.getByRole('button', { name: 'New cluster', exact: true }).click();
     await one.getByRole('button', { name: "the Raft paper's timeouts" }).click();
     await one.getByLabel('Kubernetes demo').setChecked(hasShop);
     await one.getByRole('button', { name: 'Start', exact: true }).click();

@@ -26,7 +26,7 @@ const press = (page) => page.evaluate(() => new Promise((done) => {
 
 async function measure(members, requests) {
   const page = await open(browser, `${url}?workbench`);
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill(String(members));
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await page.getByLabel('Speed', { exact: true }).selectOption('12');

@@ -61,7 +61,7 @@ async function annotate(page, parts) {
 /** A stale read: a leader that was cut off answers it, since the rule that forbids that is switched off. */
 async function staleRead(page) {
   await alone(page);
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill('3');
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
   for (const group of ["Raft's rules", 'Elections']) await page.locator('.settings summary', { hasText: group }).click();
@@ -173,7 +173,7 @@ const pictures = [
     file: 'pictures/compare.png', width: 1440, height: 1000, of: ['#left', '.stagewrap'],
     async go(page) {
       await leaderCrashes(page);
-      await page.getByRole('button', { name: 'New cluster' }).click();
+      await page.getByRole('button', { name: 'New cluster', exact: true }).click();
       await page.locator('.settings summary', { hasText: 'Elections' }).click();
       await page.getByLabel('election timeout (ms)').fill('600');
       await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
@@ -231,7 +231,7 @@ const pictures = [
     // What a write costs from Tokyo, while one is on its way from there.
     file: 'pictures/places.png', width: 1440, height: 1000, of: ['.stagewrap', '.inspector'],
     async go(page) {
-      await page.getByRole('button', { name: 'New cluster' }).click();
+      await page.getByRole('button', { name: 'New cluster', exact: true }).click();
       await page.getByRole('textbox', { name: 'Members' }).fill('3');
       await page.getByRole('textbox', { name: 'Seed' }).fill('7');
       await page.getByLabel('Placement').selectOption('Three regions worldwide');

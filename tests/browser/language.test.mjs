@@ -25,14 +25,14 @@ const spoken = (page) => page.evaluate(() => document.documentElement.lang);
 
 pageTest('the first visit speaks the language of the browser', { locale: 'pt-PT' }, async (page) => {
   assert.equal(await spoken(page), 'pt-BR');
-  await page.getByRole('button', { name: 'Novo cluster' }).waitFor();
+  await page.getByRole('button', { name: 'Novo cluster', exact: true }).waitFor();
   await page.waitForFunction(() => /mandato|timeout|voto/.test(document.querySelector('[data-testid=sentence]').textContent));
   await page.locator('footer').getByRole('button', { name: 'Pausar' }).click();
 });
 
 pageTest('a browser of another language gets English', { locale: 'de-DE' }, async (page) => {
   assert.equal(await spoken(page), 'en');
-  await page.getByRole('button', { name: 'New cluster' }).waitFor();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).waitFor();
 });
 
 pageTest('a click changes the language at once, the run goes on where it was, and the next visit remembers', { main: true }, async (page) => {
@@ -55,7 +55,7 @@ pageTest('a click changes the language at once, the run goes on where it was, an
   assert.equal(await spoken(page), 'pt-BR', 'for that visit only');
   await speak(page, 'en');
   assert.equal(await spoken(page), 'en');
-  await page.getByRole('button', { name: 'New cluster' }).waitFor();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).waitFor();
 });
 
 pageTest('the timeline and the inspector work on in the other language', { width: 1024, height: 768 }, async (page) => {

@@ -7,7 +7,7 @@ import { pageTest } from './support.mjs';
 
 leftOpen('left');
 
-const openPanel = (page) => page.getByRole('button', { name: 'New cluster' }).click();
+const openPanel = (page) => page.getByRole('button', { name: 'New cluster', exact: true }).click();
 const warnings = (page) => page.getByTestId('warnings').locator('li').allTextContents();
 const names = (page) => page.locator('.member-text .name').allTextContents();
 

@@ -45,7 +45,7 @@ export async function watch(page, name) {
 
 /** Starts a cluster through the panel of the top bar. */
 export async function newCluster(page, members, seed = 7, version = '') {
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill(String(members));
   await page.getByRole('textbox', { name: 'Seed' }).fill(String(seed));
   if (version) await page.getByLabel('etcd version').selectOption(version);

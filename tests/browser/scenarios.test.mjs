@@ -117,7 +117,7 @@ pageTest('a page that is loaded again goes on with its scenario, also with one t
   await toTheEnd(page);
   assert.equal(await page.locator('.scenario-state [data-state=passed]').count(), 1);
   // Another cluster is no scenario, and stays none.
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await pause(page);
   await page.reload();

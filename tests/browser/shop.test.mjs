@@ -81,7 +81,7 @@ pageTest('the puzzle is solved in two moves by keyboard', { soak: true, address:
 });
 
 pageTest('in the workbench, the ring below a shop is cut by a stroke, and a worker has its buttons', { paused: true, look: accessibleInBothThemes }, async (page) => {
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByLabel('Kubernetes demo').check();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await shows(page, 6, 0);

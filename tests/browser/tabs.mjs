@@ -44,7 +44,7 @@ export async function three(page) {
  */
 export async function staleRead(page) {
   await setSpeed(page, speeds.fastest);
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill('3');
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
   for (const group of ["Raft's rules", 'Elections']) {

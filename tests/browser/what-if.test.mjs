@@ -38,7 +38,7 @@ async function crashed(page) {
 
 /** Asks what this election timeout would have changed. */
 async function compare(page, timeout) {
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.locator('.settings summary', { hasText: 'Elections' }).click();
   await page.getByLabel('election timeout (ms)').fill(timeout);
   await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
@@ -97,7 +97,7 @@ pageTest('both runs are watched at once, and what is done in one is done in the 
 
 pageTest('a broken promise comes first, and leads to its moment', {}, async (page) => {
   await watch(page, 'figure-8');
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.locator('.settings summary', { hasText: "Raft's rules" }).click();
   await page.getByLabel('commit-own-term').uncheck();
   await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
@@ -125,7 +125,7 @@ pageTest('a link holds the comparison', {}, async (page) => {
 });
 
 pageTest('the settings of the run itself are no comparison', {}, async (page) => {
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await page.getByRole('button', { name: 'New cluster', exact: true }).click();
   await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
   assert.match(await page.locator('#what-if-error').textContent(), /Change one under “New cluster”/);
 });

@@ -138,7 +138,7 @@ chunk! { console with the tools of Chunk::Console {
 chunk! { jq {
     /// Gives the shell its `jq`. Until then, a `jq` command fails with a message instead of calling into this chunk.
     fn link() { quorum_shell::filter::link_jq() }
-    /// Keeps the console's code in few files, as [`keep_lesson_chunk_unsplit`] does for lessons. It is never called.
+    /// Keeps the console's code in few files, as `keep_lesson_chunk_unsplit` does for lessons. It is never called.
     fn link_console() { std::hint::black_box(console::CODE); }
 }}
 

@@ -77,7 +77,7 @@ sudo vi {MANIFEST} && echo saved\netcdctl get a\n"
     page.edit("path: /var/lib/etcd\n", "path: /var/lib/restored\n");
     page.send(Message::Editor(EditorMessage::Save));
     page.play_secs(3);
-    page.assert_output_contains("the data in /var/lib/restored. Later writes are lost");
+    page.assert_output_contains("the data in /var/lib/restored. Writes made after");
     page.assert_output_contains("\nsaved\n");
     page.assert_output_ends_with("\na\nold\n");
     let mut blocks = page.console.screen.visible.iter();

@@ -211,7 +211,8 @@ fn start_steps(env: &Env, pod: &Pod, container: Container, was_running: bool) ->
     } else if has_data {
         note += &format!("the data in {data_dir}.");
         if env.is_new_data_dir(data_dir) {
-            note += " Later writes are lost, which Quorum's safety checks may report.";
+            note +=
+                " Writes made after the backup are lost, which Quorum's safety checks may report.";
         }
     } else {
         note += &format!(
