@@ -388,6 +388,7 @@ fn systemctl_fails_if_etcd_exits_at_startup() {
 fn unsupported_forms_are_refused() {
     for (line, advice) in [
         ("vi notes.txt", "sed -i"),
+        ("watch crictl ps", "without watch"),
         ("cd /tmp", "use absolute paths"),
         ("./etcdctl version", "Leave out the ./"),
         ("systemctl status etcd", "etcdctl endpoint health"),
@@ -472,4 +473,22 @@ fn removed_flag_is_rejected_before_the_version_is_printed() {
         transcript.contains("not defined: -enable-v2"),
         "{transcript}"
     );
+}
+
+#[test]
+fn ipv4_address_in_brackets_works_only_with_older_clients() {
+    for (version, endpoint, printed) in [
+        ("3.5", "http://[127.0.0.1]:2379", "\nOK\n"),
+        ("3.6", "[127.0.0.1]:2379", "\nOK\n"),
+        ("3.6", "http://[::1]:2379", "\nOK\n"),
+        (
+            "3.6",
+            "http://[127.0.0.1]:2379",
+            "Write http://127.0.0.1:2379.\n! Error: context deadline",
+        ),
+    ] {
+        let session = format!("@etcd {version}\netcdctl --endpoints={endpoint} put a 1\n");
+        let (transcript, _) = run_etcdctl_session(&session, false, 1).unwrap();
+        assert!(transcript.contains(printed), "{transcript}");
+    }
 }

@@ -16,6 +16,9 @@ pub(crate) struct Release {
     /// The commands and flags of the previous release that this one lacks, each with its replacement, if any.
     removed: &'static [(&'static str, Option<&'static str>)],
 
+    /// Whether an endpoint URL may have an IPv4 address in brackets. Go rejects that since 1.24.8 and 1.25.2.
+    pub accepts_bracketed_ipv4: bool,
+
     // kubeadm
     /// Whether kubeadm's etcd image has `sh`.
     pub image_has_shell: bool,
@@ -90,6 +93,8 @@ const V3_5: Release = Release {
     version: EtcdVersion::V3_5,
     added: &[],
     removed: &[],
+
+    accepts_bracketed_ipv4: true,
 
     image_has_shell: true,
     kubeadm_flags: &[
@@ -189,6 +194,8 @@ const V3_6: Release = Release {
         ("etcdutl backup", Some("etcdctl snapshot save FILE")),
         ("etcdutl snapshot save", Some("etcdctl snapshot save FILE")),
     ],
+
+    accepts_bracketed_ipv4: false,
 
     image_has_shell: false,
     kubeadm_flags: &[

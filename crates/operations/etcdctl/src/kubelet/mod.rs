@@ -14,7 +14,7 @@ use pod::{Container, Pod, SEE_CONTAINER_LOG};
 use quorum_cluster::{Action, DataChange, Kubelet, Member};
 
 /// The `Kubelet::problem` after the files of a running etcd have disappeared.
-const DATA_GONE: &str = "its files were deleted or moved away while it was running. A real kubelet restarts it within a minute, with an empty database unless you have restored one by then. Here it waits until the directory has data again.";
+const DATA_GONE: &str = "its files were deleted or moved away while it was running. A real kubelet restarts it within a minute, with an empty database unless you have restored one by then. Here it waits until the directory has data again, or until `systemctl restart kubelet`.";
 
 /// Applies changes to the manifests or the data directories. Returns no steps if there is nothing to do.
 pub(crate) fn sync(env: &mut Env) -> Vec<ServiceStep> {

@@ -312,7 +312,9 @@ impl Shell {
             "help" => out.println(HELP),
             other => {
                 let mut commands = v3::ROOT.subcommands.iter();
-                let advice = if commands.any(|command| command.name() == other) {
+                let advice = if other == "watch" && args.iter().any(|word| word.contains("ctl")) {
+                    "Run the command without watch, and repeat it".to_owned()
+                } else if commands.any(|command| command.name() == other) {
                     format!("Did you mean: etcdctl {other}")
                 } else if self.aliases.contains(other) {
                     "An alias works only as the unquoted first word of a command, from the line after its definition".to_owned()

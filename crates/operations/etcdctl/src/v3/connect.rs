@@ -178,6 +178,27 @@ fn variable_flags(call: &Invocation) -> Vec<(&'static str, FlagKind)> {
     flags
 }
 
+/// Removes the brackets from `https://[127.0.0.1]:2379`, which many course notes use. If the release can't parse such a
+/// URL, leaves it unreachable and prints a hint.
+fn without_ipv4_brackets(endpoint: &str, call: &mut Invocation) -> String {
+    let host = endpoint
+        .split_once('[')
+        .and_then(|(_, rest)| rest.split_once(']'));
+    if !host.is_some_and(|(host, _)| host.parse::<std::net::Ipv4Addr>().is_ok()) {
+        return endpoint.to_owned();
+    }
+    let plain = endpoint.replace(['[', ']'], "");
+    let release = call.release();
+    if release.accepts_bracketed_ipv4 || !endpoint.contains("://") {
+        return plain;
+    }
+    call.out.hint(&format!(
+        "etcdctl {} can't connect to an IPv4 address in brackets. Write {plain}.",
+        release.version.release()
+    ));
+    endpoint.to_owned()
+}
+
 /// Returns the values of `--endpoints`, or else the default endpoint.
 pub(super) fn endpoints(call: &Invocation) -> Vec<String> {
     if call.parsed.has_flag("endpoints") {
@@ -229,7 +250,10 @@ pub(super) fn client_from_flags(call: &mut Invocation) -> Result<Client, StopRea
         }
     }
     let untrimmed = endpoints(call);
-    let endpoints = untrimmed.iter().map(|end| end.trim().to_owned()).collect();
+    let endpoints = untrimmed
+        .iter()
+        .map(|end| without_ipv4_brackets(end.trim(), call));
+    let endpoints = endpoints.collect();
     for flag in ["cert", "key", "cacert"] {
         if call.parsed.has_flag(flag) && call.flag_text(flag).is_empty() {
             let message = format!("empty string is passed to --{flag} option");
