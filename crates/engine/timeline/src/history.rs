@@ -262,9 +262,10 @@ impl BranchHistory {
                         state.world.advance_to_if_idle(next.time),
                         "replay diverged: cannot reach the action's time"
                     );
-                    state
-                        .apply_action(next.action, on_event)
-                        .expect("replay diverged: recorded action was rejected");
+                    // Not `expect`, which would add the error's `Debug` code to the app's first chunk.
+                    if let Err(error) = state.apply_action(next.action, on_event) {
+                        panic!("replay diverged: recorded action was rejected: {error}");
+                    }
                     action += 1;
                 }
                 None => assert!(

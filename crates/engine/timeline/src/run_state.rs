@@ -55,7 +55,7 @@ impl RunState {
     /// Selects the etcd version. The run must have no steps yet.
     pub fn set_etcd_version(&mut self, version: EtcdVersion) {
         let result = self.world.act(Action::SetEtcdVersion { version });
-        result.expect("the run has no steps yet");
+        assert!(result.is_ok(), "the run already has steps");
     }
 
     pub fn position(&self) -> Position {

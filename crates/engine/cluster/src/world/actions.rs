@@ -91,7 +91,8 @@ impl World {
                     self.change_links(&links, kind.into(), fault);
                 }
                 Some(Fault::Message(flight, kind)) => self.apply_message_fault(flight, kind),
-                None => unreachable!("non-fault action {other:?} has no match arm"),
+                // Printing the action would add the `Debug` code of all its types to the app's first chunk.
+                None => unreachable!("non-fault action has no match arm"),
             },
         }
     }

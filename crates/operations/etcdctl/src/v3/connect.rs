@@ -184,7 +184,7 @@ fn without_ipv4_brackets(endpoint: &str, call: &mut Invocation) -> String {
     let host = endpoint
         .split_once('[')
         .and_then(|(_, rest)| rest.split_once(']'));
-    if !host.is_some_and(|(host, _)| host.parse::<std::net::Ipv4Addr>().is_ok()) {
+    if host.is_none_or(|(host, _)| host.parse::<std::net::Ipv4Addr>().is_err()) {
         return endpoint.to_owned();
     }
     let plain = endpoint.replace(['[', ']'], "");

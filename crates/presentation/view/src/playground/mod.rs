@@ -66,7 +66,8 @@ pub fn new_cluster_with_version(members: usize, version: EtcdVersion) -> Session
         member: ClientSettings::new(members).endpoint(CLIENT_IDS[0]),
         request: Request::put(KEY, FIRST_VALUE),
     };
-    session.act(first).expect("the first write is valid");
+    let result = session.act(first);
+    assert!(result.is_ok(), "the first write is invalid");
     settle(&mut session);
     session
 }
