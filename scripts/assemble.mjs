@@ -4,6 +4,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 
 import { bundled, hash, minified, pack, policy, styled, writeInto } from './bundle.mjs';
 import { fontUrls, linkFonts, writeFonts } from './fonts.mjs';
+import { simplifyImportNames } from './import-names.mjs';
 import { inOneFile } from './one-file.mjs';
 import { makePackage } from './package.mjs';
 import { loadPrerenderer, readContent } from './prerender.mjs';
@@ -65,6 +66,7 @@ export async function assemble(folder, isRelease) {
   const [template, content] = [await readFile(`${folder}/index.html`, 'utf8'), await readContent()];
   const [title, description, icon] = [/<title>Quorum: (.+?)<\/title>/, /<meta name="description" content="([^"]+)"[^>]*>/, /<link rel="icon"[^>]*>/]
     .map((tag) => /** @type {RegExpExecArray} */ (tag.exec(template)));
+  if (isRelease) await simplifyImportNames(folder);
   const prerender = await loadPrerenderer(folder);
   const program = await writeProgram(folder, isRelease);
   const assets = await writeAssets(folder);
