@@ -23,5 +23,7 @@ export async function inOneFile(page, program, lessons, folder) {
   const alone = page.replace(/<(\w+)\b[^<>]*\sdata-page\b[^<>]*>[^]*?<\/\1>/g, '').replace(/href="lessons\/([^"/]+)\/"/g, 'href="?lesson=$1"');
   // A page that was opened as a file cannot start workers, contains its program, and nobody adds it to a home screen.
   const whole = alone.replace(/<link rel="(worker|program|apple-touch-icon)"[^>]*>/g, '').replace('</head>', () => `${texts.join('')}</head>`);
-  return within(whole, { [program.script]: asData(program.script, script), [program.style]: style, ...fontData });
+  // Without a name, every frame of a stack trace has a copy of the script's data URL, which contains the whole program.
+  const named = `${script}\n//# sourceURL=quorum.js`;
+  return within(whole, { [program.script]: asData(program.script, named), [program.style]: style, ...fontData });
 }

@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { pause } from './quorum.mjs';
 import { pageTest } from './support.mjs';
@@ -47,6 +48,20 @@ pageTest('one file has the whole workbench', {}, async (page) => {
   await page.frameLocator('.embed iframe, dialog iframe').first().locator('#poster').waitFor();
   // The dialog shows how it looks in a frame: that is the same file.
   assert.deepEqual(asked.filter((address) => !address.startsWith(page.url().split('?')[0])), []);
+});
+
+pageTest('a stack trace in the single file does not repeat the program', {}, async (page) => {
+  await openAlone(page, '?workbench');
+  await isThere(page);
+  // The program wraps `setAttribute`, so this error has one of its frames.
+  const frame = await page.evaluate(() => {
+    try {
+      return document.body.setAttribute('', '');
+    } catch ({ stack }) {
+      return stack.split('\n')[1].slice(0, 200);
+    }
+  });
+  assert.match(frame, /\(quorum\.js:\d+:\d+\)$/);
 });
 
 pageTest('one file has the questions, too, as lessons', { soak: true }, async (page) => {
