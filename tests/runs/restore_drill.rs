@@ -62,6 +62,19 @@ fn new_host_path_restarts_etcd_on_the_restored_data() {
 }
 
 #[test]
+fn only_the_first_start_on_restored_data_warns_of_lost_writes() {
+    let warning = "restored. Writes made after the backup are lost";
+    let restart = format!("{USE_RESTORED}\nmv $M /tmp; mv /tmp/etcd.yaml $M");
+    let no_warning = "started etcd with the data in /var/lib/restored.\n";
+    check(&restart, Etcd::Restored, &[warning, no_warning]);
+    let moved = format!(
+        "rm -r /var/lib/restored; mv $M /tmp; mv /var/lib/etcd /var/lib/restored; M=/tmp/etcd.yaml
+{USE_RESTORED}; mv $M {MANIFEST}"
+    );
+    check(&moved, Etcd::Unchanged, &[no_warning]);
+}
+
+#[test]
 fn every_way_of_writing_the_manifest_is_noticed() {
     let changed = "sed 's|path: /var/lib/etcd$|path: /var/lib/restored|' $M > /tmp/new";
     for write in [

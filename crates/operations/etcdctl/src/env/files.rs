@@ -86,6 +86,12 @@ impl Env {
             && world.is_some_and(|world| world.data_dir_holder(name).is_none())
     }
 
+    /// Returns whether the data in the directory `name` comes from `snapshot restore`.
+    pub(crate) fn is_restored_data_dir(&self, name: &str) -> bool {
+        self.find_data_dir(name)
+            .is_some_and(|(.., data)| data.is_restored())
+    }
+
     /// Returns the names of the data directories whose files are all at or below `directory`.
     pub(crate) fn data_dirs_within(&self, directory: &str) -> Vec<String> {
         let directory = absolute(directory);

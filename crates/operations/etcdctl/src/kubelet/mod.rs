@@ -210,7 +210,7 @@ fn start_steps(env: &Env, pod: &Pod, container: Container, was_running: bool) ->
         );
     } else if has_data {
         note += &format!("the data in {data_dir}.");
-        if env.is_new_data_dir(data_dir) {
+        if env.is_new_data_dir(data_dir) && env.is_restored_data_dir(data_dir) {
             note +=
                 " Writes made after the backup are lost, which Quorum's safety checks may report.";
         }
