@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 /// User input to the editor.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum EditorMessage {
     SetText(String),
     Save,
