@@ -115,6 +115,13 @@ fn deep_recursion_or_value_stops_with_an_error() {
 }
 
 #[test]
+fn value_nests_up_to_128_levels() {
+    let nested = |depth| format!("reduce range({depth}) as $i (1; [.]) | length");
+    assert_eq!(run_on("null", &nested(128)).as_deref(), Ok("1\n"));
+    assert_fails(&nested(129), 5, "a value is nested more deeply");
+}
+
+#[test]
 fn filter_of_any_length_is_run_or_refused() {
     for (begin, part, middle, end) in [
         (".", "[0]?", "", ""),
