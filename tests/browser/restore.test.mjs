@@ -1,4 +1,4 @@
-// The restore drill in the browser: the text box of vi.
+// The restore drill in the browser: the lesson's commands, and the text box of vi.
 
 import assert from 'node:assert/strict';
 
@@ -50,4 +50,11 @@ pageTest('broken YAML stops etcd, and the hint quotes the line', { address }, as
   await page.getByRole('button', { name: 'Save and close' }).click();
   await holds(page, '(image: registry.k8s.io/etcd:3.6');
   await page.locator('.screen .hint-line').waitFor();
+});
+
+pageTest('a long path in a command is not cut off on a small phone', { address, width: 340, height: 664 }, async (page) => {
+  await page.locator('#console-line').waitFor();
+  const command = page.locator('#app .command-text pre');
+  assert.equal(await command.innerText(), `vi ${MANIFEST}`);
+  assert.equal(await command.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 0);
 });
