@@ -2,7 +2,7 @@
 
 use super::screen::join_partial_lines;
 use super::{Message, OutputBlock, OutputStyle, State, editor};
-use crate::cluster::EtcdVersion;
+use crate::cluster::{EtcdVersion, Member};
 use crate::raft::NodeId;
 use crate::ui::browser::{focus, scroll_to_end};
 use crate::ui::components::{
@@ -40,7 +40,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         member_names: player.side_panel_frame.names.clone(),
         endpoint: player.endpoint,
         has_kubernetes: player.kubernetes.is_some(),
-        uses_tls: endpoint.is_some_and(|member| member.client_url().starts_with("https://")),
+        uses_tls: endpoint.is_some_and(Member::uses_tls),
         etcd_version: player.session.world().etcd_version(),
     });
     // The request form and the console share the dock (the bottom panel), so both show the same error.

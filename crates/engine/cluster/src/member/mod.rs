@@ -128,6 +128,11 @@ impl Member {
         &self.client_url
     }
 
+    /// Returns whether the member serves clients over TLS.
+    pub fn uses_tls(&self) -> bool {
+        self.client_url.starts_with("https://")
+    }
+
     /// Returns the start time of the running process, or `None` if the member is down.
     pub(super) fn running_since(&self) -> Option<SimTime> {
         self.server.as_ref().map(|_| self.started_at)

@@ -184,9 +184,8 @@ impl World {
             DataChange::Certificates(certificates) => {
                 let machine = NodeId(certificates.machine);
                 let member = self.member_on_machine(machine);
-                let speaks_tls =
-                    member.is_some_and(|member| member.client_url().starts_with("https"));
-                require(speaks_tls, ActionError::NoCertificates(machine))?;
+                let uses_tls = member.is_some_and(Member::uses_tls);
+                require(uses_tls, ActionError::NoCertificates(machine))?;
                 let changes = certificates.expired != self.has_expired_certificates(machine);
                 require(changes, ActionError::SameCertificates(machine))
             }

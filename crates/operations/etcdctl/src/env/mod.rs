@@ -208,7 +208,7 @@ impl Env {
         let has_kubelet =
             |member: &Member| world.is_some_and(|world| world.kubelet(member.machine()).is_some());
         self.members()
-            .any(|member| member_uses_tls(member) || has_kubelet(member))
+            .any(|member| member.uses_tls() || has_kubelet(member))
     }
 
     /// Returns the machine that the shell runs on. This is the machine of the member at the default endpoint, or
@@ -229,7 +229,7 @@ impl Env {
 
     /// Returns whether the kubelet, rather than systemd, runs etcd on the console's machine.
     pub(crate) fn has_static_pod(&self) -> bool {
-        self.is_kubelet_recorded || self.host_member().is_some_and(member_uses_tls)
+        self.is_kubelet_recorded || self.host_member().is_some_and(Member::uses_tls)
     }
 
     fn machine_at(&self, endpoint: Option<&str>) -> NodeId {
@@ -296,7 +296,7 @@ impl Env {
     /// Returns whether a running member listens at `endpoint` and accepts only TLS connections.
     pub(crate) fn requires_tls_at(&self, endpoint: &str) -> bool {
         let mut listeners = self.members_listening_at(endpoint);
-        listeners.any(|member| member_uses_tls(member) && member.server().is_some())
+        listeners.any(|member| member.uses_tls() && member.server().is_some())
     }
 
     /// Returns the number of whole days until the certificates expire. kubeadm issues them for one year.
@@ -309,8 +309,4 @@ impl Env {
 /// Returns the member's client URL without its scheme, as `host:port`.
 fn client_address(member: &Member) -> Option<&str> {
     Some(member.client_url().split_once("://")?.1)
-}
-
-fn member_uses_tls(member: &Member) -> bool {
-    member.client_url().starts_with("https://")
 }

@@ -196,7 +196,7 @@ fn member_commands(world: &World, member: &Member) -> Vec<Command> {
     let can_transfer = can_be_elected && leader_node(world).is_some();
     let has_others = world.members().count() > 1;
     let is_isolated = is_isolated(world, member.id());
-    let is_secured = member.client_url().starts_with("https");
+    let is_secured = member.uses_tls();
     let has_expired = world.has_expired_certificates(member.machine());
     filter_applicable([
         (Command::Restart, !is_up),
