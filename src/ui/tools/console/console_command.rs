@@ -29,7 +29,7 @@ pub struct ConsoleCommand {
     /// The simulated time at which a `sleep` command ends; `None` for other commands.
     pub sleep_until: Option<SimTime>,
     /// Whether the command has finished its setup and runs until it is interrupted, like `etcdctl watch`.
-    is_set_up: bool,
+    is_ready: bool,
     /// The exit code, or `None` while the command is running.
     pub exit_code: Option<u8>,
 }
@@ -46,7 +46,7 @@ impl ConsoleCommand {
             job_number: None,
             kill_signal: None,
             sleep_until: None,
-            is_set_up: false,
+            is_ready: false,
             exit_code: None,
         }
     }
@@ -69,7 +69,7 @@ impl ConsoleCommand {
 
     /// Returns whether the command will end by itself, after a response, a timeout or a `sleep`.
     pub fn is_waiting(&self) -> bool {
-        !self.is_set_up && !self.process.awaits_input()
+        !self.is_ready && !self.process.awaits_input()
     }
 
     /// Ends a `sleep` command whose time is up.
@@ -109,7 +109,7 @@ impl ConsoleCommand {
             .client_process_ids
             .iter()
             .position(|known| *known == program)?;
-        self.is_set_up |= *event == ProgramEvent::Ready;
+        self.is_ready |= *event == ProgramEvent::Ready;
         Some(self.process.handle_event(index, event))
     }
 }
