@@ -124,6 +124,34 @@ etcdctl defrag
 }
 
 #[test]
+fn removed_flag_is_rejected_before_the_version_is_printed() {
+    let session = "@etcd 3.6\netcd --enable-v2=1 --version\n";
+    let transcript = run_raw(session);
+    assert!(
+        transcript.contains("not defined: -enable-v2"),
+        "{transcript}"
+    );
+}
+
+#[test]
+fn ipv4_address_in_brackets_works_only_with_older_clients() {
+    for (version, endpoint, printed) in [
+        ("3.5", "http://[127.0.0.1]:2379", "\nOK\n"),
+        ("3.6", "[127.0.0.1]:2379", "\nOK\n"),
+        ("3.6", "http://[::1]:2379", "\nOK\n"),
+        (
+            "3.6",
+            "http://[127.0.0.1]:2379",
+            "Write http://127.0.0.1:2379.\n! Error: context deadline",
+        ),
+    ] {
+        let session = format!("@etcd {version}\netcdctl --endpoints={endpoint} put a 1\n");
+        let transcript = run_raw(&session);
+        assert!(transcript.contains(printed), "{transcript}");
+    }
+}
+
+#[test]
 fn help_lists_only_what_the_version_has() {
     let lines = "etcdctl help\netcdutl help\netcdctl get --help\n";
     let [old, new] = ["3.5", "3.6"].map(|version| run_raw(&format!("@etcd {version}\n{lines}")));

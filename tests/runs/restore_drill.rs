@@ -477,31 +477,3 @@ systemctl restart etcd && echo restarted\n";
     let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
     assert!(transcript.contains("\nrestarted\n"), "{transcript}");
 }
-
-#[test]
-fn removed_flag_is_rejected_before_the_version_is_printed() {
-    let session = "@etcd 3.6\netcd --enable-v2=1 --version\n";
-    let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
-    assert!(
-        transcript.contains("not defined: -enable-v2"),
-        "{transcript}"
-    );
-}
-
-#[test]
-fn ipv4_address_in_brackets_works_only_with_older_clients() {
-    for (version, endpoint, printed) in [
-        ("3.5", "http://[127.0.0.1]:2379", "\nOK\n"),
-        ("3.6", "[127.0.0.1]:2379", "\nOK\n"),
-        ("3.6", "http://[::1]:2379", "\nOK\n"),
-        (
-            "3.6",
-            "http://[127.0.0.1]:2379",
-            "Write http://127.0.0.1:2379.\n! Error: context deadline",
-        ),
-    ] {
-        let session = format!("@etcd {version}\netcdctl --endpoints={endpoint} put a 1\n");
-        let (transcript, _) = run_etcdctl_session(&session, false, 1).unwrap();
-        assert!(transcript.contains(printed), "{transcript}");
-    }
-}
