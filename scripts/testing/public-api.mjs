@@ -1,15 +1,13 @@
 // Compares the public API of the library crates with that of the last release, using cargo-semver-checks.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
 /** @import { Result, Stage } from '../stages.mjs' */
 
-const RELEASE = '2fb644d9';
+const RELEASE = 'a06856b8';
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
-/** The released modules of `quorum_view` that are separate crates now. `quorum::view` re-exports them. */
-const MOVED_VIEWS = { incident: 'quorum_incident_view', lesson: 'quorum_lesson_view', proofs: 'quorum_homework_view' };
 const folder = path.resolve('target/public-api');
 
 /**
@@ -52,26 +50,6 @@ export function breakingChanges({ ok, output }, growing) {
 }
 
 /**
- * Splits modules off a crate's rustdoc JSON, so that each can be compared with the crate that it has become.
- * @param {{ root: number, index: Record<string, any> }} rustdoc
- * @param {Record<string, string>} moved The new crate of each module.
- * @returns {Record<string, any>} The JSON of each crate, including the remainder of the original one.
- */
-export function splitCrate(rustdoc, moved) {
-  const { root, index } = rustdoc;
-  /** @type {(id: number, name: string, items: number[]) => [string, object]} */
-  const asCrate = (id, name, items) => {
-    const module = { ...index[id].inner.module, is_crate: true, items };
-    return [name, { ...rustdoc, root: id, index: { ...index, [id]: { ...index[id], name, inner: { module } } } }];
-  };
-  /** @type {number[]} */
-  const items = index[root].inner.module.items;
-  const modules = items.filter((id) => index[id].inner.module && index[id].name in moved);
-  const parts = modules.map((id) => asCrate(id, moved[index[id].name], index[id].inner.module.items));
-  return Object.fromEntries([asCrate(root, index[root].name, items.filter((id) => !modules.includes(id))), ...parts]);
-}
-
-/**
  * Writes the rustdoc JSON of all crates of a checkout to `<target>/doc`. cargo-semver-checks could do that itself, but it would
  * compile the dependencies once per crate and ignore Cargo.lock. Without default features, this leaves out the app in `quorum::ui`.
  * @param {Stage} stage
@@ -106,13 +84,9 @@ export async function checkPublicApi(stage) {
 
   const files = readdirSync(`${released}/doc`).filter((name) => name.endsWith('.json'));
   const changes = files.length === 0 ? ['rustdoc wrote no JSON.'] : [];
-  const baselines = files.flatMap((file) => {
-    const rustdoc = JSON.parse(readFileSync(`${released}/doc/${file}`, 'utf8'));
-    return Object.entries(splitCrate(rustdoc, file === 'quorum_view.json' ? MOVED_VIEWS : {}));
-  });
-  for (const [crate, baseline] of baselines) {
-    const [before, after] = [`${released}/baseline.json`, `${current}/doc/${crate}.json`];
-    writeFileSync(before, JSON.stringify(baseline));
+  for (const file of files) {
+    const [crate, before, after] = [path.basename(file, '.json'), `${released}/doc/${file}`, `${current}/doc/${file}`];
+    const baseline = JSON.parse(readFileSync(before, 'utf8'));
     stage.progress = crate;
     if (!existsSync(after)) {
       changes.push(`${crate}: the crate was removed`);

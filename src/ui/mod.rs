@@ -1,5 +1,7 @@
 //! The Yew app. It renders the view models of [`crate::view`], and turns user input into actions on the simulation.
 //!
+//! The public API is [`run`] and [`load`]. The submodules are the app's implementation, and may change in any release.
+//!
 //! | in Yew's terms | here |
 //! |---|---|
 //! | the root component | [`app::App`], which keeps the app's state in a [`pages::Page`] |

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { breakingChanges, currentName, growingEnums, splitCrate } from '../../scripts/testing/public-api.mjs';
+import { breakingChanges, currentName, growingEnums } from '../../scripts/testing/public-api.mjs';
 
 const section = (lint, ...items) => `--- failure ${lint}: title ---\n\nDescription:\nSome text.\n\nFailed in:\n${items.map((item) => `  ${item}\n`).join('')}\n`;
 
@@ -28,13 +28,6 @@ test('an enum may grow if its documentation says so and its name is unambiguous'
   const grows = 'An action.\n\nLater versions may add variants, so match it with a `_` arm.';
   const items = [['Action', grows], ['Role', 'A role.'], ['Mark', grows], ['Mark', null]].map(([name, docs]) => ({ name, docs, inner: { enum: {} } }));
   assert.deepEqual(growingEnums({ index: { ...items, other: { name: 'Action', docs: null, inner: { variant: {} } } } }), ['Action']);
-});
-
-test('a module that has become a crate is compared with that crate', () => {
-  const module = (name, ...items) => ({ name, inner: { module: { items } } });
-  const index = { 0: module('view', 1, 2, 3), 1: module('lesson', 4), 2: module('stage'), 3: { name: 'lesson', inner: { function: {} } } };
-  const crates = Object.values(splitCrate({ root: 0, index }, { lesson: 'lesson_view' })).map((crate) => crate.index[crate.root]);
-  assert.deepEqual(crates.map(({ name, inner }) => [name, inner.module.items]), [['view', [2, 3]], ['lesson_view', [4]]]);
 });
 
 test('an enum that may grow keeps that right when it is renamed', () => {
