@@ -210,3 +210,31 @@ fn complete_examples_in_the_manual_pass_checks() {
         assert_eq!(lessons::check_with_source(&lesson, text), []);
     }
 }
+
+/// Links and saved progress refer to positions in a lesson's run. Edition 4 was current when they were released.
+#[test]
+fn steps_keep_their_positions_from_edition_4() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let folders = ["lessons", "questions"].map(|name| std::fs::read_dir(root.join(name)).unwrap());
+    let files = folders
+        .into_iter()
+        .flatten()
+        .map(|entry| entry.unwrap().path().join("en.md"));
+    let moved = files.filter(|file| file.is_file()).filter(|file| {
+        let mut lesson = Lesson::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
+        let positions = |lesson: &Lesson| {
+            let steps = lessons::play(lesson).ok()?.1.steps;
+            Some(
+                steps
+                    .iter()
+                    .map(|it| (it.from, it.stop, it.end))
+                    .collect::<Vec<_>>(),
+            )
+        };
+        let today = positions(&lesson);
+        lesson.script.set_edition(4);
+        today.is_none() || today != positions(&lesson)
+    });
+    let moved: Vec<_> = moved.collect();
+    assert!(moved.is_empty(), "pin `edition 4` in {moved:?}");
+}

@@ -3,7 +3,7 @@
 
 use super::lexer::{TokenKind, tokenize};
 use super::runner::{Runner, Verdict};
-use super::syntax::Script;
+use super::syntax::{Script, StatementKind};
 use quorum_cluster::EDITION;
 
 /// The oldest [edition](EDITION) to try for a script that doesn't specify one. No such script was written for edition
@@ -11,6 +11,18 @@ use quorum_cluster::EDITION;
 const FIRST_EDITION: u64 = 1;
 
 impl Script {
+    /// Selects the [edition](EDITION) of the first cluster, and of each later `start` that doesn't pin an older one.
+    pub fn set_edition(&mut self, edition: u64) {
+        self.start.options.edition = edition;
+        for statement in &mut self.statements {
+            if let StatementKind::Start(start) = &mut statement.kind
+                && start.options.edition == EDITION
+            {
+                start.options.edition = edition;
+            }
+        }
+    }
+
     /// Returns the older editions to try if the script fails under the current edition, newest first. An
     /// [edition](EDITION) is a version of the simulated etcd behaviour.
     ///
@@ -34,7 +46,7 @@ impl Script {
     pub fn fall_back_to_passing_edition(&mut self, text: &str) -> Option<u64> {
         let succeeds = |edition: u64| {
             let mut script = self.clone();
-            script.start.options.edition = edition;
+            script.set_edition(edition);
             let session = script.session(None);
             session
                 .is_ok_and(|mut session| Runner::new(script).run(&mut session) == Verdict::Passed)
@@ -45,7 +57,7 @@ impl Script {
             return None;
         }
         let edition = older.find(|edition| succeeds(*edition))?;
-        self.start.options.edition = edition;
+        self.set_edition(edition);
         Some(edition)
     }
 }

@@ -151,4 +151,9 @@ behaviour_flags! {
         /// details that are otherwise simplified.
         removed_member_exits_like_etcd,
     }
+    since 5 {
+        /// Returns whether a restarted member keeps the entries that it had applied, as etcd does by saving its store.
+        /// If `false`, it applies only up to the commit index in its WAL, and learns the rest again from a leader.
+        restart_keeps_applied_entries,
+    }
 }

@@ -148,7 +148,7 @@ pub fn play_with_edition_fallback(
     if latest.is_err() {
         for edition in lesson.script.older_editions(text) {
             let mut older = lesson.clone();
-            older.script.start.options.edition = edition;
+            older.script.set_edition(edition);
             if let Ok(played) = play(&older) {
                 *lesson = older;
                 return Ok(played);

@@ -205,7 +205,7 @@ impl Submission {
         let goals = &task.goals;
         // Play the lesson under the edition (simulator version) with which the run was recorded.
         let mut lesson = lesson.clone();
-        lesson.script.start.options.edition = self.run.options.edition;
+        lesson.script.set_edition(self.run.options.edition);
         let played = play_and_seek_to_step(&lesson, self.step);
         let (expected, played) =
             played.map_err(|error| SubmissionError::Lesson(error.to_string()))?;

@@ -8,7 +8,7 @@ use crate::identity::DataDirOwner;
 use crate::launch::{Launch, default_data_dir};
 use crate::options::WorldOptions;
 use quorum_kv::Store;
-use quorum_raft::{ConfState, Entry, Index, NodeId, Payload, PersistentState};
+use quorum_raft::{ConfState, Entry, Index, NodeId, Payload, PersistentState, Term};
 use quorum_sim::{SimTime, Wal};
 use std::sync::Arc;
 
@@ -24,6 +24,8 @@ pub struct Directory {
     pub(crate) db_size: u64,
     /// The highest log index that the member knew to be committed.
     pub(crate) commit_index: Index,
+    /// The index and term of the last entry in the saved key-value store.
+    store_position: Option<(Index, Term)>,
 }
 
 impl Directory {
@@ -40,6 +42,7 @@ impl Directory {
             wal: Wal::default(),
             db_size: 0,
             commit_index: Index(0),
+            store_position: None,
         }
     }
 
@@ -153,7 +156,16 @@ impl Member {
             commit_index: server.map_or(self.last_commit_index, |server| {
                 server.node().commit_index()
             }),
+            store_position: self.store_position(),
         }
+    }
+
+    /// Returns the index and term of the last entry that the member's key-value store contains.
+    pub(super) fn store_position(&self) -> Option<(Index, Term)> {
+        let Some(node) = self.server.as_ref().map(Server::node) else {
+            return self.saved_store_position;
+        };
+        Some((node.applied_index(), node.term_at(node.applied_index())?))
     }
 
     /// Replaces the member's data directory. Also forgets that the member was removed from the cluster or that its
@@ -164,6 +176,7 @@ impl Member {
         self.disk.restore_wal(now, directory.wal);
         self.db_size = directory.db_size;
         self.last_commit_index = directory.commit_index;
+        self.saved_store_position = directory.store_position;
         self.persistent_state = self.read_disk().unwrap_or_else(|_| self.base_state.clone());
         self.disk_wiped = false;
         self.removed = false;

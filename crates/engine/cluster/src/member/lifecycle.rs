@@ -90,7 +90,14 @@ impl Member {
                 format!("failed to read WAL, cannot be repaired: walpb: crc mismatch: {corruption}")
             }
         })?;
-        let state = self.persistent_state.clone();
+        let mut state = self.persistent_state.clone();
+        // The WAL lacks the entry if it was truncated, or if the store came from a snapshot that was never synced.
+        if options.behaviour().restart_keeps_applied_entries()
+            && let Some((index, term)) = self.saved_store_position
+            && state.entry(index).is_some_and(|entry| entry.term == term)
+        {
+            state.hard_state.commit = state.hard_state.commit.max(index);
+        }
         let rng = rng_stream(seed, "member", [self.id.0, self.starts]);
         let node = Node::new(self.id, options.raft.clone(), state, rng);
         let node = node.map_err(|error| error.to_string())?;
@@ -101,6 +108,7 @@ impl Member {
     /// partially on disk.
     pub(crate) fn crash(&mut self, torn: bool, out: &mut Effects) {
         let member = self.id;
+        self.saved_store_position = self.store_position();
         let stopped_server = self.server.take();
         self.db_size = stopped_server
             .as_ref()

@@ -26,7 +26,7 @@ use super::launch::Launch;
 use super::options::{TICK_US, WorldOptions};
 use super::trace::{Packet, SharedPacket, TraceEventKind, WaitReason};
 use inbox::InboxItem;
-use quorum_raft::{Entry, Envelope, Index, Message, NodeId, PersistentState, Ready};
+use quorum_raft::{Entry, Envelope, Index, Message, NodeId, PersistentState, Ready, Term};
 use quorum_sim::{Clock, Disk, Flight, FlightId, Layered, SimTime, Wal, rng_stream};
 use std::sync::Arc;
 
@@ -67,6 +67,8 @@ pub struct Member {
     last_commit_index: Index,
     /// The applied index when the process last exited.
     last_applied_index: Index,
+    /// The index and term of the last entry in the saved key-value store. A restart applies the log up to this entry.
+    saved_store_position: Option<(Index, Term)>,
     /// The number of times that the process has been started.
     starts: u64,
     /// A buffer for the Raft node's output, reused to avoid allocations. It is empty except while
@@ -107,6 +109,7 @@ impl Member {
             db_size: 0,
             last_commit_index: Index(0),
             last_applied_index: Index(0),
+            saved_store_position: None,
             starts: 0,
             disk_wiped: false,
             ready: Ready::default(),

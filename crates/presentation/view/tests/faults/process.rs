@@ -271,3 +271,26 @@ fn pause_if_running(session: &mut Session, member: NodeId) {
         pause(session, member);
     }
 }
+
+#[test]
+fn restarted_member_keeps_its_applied_writes_since_edition_5() {
+    for (edition, expected) in [(4, "joe"), (5, "ann")] {
+        let options = quorum_cluster::WorldOptions {
+            edition,
+            ..quorum_cluster::WorldOptions::with_members(3)
+        };
+        let mut session = Session::new(options, 1).unwrap();
+        session.advance(SECOND);
+        let member = leader(&session);
+        for value in ["joe", "ann"] {
+            put(&mut session, member, value);
+            session.advance(SECOND);
+        }
+        // The second restart finds no new disk write either.
+        for _ in 0..2 {
+            act(&mut session, Action::Crash { member });
+            act(&mut session, Action::Restart { member });
+            assert_eq!(stored_value(&session, member).as_deref(), Some(expected));
+        }
+    }
+}

@@ -20,11 +20,12 @@ impl Guide {
     ) -> Result<Guide, Failure> {
         // Keep the edition (simulator version) of the saved session, provided the lesson still plays under it.
         let edition = session.options().edition;
-        let latest = std::mem::replace(&mut lesson.script.start.options.edition, edition);
+        let latest = lesson.script.clone();
+        lesson.script.set_edition(edition);
         let index = step.min(lesson.steps.len() - 1);
         let result = play_and_seek_to_step(&lesson, index);
-        let (fresh, mut played) = if result.is_err() && latest != edition {
-            lesson.script.start.options.edition = latest;
+        let (fresh, mut played) = if result.is_err() && latest.start.options.edition != edition {
+            lesson.script = latest;
             play_and_seek_to_step(&lesson, index)?
         } else {
             result?
