@@ -211,6 +211,7 @@ const pictures = [
       await send(page, 'put', 'name', 'joe', Number((await vital(page, 'leader')).replace('infra', '')));
       await untilAnswered(page);
       await page.getByTestId('answer').getByRole('button', { name: 'Why?' }).click();
+      await page.getByRole('button', { name: 'Details' }).click();
       await page.getByTestId('certainty').waitFor();
     },
   },

@@ -180,6 +180,7 @@ fn view_depends_on_neither_lessons_nor_log_analysis() {
 
 /// Removes each file's `tests` module, which is exempt from the import rules.
 fn without_tests(mut files: Vec<ModuleFile>) -> Vec<ModuleFile> {
+    files.retain(|(modules, _)| modules.iter().all(|name| name != "tests"));
     for (_, text) in &mut files {
         text.truncate(text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len()));
     }

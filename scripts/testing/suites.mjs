@@ -111,6 +111,7 @@ export const suites = [
   { name: 'doc-tests', lane: 'rust', isDefault: true, needs: 'compile', run: cargoTest('--doc') },
   { name: 'chaos', lane: 'rust', isDefault: true, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
+  { name: 'narrator-soak', lane: 'rust', needs: 'compile', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'narrator::tests::random') },
 
   {
     name: 'format', lane: 'web', isDefault: true,

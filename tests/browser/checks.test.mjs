@@ -52,6 +52,7 @@ pageTest('one steps to a violation and back, and reads what contradicts what', {
   assert.equal(await steps(page), there);
   // Its question has the same words.
   await page.locator('.say-why').click();
-  await page.getByRole('button', { name: /^Why is .* violated/ }).first().click();
+  await page.getByRole('heading', { name: /^Why is .* violated/ }).waitFor();
+  await page.locator('.why-details').click();
   await page.locator('.why-chain', { hasText: 'put name ann' }).waitFor();
 });

@@ -40,7 +40,7 @@ pageTest('an operation is named under the pointer, and a click selects it and go
   assert.ok(await clock(page) < live);
   assert.equal(await plot(page).locator('.sq-write').count(), 2, 'what comes later stays in sight');
   await operation(page).getByRole('button', { name: 'Why?' }).click();
-  assert.match(await page.getByTestId('why-question').textContent(), /put a 1/);
+  assert.match(await page.getByTestId('why-answer').textContent(), /has a = 1/);
 });
 
 pageTest('operations that contradict each other are framed, and lead to the evidence and back', {}, async (page) => {

@@ -14,7 +14,7 @@ pageTest('a cluster of any size elects a leader, and its members are legible', {
     await untilLeader(page);
     assert.equal((await roles(page)).length, members);
     assert.equal(await vital(page, 'writes'), 'available');
-    assert.equal(await vital(page, 'can-lose'), String(Math.floor((members - 1) / 2)));
+    assert.equal(await vital(page, 'can-lose'), `${Math.floor((members - 1) / 2)} more`);
     const boxes = await page.locator('.member .disc').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     for (const [i, a] of boxes.entries()) {
       assert.ok(a.width >= 18, `${a.width} px`);

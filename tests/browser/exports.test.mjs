@@ -65,7 +65,7 @@ pageTest('a saved picture and a saved strip contain no tooltip', { address: `?wo
   await button(page, 'Save as a storyboard…').click();
   const strip = await savedTexts(page, 'Save storyboard');
   assert.doesNotMatch(strip, tooltip);
-  assert.match(strip, /^infra3 crashed/m);
+  assert.match(strip, /^infra3 crashes/m);
 });
 
 pageTest('a saved sequence diagram has the members and their messages', { address: '?workbench&at=3&play=no' }, async (page) => {

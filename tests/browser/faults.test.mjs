@@ -19,7 +19,7 @@ pageTest('the leader crashes, another takes over, and it returns as a follower',
   assert.equal((await roles(page))[leader - 1], 'crashed');
   await until(page, (old) => ![`infra${old}`, undefined].includes(document.querySelector('.vitals').dataset.leader), leader);
   assert.ok(Number(await vital(page, 'term')) >= 2);
-  assert.equal(await vital(page, 'can-lose'), '0');
+  assert.equal(await vital(page, 'can-lose'), '0 more');
   await act(page, 'Restart');
   await until(page, (id) => document.querySelector(`.member[data-member="${id}"]`).dataset.role === 'follower', leader);
 });

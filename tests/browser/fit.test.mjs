@@ -64,6 +64,7 @@ for (const [width, height] of sizes) {
     }
 
     await page.locator('.say-why').click();
+    await page.locator('.why-all').click();
     await page.locator('.question').first().click();
     assert.match(await page.getByTestId('why-question').textContent(), /^Why/);
     assert.ok(await page.locator('.inspector-body').evaluate((one) => one.scrollWidth <= one.clientWidth), 'answers are not too wide');

@@ -63,7 +63,7 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
 
 pageTest('a word opens its definition, Escape closes it', {}, async (page) => {
   await untilLeader(page);
-  await page.getByRole('button', { name: 'fault tolerance', exact: true }).click();
+  await page.getByRole('button', { name: 'can lose', exact: true }).click();
   assert.match(await page.locator('.definition').textContent(), /majority/);
   await page.keyboard.press('Escape');
   assert.equal(await page.locator('.definition').isVisible(), false);

@@ -104,7 +104,7 @@ pageTest('a strip tells the stretch that is marked on the timeline, in the words
   await button(page, 'Save as a storyboard…').click();
   const sentences = () => page.locator('.strip textarea').evaluateAll((all) => all.map((one) => one.value));
   const told = await sentences();
-  [/^infra3 is the leader/, /^infra3 crash/, /votes/, /leader of term 2/].forEach((says, place) => assert.match(told[place], says));
+  [/^infra3 is the leader/, /^infra3 crash/, /votes/, /^infra2 is the leader/].forEach((says, place) => assert.match(told[place], says));
   const crowns = await page.locator('.strip .still').evaluateAll((all) => all.map((one) => one.querySelectorAll('.crown').length));
   assert.deepEqual(crowns, [1, 0, 0, 1]);
   await accessible(page);

@@ -10,6 +10,7 @@ leftOpen('log', 'inspector');
 
 const question = (page) => page.getByTestId('why-question').textContent();
 const chain = (page) => page.locator('.why-chain li > span:first-child').allTextContents();
+const openDetails = (page) => page.locator('.why-details').click();
 const cell = (page, id, index) => page.locator(`.logrow[data-member="${id}"] .cell[data-index="${index}"]`);
 
 /** A cluster with a leader and one committed write; paused. Returns the leader's id. */
@@ -64,6 +65,7 @@ pageTest('an entry that waits names the cut, and a link leads to that moment and
   const facts = await chain(page);
   assert.ok(facts.includes(`A commit needs acknowledgements from 3 of 5 voters; infra${leader} has 2 so far`), facts.join('\n'));
   for (const id of far) assert.ok(facts.includes(`The link between infra${leader} and infra${id} is cut`));
+  await openDetails(page);
   assert.equal(await page.getByTestId('certainty').getAttribute('data-verdict'), 'open');
 
   const before = await clock(page);
@@ -87,6 +89,7 @@ pageTest('the cells can be walked with the arrows and asked with Enter', {}, asy
   assert.equal(await page.evaluate(() => document.activeElement.dataset.index), '1');
   assert.match(await page.getByTestId('life-card').textContent(), /Entry 1/);
   await page.keyboard.press('Enter');
+  await openDetails(page);
   assert.match(await page.locator('.verdict').textContent(), /^Durable after \d+ ms$/);
   assert.equal(await steps(page), happened, 'the arrows did not step');
 });
@@ -94,6 +97,7 @@ pageTest('the cells can be walked with the arrows and asked with Enter', {}, asy
 pageTest('a row of the line of certainty plays what happens if the power fails at that moment', {}, async (page) => {
   const leader = await written(page);
   await cell(page, leader, 2).click();
+  await openDetails(page);
   const rows = page.locator('.future');
   assert.equal(await rows.count(), 3);
   const box = await rows.last().boundingBox();
@@ -114,6 +118,7 @@ pageTest('a click on the mark of a write frames it and shows its line, and the l
   await pause(page);
   const [x, y] = /M(\d+) (\d+)/.exec(await page.locator('.tl-area .tl-write').getAttribute('d')).slice(1).map(Number);
   await page.locator('.tl-area').click({ position: { x, y } });
+  await openDetails(page);
   assert.match(await page.locator('.verdict').textContent(), /^Durable after \d+ ms$/);
   const [area, frame] = [await page.locator('.tl-area').boundingBox(), await page.locator('.tl-selected').boundingBox()];
   assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2, JSON.stringify({ x, y, area, frame }));
@@ -130,8 +135,8 @@ pageTest('a key selects a mark and says which, and Tab goes on to its futures', 
   await page.keyboard.press('Home');
   await page.keyboard.press('m');
   assert.match(await page.getByTestId('time-told').textContent(), /^client A: .* · \d/);
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Tab');
+  // Past All questions and the lesson to Details.
+  for (const key of ['Tab', 'Tab', 'Tab', 'Enter', 'Tab']) await page.keyboard.press(key);
   assert.equal(await page.locator('.future:focus').count(), 1);
 });
 
@@ -144,5 +149,6 @@ pageTest('retried attempts have their own marker, and none of them is called a f
   await page.mouse.click(marker.x + marker.width - 3, marker.y + marker.height / 2);
   assert.equal(await page.getByTestId('why-question').textContent(), 'Why was put load/3 0.1.193 retried?');
   await page.locator('.why-chain li', { hasText: /a retry via \S+ succeeded/ }).getByRole('button', { name: 'Why?' }).click();
+  await openDetails(page);
   await page.getByText('Entry 80 is committed').waitFor();
 });

@@ -163,7 +163,8 @@ fn nospace_alarm_blocks_writes_until_disarmed() {
 
 #[test]
 fn status_line_explains_blocked_writes_despite_a_leader() {
-    let no_quorum = "can't reach a quorum, so no write can commit. 2 writes are already durable, but no member knows that yet";
+    let no_quorum =
+        "b = 1 is durable, but infra3 cannot commit it: it reaches only 1 of 3 members.";
     for (actions, expected) in [
         (
             "cut followers -> leader\nput a 1 via leader\nput b 1 via leader as B",
@@ -171,7 +172,7 @@ fn status_line_explains_blocked_writes_despite_a_leader() {
         ),
         (
             "crash followers\nput a 1 via leader",
-            "Writes are blocked: infra3 has 1 of the 2 acks needed for entry 2",
+            "infra3 cannot commit a = 1: it reaches only 1 of 3 members.",
         ),
         ("pause leader", "is paused, so writes are blocked."),
         (
@@ -350,7 +351,7 @@ wait until entry 2 is synced at infra1 infra2";
     let open = assess(until_copied);
     assert_eq!(
         open.answer,
-        "Not yet durable: survives 3 of 3 failure scenarios"
+        "Not durable: survives 3 of 3 failure scenarios"
     );
     let remark = &open.remark;
     assert!(remark.contains("could still overwrite it"), "{remark}");
@@ -359,7 +360,7 @@ wait until entry 2 is synced at infra1 infra2";
     ));
     assert_eq!(
         later.answer,
-        "Not yet durable: survives 1 of 3 failure scenarios"
+        "Not durable: survives 1 of 3 failure scenarios"
     );
 }
 

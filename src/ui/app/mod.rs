@@ -188,7 +188,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: AppMessage) -> bool {
-        let status = self.page.player.side_panel_frame.status_line.clone();
+        let status = self.page.player.frame.status_line.clone();
         // Catch up first, so that input between two frames applies at the moment that the user sees.
         if matches!(
             msg,
@@ -266,7 +266,7 @@ impl Component for App {
         if self.preferences.save_changes(self.page) {
             self.page.announcement = self.page.player.status_line_text().into();
         }
-        if status != self.page.player.side_panel_frame.status_line {
+        if status != self.page.player.frame.status_line {
             self.schedule_announcement(ctx);
         }
         self.clear_stale_link();

@@ -72,7 +72,9 @@ impl Page {
             Message::Navigate(Navigation::OpenView(view) | Navigation::ToggleView(view)) => {
                 for_view(*view)
             }
-            Message::Navigate(Navigation::Explain(_)) => for_view(ViewId::Why),
+            Message::Navigate(Navigation::Explain(_) | Navigation::ExplainStatusLine) => {
+                for_view(ViewId::Why)
+            }
             Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
             Message::Navigate(Navigation::ToggleMemberView) if self.can_open_member_view() => {
                 Chunk::FOR_WORKBENCH
@@ -175,6 +177,12 @@ impl Page {
 
     pub(super) fn retry_failed_chunks(&mut self) {
         self.chunk_queue.failed_chunks.clear();
+    }
+
+    /// Returns whether a click on the status line's *Why?* is waiting for a Wasm chunk.
+    pub(super) fn is_answer_loading(&self) -> bool {
+        let mut deferred = self.chunk_queue.deferred_messages.iter();
+        deferred.any(|it| matches!(it, Message::Navigate(Navigation::ExplainStatusLine)))
     }
 
     /// Discards the deferred messages. Returns whether there were any.

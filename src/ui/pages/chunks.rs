@@ -120,6 +120,7 @@ chunk! { workbench with the tools of Chunk::Workbench {
 
     fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }
     fn ask_why(page: &mut Page, topic: Option<Topic>) { page.ask_why(topic) }
+    fn explain_status_line(page: &mut Page) { page.explain_status_line() }
     fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.select_and_reveal(id, &page.player) }
     fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
     fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write_certainty(&page.player) }

@@ -161,7 +161,7 @@ impl Route for LessonRoute {
     }
 
     fn after_update(&self, page: &mut Page) {
-        page.pause_for_explanation(page.layout.is_open(ViewId::Why));
+        page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
         if page.tools.lesson.is_active() {
             chunks::lesson::check_user_action(page);
         }

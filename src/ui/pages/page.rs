@@ -18,7 +18,7 @@ use crate::ui::scheduler::{FrameSchedule, RenderSlots};
 use crate::ui::tools::inspector::why::topic_for_log_index;
 use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
 use crate::view::commands::CommandTarget;
-use crate::view::inspector::why::{Topic, default_topic};
+use crate::view::inspector::why::Topic;
 use crate::words::Language;
 use yew::{AttrValue, Html};
 
@@ -97,6 +97,11 @@ impl Page {
         let (before, route) = (self.player.change_token(), self.route.name());
         let message = self.route.intercept_message(self, message);
         let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
+            // The sentence must not change while its answer is downloading.
+            if self.is_answer_loading() {
+                self.route.after_update(self);
+                self.refresh();
+            }
             return;
         };
         let message = self.redirect_file_message(message);
@@ -235,9 +240,10 @@ impl Page {
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
             Navigation::Seek(position) => self.player.seek_position(position),
-            Navigation::Explain(_)
+            Navigation::Explain(_) | Navigation::ExplainStatusLine
                 if self.route.route_for_view(self, ViewId::Why) == TargetRoute::Unavailable => {}
             Navigation::Explain(topic) => chunks::workbench::ask_why(self, topic),
+            Navigation::ExplainStatusLine => chunks::workbench::explain_status_line(self),
             Navigation::ShowOperation(id) => {
                 if self.open_and_focus(ViewId::Operations) {
                     chunks::workbench::show_operation(self, id);
@@ -302,12 +308,19 @@ impl Page {
         if let Some(Topic::Entry(index, Term(0))) = topic {
             topic = topic_for_log_index(index, &self.player);
         }
-        // In a lesson, the first *Why?* explains the status line. Asking again lists the other topics.
-        if self.route.is_lesson() && !self.layout.is_open(ViewId::Why) {
-            topic = topic.or(Some(default_topic(&self.player.session)));
-        }
         if self.open_and_focus(ViewId::Why) {
             self.tools.inspector.why.open_query(topic, &mut self.player);
+        }
+    }
+
+    pub(super) fn explain_status_line(&mut self) {
+        if self.open_and_focus(ViewId::Why) {
+            // An inline answer suspends playback until it is closed. The inspector stays open, so pause instead.
+            self.player.playback.is_playing &= self.route.is_lesson() || self.is_playground();
+            self.tools
+                .inspector
+                .why
+                .follow_status_line(&mut self.player);
         }
     }
 

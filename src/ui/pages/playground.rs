@@ -62,7 +62,7 @@ impl Route for PlaygroundRoute {
         if chunks::playground::resume_after_action(page) {
             page.layout.close(ViewId::Why);
         }
-        page.pause_for_explanation(page.layout.is_open(ViewId::Why));
+        page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
     }
 
     /// Disables shortcuts, so that Space and the arrow keys still scroll the home page.
@@ -106,15 +106,15 @@ impl Page {
             <main class="pg">
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 <div class="pg-stage">{playground::view_client_cards(state, player)}{stage}</div>
-                {playground::view_status_line(state, player)}
+                {playground::view_status_line(player, &self.announcement)}
                 <div class="pg-dock">{playground::view_fault_and_play_buttons(state, player)}{playground::view_rewind_bar(state, player)}</div>
                 <div class="pg-side">
+                    if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
                     {playground::view_tour(state, player)}
                     {log::view_with_values(player)}
                     {playground::view_writes(state, player)}
                     if !self.is_embedded { {playground::view_restart_tour_button(state)} }
                     {playground::view_cluster_size(player)}
-                    if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
                 </div>
             </main>
         }

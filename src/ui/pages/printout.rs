@@ -74,7 +74,7 @@ impl Page {
         let events = notable_event_positions(session, MAX_EVENTS).into_iter().map(|at| {
             let mut past = session.clone();
             past.seek_position(at);
-            html! { <tr><th scope="row">{at.time.to_string()}</th><td>{view_status_line(&Player::new_paused(past))}</td></tr> }
+            html! { <tr><th scope="row">{at.time.to_string()}</th><td>{crate::view::image_export::caption(&past)}</td></tr> }
         });
         let events: Vec<Html> = events.collect();
         html! {

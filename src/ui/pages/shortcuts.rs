@@ -98,7 +98,7 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "ctrl+z" => timeline::Message::Undo.into(),
         "ctrl+Z" | "ctrl+y" => timeline::Message::Redo.into(),
         "b" => Navigation::ToggleMemberView.into(),
-        "y" => Navigation::Explain(None).into(),
+        "y" => Navigation::ExplainStatusLine.into(),
         "s" => toggle_view_message(ViewId::Sequence),
         "[" => timeline::Message::Slower.into(),
         "]" => timeline::Message::Faster.into(),

@@ -21,10 +21,14 @@ impl Player {
         while left_us > 0 && self.playback.appears_playing() && !self.playback.is_scrubbing {
             if let PlaybackHold::Timed(hold_us) = self.playback.hold {
                 self.playback.count_down_hold(left_us);
+                self.reading_timer.elapse(left_us.min(hold_us));
                 left_us = left_us.saturating_sub(hold_us);
                 continue;
             }
             let state = self.update_speed_level();
+            if self.playback.hold != PlaybackHold::None {
+                continue;
+            }
             // The playhead can be between two events of the same moment, and time has to pass for the second one to run.
             let until_event = self
                 .next_event_time()
@@ -32,6 +36,7 @@ impl Player {
                 .map(|at| at.since(self.session.now()).max(1));
             let (us, spent_us) = self.playback.spend_wall_time(left_us, until_event);
             left_us -= spent_us;
+            self.reading_timer.elapse(spent_us);
             let until = self.session.now().after(us);
             if let Some(stop) = self.auto_pause_at.filter(|stop| stop.time <= until) {
                 self.seek_position(stop);
@@ -40,6 +45,8 @@ impl Player {
             self.advance_to(until, should_yield);
             if state.elects_or_commits_by(self.session.world()) {
                 self.playback.hold = PlaybackHold::Timed(KEY_EVENT_PAUSE_US);
+                // The hold counts as reading time for the sentence that has just appeared.
+                self.update_speed_level();
             }
             if should_yield() {
                 self.update_speed_level();
@@ -62,7 +69,35 @@ impl Player {
             SpeedLevel::Idle if self.is_console_waiting => SpeedLevel::RealTime,
             level => level,
         });
+        self.hold_for_reading(state.speed());
         state
+    }
+
+    /// Holds playback if the next event would replace a sentence that the user has had no time to read.
+    fn hold_for_reading(&mut self, speed: SpeedLevel) {
+        // A user who waits for a command is reading the console, and one who skips ahead is not reading.
+        if !self.playback.is_playing
+            || self.playback.is_scrubbing
+            || self.is_console_waiting
+            || self.fast_forward.is_some()
+        {
+            return self.reading_timer.suspend(&self.session);
+        }
+        self.reading_timer.update(&self.session, speed.slowdown());
+        if self.playback.hold == PlaybackHold::None
+            && let Some(us) = self.reading_timer.wait_us(self.session.now())
+        {
+            self.playback.hold = PlaybackHold::Timed(us);
+        }
+    }
+
+    /// Returns the next time at which playback changes speed within `us`, or holds, or the sentence changes.
+    fn next_pace_change(&self, us: u64) -> Option<SimTime> {
+        let speed = next_speed_change_time(&self.session, us);
+        speed
+            .into_iter()
+            .chain(self.reading_timer.next_stop())
+            .min()
     }
 
     /// Removes predicted network messages that will be sent at or after the next automatic speed change.
@@ -72,18 +107,21 @@ impl Player {
     pub(super) fn trim_messages_at_speed_change(&mut self) {
         if self.playback.is_auto_speed()
             && !self.predicted_events.flights.is_empty()
-            && let Some(change) = next_speed_change_time(&self.session, self.look_ahead_us)
+            && let Some(change) = self.next_pace_change(self.look_ahead_us)
         {
             let flights = &mut self.predicted_events.flights;
             flights.retain(|flight| flight.sent < change);
         }
     }
 
-    /// Returns the time of the next simulation event or the next recorded user action to replay, whichever is earlier.
+    /// Returns the time of the next simulation event, recorded user action or change of the sentence.
     fn next_event_time(&self) -> Option<SimTime> {
         let action = self.session.next_action().map(|action| action.time);
         let event = self.session.world().next_time();
-        event.into_iter().chain(action).min()
+        [event, action, self.reading_timer.next_stop()]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Returns the wall-clock time until the playback speed changes automatically, or `None` if no change is imminent.
@@ -100,7 +138,7 @@ impl Player {
             return scheduled;
         }
         let horizon_us = self.look_ahead_us.max((HORIZON_MS * rate) as u64);
-        let next = next_speed_change_time(&self.session, horizon_us);
+        let next = self.next_pace_change(horizon_us);
         let next = next.map(|at| at.since(self.session.now()) as f64 / rate);
         next.into_iter().chain(scheduled).min_by(f64::total_cmp)
     }

@@ -30,6 +30,8 @@ pub enum Navigation {
     /// Opens the *Why?* panel, which explains the given topic or, for `None`, lists the topics. In a `Topic::Entry`, a
     /// Raft term of 0 means that the term is unknown.
     Explain(Option<Topic>),
+    /// Opens the *Why?* panel with the answer to the sentence in the status line.
+    ExplainStatusLine,
     /// Toggles between the whole cluster's state and only what the selected member knows.
     ToggleMemberView,
     /// Moves the playhead.

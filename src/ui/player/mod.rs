@@ -39,6 +39,7 @@ use crate::view::commands::{self, CommandTarget, Direction};
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
+use crate::view::narrator::{Narration, ReadingTimer, narrate};
 use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
 use crate::view::stage::LookAhead;
 use crate::view::{Frame, MessageView, Wording, WriteAvailability, message_view};
@@ -90,6 +91,9 @@ pub struct Player {
     /// moment as [`Player::frame`].
     pub key_replication: Shared<ReplicationView>,
     replication_cache: replication::Cache,
+    /// The status line, at the same moment as [`Player::frame`].
+    pub narration: Narration,
+    reading_timer: ReadingTimer,
     /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. Predicted network messages are
     /// stored in `frame` instead.
     predicted_events: LookAhead,
@@ -132,6 +136,8 @@ impl Player {
             displayed_etcd_key: ShownKey::default(),
             key_replication: Shared::default(),
             replication_cache: replication::Cache::default(),
+            narration: Narration::default(),
+            reading_timer: ReadingTimer::default(),
             predicted_events: LookAhead::default(),
             idle_until: None,
             is_console_waiting: false,
@@ -157,7 +163,7 @@ impl Player {
 
     /// Returns the status line, which describes the latest event, as plain text.
     pub fn status_line_text(&self) -> String {
-        let frame = &self.side_panel_frame;
+        let frame = &self.frame;
         frame.names.plain_text(&frame.status_line)
     }
 
@@ -184,7 +190,11 @@ impl Player {
         );
         let views = self.open_views.clone();
         let shown = (self.selection.clone(), self.why_topic, views);
-        let shown = (shown, self.displayed_etcd_key.clone());
+        let shown = (
+            shown,
+            self.displayed_etcd_key.clone(),
+            self.playground_etcd_key,
+        );
         let incident = self.incident.as_ref();
         let incident = incident.map(|replay| Rc::as_ptr(replay.drawn()));
         let position = (self.scene().position(), incident);
@@ -241,6 +251,7 @@ impl Player {
         self.selection = Shared::new(Selection::first_member(&self.session));
         (self.why_topic, self.auto_pause_at) = (None, None);
         (self.idle_until, self.fast_forward) = (None, None);
+        self.reading_timer = ReadingTimer::default();
     }
 
     /// Recomputes the cluster diagram's view model at the playhead, including messages to be sent within `ahead_us`.
@@ -275,7 +286,8 @@ impl Player {
         let is_about_messages = self.highlights.has_messages()
             || matches!(self.selection.target, CommandTarget::Message(_));
         let labelling = ValueLabeller::new(key, is_about_messages);
-        let mut frame = labelling.build_labelled_frame(session);
+        self.narration = narrate(session);
+        let mut frame = labelling.build_narrated_frame(session, &self.narration);
         let state = ReplicationView::new(session, key, &mut self.replication_cache);
         if self.playground_etcd_key.is_some() {
             let columns = (frame.log.first, frame.log.last);
@@ -348,6 +360,7 @@ impl Player {
         self.scene().position().step != self.frame.event_count
             || is_near
             || self.is_outage_duration_stale()
+            || self.incident.is_none() && self.narration.is_expired_at(self.session.now())
     }
 
     /// Returns whether the displayed duration of the current write outage is noticeably out of date. The duration grows

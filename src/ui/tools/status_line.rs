@@ -16,9 +16,9 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
                     {tr!("vital.modified-note", rules = modified.join(", "))}
                 </p>
             }
-            <p class="sentence" data-testid="sentence">{view_spans(&player.side_panel_frame.status_line, &player.side_panel_frame.names)}</p>
-            if player.incident.is_none() {
-                {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Explain(None))}
+            <p class="sentence" data-testid="sentence">{view_spans(&player.frame.status_line, &player.frame.names)}</p>
+            if player.incident.is_none() && player.narration.has_answer {
+                {button("btn ghost say-why", tr!("why.page.ask"), Navigation::ExplainStatusLine)}
             }
             <p class="visually-hidden" aria-live="polite">{announcement}</p>
         </div>

@@ -3,10 +3,10 @@
 //! The simulation uses etcd's real timeouts, and no single speed suits both a 10 ms message and a 5 s timeout. So
 //! playback slows down while non-routine messages are in flight, and runs in real time while waiting for a timeout.
 
+use crate::facts::reachability::reaches_quorum;
 use crate::kubernetes::{has_component_end, is_keepalive_packet};
 use crate::members::{is_running_unpaused, running_nodes};
 use crate::packets::{classify_vote_message, is_heartbeat_or_redundant};
-use crate::reachability::reaches_quorum;
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;

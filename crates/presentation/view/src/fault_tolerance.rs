@@ -36,15 +36,11 @@ fn voter_bit(i: usize) -> VoterMask {
 /// of a crashed or paused voter is empty.
 fn reachable_voter_masks(world: &World, voters: &[NodeId]) -> Vec<VoterMask> {
     let awake = |id: NodeId| world.member(id).is_some_and(is_running_unpaused);
-    let cluster = |id| Some(world.member(id)?.data_dir_owner().cluster);
-    let both_ways = |a: NodeId, b: NodeId| {
-        let connected = world.connected(a, b) && world.connected(b, a);
-        a == b || connected && world.tls_allows_traffic(a, b) && cluster(a) == cluster(b)
-    };
     let set = |centre: &NodeId| {
         let others = voters.iter().enumerate();
-        let around =
-            others.filter(|(_, id)| awake(*centre) && awake(**id) && both_ways(*centre, **id));
+        let around = others.filter(|(_, id)| {
+            awake(*centre) && awake(**id) && world.peers_can_communicate(*centre, **id)
+        });
         around.map(|(i, _)| voter_bit(i)).sum()
     };
     voters.iter().map(set).collect()

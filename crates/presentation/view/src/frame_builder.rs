@@ -11,8 +11,9 @@ use super::member_names::Names;
 use super::members::{
     connected_groups, last_index, leader_node, main_cluster_leader, persisted_index, voters,
 };
+use super::narrator::{Narration, narrate};
+use super::recent_events::recent_events;
 use super::stage::{fault_views, partition_side_order::ordered_sides};
-use super::status_line::{recent_events, status_line};
 use super::wording::names::remember;
 use quorum_cluster::{Member, Server, World};
 use quorum_raft::quorum::majority;
@@ -32,10 +33,14 @@ pub fn frame(session: &Session) -> Frame {
 }
 
 pub(crate) fn build_frame(session: &Session) -> Frame {
-    build_frame_with_labeller(session, &default_label)
+    build_frame_with_labeller(session, &default_label, &narrate(session))
 }
 
-pub(crate) fn build_frame_with_labeller(session: &Session, label: MessageLabeller) -> Frame {
+pub(crate) fn build_frame_with_labeller(
+    session: &Session,
+    label: MessageLabeller,
+    narration: &Narration,
+) -> Frame {
     let world = session.world();
     let groups = connected_groups(world);
     let last_indexes = world.visible_members().map(last_index);
@@ -75,7 +80,7 @@ pub(crate) fn build_frame_with_labeller(session: &Session, label: MessageLabelle
             .collect(),
         losses: recent_loss_views(session, &names, label),
         clients: client_views(session),
-        sentence: status_line(session, &names),
+        sentence: narration.without_emphasis(),
         log: LogMatrix {
             certain: session.summary().certain_index_at(session.position()),
             ..build_matrix(world, (first, last), &names)

@@ -13,6 +13,7 @@ mod ballots;
 mod client;
 mod deprecated;
 mod enum_table;
+mod facts;
 mod fault_tolerance;
 mod flights;
 mod frame;
@@ -21,9 +22,8 @@ mod member_names;
 mod members;
 mod operation_lookup;
 mod packets;
-mod reachability;
+mod recent_events;
 mod scene;
-mod status_line;
 #[cfg(test)]
 mod test_support;
 
@@ -37,6 +37,7 @@ pub mod inspector;
 pub mod knowledge;
 pub mod kubernetes;
 pub mod log;
+pub mod narrator;
 pub mod planner;
 pub mod playground;
 pub mod replication;

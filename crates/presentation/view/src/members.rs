@@ -31,6 +31,11 @@ pub(super) fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     world.members().filter_map(Member::server).map(Server::node)
 }
 
+/// Returns a member's Raft node, or `None` if the member is down.
+pub(super) fn node_of(world: &World, id: NodeId) -> Option<&Node> {
+    Some(world.member(id)?.server()?.node())
+}
+
 /// Returns the current leader. If several clusters coexist, as after a snapshot restore, uses the cluster with the most
 /// running members.
 pub(super) fn main_cluster_leader(world: &World) -> Option<&Member> {

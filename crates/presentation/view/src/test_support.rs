@@ -54,3 +54,25 @@ pub(super) fn stale_read_session() -> Session {
     session.advance(200_000);
     session
 }
+
+/// A seeded random number generator.
+pub(super) struct Xorshift(u64);
+
+impl Xorshift {
+    pub fn new(seed: u64) -> Xorshift {
+        Xorshift((seed + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15))
+    }
+
+    pub fn below(&mut self, limit: u64) -> u64 {
+        self.0 ^= self.0 << 13;
+        self.0 ^= self.0 >> 7;
+        self.0 ^= self.0 << 17;
+        (self.0 >> 11) % limit
+    }
+
+    pub fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
+        items
+            .get(self.below(items.len().max(1) as u64) as usize)
+            .cloned()
+    }
+}

@@ -207,7 +207,7 @@ fn only_kubectl_write_messages_have_labels() {
 fn kubernetes_traffic_does_not_hide_user_clients() {
     let mut session = three_member_demo();
     send_request(&mut session, Request::put("name", "joe"));
-    assert!(texts_after(&mut session, 1)[0].contains("put name joe"));
+    assert!(texts_after(&mut session, 1)[0].contains("Client A sends joe"));
     run_kubectl(&mut session, Kubectl::Get(Resource::Pods));
     session.advance(60_000_000);
     let frame = session.frame();

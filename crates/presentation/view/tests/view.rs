@@ -35,9 +35,7 @@ fn status_reports_leader_blocked_by_stalled_disk() {
     let stall = Action::StallDisk { member: leader };
     session.act(stall).unwrap();
     put(&mut session, leader, "joe");
-    let expected = format!(
-        "infra{leader} is waiting for its disk, so writes are blocked. One write is already durable, but no member knows that yet"
-    );
+    let expected = format!("infra{leader} is waiting for its disk, so writes are blocked.");
     step_until_status(&mut session, &expected);
 }
 
@@ -51,7 +49,8 @@ fn status_reports_leader_waiting_for_slow_disk() {
     };
     session.act(Action::SetDisk { member, disk }).unwrap();
     put(&mut session, member, "joe");
-    let expected = format!("infra{member} is waiting for its disk and can't send messages");
+    let expected =
+        format!("infra{member} is waiting for its disk, and sends nothing more until then.");
     step_until_status(&mut session, &expected);
 }
 
@@ -106,7 +105,10 @@ fn status_names_first_member_to_time_out() {
         .unwrap();
     assert_eq!(
         Names::default().plain_text(&frame.sentence),
-        format!("No leader: {} will time out first", first.name)
+        format!(
+            "There is no leader. {}'s election timer is the next to expire.",
+            first.name
+        )
     );
     assert_eq!(frame.vitals.leader, None);
     assert!(frame.members.iter().all(|m| m.note == "follower"));
@@ -176,24 +178,36 @@ fn equal_length_logs_match_only_with_same_last_term() {
     let sentence = Names::default().plain_text(&frame(&session).sentence);
     assert_eq!(
         sentence,
-        format!("infra{new} is the leader of term 2. It is ahead of 2 members")
+        format!(
+            "infra{new} leads the majority side (3 of 5 members). Only that side has a quorum."
+        )
+    );
+    session.act(Action::Heal).unwrap();
+    let sentence = Names::default().plain_text(&frame(&session).sentence);
+    assert!(
+        sentence.starts_with("2 members are behind the leader"),
+        "{sentence}"
     );
 }
 
 #[test]
-fn crashed_member_is_compared_by_its_persisted_log() {
+fn crashed_member_is_counted_as_down_and_as_behind_after_its_restart() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let member = NodeId(leader.0 % 3 + 1);
     session.act(Action::Crash { member }).unwrap();
     session.advance(SECOND);
-    let leads = format!("infra{leader} is the leader of term 1.");
-    let sentence = Names::default().plain_text(&frame(&session).sentence);
-    assert_eq!(sentence, format!("{leads} All logs match up to entry 1"));
+    step_until_status(
+        &mut session,
+        &format!("infra{leader} is the leader. 2 of 3 members are running, and the quorum is 2."),
+    );
     put(&mut session, leader, "joe");
     session.advance(SECOND);
-    let sentence = Names::default().plain_text(&frame(&session).sentence);
-    assert_eq!(sentence, format!("{leads} One member is behind"));
+    session.act(Action::Restart { member }).unwrap();
+    step_until_status(
+        &mut session,
+        &format!("infra{member} is behind the leader, infra{leader}, and has to catch up."),
+    );
 }
 
 #[test]
@@ -244,39 +258,15 @@ fn status_line_narrates_each_phase_of_a_write() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let follower = NodeId(if leader == NodeId(1) { 2 } else { 1 });
-    let name = |id: NodeId| format!("infra{id}");
     put(&mut session, follower, "joe");
-    step_until_status(
-        &mut session,
-        &format!("client A sends put name joe to {}", name(follower)),
-    );
-    step_until_status(
-        &mut session,
-        &format!("{} appends entry 2 to its log", name(leader)),
-    );
-    step_until_status(
-        &mut session,
-        &format!(
-            "{} receives a message from {}: append entry 2; commit index is 1 (term 1)",
-            name(follower),
-            name(leader)
-        ),
-    );
-    step_until_status(
-        &mut session,
-        &format!(
-            "{} commits entry 2: a quorum (2 of 3) has persisted it",
-            name(leader)
-        ),
-    );
-    step_until_status(&mut session, "client A gets a response: OK");
-    step_until_status(
-        &mut session,
-        &format!(
-            "{} is the leader of term 1. All logs match up to entry 2",
-            name(leader)
-        ),
-    );
+    for sentence in [
+        format!("Client A sends joe via infra{follower}, which forwards writes to infra{leader}."),
+        format!("infra{leader} replicates joe. It has 1 of the 2 acknowledgements it needs."),
+        "2 of 3 members have acknowledged joe, so it is committed.".to_owned(),
+        format!("infra{leader} is the leader. 3 of 3 members have name = joe."),
+    ] {
+        step_until_status(&mut session, &sentence);
+    }
 }
 
 #[test]
@@ -310,7 +300,7 @@ fn partition_shows_groups_and_lost_messages() {
     assert!(
         Names::default()
             .plain_text(&frame(&session).sentence)
-            .starts_with("Network partition: ")
+            .starts_with(&format!("The leader, infra{leader}, reaches only 2 of 5"))
     );
     let lost = step_until(&mut session, "a lost message", |frame| {
         !frame.losses.is_empty()

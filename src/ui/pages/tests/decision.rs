@@ -286,7 +286,10 @@ fn two_leaders_in_one_term_are_both_labelled_and_their_logs_diverge() {
     let roles: Vec<_> = notes.iter().map(|note| note.split(" · ").next()).collect();
     assert_eq!(roles, [Some("leader"); 2]);
     let status = page.player.status_line_text();
-    assert!(status.ends_with("It is ahead of 2 members"), "{status}");
+    assert!(
+        status.contains("both act as the leader of term"),
+        "{status}"
+    );
 }
 
 #[test]

@@ -267,7 +267,7 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     assert!(is_crashed(&page));
     page.press_keys(&["y"]);
     let question = format!("Why does infra{leader} refuse to start?");
-    assert_eq!(page.dom().buttons_named(&question).len(), 1);
+    assert_eq!(page.text("[data-testid=why-question]"), question);
     page.send(Navigation::Explain(Some(Topic::Start(id))));
     let explanation = page.text("[data-testid=why]");
     assert_contains(&explanation, "already been bootstrapped");

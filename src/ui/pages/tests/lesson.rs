@@ -262,17 +262,17 @@ fn step_after_a_task_notes_the_return_to_the_scripted_run() {
 
 #[test]
 fn why_panel_opens_beside_the_lesson_and_pauses_playback() {
-    const WHY: Navigation = Navigation::Explain(None);
+    const WHY: Navigation = Navigation::ExplainStatusLine;
     let mut page = lesson_page("leader-crashes");
     page.send(WHY);
     assert_eq!(page.route.name(), "lesson");
     assert!(page.layout.is_open(ViewId::Why));
-    assert!(page.player.why_topic.is_some(), "one query is explained");
+    assert!(page.dom().has("[data-testid=why-answer]"));
     let before = page.position();
     page.elapse(500_000);
     assert_eq!(page.position(), before);
-    page.send(WHY);
-    assert!(page.player.why_topic.is_none(), "all queries are listed");
+    page.send(Navigation::Explain(None));
+    assert!(page.dom().has(".questions"), "all queries are listed");
     page.send(Navigation::ToggleView(ViewId::Why));
     page.elapse(500_000);
     assert_ne!(page.position(), before);

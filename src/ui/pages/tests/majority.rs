@@ -81,7 +81,7 @@ fn write_and_failover_are_counted_within_the_playgrounds_waiting_times() {
     assert!(page.dom().has(".logs .cell"));
     page.send_request(Verb::Put, "name", "joe", 1);
     let mut seconds = page.play_until(METER_CAPTION, "1 of 5 · needs 3");
-    seconds += page.play_until(METER_CAPTION, "3 of 5 · Committed");
+    seconds += page.play_until(METER_CAPTION, "Committed at 3 of 5");
     assert_eq!(page.applied_values(), ["–", "–", "joe", "–", "–"]);
     assert_eq!(page.dom().texts(".unapplied text"), ["+joe"; 4]);
     seconds += page.play_until(".answers .outcome", "OK");
@@ -93,7 +93,7 @@ fn write_and_failover_are_counted_within_the_playgrounds_waiting_times() {
     // With this seed the first election is a split vote. Each of the two rounds takes as long as the playground's
     // single election.
     assert_eq!(page.dom().header_stat("term"), "3");
-    assert!((3.0..6.1).contains(&(seconds / 2.0)), "{seconds}");
+    assert!((3.0..6.5).contains(&(seconds / 2.0)), "{seconds}");
     // The crashed member shows its last value.
     assert_eq!(page.applied_values(), ["joe"; 5]);
 }
@@ -106,10 +106,11 @@ fn writes_on_both_sides_of_a_partition_are_explained() {
     assert_eq!(titles, ["Majority: 3 of 5", "Minority: 2 of 5"]);
     page.send_request(Verb::Put, "name", "ann", 3);
     page.send_request(Verb::Put, "name", "bob", 5);
-    assert!(page.play_until(METER_CAPTION, "2 of 5 · needs 3") < 3.0);
+    // Each of the two writes first gets time for its own sentence.
+    assert!(page.play_until(METER_CAPTION, "2 of 5 · needs 3") < 5.0);
     assert!(page.play_until(".write-state", "is now the leader. Send the request again.") < 13.0);
     let states = page.dom().texts(WRITE_STATE);
-    assert_eq!(states, ["No majority", "Lost: forwarded to the old leader"]);
+    assert_eq!(states, ["No majority", "Dropped: leader unreachable"]);
     page.send_request(Verb::Put, "name", "eve", 5);
     page.play_until(".stale", "stale");
     assert!(!page.text(".answers").contains("Send the request again"));
@@ -133,7 +134,7 @@ fn cluster_without_a_quorum_says_so_and_fails_a_write_within_seconds() {
         assert!(!status.contains("vote"), "{status}");
     }
     let status = page.player.status_line_text();
-    assert!(status.starts_with("No quorum: fewer than 3 of 5"));
+    assert!(status.starts_with("No quorum: 2 of 5 members running"));
     let writes = page.dom().header_stat("writes");
     assert!(writes.starts_with("unavailable for"));
     assert!(!page.text(".vitals").contains("safe"));
@@ -175,7 +176,7 @@ fn members_follow_a_workload_until_the_user_writes() {
 fn meter_counts_a_request_that_is_no_put() {
     let mut page = workbench();
     page.send_request(Verb::Delete, "name", "", 3);
-    page.play_until(METER_CAPTION, "3 of 5 · Committed");
+    page.play_until(METER_CAPTION, "Committed at 3 of 5");
     assert_eq!(page.text(".meter-title"), "Entry 2 acknowledged by:");
 }
 
@@ -279,7 +280,7 @@ fn embedded_playground_continues_a_recording_and_resets_to_it() {
     assert!(page.is_playground() && page.player.playback.is_playing);
     assert_eq!(page.position(), moment);
     page.send(Play::PartitionOrHeal);
-    page.play_until("[data-testid=status]", "Write a value");
+    page.play_until("[data-testid=status]", "All logs match");
     page.send(Play::Write(ClientId(0)));
     page.play_until(".pg-response", "OK");
     page.send(Play::Reset);

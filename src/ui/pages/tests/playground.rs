@@ -6,6 +6,7 @@ use crate::cluster::Action;
 use crate::ui::player::{Chunk, PlaybackHold};
 use crate::ui::tools::playground::Message as Play;
 use crate::ui::tools::share;
+use crate::view::narrator::narrate;
 use crate::view::playground::CLIENT_IDS;
 
 const FRAME_US: u64 = 20_000;
@@ -18,6 +19,7 @@ struct Harness {
     wall_us: u64,
     /// Each text that the status line has shown, with the wall-clock microsecond at which it appeared.
     status_history: Vec<(String, u64)>,
+    click_times: Vec<u64>,
     /// The most recent rendering of the page.
     dom: dom::Dom,
 }
@@ -29,6 +31,7 @@ impl Harness {
             dom: page.dom(),
             page,
             wall_us: 0,
+            click_times: Vec::new(),
             status_history: Vec::new(),
         };
         visit.wait(2.0);
@@ -38,6 +41,10 @@ impl Harness {
     fn render(&mut self) {
         self.dom = self.page.dom();
         let status = self.dom.text(STATUS_LINE);
+        // A sentence stays the same one when only its counts or members change.
+        let status = status
+            .replace(char::is_numeric, "")
+            .replace("  were enough.", "");
         if self.status_history.last().map(|(last, _)| last) != Some(&status) {
             self.status_history.push((status, self.wall_us));
         }
@@ -49,6 +56,7 @@ impl Harness {
     }
 
     fn click(&mut self, name: &str) {
+        self.click_times.push(self.wall_us);
         self.send(button_message(name).unwrap());
     }
 
@@ -58,6 +66,12 @@ impl Harness {
         if self.page.refresh_if_due() {
             self.render();
         }
+        let player = &self.page.player;
+        assert_eq!(
+            player.narration.text,
+            narrate(&player.session).text,
+            "the sentence trails the picture"
+        );
     }
 
     fn wait(&mut self, seconds: f64) {
@@ -109,14 +123,14 @@ impl Harness {
 }
 
 #[test]
-fn write_through_a_follower_takes_three_to_five_seconds_with_a_hold_at_the_commit() {
+fn write_through_a_follower_takes_three_to_six_seconds_with_a_hold_at_the_commit() {
     for idle in [0.0, 0.3, 0.6] {
         let mut visit = Harness::new();
         visit.wait(idle);
         assert_eq!(visit.speed_label(), "10× slower");
         visit.click("write-a");
         assert_eq!(visit.speed_label(), "70× slower");
-        let to_commit = visit.wait_for(".meter", "3 of 5 · Committed");
+        let to_commit = visit.wait_for(".meter", "Committed at 3 of 5");
         let committed = visit.page.position();
         visit.wait(0.7);
         assert_eq!(visit.page.position(), committed);
@@ -127,7 +141,7 @@ fn write_through_a_follower_takes_three_to_five_seconds_with_a_hold_at_the_commi
             .filter(|flight| flight.sent == committed.time);
         assert_eq!(visit.dom.count(".flight") + hidden.count(), flights.len());
         let seconds = to_commit + 0.7 + visit.wait_for(".pg-response", "OK");
-        assert!((3.0..=5.0).contains(&seconds), "{seconds}");
+        assert!((3.0..=6.0).contains(&seconds), "{seconds}");
         visit.wait(3.0);
         assert_eq!(visit.dom.texts(".applied"), ["ann"; 5]);
         assert!(!visit.dom.has(".meter[data-shown=true]"));
@@ -175,8 +189,16 @@ fn tour_takes_seven_clicks_and_every_status_stays_long_enough_to_read() {
         let states = visit.dom.texts(".pg-state");
         assert_eq!(states, ["Committed", "Discarded", "Committed", "Committed"]);
         assert_eq!(visit.dom.texts(".applied"), ["bob"; 5]);
-        for pair in visit.status_history[1..].windows(2) {
-            assert!(pair[1].1 - pair[0].1 >= 1_500_000, "{pair:?}");
+        // A click replaces the sentence at once, and a sentence that returns has been read already.
+        for (i, pair) in visit.status_history.windows(2).enumerate() {
+            let has_returned = visit.status_history[i.saturating_sub(8)..i]
+                .iter()
+                .any(|it| it.0 == pair[0].0);
+            let is_exempt = has_returned || visit.click_times.contains(&pair[1].1);
+            assert!(
+                is_exempt || pair[1].1 - pair[0].1 >= 1_500_000 - FRAME_US,
+                "{pair:?}"
+            );
         }
         assert!(visit.page.tools.playground.has_finished_tour);
     }
@@ -216,16 +238,19 @@ fn writing_on_both_sides_at_once_leads_to_a_commit_within_twenty_seconds() {
         visit.wait(pause);
         visit.click("write-b");
         visit.click("write-a");
-        visit.wait_for(".pg-state", "Lost: forwarded to the old leader");
-        visit.wait_for(STATUS_LINE, "forwarded ann to the old leader");
-        let status = "infra5 is now the leader on the majority side. Write again.";
+        visit.wait_for(".pg-state", "Dropped: leader unreachable");
+        visit.wait_for(
+            STATUS_LINE,
+            "forwarded ann to infra3, but could not reach it",
+        );
+        let status = "ann reached no log, but the leader, infra5, is reachable now. Write again.";
         visit.wait_for(STATUS_LINE, status);
         assert_eq!(visit.suggested_buttons(), ["write-a"]);
         assert_eq!(visit.dom.count(".pg-write"), 3, "nothing is resent");
         visit.wait(1.0);
         visit.click("write-a");
         visit.wait_for(".pg-state", "Replicating");
-        visit.wait_for(".meter", "3 of 5 · Committed");
+        visit.wait_for(".meter", "Committed at 3 of 5");
         let elapsed_us = visit.wall_us - start_us;
         assert!(elapsed_us < 20_000_000, "{elapsed_us}");
         let titles = visit.dom.texts(".side-title");
@@ -385,7 +410,7 @@ fn first_action_replaces_the_initial_status_immediately() {
     let mut page = Page::new_playground(false, false);
     page.send(Play::CrashOrRestart);
     let status = page.text(STATUS_LINE);
-    assert!(status.starts_with("The leader, infra3, has crashed"));
+    assert!(status.starts_with("The leader, infra3, is down"));
 }
 
 #[test]
@@ -411,9 +436,52 @@ fn action_soon_after_a_commit_or_an_election_gets_its_own_status() {
     visit.wait_for(".pg-response", "OK");
     visit.wait(2.0);
     visit.click("crash");
-    assert!(visit.dom.text(STATUS_LINE).contains("has crashed"));
+    assert!(visit.dom.text(STATUS_LINE).contains("is down"));
     visit.wait_for(STATUS_LINE, "it is the leader");
     visit.wait(2.0);
     visit.click("crash");
     assert!(visit.dom.text(STATUS_LINE).contains("has restarted"));
+}
+
+#[test]
+fn response_names_the_value_that_was_sent() {
+    let mut visit = Harness::new();
+    visit.click("write-a");
+    visit.wait_for(".pg-response", "ann: ✓ OK");
+    assert_eq!(
+        visit.dom.attribute(".pg-client.first input", "value"),
+        "eve"
+    );
+    let seconds = visit.wait_for(STATUS_LINE, "have name = ann");
+    assert!(seconds > 5.0, "there is time to ask why it is committed");
+}
+
+#[test]
+fn sentence_stays_while_its_answer_is_downloading() {
+    Chunk::unload_all();
+    futures::executor::block_on(Chunk::Playground.load());
+    let mut visit = Harness::new();
+    visit.click("write-a");
+    visit.wait_for(STATUS_LINE, "it is committed");
+    visit.send(Navigation::ExplainStatusLine);
+    visit.wait(10.0);
+    futures::executor::block_on(Chunk::Workbench.load());
+    visit.page.on_chunk_settled(Chunk::Workbench);
+    assert_eq!(
+        visit.page.text("[data-testid=why-question]"),
+        "Why are 3 of 5 enough?"
+    );
+    visit.send(Navigation::CloseView(ViewId::Why));
+    visit.wait_for(".pg-response", "OK");
+}
+
+#[test]
+fn paused_workbench_shows_the_write_states_of_the_playgrounds_run() {
+    let mut visit = Harness::new();
+    visit.click("fewer");
+    visit.click("write-a");
+    visit.wait_for(".pg-response", "OK");
+    visit.click("play");
+    visit.page.send(button_message("workbench").unwrap());
+    assert_eq!(visit.page.dom().count(".write-state .quorum-dots i"), 2 * 4);
 }

@@ -3,12 +3,16 @@
 use super::rendering::page_after_put;
 use super::*;
 use crate::raft::{Index, Term};
-use crate::ui::tools::log;
+use crate::ui::tools::{inspector, log};
+
+const DETAILS: inspector::Message = inspector::Message::Why(inspector::why::Message::ToggleDetails);
 
 #[test]
 fn committed_entry_is_explained_by_its_events_and_the_rule() {
     let (mut page, leader) = page_after_put(3);
     page.explain(Topic::Entry(Index(2), Term(1)));
+    assert!(!page.dom().has(".certainty"));
+    page.send(DETAILS);
     let dom = page.dom();
     assert!(dom.text(".verdict").starts_with("Durable after "));
     let text = dom.text(".told");
@@ -34,6 +38,8 @@ fn pending_entry_and_request_are_explained_by_the_partition() {
     page.run_until(|dom| dom.has(&persisted));
     page.advance(30_000);
     page.explain(Topic::Entry(Index(2), Term(1)));
+    assert!(!page.dom().has(".certainty"));
+    page.send(DETAILS);
     let dom = page.dom();
     let question = dom.text("[data-testid=why-question]");
     assert_eq!(question, "Why is entry 2 not committed?");
@@ -57,7 +63,7 @@ fn pending_entry_and_request_are_explained_by_the_partition() {
     assert_eq!(question, "Why did put name joe fail?");
     // Meanwhile the majority side has elected a leader, whose no-op entry has the same index.
     let text = page.why_chain_text();
-    let lost = "Entry 2 is permanently lost because a later leader's log has replaced it";
+    let lost = "Entry 2 is permanently lost: a later leader's log is now durable without it";
     assert_contains(&text, lost);
     assert_contains(&text, "never applied and never will be");
 }
@@ -65,11 +71,11 @@ fn pending_entry_and_request_are_explained_by_the_partition() {
 #[test]
 fn entry_explanation_starts_with_the_query_and_describes_a_no_op() {
     let (mut page, _) = page_after_put(3);
+    page.send(DETAILS);
     for (index, prefix) in [(1, "A no-op entry. "), (2, "put name joe")] {
         page.explain(Topic::Entry(Index(index), Term(1)));
         let dom = page.dom();
-        let question = format!("Why is entry {index} committed?");
-        assert_eq!(dom.texts(".why h2")[0], question);
+        assert_eq!(dom.texts(".why h2")[0], "Why are 2 of 3 enough?");
         assert!(dom.texts(".certainty p")[0].starts_with(prefix));
         assert!(!dom.has(".why-chain"), "the milestones replace the chain");
     }
@@ -81,6 +87,7 @@ fn certain_entry_explains_why_it_is_not_committed() {
     page.send_request(Verb::Put, "name", "ann", leader);
     page.run_until(|dom| dom.count("[data-certain=true]") == 3);
     page.explain(Topic::Entry(Index(3), Term(1)));
+    page.send(DETAILS);
     let dom = page.dom();
     assert!(dom.text(".verdict").starts_with("Durable after "));
     let question = dom.text("[data-testid=why-question]");
@@ -103,7 +110,7 @@ fn shortcuts_step_between_request_markers_from_the_playhead() {
         let expected = Topic::Operation(OperationId(id));
         assert_eq!(page.player.why_topic, Some(expected));
         let dom = page.dom();
-        assert!(dom.has(".tl-selected") && dom.has(".certainty"));
+        assert!(dom.has(".tl-selected") && dom.has(".why-details"));
     };
     for (key, id) in [("M", 12), ("M", 11), ("m", 12), ("m", 12)] {
         selects(&mut page, key, id);
@@ -131,6 +138,11 @@ fn crashed_majority_explains_the_missing_leader() {
     assert_eq!(page.dom().header_stat("writes"), "unavailable for 0 ms");
     assert!(!page.dom().has("[data-vital=can-lose]"), "quorum is lost");
     page.press_keys(&["y"]);
+    assert_eq!(
+        page.text("[data-testid=why-question]"),
+        "Why is there no quorum?"
+    );
+    page.send(Navigation::Explain(None));
     assert_eq!(page.dom().buttons_named("Why is there no leader?").len(), 1);
     page.explain(Topic::Leader);
     let text = page.why_chain_text();
@@ -154,4 +166,29 @@ fn entry_card_closes_when_the_view_changes_and_on_escape() {
         page.press_keys(keys);
         assert!(!has_card(&page), "{keys:?}");
     }
+}
+
+#[test]
+fn answer_pauses_the_workbench_and_follows_the_sentence() {
+    let (mut page, leader) = page_after_put(3);
+    page.advance(300_000);
+    page.player.playback.is_playing = true;
+    page.send(Navigation::ExplainStatusLine);
+    assert!(!page.player.playback.is_playing);
+    let question = |page: &Page| page.text("[data-testid=why-question]");
+    assert_eq!(question(&page), format!("Why is infra{leader} the leader?"));
+    page.press_keys(&[&leader.to_string(), "c", "y"]);
+    assert_eq!(question(&page), "Why do the followers wait for a timeout?");
+    page.player.session.undo();
+    page.refresh();
+    assert_eq!(question(&page), format!("Why is infra{leader} the leader?"));
+    page.player.try_action(
+        crate::cluster::Action::StallDisk { member: NodeId(1) },
+        ViewId::Stage,
+    );
+    page.refresh();
+    assert!(
+        !page.dom().has(".say-why, [data-testid=why-question]"),
+        "an injected fault needs no explanation"
+    );
 }

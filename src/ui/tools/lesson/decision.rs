@@ -3,8 +3,10 @@
 
 use super::{OpenLesson, State};
 use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
+use crate::timeline::MarkerKind;
 use crate::ui::components::button;
 use crate::ui::player::{Navigation, Player};
+use crate::view::inspector::why::Topic;
 use crate::view::lesson::{ClientExchange, Passage};
 use crate::view::rules;
 use crate::words::tr;
@@ -41,10 +43,15 @@ pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html>
     let guide = state.guide()?;
     let is_stopped = guide.phase() == StepPhase::Stopped && !state.is_exploring(player);
     let rule = guide.broken_rule().filter(|_| is_stopped)?;
+    // Only the explanation of a violation is about the missing rule.
+    let mut markers = player.session.summary().non_commit_markers().iter().rev();
+    let violation =
+        markers.find(|it| it.what == MarkerKind::Violated && it.at <= player.session.position());
+    let violation = violation.map(|it| Topic::Violation(it.at.step));
     Some(html! {
         <div class="say">
             <p class="sentence" data-testid="sentence">{tr!("lesson.lacks", rule = rules::description(rule))}</p>
-            {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Explain(None))}
+            if let Some(topic) = violation { {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Explain(Some(topic)))} }
         </div>
     })
 }

@@ -62,7 +62,11 @@ impl Memo for ClientCardProps {
                     aria-label={tr!("playground.write-label", value = short, client = letter)}>
                     {tr!("playground.write")}{" "}<span class="pg-value">{short}</span>
                 </button>
-                <p class="pg-response" role="status" data-tone={tone.map(status_color_class)}>{response.map(|r| r.text())}</p>
+                <p class="pg-response" role="status" data-tone={tone.map(status_color_class)}>
+                    if let Some((value, response)) = card.sent_value.as_ref().zip(response) {
+                        <bdi title={value.clone()}>{truncate(value, 12)}</bdi><span>{": "}{response.text()}</span>
+                    }
+                </p>
             </div>
         }
     }

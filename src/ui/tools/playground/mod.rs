@@ -26,7 +26,6 @@ use crate::view::playground::{
     RewindTrack, TOUR_CLUSTER_SIZE, Tour, TourHighlight, WriteTracker, WriteView,
 };
 use crate::words::tr;
-use status::StatusLine;
 
 /// The time that an error stays in the status line during playback, in wall-clock microseconds.
 const ERROR_DISPLAY_US: u64 = 5_000_000;
@@ -71,7 +70,8 @@ pub struct State {
     last_generation_and_edits: (u64, u64),
     /// The time that the current error has been shown, in wall-clock microseconds.
     error_age_us: u64,
-    status: StatusLine,
+    /// The client that the status line tells to write again.
+    retry_client: Option<ClientId>,
     pub client_cards: Vec<ClientCard>,
     writes: Shared<Vec<WriteView>>,
     tour_prompt: Option<Prompt>,
@@ -90,7 +90,7 @@ impl Default for State {
             write_outcome_cache: Default::default(),
             last_generation_and_edits: (0, 0),
             error_age_us: 0,
-            status: StatusLine::default(),
+            retry_client: None,
             client_cards: Vec::new(),
             writes: Shared::default(),
             tour_prompt: None,
@@ -132,8 +132,7 @@ impl Tool for State {
         self.client_cards = CLIENT_IDS
             .map(|client| clients.card(client, writes))
             .to_vec();
-        let status = playground::status_line(session, replication, writes, clients);
-        self.status.set_latest(status, !player.playback.is_playing);
+        self.retry_client = player.narration.retry_client;
         self.tour_prompt = self.tour.as_mut().map(|tour| {
             tour.update_progress(session, replication, writes);
             tour.prompt(session, replication, writes, clients)
@@ -141,10 +140,6 @@ impl Tool for State {
         self.has_finished_tour |= self.tour.as_ref().is_some_and(Tour::is_finished);
         self.crash_button = playground::crash_button(session);
         self.rewind_track = RewindTrack::new(session);
-    }
-
-    fn language_changed(&mut self) {
-        self.status = StatusLine::default();
     }
 }
 
@@ -166,16 +161,14 @@ impl State {
         player.playground_etcd_key = Some(KEY);
         self.client_settings = ClientSettings::from_session(&player.session);
         self.tour = with_tour.then(Tour::default);
-        self.status = StatusLine::for_new_cluster();
         self.last_generation_and_edits = (player.run_generation, player.session.edits());
     }
 
-    /// Advances the status line's timers by `wall_us` of playback. Returns whether the status line needs a refresh.
+    /// Ages the error in the status line by `wall_us` of playback. Returns whether that has removed it.
     pub fn advance_timers(&mut self, wall_us: u64, player: &mut Player) -> bool {
         let age_us = self.error_age_us + wall_us;
         self.error_age_us = if player.error.is_some() { age_us } else { 0 };
-        let has_expired = self.error_age_us >= ERROR_DISPLAY_US && player.error.take().is_some();
-        self.status.advance_timer(wall_us) || has_expired
+        self.error_age_us >= ERROR_DISPLAY_US && player.error.take().is_some()
     }
 
     /// Resumes playback if the user has acted since the last call, and returns whether they have. The simulation stays
@@ -198,7 +191,7 @@ impl State {
 
     /// Returns the button that the status line or the guided tour suggests pressing next.
     fn suggested_button(&self) -> Option<TourHighlight> {
-        let retry = self.status.client_to_retry().map(TourHighlight::Write);
+        let retry = self.retry_client.map(TourHighlight::Write);
         retry.or(self.tour_prompt.as_ref().and_then(|p| p.highlight))
     }
 
@@ -258,7 +251,6 @@ impl State {
                 player.playback.hold = PlaybackHold::None;
                 player.playback.is_playing =
                     message == Message::PlayFrom(time) || player.session.is_live();
-                self.status = StatusLine::default();
             }
             Message::SetSpeed(Some(speed)) => player.playback.set_speed(speed),
             Message::SetSpeed(None) => player.playback.enable_auto_speed(),

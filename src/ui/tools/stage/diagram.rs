@@ -10,7 +10,7 @@ use super::member_value::KeyValueProps;
 use super::messages::{LostMessageProps, MessageProps};
 use super::network::{LinksProps, member_side_letter, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
-use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
+use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps, meter_size};
 use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
 use crate::cluster::Address;
 use crate::ui::browser::{SizeObserver, initial_element_size, media_matches};
@@ -192,8 +192,12 @@ impl StageDiagram {
             return;
         };
         // Even a finished meter shows the quorum, which may be a quiz answer. One-member lessons don't teach quorum
-        // yet.
-        if props.hides_spoilers || props.hides_controls && props.frame.member_ids.len() == 1 {
+        // yet. A split vote stays, because it is what the quiz starts from.
+        let is_split_vote =
+            matches!(&props.replication_status.quorum_meters[..], [meter] if meter.is_split_vote());
+        if props.hides_spoilers && !is_split_vote
+            || props.hides_controls && props.frame.member_ids.len() == 1
+        {
             self.quorum_meters = MetersByPartitionSide::default();
         } else {
             self.quorum_meters.refresh(
@@ -323,9 +327,7 @@ impl StageDiagram {
                         .side_areas
                         .get(region)?
                         .quorum_meter_centre?,
-                    size: positions
-                        .member_layout
-                        .quorum_meter_size(meter.tallies.len()),
+                    size: meter_size(meter, &positions.member_layout),
                     names: props.frame.names.clone(),
                 };
                 Some((region, card))
@@ -432,6 +434,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             side_letter: member_side_letter(&props.frame.partition_sides, member.id),
             side_has_quorum: { tinted_sides(props).iter() }
                 .find(|side| side.members.contains(&member.id))
+                .filter(|side| !side.awaits_leader())
                 .map(|side| side.has_quorum),
             key_value: replication
                 .member_value(member.id)

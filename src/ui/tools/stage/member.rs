@@ -34,7 +34,7 @@ pub struct MemberProps {
     pub is_played_by_student: bool,
     /// The letter of the member's side of the partition, or `None` if there is no partition.
     pub side_letter: Option<char>,
-    /// Whether the member's side of the partition has a quorum. `None` if there is no partition, or a quiz hides this.
+    /// Whether the member's side of the partition has a quorum. `None` if the side isn't tinted.
     pub side_has_quorum: Option<bool>,
     /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
     pub key_value: Option<KeyValueProps>,

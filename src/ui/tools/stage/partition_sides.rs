@@ -14,12 +14,16 @@ fn zip_with_areas<'a>(
     sides.iter().zip(&positions.partition_layout.side_areas)
 }
 
+fn leaderless_class(side: &PartitionSide) -> Option<&'static str> {
+    side.awaits_leader().then_some("leaderless")
+}
+
 /// Renders the background tint of each side of a partition, coloured by whether the side has a quorum.
 pub fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
     let tints = zip_with_areas(positions, sides).map(|(side, region)| {
         let polygons = region.polygons.iter();
         let d: String = polygons.map(|points| polyline(points) + "Z").collect();
-        html! { <path class="side-tint" data-quorum={side.has_quorum.to_string()} {d} /> }
+        html! { <path class={classes!("side-tint", leaderless_class(side))} data-quorum={side.has_quorum.to_string()} {d} /> }
     });
     html! { <g>{for tints}</g> }
 }
@@ -35,7 +39,7 @@ pub fn view_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
             ("side-label small", title, side.voter_count_text())
         };
         Some(html! {
-            <g {class} transform={svg_translate(at)} data-quorum={side.has_quorum.to_string()}>
+            <g class={classes!(class, leaderless_class(side))} transform={svg_translate(at)} data-quorum={side.has_quorum.to_string()}>
                 <text class="side-title" dy="-0.35em">{title}</text>
                 <text class="side-verdict" dy="0.85em">{detail}</text>
             </g>

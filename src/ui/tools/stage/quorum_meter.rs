@@ -3,7 +3,9 @@
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate};
-use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
+use crate::view::stage::geometry::{
+    Point, QuorumMeterSize, StageLayout, format_coord, svg_translate,
+};
 use crate::view::stage::partition_areas::PartitionLayout;
 use crate::view::{Names, TextSpan};
 use crate::words::tr;
@@ -11,8 +13,13 @@ use yew::prelude::*;
 
 /// The maximum width, in character columns, of the written value in the heading of a write's acknowledgement counter.
 const MAX_VALUE_CHARS: usize = 6;
-/// The minimum pixel diameter at which a voter's circle in the quorum meter is labelled with the member's number.
-const MIN_NUMBERED_SLOT_PX: f64 = 12.0;
+/// The minimum pixel diameter at which a counted voter's circle has a check mark.
+const MIN_CHECKED_SLOT_PX: f64 = 10.0;
+/// A check mark that fits into a circle of diameter 1.
+const CHECK_MARK: &str = "M-.2 .02L-.06 .17L.21-.16";
+/// The most candidates that get a row of slots each. More candidates are listed with their counts, in two columns.
+const MAX_CANDIDATE_ROWS: usize = 3;
+const MAX_NAME_CHARS: usize = 7;
 
 /// The quorum meter (vote or acknowledgement counter) for each side of a partition, or for the whole diagram if there
 /// is no partition. The `bool` is whether the meter is visible; a hidden meter is kept so that it can fade out.
@@ -58,20 +65,40 @@ impl Memo for QuorumMeterProps {
             _ => "counting",
         };
         let (top, bottom) = (-size.height / 2.0, size.height / 2.0);
-        let row_height = size.slot_diameter + 6.0;
+        let rows_height = rows_height(meter, size);
         let (heading, caption) = if size.has_heading {
             (31.0, 11.0)
         } else {
             // Without a heading, the margins depend on the height that the slots leave.
-            let spare = size.height - meter.tallies.len() as f64 * row_height;
+            let spare = size.height - rows_height;
             (spare / 2.0 - 5.0, spare / 3.0 - 1.7)
         };
-        let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
-            let y = top + heading + size.slot_diameter / 2.0 + row as f64 * row_height;
-            view_voter_slots(tally, size, y)
-        });
+        let rows = if meter.candidates.is_empty() {
+            let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
+                let y = top
+                    + heading
+                    + size.slot_diameter / 2.0
+                    + row as f64 * (size.slot_diameter + 6.0);
+                self.view_voter_slots(tally, size, Point::new(0.0, y))
+            });
+            rows.collect()
+        } else {
+            self.view_candidates(top + heading - 3.0)
+        };
         let title = meter.title(|value| truncate(value, MAX_VALUE_CHARS));
-        let label = format!("{} {}", self.names.plain_text(&title), meter.caption(true));
+        let counts = meter.candidates.iter().map(|(id, votes)| {
+            tr!(
+                "status.has-votes",
+                member = self.names.member(*id),
+                n = votes.counted_voters.len()
+            ) + ", "
+        });
+        let label = format!(
+            "{} {}{}",
+            self.names.plain_text(&title),
+            counts.collect::<String>(),
+            meter.caption(true)
+        );
         let title = title.iter().map(|span| match span {
             TextSpan::Text(text) => html! { {text.clone()} },
             TextSpan::Code(value) => html! { <tspan class="meter-value">{value.clone()}</tspan> },
@@ -81,38 +108,86 @@ impl Memo for QuorumMeterProps {
             <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={svg_translate(self.position)}
                 style={term_style(meter.term)} data-state={state} data-shown={self.is_shown.to_string()}
                 role="img" aria-label={label} aria-hidden={(!self.is_shown).then_some("true")}>
-                <title>{tr!("word.quorum")}</title>
                 <rect class="meter-card" x={format_coord(-size.width / 2.0)} y={format_coord(top)} width={format_coord(size.width)}
                     height={format_coord(size.height)} rx="10" />
                 if size.has_heading { <text class="meter-title" y={format_coord(top + 21.0)}>{for title}</text> }
-                {for rows}
+                {rows}
                 <text class="meter-caption" y={format_coord(bottom - caption)}>{meter.caption(size.has_heading)}</text>
             </g>
         }
     }
 }
 
-/// Renders a row of the quorum meter: a slot per voter, filled from the left with the ids of the members counted so
-/// far.
-fn view_voter_slots(tally: &Tally, size: QuorumMeterSize, y: f64) -> Html {
-    let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
-    let left = -(tally.voter_count as f64 * pitch - size.gap + tick) / 2.0;
-    let slots = (0..tally.voter_count).map(|i| {
-        let after_tick = if i < tally.quorum { 0.0 } else { tick };
-        let x = left + i as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
-        let member = tally.counted_voters.get(i);
+/// Returns the size of a meter. It grows if the rows of several candidates need more room than one row of slots.
+pub fn meter_size(meter: &QuorumMeter, layout: &StageLayout) -> QuorumMeterSize {
+    let mut size = layout.quorum_meter_size(0);
+    size.height += rows_height(meter, size);
+    size
+}
+
+fn rows_height(meter: &QuorumMeter, size: QuorumMeterSize) -> f64 {
+    match meter.candidates.len() {
+        0 => meter.tallies.len() as f64 * (size.slot_diameter + 6.0),
+        count if count <= MAX_CANDIDATE_ROWS => count as f64 * candidate_row_height(size),
+        count => count.div_ceil(2) as f64 * candidate_row_height(size),
+    }
+}
+
+fn candidate_row_height(size: QuorumMeterSize) -> f64 {
+    if size.has_heading { 19.0 } else { 13.0 }
+}
+
+impl QuorumMeterProps {
+    /// Renders the name and the votes of each candidate, starting at the y coordinate `top`.
+    fn view_candidates(&self, top: f64) -> Html {
+        let (candidates, width) = (&self.meter.candidates, self.size.width);
+        let ids: Vec<_> = candidates.iter().map(|(id, _)| *id).collect();
+        let names = self.names.abbreviate_all(&ids, MAX_NAME_CHARS);
+        let height = candidate_row_height(self.size);
+        let label = |x: f64, y: f64, text: String| {
+            html! {
+                <text class="meter-candidate" x={format_coord(x)} y={format_coord(y)} dy="0.36em">{text}</text>
+            }
+        };
+        let rows = candidates.iter().zip(names).enumerate().map(|(i, ((_, votes), name))| {
+            let centre = |row: usize| top + (row as f64 + 0.5) * height;
+            if candidates.len() > MAX_CANDIDATE_ROWS {
+                let x = ((i % 2) as f64 - 0.5) * 0.47 * width;
+                return label(x, centre(i / 2), format!("{name}: {}", votes.counted_voters.len()));
+            }
+            // The name has the left third of the card, and the slots have the rest.
+            let mut size = self.size;
+            size.gap = 1.0;
+            size.slot_diameter = (0.55 * width / votes.voter_count as f64 - size.gap).min(height - 2.0);
+            html! { <>{label(-0.3 * width, centre(i), name)}{self.view_voter_slots(votes, size, Point::new(0.17 * width, centre(i)))}</> }
+        });
+        rows.collect()
+    }
+
+    /// Renders a row with a slot per voter, filled from the left. A filled slot's tooltip names its member.
+    fn view_voter_slots(&self, tally: &Tally, size: QuorumMeterSize, centre: Point) -> Html {
+        let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
+        let left = centre.x - (tally.voter_count as f64 * pitch - size.gap + tick) / 2.0;
+        let slots = (0..tally.voter_count).map(|i| {
+            let after_tick = if i < tally.quorum { 0.0 } else { tick };
+            let x = left + i as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
+            let member = tally.counted_voters.get(i);
+            html! {
+                <g class="slot" transform={svg_translate(Point::new(x, centre.y))} data-filled={member.is_some().to_string()}>
+                    if let Some(member) = member { <title>{self.names.member(*member)}</title> }
+                    <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />
+                    if member.is_some() && size.slot_diameter >= MIN_CHECKED_SLOT_PX {
+                        <path d={CHECK_MARK} transform={format!("scale({})", format_coord(size.slot_diameter))} />
+                    }
+                </g>
+            }
+        });
         html! {
-            <g class="slot" transform={svg_translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
-                <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />
-                if let Some(member) = member.filter(|_| size.slot_diameter >= MIN_NUMBERED_SLOT_PX) { <text dy="0.36em">{member.to_string()}</text> }
-            </g>
+            <>
+                {for slots}
+                <rect class="meter-tick" x={format_coord(left + tally.quorum as f64 * pitch)} y={format_coord(centre.y - size.slot_diameter / 2.0 - 3.0)}
+                    width="2" height={format_coord(size.slot_diameter + 6.0)} />
+            </>
         }
-    });
-    html! {
-        <>
-            {for slots}
-            <rect class="meter-tick" x={format_coord(left + tally.quorum as f64 * pitch)} y={format_coord(y - size.slot_diameter / 2.0 - 3.0)}
-                width="2" height={format_coord(size.slot_diameter + 6.0)} />
-        </>
     }
 }

@@ -33,6 +33,16 @@ impl World {
             || servers.any(|server| server.has_unsent_client_write(write))
     }
 
+    /// Returns whether the network and TLS let two members of one cluster exchange messages in both directions. The
+    /// members need not be running.
+    pub fn peers_can_communicate(&self, a: NodeId, b: NodeId) -> bool {
+        let cluster = |id| Some(self.members.get(id)?.data_dir_owner().cluster);
+        a == b
+            || self.can_communicate(a.into(), b.into())
+                && self.tls_allows_traffic(a, b)
+                && cluster(a) == cluster(b)
+    }
+
     /// Returns whether `member` could serve a linearizable read: it can reach its leader, and that leader can reach a
     /// quorum.
     pub(super) fn can_serve_linearizable_read(&self, member: &Member) -> bool {

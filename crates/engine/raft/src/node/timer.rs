@@ -108,6 +108,14 @@ impl Node {
         }
     }
 
+    /// Returns the number of ticks until a leader next checks that a quorum still responds. Returns `None` if the node
+    /// is not the leader, or if CheckQuorum is off.
+    pub fn ticks_until_quorum_check(&self) -> Option<u64> {
+        let checks = matches!(self.role, RoleState::Leader(_)) && self.is_check_quorum_enabled();
+        let timeout = self.options.election_timeout;
+        checks.then(|| timeout.saturating_sub(self.timers.election_elapsed))
+    }
+
     /// Returns the election timer, or `None` for a leader or a member that is not eligible to campaign, such as a
     /// learner.
     pub fn election_timer(&self) -> Option<Timer> {

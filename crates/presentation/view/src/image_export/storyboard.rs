@@ -4,6 +4,7 @@ use crate::frame_builder::frame;
 use crate::timeline::Window;
 use crate::wording::describe::HEADLINE_VISIBLE_US;
 use quorum_base::SharedSort;
+use quorum_cluster::Action;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 
@@ -93,20 +94,29 @@ fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
     })
 }
 
-/// Returns a caption for an exported image, by joining the status line's recent texts: one per recent user action, then
-/// the current one. The current text alone would mention only the last of several actions made while paused.
+/// Returns a caption for an exported image: the user's recent actions, then the status line. The status line alone
+/// would describe only the result of several actions made while paused.
 pub fn caption(session: &Session) -> String {
-    let now = session.position();
-    let fresh = action_positions(session)
-        .filter(|at| *at <= now && now.time.since(at.time) <= HEADLINE_VISIBLE_US);
-    let texts = fresh.take(MAX_CAPTION_ACTIONS).chain([now]).map(|at| {
-        let mut then = session.clone();
-        then.seek_position(at);
-        let frame = frame(&then);
-        let text = frame.names.plain_text(&frame.sentence);
-        text.trim_end_matches('.').to_owned()
+    let frame = frame(session);
+    let fresh = session
+        .past_actions()
+        .take_while(|it| session.now().since(it.time) <= HEADLINE_VISIBLE_US);
+    // The status line itself reports a request that is the latest action.
+    let named = fresh.enumerate().filter(|(age, it)| {
+        !it.action.is_setup() && (*age > 0 || !matches!(it.action, Action::Request { .. }))
     });
-    let mut texts: Vec<String> = texts.collect();
+    let actions = named
+        .take(MAX_CAPTION_ACTIONS)
+        .map(|(_, it)| frame.names.action_text(&it.action));
+    let mut texts: Vec<String> = actions.collect();
+    texts.reverse();
+    texts.push(
+        frame
+            .names
+            .plain_text(&frame.sentence)
+            .trim_end_matches('.')
+            .to_owned(),
+    );
     texts.dedup();
     texts.join(". ") + "."
 }
@@ -222,7 +232,7 @@ mod tests {
             (&old, "leader of term"),
             (&old, "crash"),
             (&new, "vote"),
-            (&new, "leader of term"),
+            (&new, "is the leader"),
         ]) {
             assert!(text.contains(name) && text.contains(phrase), "{text}");
         }
@@ -240,7 +250,7 @@ mod tests {
         session.advance(2_000_000);
         let range = default_time_range(&session, Window::whole(session.now()));
         let text = captions_at(&session, &storyboard_times(&session, range));
-        let expected = format!("infra{member} crashed");
+        let expected = format!("infra{member} crashes");
         assert!(text[1].contains(&expected), "{text:#?}");
     }
 

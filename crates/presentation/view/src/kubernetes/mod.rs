@@ -4,7 +4,7 @@ mod keepalive;
 mod status_line;
 
 pub(crate) use keepalive::{has_component_end, is_keepalive_packet};
-pub(crate) use status_line::status_text;
+pub(crate) use status_line::DemoClaim;
 
 use crate::client::RESPONSE_VISIBLE_US;
 use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker};

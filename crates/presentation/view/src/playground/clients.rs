@@ -44,6 +44,8 @@ pub struct ClientCard {
     pub input: String,
     /// The response to the client's latest write, and its colour. `None` before the first write.
     pub response: Option<(Response, WriteTone)>,
+    /// The value of the write that `response` belongs to. By then, `input` may hold the next value.
+    pub sent_value: Option<String>,
 }
 
 impl ClientCard {
@@ -167,6 +169,7 @@ impl ClientSettings {
                 .or_else(|| Some(waiting?.value.clone()))
                 .or_else(suggestion)
                 .unwrap_or_default(),
+            sent_value: latest.map(|write| write.value.clone()),
             response: latest.map(|write| {
                 let tone = match (write.response, write.state) {
                     (Response::Ok(_), _) => WriteTone::Good,

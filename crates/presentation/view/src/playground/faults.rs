@@ -1,12 +1,12 @@
 //! The playground's two fault-injection buttons: *Crash the leader* and *Partition the network*.
 
 use super::clients::{CLIENT_IDS, ClientSettings, is_running};
+use crate::facts::entries::{markers_newest_first, was_leader_at_crash};
+use crate::facts::reachability::is_quorum;
 use crate::members::{connected_groups, leader_node};
-use crate::reachability::is_quorum;
-use crate::replication::entries::markers_newest_first;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::NodeId;
-use quorum_timeline::{MarkerKind, MemberStatus, Session};
+use quorum_timeline::{MarkerKind, Session};
 use std::cmp::Reverse;
 
 /// The action that the playground's crash/restart button currently offers.
@@ -40,18 +40,6 @@ pub fn crash_button(session: &Session) -> CrashButton {
         (None, Some(leader)) => CrashButton::Crash(leader.id()),
         (None, None) => CrashButton::NoLeader,
     }
-}
-
-/// Returns whether a member is down and was the leader when it crashed.
-pub(super) fn was_leader_at_crash(session: &Session, member: NodeId) -> bool {
-    let mut timelines = session.summary().member_timelines().iter();
-    let Some(timeline) = timelines.find(|timeline| timeline.member == member) else {
-        return false;
-    };
-    let past = timeline.stretches.iter().rev();
-    let past = past.skip_while(|interval| interval.from.step > session.steps());
-    let latest = past.take(2).map(|interval| interval.standing);
-    latest.eq([MemberStatus::Crashed, MemberStatus::Leader])
 }
 
 pub fn is_partitioned(world: &World) -> bool {

@@ -17,6 +17,7 @@ pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
 pub use faults::{CrashButton, crash_button, is_partitioned, partition_action};
 pub use outcomes::WriteTracker;
 pub use rewind_track::{RewindTrack, TrackSegment};
+#[expect(deprecated, reason = "a released name, for programs that use it")]
 pub use status::{PlaygroundStatus, status_line};
 pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourHighlight};
 pub use writes::{DropCause, Response, WriteState, WriteTone, WriteView};
@@ -33,7 +34,7 @@ use quorum_words::tr;
 use std::ops::RangeInclusive;
 
 /// The key that both playground clients write.
-pub const KEY: &str = "name";
+pub const KEY: &str = crate::facts::shown_key::USUAL_KEY;
 /// The numbers of members that the playground supports.
 pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
 

@@ -2,16 +2,16 @@
 //! (such as a new leader) is reached in the simulation, even if the user did the steps in a different order.
 
 use super::clients::{CLIENT_IDS, ClientSettings, is_running, letter};
-use super::faults::{CrashButton, crash_button, is_partitioned, was_leader_at_crash};
+use super::faults::{CrashButton, crash_button, is_partitioned};
 use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
+use crate::facts::entries::was_leader_at_crash;
+use crate::facts::reachability::{leader_with_quorum, reaches_quorum};
 use crate::frame::TextSpan;
 use crate::members::{leader_node, running_nodes};
-use crate::reachability::reaches_quorum;
 use crate::replication::{ReplicationView, truncate};
 use crate::wording::spans::{text_span, tr_spans};
-use quorum_cluster::{Action, ClientId, Member, World};
-use quorum_raft::NodeId;
+use quorum_cluster::{Action, ClientId, Member};
 use quorum_timeline::Session;
 use quorum_words::{Key, key};
 
@@ -197,10 +197,4 @@ impl Tour {
             highlight,
         }
     }
-}
-
-/// Returns the current leader, if it can reach a quorum.
-fn leader_with_quorum(world: &World) -> Option<NodeId> {
-    let leader = leader_node(world).filter(|leader| reaches_quorum(world, leader));
-    leader.map(|leader| leader.id())
 }

@@ -1,5 +1,6 @@
 //! The rows of the playground's list of writes: each write's state in the cluster, and the client's response.
 
+pub use crate::facts::write_state::{DropCause, WriteState, WriteTone};
 use crate::wording::names::format_duration;
 use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
 use quorum_raft::quorum::majority;
@@ -27,43 +28,6 @@ pub struct WriteView {
     pub term: Option<Term>,
 }
 
-/// The state of a write in the cluster. Its client may know less: see [`Response`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum WriteState {
-    /// The write is in flight from the client to a member, or from that member to the leader.
-    Sending,
-    /// The member that the client sends the write to is down, and the client keeps trying to connect.
-    Reconnecting,
-    Replicating,
-    /// The members that have the write cannot reach a quorum.
-    NoMajority,
-    /// The write is waiting for a leader to be elected.
-    NoLeader,
-    /// The client has given up, but the write is still in a log or in flight.
-    Unknown,
-    Committed,
-    /// The write was committed after the client had given up.
-    CommittedLate,
-    /// A leader appended the write, but it can never be committed.
-    Discarded,
-    /// The write never reached a leader's log.
-    RequestLost(DropCause),
-}
-
-/// The reason why a write never reached a leader's log.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum DropCause {
-    /// The write was forwarded to the given leader, which was on the other side of a partition.
-    CutLinkToLeader(NodeId),
-    /// The write was forwarded to the given leader, which had crashed.
-    SentToDeadLeader(NodeId),
-    /// The request timed out while the member that received it was waiting for a leader.
-    NoLeader,
-    Other,
-}
-
 /// The result of a write as its client sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -75,30 +39,6 @@ pub enum Response {
     /// The member crashed, or refused the connection.
     Disconnected,
     Error,
-}
-
-/// The colour in which a write's state is shown.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
-pub enum WriteTone {
-    #[default]
-    Neutral,
-    Good,
-    Warning,
-}
-
-impl WriteState {
-    pub fn is_committed(self) -> bool {
-        matches!(self, WriteState::Committed | WriteState::CommittedLate)
-    }
-
-    pub fn tone(self) -> WriteTone {
-        match self {
-            WriteState::Sending | WriteState::Replicating => WriteTone::Neutral,
-            WriteState::Committed | WriteState::CommittedLate => WriteTone::Good,
-            _ => WriteTone::Warning,
-        }
-    }
 }
 
 impl WriteView {
@@ -114,6 +54,7 @@ impl WriteView {
             WriteState::Replicating => key!("writes.replicating"),
             WriteState::NoMajority => key!("writes.no-majority"),
             WriteState::NoLeader => key!("writes.no-leader"),
+            WriteState::Uncommitted => key!("writes.uncommitted"),
             WriteState::Unknown if timed_out => key!("writes.timed-out"),
             WriteState::Unknown => key!("writes.unknown"),
             WriteState::Committed => key!("meter.committed"),
@@ -121,7 +62,7 @@ impl WriteView {
             WriteState::CommittedLate => key!("writes.committed-despite-error"),
             WriteState::Discarded => key!("writes.discarded"),
             WriteState::RequestLost(DropCause::CutLinkToLeader(_)) => {
-                key!("writes.lost-old-leader")
+                key!("writes.dropped")
             }
             WriteState::RequestLost(DropCause::SentToDeadLeader(_)) => {
                 key!("writes.lost-crashed-leader")

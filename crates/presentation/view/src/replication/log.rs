@@ -1,6 +1,6 @@
 //! The table of all members' Raft logs, showing the value that each entry writes and any just-overwritten entries.
 
-use super::entries::PutEntry;
+use crate::facts::entries::PutEntry;
 use crate::frame::{CellState, LogCell, LogRow};
 use crate::log::build_cell;
 use crate::member_names::Names;

@@ -1,16 +1,17 @@
 //! Short labels for messages in flight: a write is labelled with its value, and an acknowledgement with a check mark.
 //! Heartbeats, commit notifications and replies that tell the leader nothing new have no label.
 
-use super::entries::{PutEntry, written_value};
-use super::text_width::truncate;
+use crate::facts::entries::{PutEntry, written_value};
 use crate::flights::default_label;
 use crate::frame::Frame;
 use crate::frame_builder::build_frame_with_labeller;
 use crate::member_names::Names;
+use crate::narrator::{Narration, narrate};
 use crate::packets::is_heartbeat_or_redundant;
 use crate::stage::LookAhead;
 use crate::stage::look_ahead::look_ahead_with;
 use crate::wording::labels::MessageLabel;
+use crate::wording::text_width::truncate;
 use quorum_cluster::{Address, Packet, World};
 use quorum_raft::{Entry, Message, Payload, VoteVerdict};
 use quorum_timeline::Session;
@@ -39,7 +40,12 @@ impl<'a> ValueLabeller<'a> {
     /// Builds the view model at the playhead like [`crate::frame()`], but labels each message with the value that it
     /// writes. Lost messages that get no label, such as heartbeats, are omitted.
     pub fn build_labelled_frame(self, session: &Session) -> Frame {
-        let mut frame = build_frame_with_labeller(session, &self.labeller());
+        self.build_narrated_frame(session, &narrate(session))
+    }
+
+    /// Like [`Self::build_labelled_frame`], for a caller that already has the narration at the playhead.
+    pub fn build_narrated_frame(self, session: &Session, narration: &Narration) -> Frame {
+        let mut frame = build_frame_with_labeller(session, &self.labeller(), narration);
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
         // A held message always needs a label, because the user must decide what to do with it.
         let in_flight = session.world().messages_in_flight();

@@ -3,28 +3,23 @@
 //!
 //! This data is kept outside [`Frame`], the main view model, because adding a field there would be a breaking change.
 
-pub(crate) mod entries;
 mod log;
 mod message_labels;
-pub(crate) mod quorum_meter;
-mod shown_key;
-mod sides;
 #[cfg(test)]
 mod tests;
-mod text_width;
 mod values;
 
+pub use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
+pub use crate::facts::shown_key::ShownKey;
+pub use crate::facts::sides::{PartitionSide, SideState};
+pub use crate::wording::text_width::{display_width, truncate, truncate_key};
 pub use log::{OverwrittenEntry, log_rows_with_values};
 pub use message_labels::ValueLabeller;
-pub use quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
-pub use shown_key::ShownKey;
-pub use sides::PartitionSide;
-pub use text_width::{display_width, truncate, truncate_key};
 pub use values::{MemberValue, UnappliedWrite};
 
+use crate::facts::{quorum_meter, reachability, sides};
 use crate::frame::Frame;
 use crate::members::{connected_groups, running_nodes};
-use crate::reachability;
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
 

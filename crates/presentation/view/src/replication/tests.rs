@@ -16,6 +16,8 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
     };
     let counted = ids(&[3, 6, 1, 4]);
     let meter = QuorumMeter {
+        candidates: Vec::new(),
+        shown_until: None,
         leader_or_candidate: NodeId(3),
         term: quorum_raft::Term(1),
         subject: MeterSubject::Votes,
@@ -51,5 +53,5 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     }
     captions.dedup();
     let last = &captions[captions.len() - 2..];
-    assert_eq!(last, ["2 of 3 · earlier term", "2 of 3 · Committed"]);
+    assert_eq!(last, ["2 of 3 · earlier term", "Committed at 2 of 3"]);
 }

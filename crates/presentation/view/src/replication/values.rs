@@ -1,7 +1,7 @@
 //! The value that each member has for a key, and whether it is stale.
 
-use super::entries::{PutEntry, entries_newest_first, written_value};
 use super::log::OverwrittenEntry;
+use crate::facts::entries::{PutEntry, entries_newest_first, written_value};
 use crate::members::{last_index, persisted_index};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{Member, Outcome, TICK_US, TraceEventKind, World};

@@ -2,12 +2,13 @@
 
 use super::responses::recent_operations;
 use crate::client::operation_view;
+use crate::facts::reachability::reachable_members;
+use crate::facts::readiness::will_commit_writes;
 use crate::frame::OutcomeView;
 use crate::members::leader_node;
 use crate::playground::{WriteState, WriteTracker, WriteView};
-use crate::reachability::reachable_members;
 use crate::settings::disabled_rule_names;
-use quorum_cluster::{Operation, OperationId, World};
+use quorum_cluster::{Operation, OperationId};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
@@ -38,17 +39,12 @@ impl WriteStates {
                 && !matches!(operation_view(operation).outcome, OutcomeView::Failed(_))
         };
         let operations = recent_operations(session.operations()).filter(has_state);
-        let mut writes = tracker.write_views(session, operations.collect());
-        // A write is also in no log while its member or the leader is paused. Don't report that as "no leader".
-        writes.retain(|write| {
-            write.state != WriteState::NoLeader
-                || write.persisted_count > 0
-                || has_no_leader(world, write.via)
-        });
+        let writes = tracker.write_views(session, operations.collect());
         let latest = writes.last();
         let lost = latest.filter(|write| matches!(write.state, WriteState::RequestLost(_)));
         let retry = lost.zip(leader_node(world)).filter(|(write, leader)| {
-            world.is_write_available() && reachable_members(world, leader).contains(&write.via)
+            will_commit_writes(world, leader)
+                && reachable_members(world, leader).contains(&write.via)
         });
         WriteStates {
             retry_offer: retry.map(|(write, leader)| (write.operation, leader.id())),
@@ -61,9 +57,4 @@ impl WriteStates {
             .iter()
             .find(|write| write.operation == operation)
     }
-}
-
-fn has_no_leader(world: &World, member: NodeId) -> bool {
-    let server = world.member(member).and_then(|member| member.server());
-    server.is_some_and(|server| server.node().leader().is_none())
 }

@@ -6,6 +6,7 @@
 //! | short labels for messages, log entries and commands | `labels` |
 //! | descriptions of trace events | `describe` |
 //! | rich text with clickable member names | `spans` |
+//! | truncation to a number of columns | `text_width` |
 //! | the engine's errors | `localize` |
 //!
 //! The strings themselves are in the message catalogue, `crates/presentation/words`.
@@ -15,5 +16,6 @@ mod engine_messages;
 pub(crate) mod labels;
 pub mod names;
 pub(crate) mod spans;
+pub(crate) mod text_width;
 
 pub use engine_messages::Wording;

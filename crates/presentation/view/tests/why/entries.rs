@@ -169,7 +169,7 @@ fn entry_overwritten_by_later_leader_is_explained_as_discarded() {
     let (index, term) = last_entry(&session, leader);
     session.advance(SECOND);
     let waiting = explain(&session, Topic::Entry(index, term));
-    let text = format!("infra{leader} will discard the entry");
+    let text = format!("infra{leader} discards the entry if");
     assert_says(&session, &waiting, &text);
     assert_rule(&waiting, Rule::TruncateOnConflict);
     act(&mut session, Action::Heal);

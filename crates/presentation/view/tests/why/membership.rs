@@ -77,7 +77,10 @@ fn learner_does_not_count_toward_quorum() {
     put(&mut session, leader, "joe");
     session.advance(SECOND / 20);
     let waiting = status_line(&session);
-    assert!(waiting.contains("1 of the 2 acks needed"), "{waiting}");
+    assert!(
+        waiting.contains("cannot commit joe: it reaches only 1 of 3 voters"),
+        "{waiting}"
+    );
     session.advance(SECOND);
     assert_eq!(quorum_stats(&session), (2, 3, None));
     let no_leader = explain(&session, Topic::Leader);
@@ -95,7 +98,7 @@ fn unstarted_voter_counts_as_down() {
     let (index, term) = last_entry(&session, leader);
     add_member(&mut session, leader, false);
     assert_eq!(quorum_stats(&session), (3, 4, Some(0)));
-    assert!(status_line(&session).contains("One member is behind"));
+    assert!(status_line(&session).contains("3 of 4 members are running"));
     // The entry was committed while there were three voters.
     let before = explain(&session, Topic::Entry(index, term));
     assert_says(&session, &before, "of 3 voters form a quorum");

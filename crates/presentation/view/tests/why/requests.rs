@@ -35,7 +35,7 @@ fn minority_write_is_pending_then_lost_when_overwritten() {
         let replaced = linked_step(
             session,
             &why,
-            "Entry 2 is permanently lost because a later leader's log has replaced it",
+            "Entry 2 is permanently lost: a later leader's log is now durable without it",
         );
         let partition = format!("A network partition separates infra{leader} from");
         assert_eq!(linked_step(session, &why, &partition), cut);
@@ -72,7 +72,7 @@ fn a_write_that_was_forwarded_to_a_dead_leader_is_never_executed() {
 }
 
 #[test]
-fn write_held_in_transit_may_still_be_applied() {
+fn write_held_in_transit_is_reported_as_not_committed() {
     let stops: [fn(NodeId, NodeId) -> Vec<Action>; 3] = [
         |via, _| vec![Action::Pause { member: via }],
         |_, leader| {
@@ -101,7 +101,7 @@ fn write_held_in_transit_may_still_be_applied() {
         let operation = put(&mut session, via, "joe");
         session.advance(3 * SECOND);
         let failed = explain(&session, Topic::Operation(operation));
-        assert_says(&session, &failed, "but still could be");
+        assert_says(&session, &failed, "The write is not committed");
     }
 }
 
@@ -136,7 +136,7 @@ fn lost_write_stays_lost_after_log_compaction() {
 }
 
 #[test]
-fn timed_out_write_in_leader_log_may_still_be_applied() {
+fn timed_out_write_in_leader_log_is_reported_as_not_committed() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     for member in others(&session, &[leader]) {
@@ -146,7 +146,7 @@ fn timed_out_write_in_leader_log_may_still_be_applied() {
     session.advance(3 * SECOND);
     let failed = explain(&session, Topic::Operation(operation));
     linked_step(&session, &failed, "The write becomes entry 2");
-    let text = "has not been applied yet, but still could be";
+    let text = "The write is not committed";
     assert_says(&session, &failed, text);
     assert_eq!(failed.tone, OutcomeTone::Open);
 }

@@ -31,9 +31,8 @@ const AREA_PLOT_HEIGHT: f64 = 96.0;
 const LABEL_SPACING: f64 = 48.0;
 const CHAR_WIDTH: f64 = 6.1;
 
-/// Renders whether a log entry can still be lost, as a sentence and a chart. `question` is a heading to put above them,
-/// or `None` if they are part of a longer *Why?* explanation.
-pub fn view(certainty: &CertaintyDiagram, question: Option<Html>) -> Html {
+/// Renders whether a log entry can still be lost, as a sentence and a chart.
+pub fn view(certainty: &CertaintyDiagram) -> Html {
     let verdict = match certainty.verdict {
         CertaintyStatus::Certain => "certain",
         CertaintyStatus::Open => "open",
@@ -47,7 +46,6 @@ pub fn view(certainty: &CertaintyDiagram, question: Option<Html>) -> Html {
     };
     html! {
         <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
-            {question}
             if certainty.is_empty {
                 <p>{tr!("why.life.noop")}</p>
             } else {

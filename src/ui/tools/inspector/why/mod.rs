@@ -1,7 +1,8 @@
-//! The inspector's *Why?* tab: a list of suggested queries, or the explanation for one query.
+//! The inspector's *Why?* tab: the answer to the status line, the explanation for one query, or suggested queries.
 //!
-//! The explanations are computed by [`crate::view::inspector::why`].
+//! The explanations are computed by [`crate::view::narrator`] and [`crate::view::inspector::why`].
 
+mod answer;
 mod certainty_chart;
 mod milestones;
 mod panel;
@@ -19,6 +20,7 @@ use crate::view::certainty::{
 use crate::view::inspector::why::{
     Explanation, OutcomeTone, SuggestedQuestion, Topic, explain, suggest_questions,
 };
+use crate::view::narrator::{self, Answer};
 use crate::words::tr;
 pub use milestones::view_milestones;
 pub use panel::{view_latest_write_chart, view_panel};
@@ -32,6 +34,7 @@ pub enum Message {
     /// Returns to the time when the user asked *Why?*. If the user has since played a failure scenario, also switches
     /// back to the original timeline branch.
     ReturnToQueryTime,
+    ToggleDetails,
     /// Plays a failure scenario: all members lose power at the given time, and the listed members never restart.
     PlayFailureScenario(SimTime, Vec<NodeId>),
 }
@@ -66,8 +69,12 @@ pub struct State {
     /// The *Why?* questions to suggest for the state at the playhead. Empty while an explanation is shown.
     suggestions: Vec<SuggestedQuestion>,
     explanation: Option<Explanation>,
-    /// Whether the displayed *Why?* explanation is about a log entry (rather than a client request, for example).
-    is_about_entry: bool,
+    /// The short answer. If there is one, `explanation` is shown under *Details*.
+    answer: Option<Answer>,
+    /// Whether the panel explains the current sentence in the status line, instead of [`Player::why_topic`].
+    follows_status_line: bool,
+    /// Whether the user has expanded *Details*.
+    shows_details: bool,
     /// The analysis of whether the log entry in the displayed *Why?* explanation can still be lost.
     queried_entry_certainty: CachedCertainty,
     /// The analysis of whether the latest write can still be lost. It is refreshed only while a lesson displays it.
@@ -88,7 +95,18 @@ pub struct State {
 impl State {
     /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
     pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
-        player.why_topic = topic;
+        self.follows_status_line = false;
+        self.open(topic, player);
+    }
+
+    /// Explains the sentence in the status line, and keeps doing so when the sentence changes.
+    pub fn follow_status_line(&mut self, player: &mut Player) {
+        (self.follows_status_line, self.shows_details) = (true, false);
+        self.open(None, player);
+    }
+
+    fn open(&mut self, topic: Option<Topic>, player: &mut Player) {
+        (player.why_topic, self.final_explanation_key) = (topic, None);
         (self.explanation_frozen_on_branch, self.scenario_origin) = (None, None);
         self.refresh(player);
     }
@@ -99,11 +117,15 @@ impl State {
                 self.explanation_frozen_on_branch = Some(player.session.current_branch());
                 player.seek_position(position);
             }
+            Message::ToggleDetails => self.shows_details ^= true,
             Message::SeekTime(time) => {
                 self.explanation_frozen_on_branch = Some(player.session.current_branch());
                 player.seek_time(time);
             }
             Message::PlayFailureScenario(time, without) => {
+                if std::mem::take(&mut self.follows_status_line) {
+                    player.why_topic = self.answer.as_ref().and_then(|answer| answer.details);
+                }
                 let origin = (player.session.current_branch(), self.asked_at);
                 self.scenario_origin.get_or_insert(origin);
                 play_failure_scenario(time, &without, player);
@@ -122,7 +144,7 @@ impl State {
     /// Recomputes the *Why?* explanation for the playhead. Keeps the current explanation if it can no longer change, or
     /// if the user has rewound by clicking one of its timestamps.
     pub fn refresh(&mut self, player: &Player) {
-        let (session, topic) = (&player.session, player.why_topic);
+        let (session, mut topic) = (&player.session, player.why_topic);
         let branch = session.current_branch();
         self.current_position = session.position();
         self.scenario_origin.take_if(|(home, _)| *home == branch);
@@ -130,6 +152,10 @@ impl State {
             && self.explanation_frozen_on_branch == Some(branch);
         if is_frozen {
             return;
+        }
+        if self.follows_status_line {
+            self.answer = narrator::answer(session);
+            topic = self.answer.as_ref().and_then(|answer| answer.details);
         }
         let query = topic.map(|topic| (topic, branch));
         let is_fresh =
@@ -140,11 +166,21 @@ impl State {
             return;
         }
         self.suggestions = match topic {
-            None => suggest_questions(session),
-            Some(_) => Vec::new(),
+            None if !self.follows_status_line || self.answer.is_none() => {
+                suggest_questions(session)
+            }
+            _ => Vec::new(),
         };
         self.explanation = topic.map(|topic| explain(session, topic));
-        self.is_about_entry = matches!(topic, Some(Topic::Entry(..)));
+        if !self.follows_status_line {
+            let is_success = self
+                .explanation
+                .as_ref()
+                .is_some_and(|why| why.tone == OutcomeTone::Good);
+            self.answer = topic
+                .filter(|_| is_success)
+                .and_then(|it| narrator::answer_for_commit(session, it));
+        }
         let entry = match topic {
             Some(Topic::Entry(index, term)) => Some((index, term)),
             Some(Topic::Operation(id)) => session.summary().entry_for_write(id),

@@ -1,19 +1,21 @@
 //! Renders the inspector's *Why?* tab: the suggested queries, or one query with its explanation.
 
-use super::{Message, State, certainty_chart};
+use super::{Message, State, answer, certainty_chart};
 use crate::timeline::Position;
 use crate::ui::components::{button, on_click, view_spans};
 use crate::ui::player::Navigation;
-use crate::view::certainty::CertaintyStatus;
-use crate::view::inspector::why::{Explanation, OutcomeTone, Reason, RuleView, SuggestedQuestion};
+use crate::view::inspector::why::{
+    Explanation, OutcomeTone, Reason, RuleView, SuggestedQuestion, Topic,
+};
 use crate::view::{Names, names::format_seconds};
 use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view_panel(state: &State, names: &Names) -> Html {
-    let content = match &state.explanation {
-        Some(why) => view_explanation(state, why, names),
-        None => view_suggestions(&state.suggestions, names),
+    let content = if state.answer.is_some() || state.explanation.is_some() {
+        view_explanation(state, names)
+    } else {
+        view_suggestions(&state.suggestions, names)
     };
     html! { <div class="why" data-testid="why" tabindex="-1">{content}</div> }
 }
@@ -46,41 +48,31 @@ fn view_suggestions(suggestions: &[SuggestedQuestion], names: &Names) -> Html {
     }
 }
 
-fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
-    let tone = match why.tone {
-        OutcomeTone::Good => "good",
-        OutcomeTone::Open => "open",
-        OutcomeTone::Bad => "bad",
+/// Renders the short answer, or else the chain of reasons. Everything else is under *Details*.
+fn view_explanation(state: &State, names: &Names) -> Html {
+    let chain = state
+        .explanation
+        .as_ref()
+        .map(|why| view_chain(state, why, names));
+    let (summary, chain) = match &state.answer {
+        Some(answer) => (Some(answer::view(answer, names)), chain),
+        None => (chain, None),
     };
-    let reasons = why.chain.iter();
-    let reasons = reasons.map(|reason| view_reason(reason, state.current_position, names));
     let certainty = state.queried_entry_certainty.certainty.as_ref();
-    let question = html! {
-        <h2 class="why-question" data-testid="why-question">{view_spans(&why.question, names)}</h2>
-    };
-    // Once an entry is committed and can no longer be lost, its certainty chart replaces the list of reasons.
-    let is_answered = state.is_about_entry
-        && why.tone == OutcomeTone::Good
-        && certainty.is_some_and(|entry| entry.verdict == CertaintyStatus::Certain);
-    let reasons = html! {
-        <div class="sect" data-tone={tone}>
-            if !is_answered {
-                {question.clone()}
-                <ol class="why-chain">{for reasons}</ol>
-            }
-            if let Some(rule) = &why.rule { {view_rule(rule)} }
-        </div>
-    };
-    let question = is_answered.then_some(question);
-    let chart = certainty.map(|entry| certainty_chart::view(entry, question));
-    let events = certainty.map(|entry| certainty_chart::view_event_list(entry, names));
-    let (chart, events) = (chart.unwrap_or_default(), events.unwrap_or_default());
-    // For a pending or failed request, the reasons matter most and come first.
-    let chart_first = state.is_about_entry || state.scenario_origin.is_some();
-    let parts = match (why.tone, chart_first) {
-        (OutcomeTone::Good, _) => [chart, events, reasons],
-        (_, true) => [chart, reasons, events],
-        (_, false) => [reasons, chart, events],
+    // For a committed entry, the chain would repeat the chart's events.
+    let is_about_entry = state
+        .answer
+        .as_ref()
+        .is_some_and(|it| matches!(it.details, Some(Topic::Entry(..))));
+    let is_committed = is_about_entry
+        && certainty.is_some()
+        && state
+            .explanation
+            .as_ref()
+            .is_some_and(|why| why.tone == OutcomeTone::Good);
+    let details_label = match certainty {
+        Some(_) => Some(tr!("answer.details-durability")),
+        None => chain.is_some().then(|| tr!("answer.details")),
     };
     html! {
         <>
@@ -100,8 +92,39 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
                     </p>
                 }
             </div>
-            {for parts}
+            {summary}
+            if let Some(label) = details_label {
+                <button type="button" class="why-details" aria-expanded={state.shows_details.to_string()} onclick={on_click(Message::ToggleDetails)}>{label}</button>
+            }
+            if state.shows_details {
+                if let Some(entry) = certainty {
+                    {certainty_chart::view(entry)}
+                    {certainty_chart::view_event_list(entry, names)}
+                }
+                if is_committed {
+                    if let Some(rule) = state.explanation.as_ref().and_then(|why| why.rule.as_ref()) { <div class="sect">{view_rule(rule)}</div> }
+                } else {
+                    {chain}
+                }
+            }
         </>
+    }
+}
+
+fn view_chain(state: &State, why: &Explanation, names: &Names) -> Html {
+    let tone = match why.tone {
+        OutcomeTone::Good => "good",
+        OutcomeTone::Open => "open",
+        OutcomeTone::Bad => "bad",
+    };
+    let reasons = why.chain.iter();
+    let reasons = reasons.map(|reason| view_reason(reason, state.current_position, names));
+    html! {
+        <div class="sect" data-tone={tone}>
+            <h2 class="why-question" data-testid={state.answer.is_none().then_some("why-question")}>{view_spans(&why.question, names)}</h2>
+            <ol class="why-chain">{for reasons}</ol>
+            if let Some(rule) = &why.rule { {view_rule(rule)} }
+        </div>
     }
 }
 

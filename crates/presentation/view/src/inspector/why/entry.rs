@@ -5,6 +5,7 @@ use super::history::{
     CopyState, EntryCopy, EntryHistory, any_member_has, build_history, is_committed,
 };
 use super::{Explanation, OutcomeTone, Reason, Topic, leader};
+use crate::facts::entries::markers_newest_first;
 use crate::frame::TextSpan;
 use crate::members::{self, log_entry};
 use crate::packets::{event_packet, event_timeline_position};
@@ -15,7 +16,7 @@ use quorum_cluster::{TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, Event, Index, Message, Node, NodeId, ProgressState, Role, Term};
-use quorum_timeline::{EntryOutcome, MarkerKind};
+use quorum_timeline::{EntryOutcome, MarkerKind, Position, Session};
 use quorum_words::key;
 
 /// Creates an explanation that has only its question so far: why the entry is committed, uncommitted or discarded.
@@ -70,15 +71,7 @@ impl Explanation {
             return;
         };
         let voters = voters_at_step(ctx, leader, committed.step);
-        let copies = history.copies.iter();
-        let copies = copies.filter(|copy| voters.contains(&copy.member));
-        let counted = copies.filter_map(|copy| {
-            let is_leader = copy.member == leader;
-            let known = if is_leader { copy.stored } else { copy.acked };
-            Some((known?, copy.member)).filter(|(at, _)| *at <= committed)
-        });
-        let mut counted: Vec<_> = counted.collect();
-        counted.shared_sort();
+        let counted = acks_until(history, &voters, leader, committed);
         for (at, member) in &counted {
             let key = if *member == leader {
                 key!("why.entry.own-copy")
@@ -197,7 +190,7 @@ impl Explanation {
             ("copies", text_span(acked.len())),
             ("leader", ctx.name_span(node.id())),
         ];
-        if acked.len() >= needed && history.term < node.term() {
+        if history.term < node.term() && node.options().rules.is_on(Rule::CommitOwnTerm) {
             return self.explain_older_term(ctx, history, node, &args);
         }
         self.add_text(None, key!("why.entry.too-few"), &args);
@@ -210,7 +203,7 @@ impl Explanation {
         }
     }
 
-    /// Explains why an entry is not committed although a majority has it: it is from an older term than the leader's.
+    /// Explains why an entry is not committed however many members have it: it is from an older term than the leader's.
     fn explain_older_term(
         &mut self,
         ctx: &Context,
@@ -261,11 +254,71 @@ impl Explanation {
     }
 }
 
-/// Returns the voters in `leader`'s configuration just before simulation step `step`. If the cluster's voters are still
-/// its initial members, returns them without searching the trace, because a removed ID can never rejoin.
+/// The acknowledgements with which the leader of `term` committed an entry.
+pub(crate) struct CommitQuorum {
+    pub leader: NodeId,
+    pub term: Term,
+    pub voters: Vec<NodeId>,
+    pub acked: Vec<NodeId>,
+}
+
+/// Returns `None` if the entry is not committed, or if the trace no longer shows its commit.
+pub(crate) fn commit_quorum(session: &Session, index: Index, term: Term) -> Option<CommitQuorum> {
+    let ctx = Context::new(session);
+    let history = build_history(&ctx, index, term);
+    let (leader, at) = history.committed.filter(|_| history.is_committed)?;
+    let term = markers_newest_first(session).find_map(|marker| match marker.what {
+        MarkerKind::Elected(id, term) if id == leader && marker.at <= at => Some(term),
+        _ => None,
+    })?;
+    let voters = voters_at_step(&ctx, leader, at.step);
+    let acks = acks_until(&history, &voters, leader, at);
+    let acked = acks.into_iter().map(|(_, id)| id).collect();
+    Some(CommitQuorum {
+        leader,
+        term,
+        voters,
+        acked,
+    })
+}
+
+/// Returns the acknowledgements that `leader` had counted by `end`, oldest first.
+fn acks_until(
+    history: &EntryHistory,
+    voters: &[NodeId],
+    leader: NodeId,
+    end: Position,
+) -> Vec<(Position, NodeId)> {
+    let copies = history
+        .copies
+        .iter()
+        .filter(|copy| voters.contains(&copy.member));
+    let counted = copies.filter_map(|copy| {
+        let known = if copy.member == leader {
+            copy.stored
+        } else {
+            copy.acked
+        };
+        Some((known?, copy.member)).filter(|(at, _)| *at <= end)
+    });
+    let mut counted: Vec<_> = counted.collect();
+    counted.shared_sort();
+    counted
+}
+
+/// Returns the voters in `leader`'s configuration just before simulation step `step`. Searches the trace only if the
+/// membership has ever changed.
 pub(super) fn voters_at_step(ctx: &Context, leader: NodeId, step: u64) -> Vec<NodeId> {
     let first: Vec<NodeId> = ctx.world.options().member_ids().collect();
-    if members::voters(ctx.world) == first {
+    let mut servers = ctx
+        .world
+        .members()
+        .filter_map(|member| member.server())
+        .peekable();
+    // The store has a record for each member that ever existed, and one for the cluster version.
+    let is_none_added = servers.peek().is_some()
+        && servers.all(|it| it.membership().record_count() <= first.len() as u64 + 1);
+    if is_none_added && members::voters(ctx.world) == first {
         return first;
     }
     let mut before = ctx.events_rev().filter(|event| event.step < step);

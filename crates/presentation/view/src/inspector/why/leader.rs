@@ -174,7 +174,11 @@ impl Explanation {
             ("voters", text_span(voters.len())),
             ("needed", text_span(needed)),
         ];
-        self.add_text(None, key!("why.leader.too-few"), &args);
+        let key = match largest {
+            0 => key!("why.leader.none-running"),
+            _ => key!("why.leader.too-few"),
+        };
+        self.add_text(None, key, &args);
         for id in &voters {
             self.add(ctx.down_reason(*id));
             self.add(ctx.paused_reason(*id));

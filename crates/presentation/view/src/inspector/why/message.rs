@@ -1,7 +1,7 @@
 //! The *Why?* explanation for a network message: its purpose, whether it was delivered, and its effects.
 
 use super::context::{Context, raft_envelope};
-use super::vote::MessageFate;
+use super::vote::{MessageFate, refusal_rule};
 use super::{Explanation, OutcomeTone, Topic};
 use crate::frame::TextSpan;
 use crate::packets::{
@@ -9,8 +9,8 @@ use crate::packets::{
 };
 use crate::wording::spans::text_span;
 use quorum_cluster::{Address, LossReason, Packet, TraceEvent, TraceEventKind};
-use quorum_raft::Message;
 use quorum_raft::rules::Rule;
+use quorum_raft::{Message, VoteVerdict};
 use quorum_sim::FlightId;
 use quorum_words::key;
 
@@ -123,6 +123,12 @@ fn related_rule(message: &Message) -> Rule {
         Message::Heartbeat { .. } => Rule::SafeHeartbeatCommit,
         Message::HeartbeatResponse { .. } => Rule::CheckQuorum,
         Message::VoteRequest { .. } => Rule::UpToDateLog,
+        Message::VoteResponse {
+            verdict: VoteVerdict::Refused(reason),
+        }
+        | Message::PreVoteResponse {
+            verdict: VoteVerdict::Refused(reason),
+        } => refusal_rule(*reason),
         Message::VoteResponse { .. } => Rule::OneVotePerTerm,
         Message::PreVoteRequest { .. } | Message::PreVoteResponse { .. } => Rule::PreVote,
         Message::SnapshotRequest { .. } => Rule::SnapshotOnlyNewer,

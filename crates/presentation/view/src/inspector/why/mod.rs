@@ -17,6 +17,7 @@ mod suggestions;
 mod violation;
 mod vote;
 
+pub(crate) use entry::commit_quorum;
 pub(crate) use history::entry_history_until_response;
 pub use history::{CopyState, EntryCopy, EntryHistory, entry_history};
 pub use suggestions::{SuggestedQuestion, default_topic, suggest_questions};

@@ -4,6 +4,7 @@ use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envel
 use super::history::{CopyState, EntryCopy, EntryHistory, any_member_has, build_history};
 use super::vote::MessageFate;
 use super::{Explanation, OutcomeTone, Reason, Topic, leader, lease_read};
+use crate::facts::write_state::{WriteState, write_state};
 use crate::frame::TextSpan;
 use crate::members::leader_node;
 use crate::operation_lookup::{find_operation, is_retried};
@@ -13,7 +14,8 @@ use crate::wording::names::format_duration;
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{
-    Action, Call, ClientError, Operation, OperationId, Outcome, Packet, TraceEvent, TraceEventKind,
+    Action, Call, ClientError, LossReason, Operation, OperationId, Outcome, Packet, TraceEvent,
+    TraceEventKind,
 };
 use quorum_kv::{Request, Revision};
 use quorum_raft::rules::Rule;
@@ -32,6 +34,7 @@ fn question_for_outcome(ctx: &Context, operation: &Operation, is_stale: bool) ->
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let command = [("command", TextSpan::Code(format_call(&operation.call)))];
     let (key, tone) = match outcome {
+        None if is_lost(ctx, operation) => (key!("why.operation.lost?"), OutcomeTone::Bad),
         None => (key!("why.operation.waits?"), OutcomeTone::Open),
         Some(Outcome::Answered(_)) if is_stale => (key!("why.operation.old?"), OutcomeTone::Open),
         Some(Outcome::Answered(_)) => (key!("why.operation.done?"), OutcomeTone::Good),
@@ -119,6 +122,15 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
         why.explain_lost_write(ctx, operation, history);
     }
     why
+}
+
+/// Returns whether an operation is a write that can no longer commit.
+fn is_lost(ctx: &Context, operation: &Operation) -> bool {
+    operation.request().is_some_and(Request::is_write)
+        && matches!(
+            write_state(ctx.session, operation),
+            WriteState::RequestLost(_) | WriteState::Discarded
+        )
 }
 
 /// Returns whether an operation is a serializable read, which a member serves from its own store.
@@ -223,6 +235,13 @@ impl Explanation {
             return;
         }
         self.add_message_fate(ctx, proposed);
+        if let Some(TraceEventKind::Lost {
+            reason: LossReason::Cut,
+            ..
+        }) = proposed.last_event.map(|end| &end.fact)
+        {
+            self.add_text(None, key!("why.operation.retransmitted"), &[]);
+        }
         let dropped = ctx.find_recent_event(&|kind| {
             matches!(kind, TraceEventKind::Learned { event, .. } if matches!(event, Event::Dropped { .. }))
         });
@@ -232,7 +251,7 @@ impl Explanation {
         self.add(ctx.paused_reason(operation.member));
         self.add(ctx.disk_wait_reason(operation.member));
         let no_leader = node.is_some_and(|server| server.node().leader().is_none());
-        if operation.returned.is_none() && no_leader {
+        if operation.returned.is_none() && no_leader && !is_lost(ctx, operation) {
             self.chain.extend(leader::explain(ctx).chain);
         }
     }

@@ -8,6 +8,9 @@ use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_words::key;
 
+/// Parts of the errors with which etcd exits when its peers know more about it than its own disk does.
+const LOST_STATE_ERRORS: [&str; 2] = ["already been bootstrapped", "tocommit"];
+
 pub(super) fn question_only_explanation(ctx: &Context, member: NodeId) -> Explanation {
     let args = [("member", ctx.name_span(member))];
     Explanation::new(OutcomeTone::Bad, key!("why.start?"), &args)
@@ -35,10 +38,14 @@ pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
     if node.is_some_and(|node| node.was_removed()) {
         return why.add_text(None, key!("why.start.removed"), &args).clone();
     }
-    let key = if node.is_some_and(|node| node.read_disk().is_ok()) {
+    let error = node.and_then(|node| node.failure()).unwrap_or_default();
+    let key = if node.is_some_and(|node| node.read_disk().is_err()) {
+        key!("why.start.promises")
+    } else if error.is_empty() || LOST_STATE_ERRORS.iter().any(|text| error.contains(text)) {
         key!("why.start.lost")
     } else {
-        key!("why.start.promises")
+        // For any other cause, such as a wrong flag, the error message is all that is known.
+        return why;
     };
     why.add_text(None, key, &args);
     let is_failure = |kind: &TraceEventKind| matches!(kind, TraceEventKind::FailedToStart { member: id, .. } if *id == member);

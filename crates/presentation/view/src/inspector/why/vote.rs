@@ -187,7 +187,7 @@ impl Explanation {
                 &|kind| matches!(kind, TraceEventKind::Learned { member, event } if *member == voter && pred(event)),
             )
         };
-        let rule = match reason {
+        match reason {
             VoteRefusal::StaleTerm { current } => {
                 let event = learned(
                     &|event| matches!(event, Event::RoleChanged { term, .. } if *term == current),
@@ -198,7 +198,6 @@ impl Explanation {
                     key!("why.vote.newer-term"),
                     &args,
                 );
-                Rule::StepDown
             }
             VoteRefusal::AlreadyVoted { vote } => {
                 let is_vote = |cast: &CastVote| (cast.voter, cast.candidate) == (voter, vote);
@@ -217,7 +216,6 @@ impl Explanation {
                     }
                     _ => self.add_event(ctx, event),
                 };
-                Rule::OneVotePerTerm
             }
             VoteRefusal::KnowsLeader { leader } => {
                 let event = learned(&|event| {
@@ -225,7 +223,6 @@ impl Explanation {
                         if *known == leader)
                 });
                 self.add_event(ctx, event);
-                Rule::OneVotePerTerm
             }
             VoteRefusal::LogBehind {
                 last_index,
@@ -247,7 +244,6 @@ impl Explanation {
                     key!("why.vote.longer-log"),
                     &args,
                 );
-                Rule::UpToDateLog
             }
             VoteRefusal::LeaderIsAlive { leader } => {
                 let event = last(&|kind| match kind {
@@ -263,17 +259,15 @@ impl Explanation {
                     &args,
                 );
                 self.add(ctx.unreachable_reason(leader, candidate));
-                Rule::LeaderStickiness
             }
             VoteRefusal::MayHavePromised => {
                 let event = last(
                     &|kind| matches!(kind, TraceEventKind::Started { member } if *member == voter),
                 );
                 self.add_event(ctx, event);
-                Rule::RestartedVoterWaits
             }
-        };
-        self.rule = ctx.rule_view(rule);
+        }
+        self.rule = ctx.rule_view(refusal_rule(reason));
     }
 
     /// Explains why the voter has not responded to the vote request.
@@ -321,5 +315,16 @@ impl Explanation {
             let args = [("time", text_span(left))];
             self.add_text(None, key!("why.message.flies"), &args);
         }
+    }
+}
+
+/// Returns the rule under which a voter denies a vote.
+pub(super) fn refusal_rule(reason: VoteRefusal) -> Rule {
+    match reason {
+        VoteRefusal::StaleTerm { .. } => Rule::StepDown,
+        VoteRefusal::AlreadyVoted { .. } | VoteRefusal::KnowsLeader { .. } => Rule::OneVotePerTerm,
+        VoteRefusal::LogBehind { .. } => Rule::UpToDateLog,
+        VoteRefusal::LeaderIsAlive { .. } => Rule::LeaderStickiness,
+        VoteRefusal::MayHavePromised => Rule::RestartedVoterWaits,
     }
 }

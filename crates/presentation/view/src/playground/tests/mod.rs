@@ -6,6 +6,7 @@ mod scenarios;
 use super::*;
 use crate::auto_speed::{SpeedInputs, SpeedLevel};
 use crate::member_names::Names;
+use crate::narrator::{Narration, narrate};
 use crate::replication::ReplicationView;
 use quorum_cluster::ClientId;
 use quorum_raft::NodeId;
@@ -43,9 +44,8 @@ impl Fixture {
         ReplicationView::new(&self.session, KEY, &mut Default::default())
     }
 
-    fn status(&mut self) -> PlaygroundStatus {
-        let writes = self.writes();
-        status_line(&self.session, &self.replication(), &writes, &self.clients)
+    fn status(&mut self) -> Narration {
+        narrate(&self.session)
     }
 
     fn status_text(&mut self) -> String {

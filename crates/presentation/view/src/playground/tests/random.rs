@@ -4,20 +4,10 @@
 use super::*;
 use crate::members::{last_index, log_entry, running_nodes};
 use crate::replication::{MeterState, MeterSubject, QuorumMeter};
+use crate::test_support::Xorshift;
 use quorum_cluster::{Member, OperationId};
 use quorum_raft::{Index, Node, Role};
 use std::collections::{BTreeMap, BTreeSet};
-
-struct Xorshift(u64);
-
-impl Xorshift {
-    fn below(&mut self, limit: u64) -> u64 {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0 >> 11) % limit
-    }
-}
 
 /// The ground truth of a simulation run, collected from the members' own state after every step.
 #[derive(Default)]
@@ -85,7 +75,11 @@ impl Oracle {
                     assert_eq!(is_committed, node.commit_index() >= index);
                     assert!(!is_committed || self.committed.contains(&operation));
                     let is_earlier_term = meter.state == MeterState::EarlierTerm;
-                    assert_eq!(has_quorum, is_committed || is_earlier_term);
+                    assert_eq!(
+                        is_earlier_term,
+                        !is_committed && node.term_at(index) < Some(node.term())
+                    );
+                    assert!(is_earlier_term || has_quorum == is_committed);
                     for member in world.members() {
                         let matched = node.progress(member.id()).unwrap().match_index >= index;
                         assert_eq!(counted.contains(&member.id()), matched);
@@ -197,7 +191,7 @@ fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
 fn run_seed(seed: u64) -> BTreeSet<String> {
     let size = 1 + seed % 9;
     println!("seed {seed}, {size} members");
-    let mut random = Xorshift((seed + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15));
+    let mut random = Xorshift::new(seed);
     let (mut fixture, mut oracle) = (Fixture::new(size as usize), Oracle::default());
     oracle.observe(fixture.session.world());
     for _ in 0..24 {
@@ -250,10 +244,10 @@ fn view_matches_engine_after_every_step_of_random_runs() {
         "side false",
         "stale",
         "No majority",
-        "No leader",
+        "Leader not known",
         "Timed out: outcome unknown",
         "Discarded",
-        "Lost: forwarded to the old leader",
+        "Dropped: leader unreachable",
         "Lost: forwarded to a crashed leader",
     ] {
         assert!(seen.contains(kind), "no run reached {kind}: {seen:?}");

@@ -49,8 +49,9 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
     }
     captions.dedup();
     let needs = (0..3).map(|n| format!("{n} of 5 · needs 3"));
-    let done = (3..6).map(|n| format!("{n} of 5 · Committed"));
+    let done = ["Committed at 3 of 5".to_owned()];
     assert_eq!(captions, needs.chain(done).collect::<Vec<_>>());
+    assert_eq!(order.len(), 5);
     assert_eq!(order[0], NodeId(3), "the leader's own disk is first");
     assert!(!order[1..].is_sorted(), "arrival differs from id order");
     assert_eq!(labels, ["ann", "✓", "OK"]);
@@ -186,15 +187,17 @@ fn sides_are_labelled_by_their_running_members() {
     assert_eq!(
         titles(&fixture),
         [
-            "Majority: 3 of 5, can commit",
+            "Majority: 3 of 5, no leader yet",
             "Minority: 2 of 5, cannot commit"
         ]
     );
     fixture.crash(4);
-    assert_eq!(titles(&fixture)[0], "Running: 2 of 5, cannot commit");
+    assert_eq!(titles(&fixture)[0], "Running here: 2, cannot commit");
     let mut fixture = Fixture::new(4);
     fixture.partition();
     assert_eq!(titles(&fixture), ["Half: 2 of 4, cannot commit"; 2]);
+    fixture.crash(1);
+    assert_eq!(titles(&fixture)[0], "Running here: 1, cannot commit");
     let mut fixture = Fixture::new(5);
     let links = Links::From(NodeId(1));
     fixture.act(Action::CutLinks { links });
@@ -211,7 +214,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
         "ann",
         WriteState::RequestLost(DropCause::CutLinkToLeader(NodeId(3))),
     );
-    fixture.assert_status_starts_with("infra5 forwarded ann to the old leader");
+    fixture.assert_status_starts_with("infra5 forwarded ann to infra3, but could not reach it");
     fixture.step_until(|it| it.find_write("bob").persisted_count == 2);
     assert_eq!(fixture.find_write("bob").state_text(), "No majority");
     assert_eq!(
@@ -220,9 +223,15 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     );
 
     fixture.step_until(|it| it.session.world().is_write_available());
+    assert_eq!(
+        fixture.status().retry_client,
+        None,
+        "the followers don't know the leader yet"
+    );
+    fixture.session.advance(50_000);
     assert_eq!(fixture.status().retry_client, Some(A));
     let status = fixture.status_text();
-    assert!(status.ends_with("is now the leader on the majority side. **Write again.**"));
+    assert!(status.ends_with("is reachable now. **Write again.**"));
     fixture.session.advance(6_000_000);
     let state = fixture.find_write("bob").state_text();
     assert_eq!(state, "Timed out: outcome unknown");
@@ -260,7 +269,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert_eq!(labels(NodeId(1)), ["no-op", "joe", "no-op"]);
     fixture.session.advance(300_000);
     assert_eq!(fixture.replication().overwritten, []);
-    fixture.assert_status_starts_with("The logs match again. bob was never committed");
+    fixture.assert_status_starts_with("The running members' logs match. bob was never committed");
 }
 
 #[test]
@@ -316,7 +325,7 @@ fn election_counts_pre_votes_and_then_votes() {
     }
     subjects.dedup();
     assert_eq!(subjects, [MeterSubject::PreVotes, MeterSubject::Votes]);
-    assert!(fixture.status_text().contains("has 3 of 5 votes"));
+    assert!(fixture.status_text().contains("won 3 of 5 votes"));
 }
 
 #[test]

@@ -15,21 +15,10 @@ impl SpanBuilder<'_> {
     /// Appends the description of a user action, and returns `Some(true)` to mark it as important enough for the status
     /// line. Appends nothing and returns `None` if another trace event describes the action better.
     pub(crate) fn push_action_event(&mut self, action: &Action) -> Option<bool> {
-        match action {
-            // Other trace events of the same simulation step describe these actions better.
-            Action::Request { .. }
-            | Action::Crash { .. }
-            | Action::TearWrite { .. }
-            | Action::DropMessage { .. }
-            | Action::HoldMessage { .. }
-            | Action::DuplicateMessage { .. }
-            | Action::DeliverMessage { .. } => return None,
-            Action::Partition { groups } => {
-                self.push_partition(groups);
-                self.push_quorum_loss(groups);
-            }
-            _ => self.push_action(action),
+        if is_described_by_its_effect(action) {
+            return None;
         }
+        self.push_action(action);
         Some(true)
     }
 
@@ -260,16 +249,6 @@ impl SpanBuilder<'_> {
         }
     }
 
-    /// Appends a note that no write can commit, if no side of the partition has a majority.
-    fn push_quorum_loss(&mut self, groups: &[Vec<NodeId>]) {
-        let all: usize = groups.iter().map(Vec::len).sum();
-        let needed = all / 2 + 1;
-        if groups.len() > 1 && groups.iter().all(|group| group.len() < needed) {
-            let args = [("needed", Text(&needed)), ("all", Text(&all))];
-            self.push_tr(key!("said.no-quorum"), &args);
-        }
-    }
-
     /// Appends a phrase that identifies `links`, such as "between members" or "from infra1 to infra2".
     pub(crate) fn push_links(&mut self, links: &Links) {
         match links {
@@ -295,6 +274,20 @@ impl SpanBuilder<'_> {
             self.push_tr(key!("said.from-to"), &args(*from, *to));
         }
     }
+}
+
+/// Returns whether another trace event of the same simulation step describes an action better.
+pub(crate) fn is_described_by_its_effect(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Request { .. }
+            | Action::Crash { .. }
+            | Action::TearWrite { .. }
+            | Action::DropMessage { .. }
+            | Action::HoldMessage { .. }
+            | Action::DuplicateMessage { .. }
+            | Action::DeliverMessage { .. }
+    )
 }
 
 fn message_fault_key(fault: MessageFault) -> Key {
@@ -355,7 +348,7 @@ mod tests {
     const MEMBER_1: NodeId = NodeId(1);
 
     #[test]
-    fn partition_text_notes_when_no_side_has_quorum() {
+    fn partition_text_lists_the_sides_without_assuming_that_all_members_vote() {
         let cut = |groups: &[&[u64]]| {
             let ids = |group: &&[u64]| group.iter().copied().map(NodeId).collect();
             let groups = groups.iter().map(ids).collect();
@@ -363,7 +356,7 @@ mod tests {
         };
         assert_eq!(
             cut(&[&[1, 2], &[3, 4]]),
-            "Network partition: infra1, infra2 | infra3, infra4. No side has a quorum (3 of 4), so no write can commit"
+            "Network partition: infra1, infra2 | infra3, infra4"
         );
         assert_eq!(
             cut(&[&[1, 2], &[3]]),

@@ -3,7 +3,9 @@
 mod faults;
 mod raft_events;
 
-pub(crate) use faults::{format_jitter_range, format_percent, format_us};
+pub(crate) use faults::{
+    format_jitter_range, format_percent, format_us, is_described_by_its_effect,
+};
 
 use super::labels::{client_name, format_call, response_lines};
 use crate::frame::TextSpan;
@@ -319,7 +321,7 @@ pub(crate) const fn loss_reason_keys(reason: LossReason) -> (Key, Key) {
 
 /// Formats an inclusive index range as `entry 8` or `entries 8–11`. For `None`, returns the text for Raft's hard state:
 /// "term, vote and commit index".
-fn entry_range_text(entries: Option<(Index, Index)>) -> String {
+pub(crate) fn entry_range_text(entries: Option<(Index, Index)>) -> String {
     match entries {
         None => tr!("said.hard-state").to_owned(),
         Some((first, last)) if first == last => tr!("said.entry", index = first),

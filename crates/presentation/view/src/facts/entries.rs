@@ -1,12 +1,12 @@
-//! Helpers that find the puts of a key in Raft log entries, and the times at which entries were committed.
+//! Helpers that find the puts of a key in Raft log entries, and the past commits, elections and crashes.
 
 use crate::members::{last_index, log_entry};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{Command, Member, OperationId};
 use quorum_kv::Request;
-use quorum_raft::{Entry, Index, Payload, Term};
+use quorum_raft::{Entry, Index, NodeId, Payload, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Marker, MarkerKind, Session};
+use quorum_timeline::{Marker, MarkerKind, MemberStatus, Position, Session};
 
 /// A Raft log entry that puts a value to the key shown on the stage (cluster diagram).
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -73,4 +73,26 @@ pub(crate) fn committed_index(session: &Session) -> Index {
 pub(crate) fn find_commit(session: &Session, index: Index) -> Option<(Index, SimTime)> {
     let covering = commits_newest_first(session).take_while(|(reached, _)| *reached >= index);
     covering.last()
+}
+
+/// Returns the winner, term and position of the latest election up to the playhead.
+pub(crate) fn latest_election(session: &Session) -> Option<(NodeId, Term, Position)> {
+    let markers = session.summary().non_commit_markers();
+    let past = markers.partition_point(|marker| marker.at.step <= session.steps());
+    markers[..past].iter().rev().find_map(|it| match it.what {
+        MarkerKind::Elected(id, term) => Some((id, term, it.at)),
+        _ => None,
+    })
+}
+
+/// Returns whether a member is down and was the leader when it crashed.
+pub(crate) fn was_leader_at_crash(session: &Session, member: NodeId) -> bool {
+    let mut timelines = session.summary().member_timelines().iter();
+    let Some(timeline) = timelines.find(|timeline| timeline.member == member) else {
+        return false;
+    };
+    let past = timeline.stretches.iter().rev();
+    let past = past.skip_while(|interval| interval.from.step > session.steps());
+    let latest = past.take(2).map(|interval| interval.standing);
+    latest.eq([MemberStatus::Crashed, MemberStatus::Leader])
 }

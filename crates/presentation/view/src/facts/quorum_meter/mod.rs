@@ -2,17 +2,26 @@
 //!
 //! The counts and the result come from that leader's or candidate's Raft state. The trace only gives the arrival order.
 
+mod split_vote;
+
 use super::entries::{PutEntry, committed_index, find_commit, markers_newest_first};
+use crate::facts::reachability::{
+    has_standard_quorums, is_quorum, reachable_members, reaches_quorum, voter_sets,
+};
 use crate::frame::{BallotView, MemberView, TextSpan};
 use crate::members::running_nodes;
-use crate::reachability::{is_quorum, reachable_members, reaches_quorum, voter_sets};
 use crate::wording::spans::tr_spans;
 use quorum_base::SharedSort;
-use quorum_cluster::{OperationId, TraceEventKind, World};
+use quorum_cluster::{OperationId, Packet, TraceEventKind, World};
 use quorum_raft::quorum::majority;
-use quorum_raft::{Ballot, ConfState, Entry, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
+use quorum_raft::rules::Rule;
+use quorum_raft::{
+    Ballot, ConfState, Entry, Event, Index, Message, Node, NodeId, Payload, Role, Term, VoteVerdict,
+};
+use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, tr};
+use split_vote::split_vote_meter;
 use std::cmp::Reverse;
 
 /// The time for which the count of votes or acknowledgements stays visible after reaching a quorum, in microseconds.
@@ -35,6 +44,10 @@ pub struct QuorumMeter {
     /// One tally, or two in a joint configuration.
     pub tallies: Vec<Tally>,
     pub state: MeterState,
+    /// Each candidate's votes, if the term has several candidates. Otherwise empty.
+    pub candidates: Vec<(NodeId, Tally)>,
+    /// The last moment at which a finished count is shown.
+    pub(crate) shown_until: Option<SimTime>,
 }
 
 /// The kind of responses that a quorum meter counts.
@@ -63,19 +76,41 @@ pub struct Tally {
     pub quorum: usize,
 }
 
+impl Tally {
+    /// Counts those of `members` that are `voters`.
+    pub(crate) fn new(voters: &[NodeId], members: &[NodeId]) -> Tally {
+        let counted = members.iter().filter(|id| voters.contains(id));
+        Tally {
+            counted_voters: counted.copied().collect(),
+            voter_count: voters.len(),
+            quorum: majority(voters.len()),
+        }
+    }
+
+    /// Returns the number of further voters that a quorum needs.
+    pub(crate) fn missing(&self) -> usize {
+        self.quorum.saturating_sub(self.counted_voters.len())
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum MeterState {
     Counting,
     /// Too few voters are reachable to complete the count.
     NoQuorum,
-    /// A quorum has the entry, but a leader commits only entries of its own term by counting (paper §5.4.2).
+    /// The entry is from an earlier term, and a leader commits only entries of its own term by counting (paper §5.4.2).
     EarlierTerm,
     Committed,
     Elected,
 }
 
 impl QuorumMeter {
+    /// Returns whether the term has several candidates, and none of them can win.
+    pub fn is_split_vote(&self) -> bool {
+        !self.candidates.is_empty() && self.state == MeterState::NoQuorum
+    }
+
     /// Returns the meter's heading, such as `<value>: acknowledged by` for a put. `shorten` truncates `<value>` to fit.
     pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<TextSpan> {
         let member = [(
@@ -90,6 +125,9 @@ impl QuorumMeter {
             MeterSubject::OtherEntry(index) => {
                 vec![TextSpan::Text(tr!("meter.entry", index = index))]
             }
+            MeterSubject::Votes if !self.candidates.is_empty() => {
+                vec![TextSpan::Text(tr!("meter.votes-in-term", term = self.term))]
+            }
             MeterSubject::Votes => tr_spans(key!("meter.votes"), &member),
             MeterSubject::PreVotes => tr_spans(key!("meter.pre-votes"), &member),
         }
@@ -98,36 +136,48 @@ impl QuorumMeter {
     /// Returns the quorum meter's caption, such as `2 of 5 · needs 3`. If the meter is drawn without a heading, the
     /// caption of an ongoing election ends in `votes` or `pre-votes` instead, to say what is being counted.
     pub fn caption(&self, has_heading: bool) -> String {
-        let count = |it: &Tally| {
-            tr!(
-                "meter.count",
-                n = it.counted_voters.len(),
-                total = it.voter_count
-            )
+        let counts = |count: fn(&Tally) -> usize| {
+            let text = |it: &Tally| tr!("meter.count", n = count(it), total = it.voter_count);
+            self.tallies
+                .iter()
+                .map(text)
+                .collect::<Vec<_>>()
+                .join(" + ")
         };
-        let counts: Vec<String> = self.tallies.iter().map(count).collect();
         let quorum = |tally: &Tally| tally.quorum.to_string();
         let quorums: Vec<String> = self.tallies.iter().map(quorum).collect();
         let verdict = match (self.state, &self.subject) {
-            (MeterState::Committed, _) => tr!("meter.committed").to_owned(),
+            _ if !self.candidates.is_empty() => {
+                return tr!("meter.winner-needs", count = counts(|it| it.quorum));
+            }
+            // With a quorum rule disabled, a leader commits with fewer acknowledgements.
+            (MeterState::Committed, _) => {
+                return tr!(
+                    "meter.committed-at",
+                    count = counts(|it| it.quorum.min(it.counted_voters.len()))
+                );
+            }
             (MeterState::Elected, _) => tr!("meter.elected").to_owned(),
             (MeterState::EarlierTerm, _) => tr!("meter.earlier-term").to_owned(),
             (_, MeterSubject::Votes) if !has_heading => tr!("meter.votes-short").to_owned(),
             (_, MeterSubject::PreVotes) if !has_heading => tr!("meter.pre-votes-short").to_owned(),
             _ => tr!("meter.needs", quorum = quorums.join(" + ")),
         };
-        format!("{} · {verdict}", counts.join(" + "))
+        format!("{} · {verdict}", counts(|it| it.counted_voters.len()))
     }
 }
 
 /// Returns the quorum meter for a group of connected members: a candidate's votes, or a leader's acknowledgements.
 /// Returns `None` if no election or write is in progress or has just finished.
-pub(super) fn meter_for_connected_group(
+pub(crate) fn meter_for_connected_group(
     session: &Session,
     key: &str,
     group: &[NodeId],
 ) -> Option<QuorumMeter> {
     let world = session.world();
+    if let Some(meter) = split_vote_meter(session, group) {
+        return Some(meter);
+    }
     let in_group = || running_nodes(world).filter(|node| group.contains(&node.id()));
     let leaders = in_group().filter(|node| node.role() == Role::Leader);
     let leader = leaders.max_by_key(|node| node.term());
@@ -166,19 +216,29 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
     let is_recent = |at| session.now().since(at) <= shown_us;
     let recent = commit.0.saturating_sub(MAX_SCAN_ENTRIES)..=commit.0;
     let newest = recent.rev().find_map(requested);
-    let just_committed = newest.filter(|entry| {
-        find_commit(session, entry.index).is_some_and(|(reached, at)| {
-            is_recent(at) && leader.term_at(reached) == Some(leader.term())
-        })
+    let just_committed = newest.and_then(|entry| {
+        let (reached, at) = find_commit(session, entry.index)?;
+        // If the membership has changed since, the commit was counted among other voters.
+        let mut since = leader.entries(entry.index..=commit);
+        let is_shown = is_recent(at)
+            && leader.term_at(reached) == Some(leader.term())
+            && (is_quorum(leader.conf(), &acked_members(leader, entry.index))
+                || !has_standard_quorums(session.world()))
+            && !since.any(|entry| matches!(entry.payload, Payload::ConfChange(_)));
+        is_shown.then_some((entry, at))
     });
     let just_elected = markers_newest_first(session)
         .take_while(|mark| is_recent(mark.at.time))
-        .any(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
-    match (just_committed, pending) {
-        (Some(entry), _) => Some(meter_for_write(session, leader, entry, key)),
-        _ if just_elected => Some(campaign_meter(session, leader)),
-        (None, pending) => Some(meter_for_write(session, leader, pending?, key)),
-    }
+        .find(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
+    let (meter, at) = match (just_committed, just_elected) {
+        (Some((entry, at)), _) => (meter_for_write(session, leader, entry, key), at),
+        (None, Some(mark)) => (campaign_meter(session, leader), mark.at.time),
+        (None, None) => return Some(meter_for_write(session, leader, pending?, key)),
+    };
+    Some(QuorumMeter {
+        shown_until: Some(at.after(shown_us)),
+        ..meter
+    })
 }
 
 /// Returns whether a log entry comes from a client request. Requests from Kubernetes components are excluded, because
@@ -200,11 +260,26 @@ pub(crate) fn acked_members(leader: &Node, index: Index) -> Vec<NodeId> {
 /// Returns whether the members that have acknowledged the entry at `index` or are still reachable form a quorum.
 pub(crate) fn can_reach_ack_quorum(world: &World, leader: &Node, index: Index) -> bool {
     let acked = acked_members(leader, index);
-    let possible = [acked, reachable_members(world, leader)].concat();
+    let mut possible = [acked, reachable_members(world, leader)].concat();
+    // An acknowledgement still arrives if its sender has crashed since.
+    for (_, flight) in world.messages_in_flight() {
+        if let Packet::Raft(sent) = &*flight.payload
+            && matches!(sent.message, Message::AppendAccepted { match_index } if match_index >= index)
+            && (sent.to, sent.term) == (leader.id(), Some(leader.term()))
+            && world.connected(sent.from, sent.to)
+        {
+            possible.push(sent.from);
+        }
+    }
     is_quorum(leader.conf(), &possible)
 }
 
-fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -> QuorumMeter {
+pub(crate) fn meter_for_write(
+    session: &Session,
+    leader: &Node,
+    entry: &Entry,
+    key: &str,
+) -> QuorumMeter {
     let mut counted = acked_members(leader, entry.index);
     let since_appended = member_raft_events(session, leader.id()).take_while(
         |event| !matches!(event, Event::Appended { first, .. } if *first <= entry.index),
@@ -218,7 +293,7 @@ fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -
     counted.shared_sort_by_key(|id| newest_first.iter().rev().position(|other| other == id));
     let state = if leader.commit_index() >= entry.index {
         MeterState::Committed
-    } else if entry.term < leader.term() && is_quorum(leader.conf(), &counted) {
+    } else if entry.term < leader.term() && leader.options().rules.is_on(Rule::CommitOwnTerm) {
         MeterState::EarlierTerm
     } else if can_reach_ack_quorum(session.world(), leader, entry.index) {
         MeterState::Counting
@@ -238,6 +313,8 @@ fn meter_for_write(session: &Session, leader: &Node, entry: &Entry, key: &str) -
         },
         tallies: tally_voter_sets(leader.conf(), &counted),
         state,
+        candidates: Vec::new(),
+        shown_until: None,
     }
 }
 
@@ -274,12 +351,14 @@ fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
         },
         tallies: tally_voter_sets(node.conf(), &counted),
         state,
+        candidates: Vec::new(),
+        shown_until: None,
     }
 }
 
 /// Builds a quorum meter from the votes listed in a candidate's view model. Used for real etcd logs, which have no
 /// simulation trace to read votes from.
-pub(super) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
+pub(crate) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
     let ballots = &candidate.ballots;
     let granted = ballots.iter().filter(|it| it.1 == BallotView::Granted);
     QuorumMeter {
@@ -292,6 +371,8 @@ pub(super) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
             quorum: majority(ballots.len()),
         }],
         state: MeterState::Counting,
+        candidates: Vec::new(),
+        shown_until: None,
     }
 }
 
@@ -310,13 +391,8 @@ fn member_raft_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Ev
     })
 }
 
-pub(super) fn tally_voter_sets(conf: &ConfState, counted: &[NodeId]) -> Vec<Tally> {
-    let tally = |voters: &Vec<NodeId>| Tally {
-        counted_voters: { counted.iter().copied() }
-            .filter(|id| voters.contains(id))
-            .collect(),
-        voter_count: voters.len(),
-        quorum: majority(voters.len()),
-    };
-    voter_sets(conf).map(tally).collect()
+pub(crate) fn tally_voter_sets(conf: &ConfState, counted: &[NodeId]) -> Vec<Tally> {
+    voter_sets(conf)
+        .map(|voters| Tally::new(voters, counted))
+        .collect()
 }

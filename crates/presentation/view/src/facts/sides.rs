@@ -1,9 +1,10 @@
 //! The sides of a network partition, and whether each has a quorum.
 
+use crate::facts::reachability::{active_nodes, could_lead, has_standard_quorums, is_quorum};
+use crate::facts::readiness::will_commit_writes;
 use crate::members::is_running_unpaused;
-use crate::reachability::is_quorum;
 use quorum_cluster::World;
-use quorum_raft::NodeId;
+use quorum_raft::{NodeId, Role};
 use quorum_words::{key, tr};
 
 /// One side of a network partition: members that can reach each other but no other member.
@@ -11,18 +12,36 @@ use quorum_words::{key, tr};
 #[non_exhaustive]
 pub struct PartitionSide {
     pub members: Vec<NodeId>,
-    /// Whether the side's running voters form a quorum.
+    /// Whether the side's running voters form a quorum and can connect to each other.
     pub has_quorum: bool,
     /// The number of voters on this side. `running_voters` counts those that are neither down nor paused.
     pub voter_count: usize,
     pub running_voters: usize,
     /// The number of voters in the cluster.
     pub total_voters: usize,
+    pub state: SideState,
+}
+
+/// The ability of one side of a partition to commit writes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum SideState {
+    /// A write that is sent to this side now commits without an election.
+    CanCommit,
+    /// The side has a leader, but a write may not commit. For example, some members don't know that leader yet.
+    HasLeader,
+    /// The side has no leader that is running and not paused.
+    NoLeader,
+    /// The side has no quorum.
+    CannotCommit,
 }
 
 impl PartitionSide {
     /// Returns the side's heading, such as `Majority: 3 of 5`.
     pub fn title(&self) -> String {
+        if self.lacks_running_voters() {
+            return tr!("side.running-here", n = self.running_voters);
+        }
         format!("{}: {}", self.majority_label(), self.voter_count_text())
     }
 
@@ -30,7 +49,7 @@ impl PartitionSide {
     pub fn majority_label(&self) -> &'static str {
         tr(if self.has_quorum {
             key!("side.majority")
-        } else if 2 * self.voter_count > self.total_voters {
+        } else if self.lacks_running_voters() {
             key!("side.too-few")
         } else if 2 * self.voter_count == self.total_voters {
             key!("side.half")
@@ -39,25 +58,50 @@ impl PartitionSide {
         })
     }
 
+    /// Returns whether the side has a quorum, but no leader yet.
+    pub fn awaits_leader(&self) -> bool {
+        self.has_quorum && self.state == SideState::NoLeader
+    }
+
+    /// Returns whether the side has no quorum, and its size alone would misdescribe it.
+    fn lacks_running_voters(&self) -> bool {
+        !self.has_quorum
+            && (self.running_voters < self.voter_count || 2 * self.voter_count > self.total_voters)
+    }
+
     /// Returns the number of running voters out of all voters, such as `3 of 5`.
     pub fn voter_count_text(&self) -> String {
         let (running, total) = (self.running_voters, self.total_voters);
         tr!("meter.count", n = running, total = total)
     }
 
-    /// Returns `can commit` or `cannot commit`.
+    /// Returns the side's state in words, such as `can commit` or `no leader yet`.
     pub fn can_commit_text(&self) -> &'static str {
-        if self.has_quorum {
-            tr!("side.can-commit")
-        } else {
-            tr!("side.cannot-commit")
-        }
+        tr(match self.state {
+            SideState::CanCommit => key!("side.can-commit"),
+            SideState::HasLeader => key!("side.has-leader"),
+            SideState::NoLeader => key!("side.no-leader"),
+            SideState::CannotCommit => key!("side.cannot-commit"),
+        })
+    }
+}
+
+fn side_state(world: &World, side: &[NodeId]) -> SideState {
+    let nodes = || active_nodes(world).filter(|node| side.contains(&node.id()));
+    if has_standard_quorums(world) && !nodes().any(|node| could_lead(world, node)) {
+        return SideState::CannotCommit;
+    }
+    let leaders = nodes().filter(|node| node.role() == Role::Leader);
+    match leaders.max_by_key(|node| node.term()) {
+        Some(leader) if will_commit_writes(world, leader) => SideState::CanCommit,
+        Some(_) => SideState::HasLeader,
+        None => SideState::NoLeader,
     }
 }
 
 /// Converts `groups`, the network's connected components, into the sides of a partition. Returns an empty list unless
 /// there are several groups, all links between them are cut, and no link within a group is cut.
-pub(super) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<PartitionSide> {
+pub(crate) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<PartitionSide> {
     let is_clean = |group: &Vec<NodeId>| {
         group.iter().all(|from| {
             let mut others = groups.iter().flatten().filter(|to| *to != from);
@@ -72,9 +116,11 @@ pub(super) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<Part
         let voters = group.iter().copied().filter(|id| conf.is_voter(*id));
         let is_running = |id: &NodeId| world.member(*id).is_some_and(is_running_unpaused);
         let running: Vec<NodeId> = voters.clone().filter(is_running).collect();
+        let state = side_state(world, group);
         PartitionSide {
             members: group.clone(),
-            has_quorum: is_quorum(&conf, &running),
+            state,
+            has_quorum: is_quorum(&conf, &running) && state != SideState::CannotCommit,
             voter_count: voters.count(),
             running_voters: running.len(),
             total_voters: conf.voters.len(),

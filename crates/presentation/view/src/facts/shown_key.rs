@@ -5,6 +5,8 @@ use quorum_kv::{Request, RequestOp};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
+/// The key that the playground and most lessons write.
+pub(crate) const USUAL_KEY: &str = "name";
 /// The number of recent operations that are searched for a write.
 const MAX_SCAN_OPS: usize = 200;
 

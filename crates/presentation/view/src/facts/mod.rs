@@ -1,0 +1,10 @@
+//! Facts about a run at the playhead. The narrator, the meters, the side labels and the lists of writes all take them
+//! from here, so that they agree.
+
+pub(crate) mod entries;
+pub(crate) mod quorum_meter;
+pub(crate) mod reachability;
+pub(crate) mod readiness;
+pub(crate) mod shown_key;
+pub(crate) mod sides;
+pub(crate) mod write_state;

@@ -1,0 +1,264 @@
+//! Determines the state of a client write. The narrator and the lists of writes both use it.
+
+use crate::facts::entries::{committed_index, find_commit};
+use crate::facts::quorum_meter::{acked_members, can_reach_ack_quorum};
+use crate::facts::reachability::{active_nodes, could_lead, is_quorum};
+use crate::members::{log_entry, node_of, persisted_index, running_nodes};
+use quorum_cluster::{
+    Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
+    TraceEventKind, World,
+};
+use quorum_raft::{Entry, Envelope, Index, Message, Node, NodeId, Role, Term};
+use quorum_timeline::{EntryOutcome, Session};
+
+/// The state of a write in the cluster. Its client may know less: see [`Response`](crate::playground::Response).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum WriteState {
+    /// The write is in flight from the client to a member, or from that member to the leader.
+    Sending,
+    /// The member that the client sends the write to is down, and the client keeps trying to connect.
+    Reconnecting,
+    Replicating,
+    /// The members that have the write cannot reach a quorum.
+    NoMajority,
+    /// The write is in no log yet, and the client's member doesn't know of a leader.
+    NoLeader,
+    /// The client has given up, but the write is still in a log or in flight.
+    Unknown,
+    Committed,
+    /// The write was committed after the client had given up.
+    CommittedLate,
+    /// A leader appended the write, but it can never be committed.
+    Discarded,
+    /// The write never reached a leader's log.
+    RequestLost(DropCause),
+    /// The write is in some logs, but no leader that can reach a quorum is replicating it.
+    Uncommitted,
+}
+
+/// The reason why a write never reached a leader's log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum DropCause {
+    /// The write was forwarded to the given leader, which was on the other side of a partition.
+    CutLinkToLeader(NodeId),
+    /// The write was forwarded to the given leader, which had crashed.
+    SentToDeadLeader(NodeId),
+    /// The request timed out while the member that received it was waiting for a leader.
+    NoLeader,
+    Other,
+}
+
+/// The colour in which a write's state is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum WriteTone {
+    #[default]
+    Neutral,
+    Good,
+    Warning,
+}
+
+impl WriteState {
+    pub fn is_committed(self) -> bool {
+        matches!(self, WriteState::Committed | WriteState::CommittedLate)
+    }
+
+    pub fn tone(self) -> WriteTone {
+        match self {
+            WriteState::Sending | WriteState::Replicating => WriteTone::Neutral,
+            WriteState::Committed | WriteState::CommittedLate => WriteTone::Good,
+            _ => WriteTone::Warning,
+        }
+    }
+}
+
+/// A log entry. By Log Matching, its index and term identify it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct EntryId {
+    pub index: Index,
+    pub term: Term,
+    /// The client request that the entry contains.
+    pub write: Option<OperationId>,
+}
+
+impl EntryId {
+    pub fn new(entry: &Entry) -> EntryId {
+        EntryId {
+            index: entry.index,
+            term: entry.term,
+            write: OperationId::from_payload(&entry.payload),
+        }
+    }
+
+    /// Returns a write's entry and its outcome, or `None` if no leader has appended the write by the playhead.
+    pub fn of_write(session: &Session, write: OperationId) -> Option<(EntryId, EntryOutcome)> {
+        let outcome = session.summary().write_outcome(write, session.position())?;
+        let (index, term) = session.summary().entry_for_write(write)?;
+        Some((
+            EntryId {
+                index,
+                term,
+                write: Some(write),
+            },
+            outcome,
+        ))
+    }
+
+    /// Returns the members whose log contains the entry, including crashed ones.
+    pub fn holders(self, world: &World) -> impl Iterator<Item = &Member> {
+        let has_entry = move |member: &&Member| {
+            log_entry(member, self.index).is_some_and(|it| it.term == self.term)
+        };
+        world.members().filter(has_entry)
+    }
+
+    /// Returns the highest-term leader whose log contains the entry.
+    pub fn leader(self, world: &World) -> Option<&Node> {
+        let leaders =
+            running_nodes(world).filter(|node| node.role() == Role::Leader && self.is_in(node));
+        leaders.max_by_key(|node| node.term())
+    }
+
+    /// Returns the members known to have persisted the entry. While its leader is in office, those are the members that
+    /// have acknowledged it.
+    pub fn replicas(self, world: &World) -> Vec<NodeId> {
+        if let Some(leader) = self.leader(world).filter(|node| node.term() == self.term) {
+            return acked_members(leader, self.index);
+        }
+        let persisted = self
+            .holders(world)
+            .filter(|it| self.index <= persisted_index(it));
+        persisted.map(Member::id).collect()
+    }
+
+    fn is_in(self, node: &Node) -> bool {
+        node.term_at(self.index) == Some(self.term)
+    }
+
+    /// Returns whether a copy of the entry may exist on a disk, in a message or in a member's queue.
+    fn may_exist_outside_memory(self, world: &World) -> bool {
+        let is_same = |entry: &Entry| (entry.index, entry.term) == (self.index, self.term);
+        let carries = |sent: &Envelope| matches!(&sent.message, Message::AppendRequest { entries, .. } if entries.iter().any(is_same));
+        let mut flights = world.messages_in_flight();
+        flights.any(|(_, it)| matches!(&*it.payload, Packet::Raft(sent) if carries(sent)))
+            || world.members().any(|member| {
+                member
+                    .persistent_state()
+                    .entry(self.index)
+                    .is_some_and(is_same)
+                    || member.server().is_some_and(|it| it.inbox_len() > 0)
+            })
+    }
+}
+
+/// Returns the state of a write at the playhead. A lost request has the cause [`DropCause::Other`], because finding the
+/// real cause is expensive: see [`drop_cause`].
+pub(crate) fn write_state(session: &Session, write: &Operation) -> WriteState {
+    let world = session.world();
+    let gave_up_at = match &write.returned {
+        Some((_, Outcome::Answered(_))) => return WriteState::Committed,
+        Some((at, Outcome::Failed(_))) => Some(*at),
+        None => None,
+    };
+    let Some((entry, outcome)) = EntryId::of_write(session, write.id) else {
+        return match state_before_append(world, write) {
+            Some(_) if gave_up_at.is_some() => WriteState::Unknown,
+            state => state.unwrap_or(WriteState::RequestLost(DropCause::Other)),
+        };
+    };
+    // An entry counts as discarded only once no running member has it, so that the user sees it being overwritten.
+    let is_in_memory = running_nodes(world).any(|node| entry.is_in(node));
+    match outcome {
+        EntryOutcome::Certain(_) if entry.index <= committed_index(session) => {
+            let is_late =
+                |gave_up| find_commit(session, entry.index).is_some_and(|(_, at)| at > gave_up);
+            if gave_up_at.is_some_and(is_late) {
+                WriteState::CommittedLate
+            } else {
+                WriteState::Committed
+            }
+        }
+        EntryOutcome::Gone(_) if !is_in_memory => WriteState::Discarded,
+        EntryOutcome::Open if !is_in_memory && !entry.may_exist_outside_memory(world) => {
+            WriteState::Discarded
+        }
+        _ if gave_up_at.is_some() => WriteState::Unknown,
+        _ => uncommitted_state(world, entry),
+    }
+}
+
+fn uncommitted_state(world: &World, entry: EntryId) -> WriteState {
+    let leader = entry.leader(world);
+    if leader.is_some_and(|leader| can_reach_ack_quorum(world, leader, entry.index)) {
+        return WriteState::Replicating;
+    }
+    let holders: Vec<NodeId> = entry.holders(world).map(Member::id).collect();
+    let may_spread = active_nodes(world).any(|node| entry.is_in(node) && could_lead(world, node));
+    if !may_spread && !is_quorum(&world.conf_state(), &holders) {
+        WriteState::NoMajority
+    } else {
+        WriteState::Uncommitted
+    }
+}
+
+/// Returns the state of a write that no leader has appended to its log yet, or `None` if no leader ever will.
+fn state_before_append(world: &World, write: &Operation) -> Option<WriteState> {
+    let id = write.id;
+    let in_flight = |test: &dyn Fn(&Packet) -> bool| {
+        world.messages_in_flight().any(|(_, it)| test(&it.payload))
+    };
+    let is_refusal = |packet: &Packet| {
+        let refused = ClientError::ConnectionRefused;
+        matches!(packet, Packet::Response { operation, result: Err(error) } if *operation == id && *error == refused)
+    };
+    let via = node_of(world, write.member);
+    if in_flight(&|packet| packet.carries_request(id)) {
+        Some(WriteState::Sending)
+    } else if world.next_retry_time(id).is_some() || in_flight(&is_refusal) {
+        Some(if via.is_some() {
+            WriteState::Sending
+        } else {
+            WriteState::Reconnecting
+        })
+    } else if !world.is_write_in_flight(id) {
+        None
+    } else if via.is_some_and(|node| node.leader().is_none()) {
+        Some(WriteState::NoLeader)
+    } else {
+        // The write is queued at a member that is paused, slow or waiting for its disk.
+        Some(WriteState::Sending)
+    }
+}
+
+/// Scans the trace for the reason why a write never reached a leader's log.
+pub(crate) fn drop_cause(session: &Session, write: &Operation) -> DropCause {
+    let deadline = write.called.after(session.options().request_timeout_us);
+    let mut cause = DropCause::Other;
+    for event in session.trace().between(write.called, deadline) {
+        match &event.fact {
+            TraceEventKind::Delivered { packet, .. } if packet.carries_request(write.id) => {
+                cause = DropCause::Other
+            }
+            TraceEventKind::Held { operation, .. } if *operation == write.id => {
+                cause = DropCause::NoLeader
+            }
+            TraceEventKind::Lost {
+                from: Address::Member(_),
+                to: Address::Member(leader),
+                packet,
+                reason,
+                ..
+            } if packet.carries_request(write.id) && *reason != LossReason::Repeated => {
+                return match reason {
+                    LossReason::Cut => DropCause::CutLinkToLeader(*leader),
+                    LossReason::ReceiverCrashed => DropCause::SentToDeadLeader(*leader),
+                    _ => DropCause::Other,
+                };
+            }
+            _ => {}
+        }
+    }
+    cause
+}

@@ -1,0 +1,211 @@
+//! The answer to the *Why?* beside a sentence.
+
+use super::answer_templates::{
+    CHANGING_MEMBERS, CourseLesson, Source, YOU_ARE_INFRA3, template_for,
+};
+use super::choose::{choose_claim, is_safe};
+use super::claim::Claim;
+use super::placeholders::Placeholders;
+use crate::facts::quorum_meter::Tally;
+use crate::facts::write_state::EntryId;
+use crate::frame::TextSpan;
+use crate::inspector::why::{Topic, commit_quorum, explain};
+use crate::members::{leader_node, node_of};
+use crate::rules;
+use quorum_cluster::{TraceEvent, TraceEventKind};
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_words::{key, tr};
+
+/// A short explanation of one sentence.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Answer {
+    pub question: Vec<TextSpan>,
+    /// At most three sentences about this run.
+    pub text: Vec<TextSpan>,
+    pub overlap: Option<QuorumOverlap>,
+    /// The rule that applies, with its section in the paper.
+    pub rule: String,
+    /// The consequence of that rule being disabled in this run, if it is.
+    pub disabled_rule: Option<&'static str>,
+    pub lesson: LessonLink,
+    /// The query that lists the events behind the answer.
+    pub details: Option<Topic>,
+}
+
+/// A lesson of the course.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct LessonLink {
+    /// The value for `?lesson=`.
+    pub name: &'static str,
+    /// The lesson's number and title.
+    pub title: &'static str,
+}
+
+/// A diagram that shows why any quorum of voters includes one that has a committed entry.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct QuorumOverlap {
+    /// All voters. The last `quorum` of them acknowledged the entry first.
+    pub voters: Vec<NodeId>,
+    pub quorum: usize,
+    /// The label of the voters that acknowledged the entry.
+    pub label: Vec<TextSpan>,
+}
+
+/// Explains the sentence at the playhead. Returns `None` unless [`Narration::has_answer`](super::Narration::has_answer).
+pub fn answer(session: &Session) -> Option<Answer> {
+    match choose_claim(session).0 {
+        Claim::Failure(event) => explain_failure(session, &event),
+        claim @ Claim::Committed { leader, .. } => explain_claim(
+            session,
+            &claim,
+            &node_of(session.world(), leader)?.conf().voters,
+        ),
+        claim => explain_claim(session, &claim, &[]),
+    }
+}
+
+/// Explains why an entry or a write is committed. Returns `None` for any other topic.
+pub fn answer_for_commit(session: &Session, topic: Topic) -> Option<Answer> {
+    let entry = match topic {
+        Topic::Entry(index, term) => EntryId {
+            index,
+            term,
+            write: session.summary().write_for_entry(index, term),
+        },
+        Topic::Operation(write) => EntryId::of_write(session, write)?.0,
+        _ => return None,
+    };
+    let commit = commit_quorum(session, entry.index, entry.term).filter(|_| is_safe(session))?;
+    let acks = Some(Tally::new(&commit.voters, &commit.acked)).filter(|it| it.missing() == 0)?;
+    let claim = Claim::Committed {
+        leader: commit.leader,
+        term: commit.term,
+        entry,
+        acks,
+        is_late: false,
+    };
+    Some(Answer {
+        details: Some(topic),
+        ..explain_claim(session, &claim, &commit.voters)?
+    })
+}
+
+/// Fills in a claim's template. `voters` are those among which a commit was counted.
+fn explain_claim(session: &Session, claim: &Claim, voters: &[NodeId]) -> Option<Answer> {
+    let template = template_for(claim, is_safe(session))?;
+    let placeholders = Placeholders::new(session, claim);
+    let (rule, disabled_rule) = match template.source {
+        Source::Text(key) => (tr(key).to_owned(), None),
+        Source::Raft(rule) => {
+            let is_off = !session.options().raft.rules.is_on(rule);
+            (
+                cite(rules::protected_property(rule), rules::rule_citation(rule)),
+                is_off.then(|| rules::consequence_if_off(rule)),
+            )
+        }
+    };
+    let overlap = match claim {
+        Claim::Committed { acks, .. } if template.text == key!("answer.committed") => {
+            let first = &acks.counted_voters[..acks.quorum];
+            let others = voters.iter().filter(|id| !first.contains(id));
+            Some(QuorumOverlap {
+                voters: others.chain(first).copied().collect(),
+                quorum: acks.quorum,
+                label: placeholders.fill(key!("answer.acknowledged")),
+            })
+        }
+        _ => None,
+    };
+    Some(Answer {
+        question: placeholders.fill(template.question),
+        text: placeholders.fill(template.text),
+        overlap,
+        rule,
+        disabled_rule,
+        lesson: lesson_link(template.lesson),
+        details: details_topic(session, claim),
+    })
+}
+
+/// Answers with the conclusion of the detailed explanation of a safety violation or a failed start.
+fn explain_failure(session: &Session, event: &TraceEvent) -> Option<Answer> {
+    let (topic, lesson) = match event.fact {
+        TraceEventKind::FailedToStart { member, .. } => (Topic::Start(member), CHANGING_MEMBERS),
+        _ => (Topic::Violation(event.step), YOU_ARE_INFRA3),
+    };
+    let mut why = explain(session, topic);
+    Some(Answer {
+        question: why.question,
+        text: why.chain.pop()?.sentence,
+        overlap: None,
+        rule: why.rule.map_or_else(
+            || tr!("answer.rule.membership").to_owned(),
+            |it| cite(it.property, it.section),
+        ),
+        disabled_rule: None,
+        lesson: lesson_link(lesson),
+        details: Some(topic),
+    })
+}
+
+fn cite(property: &str, section: &str) -> String {
+    tr!("answer.rule", property = property, section = section)
+}
+
+fn lesson_link((name, title): CourseLesson) -> LessonLink {
+    LessonLink {
+        name,
+        title: tr(title),
+    }
+}
+
+/// Returns the query whose events support a claim, unless it would answer a different question.
+fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
+    let leader = leader_node(session.world()).map(|node| node.id());
+    match *claim {
+        Claim::VoteDenied {
+            voter,
+            candidate,
+            term,
+            pre,
+            ..
+        } => Some(Topic::Vote {
+            candidate,
+            voter,
+            term,
+            pre,
+        }),
+        Claim::Sending { write, .. }
+        | Claim::Lost { write, .. }
+        | Claim::CanRetry { write, .. }
+        | Claim::Reconnecting(write)
+        | Claim::AwaitsLeader(write)
+        | Claim::GaveUp(write) => Some(Topic::Operation(write.id)),
+        Claim::Read { read, .. } => Some(Topic::Operation(read.id)),
+        Claim::Replicating { entry, .. }
+        | Claim::CannotCommit { entry, .. }
+        | Claim::EarlierTerm { entry, .. }
+        | Claim::Uncommitted { entry, .. }
+        | Claim::Committed { entry, .. }
+        | Claim::Discarded(entry) => Some(Topic::Entry(entry.index, entry.term)),
+        Claim::Elected { leader: id, .. } | Claim::Leads { leader: id, .. }
+            if leader == Some(id) =>
+        {
+            Some(Topic::Leader)
+        }
+        Claim::Campaign { .. }
+        | Claim::Rivals { .. }
+        | Claim::NoQuorum { .. }
+        | Claim::LeaderDown(_)
+        | Claim::NoLeader { .. }
+            if leader.is_none() =>
+        {
+            Some(Topic::Leader)
+        }
+        _ => None,
+    }
+}

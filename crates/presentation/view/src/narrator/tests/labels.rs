@@ -1,0 +1,106 @@
+//! The oracle's checks of the labels beside the sentence: partition sides, meters and write states.
+
+use super::oracle::{Oracle, assert_tally};
+use super::truth::*;
+use crate::playground::{WriteState, WriteView};
+use crate::replication::{MeterState, MeterSubject, PartitionSide, QuorumMeter, SideState};
+use quorum_cluster::OperationId;
+use quorum_raft::{Node, Role};
+
+impl Oracle<'_> {
+    pub fn check_side(&self, side: &PartitionSide) {
+        self.note("side ", side.state);
+        let world = self.world;
+        let members = &running(world) & &side.members.iter().copied().collect();
+        let has_leader = members
+            .iter()
+            .any(|id| node(world, *id).role() == Role::Leader);
+        match side.state {
+            SideState::CanCommit => {
+                // The result depends on the timers, so try it at every step, each time through another voter.
+                let voters: Vec<_> = members
+                    .iter()
+                    .filter(|id| node(world, **id).conf().is_voter(**id))
+                    .collect();
+                self.fork()
+                    .assert_write_commits(*voters[world.steps() as usize % voters.len()]);
+            }
+            SideState::HasLeader => assert!(has_leader),
+            SideState::NoLeader => assert!(!has_leader),
+            SideState::CannotCommit => self.predict(side, |fork| {
+                fork.assert_no_write_commits(&members, |_| true)
+            }),
+        }
+    }
+
+    pub fn check_meter(&self, meter: &QuorumMeter) {
+        self.note("meter ", meter.state);
+        let (node, tally) = (
+            node(self.world, meter.leader_or_candidate),
+            &meter.tallies[0],
+        );
+        let (MeterSubject::Write { index, .. } | MeterSubject::OtherEntry(index)) = meter.subject
+        else {
+            assert_eq!(
+                meter.state == MeterState::Elected,
+                node.role() == Role::Leader
+            );
+            meter
+                .candidates
+                .iter()
+                .for_each(|(id, votes)| self.check_votes(*id, meter.term, votes));
+            return self.check_votes(node.id(), meter.term, tally);
+        };
+        assert_tally(tally, &node.conf().voters, &acks(node, index));
+        match meter.state {
+            MeterState::Counting | MeterState::NoQuorum => {
+                self.check_needs(node.id(), index, index, tally)
+            }
+            MeterState::EarlierTerm => {
+                assert!(node.commit_index() < index && node.term_at(index) < Some(node.term()))
+            }
+            MeterState::Committed => {
+                assert!(node.commit_index() >= index && tally.counted_voters.len() >= tally.quorum)
+            }
+            MeterState::Elected => panic!("an entry is not elected"),
+        }
+    }
+
+    pub fn check_write(&self, write: &WriteView) {
+        self.note("write ", write.state);
+        let (world, id) = (self.world, write.operation);
+        let (operation, is_appended) =
+            (self.operation_by_id(id), self.truth.appended.contains(&id));
+        let has_it = |node: &&Node| {
+            node.entries(..)
+                .any(|it| OperationId::from_payload(&it.payload) == Some(id))
+        };
+        assert_eq!(
+            write.state.is_committed(),
+            self.truth.committed_writes.contains(&id),
+            "{write:?}"
+        );
+        let holds = match write.state {
+            WriteState::Sending => !is_appended,
+            WriteState::Reconnecting => !is_appended && nodes(world).all(|it| it.id() != write.via),
+            WriteState::NoLeader => !is_appended && node(world, write.via).leader().is_none(),
+            WriteState::Replicating => nodes(world)
+                .filter(has_it)
+                .any(|it| it.role() == Role::Leader),
+            WriteState::NoMajority => {
+                let conf = world.conf_state();
+                is_appended
+                    && 2 * nodes(world)
+                        .filter(has_it)
+                        .filter(|it| conf.is_voter(it.id()))
+                        .count()
+                        <= conf.voters.len()
+            }
+            WriteState::Uncommitted | WriteState::Committed => is_appended,
+            WriteState::Unknown | WriteState::CommittedLate => operation.returned.is_some(),
+            WriteState::Discarded => return self.check_discarded(id),
+            WriteState::RequestLost(cause) => return self.check_lost(operation, cause),
+        };
+        assert!(holds, "{write:?}");
+    }
+}

@@ -1,0 +1,362 @@
+//! Runs in which the words used to be wrong, with the right sentences and answers. The oracle checks each of their steps.
+
+use super::random::CheckedRun;
+use crate::inspector::why::{Topic, explain};
+use crate::member_names::Names;
+use crate::narrator::{Answer, answer, narrate};
+use crate::playground::KEY;
+use crate::replication::ReplicationView;
+use quorum_cluster::{
+    Action, Certificates, ClientId, DataChange, Links, OperationId, Packet, Workload,
+};
+use quorum_raft::{Index, Message, NodeId, Term, VoteRefusal, VoteVerdict};
+use quorum_script::SCENARIOS;
+
+/// Options under which only the script starts elections.
+const MANUAL: &str = "with election 20s..30s pre-vote off check-quorum off";
+
+/// Plays `script` after infra1 has been elected and has replicated `name = joe`.
+fn play(members: usize, script: &str) -> CheckedRun {
+    CheckedRun::from_script(&format!(
+        "start {members} members {MANUAL}\ntime-out infra1\nwait 100ms\nput name joe via infra1\nwait 300ms\n{script}"
+    ))
+}
+
+fn scenario(name: &str) -> CheckedRun {
+    CheckedRun::from_script(SCENARIOS.iter().find(|it| it.name == name).unwrap().script)
+}
+
+fn plain(spans: &[crate::TextSpan]) -> String {
+    Names::default().plain_text(spans)
+}
+
+impl CheckedRun {
+    fn sentence(&self) -> String {
+        plain(&narrate(&self.session).without_emphasis())
+    }
+
+    /// Rewinds to the last sentence that contains `text`, and returns its answer.
+    #[track_caller]
+    fn rewind_to(&mut self, text: &str) -> Answer {
+        let mut said = Vec::new();
+        for (position, _) in self.claims.iter().rev() {
+            self.session.seek_position(*position);
+            if self.sentence().contains(text) {
+                return answer(&self.session).unwrap();
+            }
+            said.push(self.sentence());
+        }
+        panic!("never said {text}: {said:#?}");
+    }
+
+    fn view(&self) -> ReplicationView {
+        ReplicationView::new(&self.session, KEY, &mut Default::default())
+    }
+
+    fn side_labels(&self) -> Vec<&'static str> {
+        self.view()
+            .partition_sides
+            .iter()
+            .map(|it| it.can_commit_text())
+            .collect()
+    }
+
+    fn details(&self, topic: Topic) -> String {
+        let why = explain(&self.session, topic);
+        why.chain.iter().fold(plain(&why.question), |all, it| {
+            all + "\n" + &plain(&it.sentence)
+        })
+    }
+}
+
+#[test]
+fn commit_is_explained_by_overlapping_quorums() {
+    let mut run = play(5, "");
+    run.rewind_to("5 of 5 members have acknowledged joe, so it is committed. 3 were enough.");
+    let answer = run.rewind_to("3 of 5 members have acknowledged joe, so it is committed.");
+    assert_eq!(plain(&answer.question), "Why are 3 of 5 enough?");
+    assert_eq!(answer.rule, "Leader Completeness · Raft paper §5.4");
+    assert_eq!(answer.lesson.name, "majority-commit");
+    assert_eq!(
+        answer.overlap.unwrap().voters[2..],
+        run.view().quorum_meters[0].tallies[0].counted_voters
+    );
+}
+
+#[test]
+fn write_in_all_logs_outlives_its_leader() {
+    let mut run = play(
+        5,
+        "put name ann via infra5\nwait until entry 3 is synced at all\ncrash infra1\nwait 50ms\ntime-out infra2\nwait 200ms",
+    );
+    run.rewind_to(
+        "ann is in 5 of 5 logs. It is not committed yet, but every future leader will have it.",
+    );
+    run.rewind_to(
+        "ann is from term 1, so it commits only with entry 4, which has 2 of the 3 acks needed.",
+    );
+    run.rewind_to("ann is committed together with a later entry from term 2.");
+}
+
+#[test]
+fn majority_can_commit_only_once_it_follows_a_leader() {
+    let mut run = play(
+        5,
+        "partition infra1 infra2 | others\nwait 50ms\ntime-out infra3\nwait 200ms",
+    );
+    assert_eq!(run.side_labels(), ["can commit", "cannot commit"]);
+    run.rewind_to("infra3 won 3 of 5 votes");
+    assert_eq!(run.side_labels(), ["has a leader", "cannot commit"]);
+    run.rewind_to("The leader, infra1, reaches only 2 of 5 members");
+    assert_eq!(run.side_labels(), ["no leader yet", "cannot commit"]);
+}
+
+#[test]
+fn write_forwarded_into_a_partition_is_dropped_unlike_in_real_etcd() {
+    let mut run = play(
+        6,
+        "partition infra5 infra6 | others\nput name ann via infra6\nwait 100ms",
+    );
+    let answer = run.rewind_to(
+        "infra6 forwarded ann to infra1, but could not reach it. The write was dropped.",
+    );
+    assert!(plain(&answer.text).contains("In real etcd, TCP retransmits it"));
+    let details = run.details(answer.details.unwrap());
+    assert!(
+        details.starts_with("Why was put name ann lost?") && details.contains("TCP"),
+        "{details}"
+    );
+}
+
+#[test]
+fn restarted_member_keeps_its_value_without_a_quorum() {
+    let run = play(
+        5,
+        "crash infra1 infra2 infra3 infra4\nrestart infra2\nwait 1s",
+    );
+    let value = &run.view().values[1];
+    assert_eq!(value.description(KEY), "name = joe");
+}
+
+#[test]
+fn missing_quorum_is_explained_while_there_is_still_a_leader() {
+    for (members, fault, cause) in [
+        (
+            5,
+            "crash infra3 infra4 infra5",
+            "Running now: infra1, infra2.",
+        ),
+        (
+            4,
+            "partition infra1 infra2 | others",
+            "infra1, infra2 | infra3, infra4",
+        ),
+    ] {
+        let answer = play(members, fault).rewind_to("No quorum");
+        assert_eq!(plain(&answer.question), "Why is there no quorum?");
+        assert!(plain(&answer.text).contains(cause));
+        assert_eq!(answer.details, None);
+    }
+    assert!(
+        play(3, "crash all")
+            .details(Topic::Leader)
+            .contains("No voter is running")
+    );
+}
+
+#[test]
+fn figure_7_narrates_the_repair_and_cites_the_election_restriction() {
+    let mut run = scenario("figure-7");
+    let answer = run.rewind_to("infra7 rejects the entries: its entry 10 is from term 3, not 6.");
+    assert_eq!(answer.rule, "Log Matching · Raft paper §5.3");
+    run.rewind_to("After infra7's rejection, infra1 goes back and retries from entry 4.");
+    run.rewind_to("infra7 discards its entries 4–11 to match infra1's log.");
+    let answer = run.rewind_to("denies infra1 its vote: its own log is more up to date.");
+    assert!(answer.rule.ends_with("§5.4.1"));
+
+    run.session.advance(7_000);
+    let mut flights = run.session.world().messages_in_flight();
+    let denial = flights.find(|(_, it)| matches!(&*it.payload, Packet::Raft(sent)
+        if matches!(sent.message, Message::VoteResponse { verdict: VoteVerdict::Refused(VoteRefusal::LogBehind { .. }) })));
+    let why = explain(&run.session, Topic::Message(denial.unwrap().0));
+    assert_eq!(why.rule.unwrap().section, "paper §5.4.1");
+}
+
+#[test]
+fn figure_8_cites_the_rule_for_entries_from_earlier_terms() {
+    let answer = scenario("figure-8").rewind_to("is from term 2, so it");
+    assert!(answer.rule.ends_with("§5.4.2, Figure 8"));
+}
+
+#[test]
+fn entry_from_an_earlier_term_never_waits_for_one_more_ack() {
+    let run = CheckedRun::from_script(&format!(
+        "start 5 members {MANUAL} rule noop-at-start off\ntime-out infra1\nwait until infra1 leads
+        partition infra1 infra2 | others\nput y 1 via infra1\nwait 100ms\ncrash infra1\nheal
+        time-out infra2\nwait until infra2 leads\npartition infra2 infra3 | others\nwait 300ms"
+    ));
+    assert_eq!(
+        run.sentence(),
+        "y = 1 is from term 1, so it can't commit until infra2 has an entry from term 2."
+    );
+    assert_eq!(
+        run.view().quorum_meters[0].caption(true),
+        "2 of 5 · earlier term"
+    );
+    let details = run.details(Topic::Entry(Index(1), Term(1)));
+    assert!(
+        details.contains("can't commit an earlier term's entry"),
+        "{details}"
+    );
+}
+
+#[test]
+fn write_whose_only_holder_cannot_win_is_not_promised_a_chance() {
+    let run = CheckedRun::from_script(&format!(
+        "start 5 members {MANUAL} client-timeout 100ms\ntime-out infra2\nwait until entry 1 is committed at all
+        partition infra2 | others\nput b 1 via infra2\ntime-out infra1\nwait until infra1 leads
+        partition infra1 | infra2 | others\ntime-out infra4\nwait until infra4 leads
+        partition infra1 | infra2 | infra5 | others\nwait 200ms\ncrash infra2\nrestart infra2"
+    ));
+    let details = run.details(Topic::Operation(OperationId(1)));
+    assert!(
+        details.contains("The write is not committed") && !details.contains("could"),
+        "{details}"
+    );
+}
+
+#[test]
+fn split_vote_counts_every_candidate() {
+    let mut run = play(
+        5,
+        "crash infra1\ncut infra2 <-> infra5\ncut infra3 <-> infra4\ntime-out infra2\ntime-out infra4\nwait 100ms",
+    );
+    run.rewind_to("Split vote in term 2: infra2 has 2, infra4 has 2.");
+    let candidates = &run.view().quorum_meters[0].candidates;
+    let voters: Vec<_> = candidates
+        .iter()
+        .map(|it| it.1.counted_voters.clone())
+        .collect();
+    assert_eq!(voters, [[2, 3].map(NodeId), [4, 5].map(NodeId)]);
+}
+
+#[test]
+fn learner_does_not_count_in_a_partition() {
+    let run = CheckedRun::from_script(
+        "start 3 members\ntime-out infra1\nwait 3s\nadd infra4 learner via infra1\nwait until answer\njoin infra4\nwait 1s
+        partition infra1 infra2 | infra3 infra4",
+    );
+    assert!(
+        run.sentence()
+            .starts_with("infra1 leads the majority side (2 of 3 voters).")
+    );
+}
+
+#[test]
+fn side_with_expired_certificates_cannot_commit() {
+    let mut session =
+        quorum_timeline::Session::new(quorum_cluster::WorldOptions::with_members(3), 1).unwrap();
+    crate::settings::set_up_by_kubeadm(&mut session).unwrap();
+    session.advance(2_000_000);
+    let ids = [1, 2].map(|machine| {
+        let member = session
+            .world()
+            .member_on_machine(NodeId(machine))
+            .unwrap()
+            .id();
+        let change = DataChange::Certificates(Certificates {
+            machine,
+            expired: true,
+        })
+        .into();
+        for action in [
+            Action::Data { change },
+            Action::Crash { member },
+            Action::Restart { member },
+        ] {
+            session.act(action).unwrap();
+        }
+        member
+    });
+    session
+        .act(Action::Partition {
+            groups: vec![vec![ids[0]]],
+        })
+        .unwrap();
+    let run = CheckedRun::new(session);
+    assert_eq!(run.side_labels(), ["cannot commit"; 2]);
+    assert!(
+        run.sentence()
+            .starts_with("No quorum: too few members can reach each other.")
+    );
+}
+
+#[test]
+fn commit_is_counted_among_the_voters_of_its_time() {
+    let run = CheckedRun::from_script(
+        "start 3 members\ntime-out infra1\nwait 3s\nadd infra4 via infra1\nwait until answer\njoin infra4\nwait 3s
+        put name joe via infra1\nwait 100ms\nremove infra4 via infra1\nwait 1s",
+    );
+    assert_eq!(run.session.world().conf_state().voters.len(), 3);
+    let put = run
+        .session
+        .operations()
+        .iter()
+        .find(|it| it.request().is_some())
+        .unwrap();
+    let answer = crate::narrator::answer_for_commit(&run.session, Topic::Operation(put.id));
+    assert_eq!(plain(&answer.unwrap().question), "Why are 3 of 4 enough?");
+}
+
+#[test]
+#[expect(deprecated, reason = "tests the released function")]
+fn released_playground_status_line_has_the_narrators_sentence() {
+    let run = play(5, "");
+    let clients = crate::playground::ClientSettings::new(5);
+    let status = crate::playground::status_line(&run.session, &run.view(), &[], &clients);
+    assert_eq!(
+        (plain(&status.text), status.is_steady, status.why_topic),
+        (run.sentence(), true, Some(Topic::Leader))
+    );
+}
+
+#[test]
+fn outage_is_reported_under_heavy_load() {
+    let (mut session, leader) = crate::test_support::three_members();
+    let load = Some(Workload {
+        per_second: 1_000,
+        ..Workload::default()
+    });
+    session
+        .act(Action::SetLoad {
+            client: ClientId(0),
+            load,
+        })
+        .unwrap();
+    session.advance(100_000);
+    session
+        .act(Action::CutLinks {
+            links: Links::To(leader),
+        })
+        .unwrap();
+    session.advance(60_000);
+    assert!(
+        plain(&narrate(&session).text)
+            .ends_with("reaches only 1 of 3 members, which is not a quorum.")
+    );
+}
+
+#[test]
+fn wrong_flag_is_not_explained_as_a_lost_disk() {
+    let script = SCENARIOS
+        .iter()
+        .find(|it| it.name == "mistyped-url")
+        .unwrap();
+    let (mut session, _) = crate::scenarios::load_recording(script).unwrap();
+    while session.world().members().all(|it| it.failure().is_none()) {
+        assert!(!session.is_live(), "no member fails to start");
+        session.seek_step(session.steps() + 1);
+    }
+    let text = plain(&answer(&session).unwrap().text);
+    assert!(text.starts_with("Error message: "), "{text}");
+}

@@ -1,0 +1,61 @@
+//! The list of recent trace events.
+
+use crate::frame::RecentEvent;
+use crate::kubernetes;
+use crate::member_names::Names;
+use crate::packets::event_endpoints;
+use quorum_cluster::{Packet, TraceEventKind};
+use quorum_raft::Message;
+use quorum_timeline::Session;
+
+const MAX_RECENT_EVENTS: usize = 60;
+
+/// Describes the latest trace events, oldest first. Routine events such as heartbeats are skipped.
+pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent> {
+    let trace = session.trace();
+    let numbers = (0..trace.len() as u64).rev();
+    let mut recent: Vec<RecentEvent> = trace
+        .iter()
+        .rev()
+        .zip(numbers)
+        .filter(|(event, _)| !is_routine(&event.fact))
+        .filter_map(|(event, number)| {
+            let described = names.describe_in_session(session, event)?;
+            Some(RecentEvent {
+                number,
+                time: event.time,
+                major: described.major,
+                sentence: described.sentence,
+            })
+        })
+        .take(MAX_RECENT_EVENTS)
+        .collect();
+    recent.reverse();
+    recent
+}
+
+/// Returns whether a trace event would only clutter the list of recent events: a send (the delivery is listed instead),
+/// a heartbeat, or background traffic of the Kubernetes demo.
+fn is_routine(kind: &TraceEventKind) -> bool {
+    match kind {
+        TraceEventKind::Sent { .. } => true,
+        _ if !is_not_kubernetes_traffic(kind) => true,
+        TraceEventKind::Delivered { packet, .. } | TraceEventKind::Lost { packet, .. } => {
+            matches!(&**packet, Packet::Raft(envelope) if matches!(
+                envelope.message,
+                Message::Heartbeat { .. } | Message::HeartbeatResponse { .. }
+            ))
+        }
+        _ => false,
+    }
+}
+
+/// Returns `false` for the background traffic of the Kubernetes demo's kubelets and controllers.
+fn is_not_kubernetes_traffic(kind: &TraceEventKind) -> bool {
+    match kind {
+        TraceEventKind::Called { client, .. } | TraceEventKind::Returned { client, .. } => {
+            !client.is_kube_component()
+        }
+        _ => !event_endpoints(kind).is_some_and(kubernetes::has_component_end),
+    }
+}

@@ -1,0 +1,42 @@
+// The answer to Why? and the meters in a browser. The sentences themselves are tested in crates/presentation/view/src/narrator.
+
+import { isThere } from '../../scripts/browser.mjs';
+import { tools } from '../../scripts/tools.mjs';
+import { advanceUntil, installClock } from './clock.mjs';
+import { accessibleInBothThemes, pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
+
+for (const [width, height] of [[1280, 720], [390, 664]]) {
+  pageTest(`Why? explains a commit with the sentence and the log in view at ${width}×${height}`, { width, height, address: '?poster' }, async (page) => {
+    await installClock(page);
+    await page.goto(new URL('./', page.url()).href);
+    await isThere(page);
+    const app = page.locator('#app');
+    await app.locator('[data-press=write-a]').click();
+    await advanceUntil(page, '.meter', 'Committed at 3 of 5');
+    await expect(app.locator('.slot path')).toHaveCount(3);
+    await expect(app.locator('.slot title').first()).toHaveText('infra3');
+
+    await app.getByRole('button', { name: 'Why?' }).click();
+    await expect(app.getByTestId('why-question')).toHaveText('Why are 3 of 5 enough?');
+    await expect(app.getByTestId('why-answer')).toBeInViewport({ ratio: 0.99 });
+    await expect(app.getByTestId('status')).toBeInViewport({ ratio: 0.99 });
+    await expect(app.locator('.logrow[data-member="5"] .cell').last()).toBeInViewport({ ratio: 0.9 });
+    await expect(app.locator('.why-overlap .in-both')).toHaveCount(1);
+    await expect(app.getByRole('link', { name: 'Lesson 6' })).toHaveAttribute('href', '?lesson=majority-commit&lang=en');
+    await expect(app.getByTestId('certainty')).toHaveCount(0);
+    await app.getByRole('button', { name: 'Details' }).click();
+    await expect(app.getByTestId('certainty')).toBeVisible();
+    await accessibleInBothThemes(page);
+
+    await app.locator('#lesson-why-close').click();
+    await expect(app.locator('.member[data-member="1"]')).toBeInViewport();
+  });
+}
+
+pageTest('a split vote shows the votes of each candidate', { address: '?lesson=two-candidates&step=3' }, async (page) => {
+  const meter = page.locator('#app .meter[data-shown=true]');
+  await expect(meter.locator('.meter-candidate')).toHaveText(['infra1', 'infra3']);
+  await expect(meter.locator('.slot[data-filled=true]')).toHaveCount(4);
+});
