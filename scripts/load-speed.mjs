@@ -86,7 +86,8 @@ async function measure(browser, url) {
 const builds = await Promise.all(['dist', ...process.argv.slice(2, 3)].map(async (folder, i) => ({ folder, ...await serve(i ? folder : undefined) })));
 const browser = await launch();
 try {
-  const fragment = await record(browser, builds[0].url);
+  // An older build can't open a run of a newer edition, so the other build records it.
+  const fragment = await record(browser, builds[builds.length - 1].url);
   for (const speed of SPEEDS) {
     /** @type {Rates[][]} */
     const results = builds.map(() => []);

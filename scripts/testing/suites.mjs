@@ -111,7 +111,6 @@ export const suites = [
   { name: 'doc-tests', lane: 'rust', isDefault: true, needs: 'compile', run: cargoTest('--doc') },
   { name: 'chaos', lane: 'rust', isDefault: true, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
-  { name: 'narrator-soak', lane: 'rust', needs: 'compile', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'narrator::tests::random') },
 
   {
     name: 'format', lane: 'web', isDefault: true,
@@ -128,6 +127,8 @@ export const suites = [
   },
   { name: 'page', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await stage.run(['scripts/build'])) },
   { name: 'browser', lane: 'web', isDefault: true, needs: 'page', run: browserTests('--grep-invert', '@ci|@soak') },
+  // It uses one core, so it runs beside the chaos runs.
+  { name: 'narrator-soak', lane: 'web', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'narrator::tests::random') },
 
   { name: 'browser-ci', lane: 'last', needs: 'page', run: browserTests('--grep', '@ci') },
   { name: 'browser-soak', lane: 'last', needs: 'page', run: browserTests('--grep', '@soak') },

@@ -69,6 +69,7 @@ impl ReplicationView {
             quorum_meters: groups
                 .iter()
                 .filter_map(|group| quorum_meter::meter_for_connected_group(session, key, group))
+                .map(|meter| quorum_meter::deciding_meter(session, &meter, key).unwrap_or(meter))
                 .collect(),
             partition_sides: sides::partition_sides(world, &groups),
             heartbeat_links: heartbeats.collect(),

@@ -48,10 +48,13 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
         session.step();
         let replication = ReplicationView::new(&session, "name", &mut Cache::default());
         let meters = replication.quorum_meters.into_iter();
-        let writes = meters.filter(|it| matches!(it.subject, MeterSubject::Write { .. }));
-        captions.extend(writes.map(|meter| meter.caption(true)));
+        let progress =
+            crate::members::leader_node(session.world()).and_then(|it| it.progress(member));
+        let has_old_entry = progress.is_some_and(|it| it.match_index.0 >= 2);
+        let no_op = MeterSubject::OtherEntry(quorum_raft::Index(3));
+        let counts = meters.filter(|it| has_old_entry && it.subject == no_op);
+        captions.extend(counts.map(|meter| meter.caption(true)));
     }
     captions.dedup();
-    let last = &captions[captions.len() - 2..];
-    assert_eq!(last, ["2 of 3 · earlier term", "Committed at 2 of 3"]);
+    assert_eq!(captions, ["1 of 3 · needs 2", "Committed at 2 of 3"]);
 }

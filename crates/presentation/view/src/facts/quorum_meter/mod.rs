@@ -9,7 +9,7 @@ use crate::facts::reachability::{
     has_standard_quorums, is_quorum, reachable_members, reaches_quorum, voter_sets,
 };
 use crate::frame::{BallotView, MemberView, TextSpan};
-use crate::members::running_nodes;
+use crate::members::{node_of, running_nodes};
 use crate::wording::spans::tr_spans;
 use quorum_base::SharedSort;
 use quorum_cluster::{OperationId, Packet, TraceEventKind, World};
@@ -239,6 +239,25 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
         shown_until: Some(at.after(shown_us)),
         ..meter
     })
+}
+
+/// Replaces the count for an entry from an earlier term with the count that decides its commit: that of the first entry
+/// of the leader's own term. Returns `None` if the meter counts something else, or if there is no such entry.
+pub(crate) fn deciding_meter(
+    session: &Session,
+    meter: &QuorumMeter,
+    key: &str,
+) -> Option<QuorumMeter> {
+    let (MeterSubject::Write { index, .. } | MeterSubject::OtherEntry(index)) = meter.subject
+    else {
+        return None;
+    };
+    let leader = node_of(session.world(), meter.leader_or_candidate)?;
+    let own = leader
+        .entries(index..)
+        .find(|it| it.term == leader.term())?;
+    let decides = own.index > index && leader.options().rules.is_on(Rule::CommitOwnTerm);
+    decides.then(|| meter_for_write(session, leader, own, key))
 }
 
 /// Returns whether a log entry comes from a client request. Requests from Kubernetes components are excluded, because

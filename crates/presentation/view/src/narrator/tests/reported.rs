@@ -95,6 +95,12 @@ fn write_in_all_logs_outlives_its_leader() {
     run.rewind_to(
         "ann is from term 1, so it commits only with entry 4, which has 2 of the 3 acks needed.",
     );
+    let meter = run.view().quorum_meters.remove(0);
+    assert_eq!(
+        plain(&meter.title(str::to_owned)),
+        "Entry 4 acknowledged by:"
+    );
+    assert_eq!(meter.caption(true), "2 of 5 · needs 3");
     run.rewind_to("ann is committed together with a later entry from term 2.");
 }
 

@@ -67,13 +67,13 @@ impl Oracle {
             let counted = &meter.tallies[0].counted_voters;
             let has_quorum = 2 * counted.len() > total;
             match meter.subject {
-                MeterSubject::Write {
-                    index, operation, ..
-                } => {
+                MeterSubject::Write { index, .. } | MeterSubject::OtherEntry(index) => {
                     let is_committed = meter.state == MeterState::Committed;
                     assert_eq!(node.role(), Role::Leader);
                     assert_eq!(is_committed, node.commit_index() >= index);
-                    assert!(!is_committed || self.committed.contains(&operation));
+                    if let MeterSubject::Write { operation, .. } = meter.subject {
+                        assert!(!is_committed || self.committed.contains(&operation));
+                    }
                     let is_earlier_term = meter.state == MeterState::EarlierTerm;
                     assert_eq!(
                         is_earlier_term,
