@@ -17,7 +17,7 @@ impl PlaygroundRoute {
         let links = cards.map(|card| stage::ClientLink {
             client: card.id,
             member: card.via,
-            is_waiting: card.is_waiting(),
+            is_waiting: card.is_link_busy,
         });
         html! {
             <>

@@ -106,7 +106,7 @@ pub(super) enum Claim {
         entry: EntryId,
         own: Option<(Index, Tally)>,
     },
-    /// The entry is not committed, and is in the logs of `holders`, none of which is a leader that reaches a quorum.
+    /// The entry is not committed, and no leader has it. `holders` have persisted it.
     Uncommitted {
         entry: EntryId,
         holders: Tally,

@@ -22,11 +22,15 @@ use std::fmt::Display;
 /// The maximum width of a key or value, and of a whole command, in monospace columns.
 const MAX_VALUE_WIDTH: usize = 12;
 const MAX_COMMAND_WIDTH: usize = 32;
+/// The number of recent requests that are searched for an identical write.
+const MAX_COMPARED_WRITES: usize = 100;
 
 /// The values for the placeholders of a claim's messages.
 pub(super) struct Placeholders<'a> {
     session: &'a Session,
     values: Vec<(&'static str, TextSpan)>,
+    /// The number that tells a write apart from identical ones, if there are any.
+    attempt: Option<usize>,
 }
 
 impl<'a> Placeholders<'a> {
@@ -34,6 +38,7 @@ impl<'a> Placeholders<'a> {
         let mut all = Placeholders {
             session,
             values: Vec::new(),
+            attempt: None,
         };
         all.add_claim(claim);
         // The first value of a name wins, so this only provides the counts that the claim lacks.
@@ -57,6 +62,15 @@ impl<'a> Placeholders<'a> {
         );
         let mut spans = tr_spans(key, &self.values);
         spans.retain(|span| !matches!(span, TextSpan::Text(text) if text.is_empty()));
+        if let Some((n, at)) = self
+            .attempt
+            .zip(spans.iter().position(|it| matches!(it, TextSpan::Code(_))))
+        {
+            spans.insert(
+                at + 1,
+                TextSpan::Text(format!(" {}", tr!("status.attempt", n = n))),
+            );
+        }
         if let Some(TextSpan::Text(text)) = spans.first_mut()
             && let Some(initial) = text.get_mut(..1)
         {
@@ -292,6 +306,7 @@ impl<'a> Placeholders<'a> {
                 MAX_COMMAND_WIDTH,
             )))
         };
+        self.attempt = self.attempt_number(request.id);
         let value = self.put_value(request.id).or_else(command);
         self.values.extend(value.map(|value| ("value", value)));
         self.text("client", &client_name(request.client))
@@ -299,10 +314,26 @@ impl<'a> Placeholders<'a> {
     }
 
     fn entry(&mut self, entry: EntryId) -> &mut Self {
+        self.attempt = entry.write.and_then(|id| self.attempt_number(id));
         let value = entry.write.and_then(|id| self.put_value(id));
         let number = || text_span(entry_range_text(Some((entry.index, entry.index))));
         self.add("value", value.unwrap_or_else(number));
         self.text("index", &entry.index).text("old", &entry.term)
+    }
+
+    /// Returns a write's position, from 1, among the recent writes that are identical to it. `None` if it is unique.
+    fn attempt_number(&self, write: OperationId) -> Option<usize> {
+        let operations = self.session.operations();
+        let request = find_operation(operations, write)?
+            .request()
+            .filter(|it| it.is_write())?;
+        let recent = operations.iter().rev().take(MAX_COMPARED_WRITES);
+        let same: Vec<OperationId> = recent
+            .filter(|it| it.request() == Some(request))
+            .map(|it| it.id)
+            .collect();
+        let later = same.iter().position(|id| *id == write)?;
+        (same.len() > 1).then_some(same.len() - later)
     }
 
     /// Returns the key and value of a put. The key that the playground and most lessons use goes without saying.

@@ -238,7 +238,7 @@ impl<'a> Facts<'a> {
             EntryId::of_write(self.session, write.id).filter(|_| is_safe(self.session))?;
         let is_durable = matches!(outcome, EntryOutcome::Certain(_));
         let Some(leader) = entry.leader(self.world) else {
-            let holders = self.tally(&mut entry.holders(self.world).map(Member::id));
+            let holders = Tally::new(&self.voters, &entry.replicas(self.world));
             return (!holders.counted_voters.is_empty()).then_some(Claim::Uncommitted {
                 entry,
                 holders,

@@ -46,6 +46,8 @@ pub struct ClientCard {
     pub response: Option<(Response, WriteTone)>,
     /// The value of the write that `response` belongs to. By then, `input` may hold the next value.
     pub sent_value: Option<String>,
+    /// Whether a write is pending at `via`. After a failover, it may still be pending at the previous member.
+    pub is_link_busy: bool,
 }
 
 impl ClientCard {
@@ -169,6 +171,7 @@ impl ClientSettings {
                 .or_else(|| Some(waiting?.value.clone()))
                 .or_else(suggestion)
                 .unwrap_or_default(),
+            is_link_busy: waiting.is_some_and(|write| write.via == self.endpoint(client)),
             sent_value: latest.map(|write| write.value.clone()),
             response: latest.map(|write| {
                 let tone = match (write.response, write.state) {

@@ -78,7 +78,7 @@ fn learner_does_not_count_toward_quorum() {
     session.advance(SECOND / 20);
     let waiting = status_line(&session);
     assert!(
-        waiting.contains("cannot commit joe: it reaches only 1 of 3 voters"),
+        waiting.contains("cannot commit joe (attempt 2): it reaches only 1 of 3 voters"),
         "{waiting}"
     );
     session.advance(SECOND);

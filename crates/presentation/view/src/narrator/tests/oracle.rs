@@ -272,7 +272,11 @@ impl Oracle<'_> {
                 is_durable,
             } => {
                 let holders = holders(world, entry.index, entry.term);
-                assert_tally(tally, voters, &holders);
+                let synced = members_where(world, |it| {
+                    it.server()
+                        .is_none_or(|it| it.node().persisted_index() >= entry.index)
+                });
+                assert_tally(tally, voters, &(&holders & &synced));
                 assert!(!self.truth.committed.contains(&(entry.index, entry.term)));
                 assert!(
                     nodes(world).all(|it| it.role() != Role::Leader || !holders.contains(&it.id()))

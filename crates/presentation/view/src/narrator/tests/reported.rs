@@ -90,7 +90,7 @@ fn write_in_all_logs_outlives_its_leader() {
         "put name ann via infra5\nwait until entry 3 is synced at all\ncrash infra1\nwait 50ms\ntime-out infra2\nwait 200ms",
     );
     run.rewind_to(
-        "ann is in 5 of 5 logs. It is not committed yet, but every future leader will have it.",
+        "ann is on 5 of 5 disks. It is not committed yet, but every future leader will have it.",
     );
     run.rewind_to(
         "ann is from term 1, so it commits only with entry 4, which has 2 of the 3 acks needed.",
@@ -365,4 +365,11 @@ fn wrong_flag_is_not_explained_as_a_lost_disk() {
     }
     let text = plain(&answer(&session).unwrap().text);
     assert!(text.starts_with("Error message: "), "{text}");
+}
+
+#[test]
+fn repeated_value_is_told_apart_from_the_committed_one() {
+    let mut run = play(3, "crash infra1\nput name joe via infra2\nwait 50ms");
+    let answer = run.rewind_to("infra2 forwarded joe (attempt 2) to infra1");
+    assert_eq!(plain(&answer.question), "Why is joe (attempt 2) lost?");
 }

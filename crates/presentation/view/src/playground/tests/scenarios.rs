@@ -124,7 +124,10 @@ fn invalid_write_returns_an_error_and_sends_nothing() {
 fn client_of_a_crashed_member_moves_within_its_side() {
     let mut fixture = Fixture::new(5);
     fixture.partition();
+    fixture.write(B).unwrap();
+    assert!(fixture.card(B).is_link_busy);
     fixture.crash(2);
+    assert!(fixture.card(B).is_waiting() && !fixture.card(B).is_link_busy);
     // infra1 is equally near, but on the other side.
     assert_eq!(fixture.clients.endpoint(B), NodeId(3));
 }
