@@ -182,6 +182,7 @@ fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
         Claim::Sending { write, .. }
         | Claim::Lost { write, .. }
         | Claim::CanRetry { write, .. }
+        | Claim::SentToDownMember(write)
         | Claim::Reconnecting(write)
         | Claim::AwaitsLeader(write)
         | Claim::GaveUp(write) => Some(Topic::Operation(write.id)),

@@ -111,6 +111,8 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
             template!("answer.forwarding?", "answer.forwarding", LEADER, ANY_MEMBER),
         Claim::Sending { .. } =>
             template!("answer.sending?", "answer.sending", LEADER, ANY_MEMBER),
+        Claim::SentToDownMember(_) =>
+            template!("answer.sent-to-down?", "answer.sent-to-down", CLIENT, ANY_MEMBER),
         Claim::Reconnecting(_) =>
             template!("answer.member-down?", "answer.member-down", CLIENT, ANY_MEMBER),
         Claim::AwaitsLeader(_) =>

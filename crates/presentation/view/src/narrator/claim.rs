@@ -62,6 +62,8 @@ pub(super) enum Claim {
         write: ClientRequest,
         leader: Option<NodeId>,
     },
+    /// The write is in no log yet, and is in flight to or from a member that is now down.
+    SentToDownMember(ClientRequest),
     /// The write's member is down, and the client keeps trying to connect.
     Reconnecting(ClientRequest),
     /// The write is in no log, and its member doesn't know of a leader.

@@ -157,6 +157,7 @@ impl<'a> Placeholders<'a> {
             } => self.request(*write).leader(*leader),
             Claim::Sending { write, .. }
             | Claim::Lost { write, .. }
+            | Claim::SentToDownMember(write)
             | Claim::Reconnecting(write)
             | Claim::AwaitsLeader(write)
             | Claim::GaveUp(write) => self.request(*write),

@@ -133,7 +133,9 @@ impl<'a> Facts<'a> {
                 .recent_writes()
                 .filter(|(_, state)| *state == WriteState::Sending);
             let (write, _) = sending.last()?;
-            let leader = node_of(self.world, write.member).and_then(Node::leader);
+            let Some(leader) = node_of(self.world, write.member).map(Node::leader) else {
+                return Some(Claim::SentToDownMember(ClientRequest::new(write)));
+            };
             Some(Claim::Sending {
                 write: ClientRequest::new(write),
                 leader,

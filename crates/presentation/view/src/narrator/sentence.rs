@@ -50,6 +50,7 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
             key!("status.forwarding")
         }
         Claim::Sending { .. } => key!("status.sending"),
+        Claim::SentToDownMember(_) => key!("status.sent-to-down"),
         Claim::Reconnecting(_) => key!("status.member-down"),
         Claim::AwaitsLeader(_) => key!("status.no-leader"),
         Claim::Lost { cause, .. } => match cause {

@@ -187,7 +187,7 @@ impl Oracle<'_> {
                     leader
                 );
             }
-            Claim::Reconnecting(write) => {
+            Claim::SentToDownMember(write) | Claim::Reconnecting(write) => {
                 self.assert_waits_outside_logs(write);
                 assert!(nodes(world).all(|it| it.id() != write.via));
             }
