@@ -63,8 +63,8 @@ for (const [width, height] of sizes) {
       await page.keyboard.press('Escape');
     }
 
-    await page.locator('.say-why').click();
-    await page.locator('.why-all').click();
+    // The status line reports the injected pause, which has no Why? link. The key lists the questions.
+    await page.keyboard.press('y');
     await page.locator('.question').first().click();
     assert.match(await page.getByTestId('why-question').textContent(), /^Why/);
     assert.ok(await page.locator('.inspector-body').evaluate((one) => one.scrollWidth <= one.clientWidth), 'answers are not too wide');
