@@ -52,4 +52,4 @@ pub use term_color::term_style;
 pub use text_widgets::{autoscroll_list, error_alert, name_value_row};
 pub use timeline_viewport::TimelineViewport;
 pub use violation::violation_item;
-pub(crate) use write_progress::{quorum_dots, status_color_class};
+pub(crate) use write_progress::{attempt_label, quorum_dots, status_color_class};

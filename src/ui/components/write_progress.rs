@@ -13,17 +13,35 @@ pub fn status_color_class(tone: WriteTone) -> &'static str {
     }
 }
 
-/// Renders a write's replication progress as a row of dots, one per voter. Each replica of the write fills one dot, and
-/// a tick mark shows the quorum size.
+/// Renders a write's replication progress as a row of dots, one per voter. Until the write commits, a label says whether
+/// they count acknowledgements or disks. A tick marks the quorum, except where reaching it would commit nothing.
 pub fn quorum_dots(write: &WriteView) -> Html {
-    let copies = tr!(
-        "writes.copies",
-        n = write.persisted_count,
-        total = write.voter_count
-    );
-    let dots = (0..write.voter_count).map(|index| {
-        let has_tick = index + 1 == write.quorum();
-        html! { <i class={classes!((index < write.persisted_count).then_some("filled"), has_tick.then_some("quorum"))}></i> }
+    let (n, total) = (write.persisted_count, write.voter_count);
+    let (label, description) = if write.counts_disks {
+        (
+            tr!("writes.disks"),
+            tr!("writes.on-disks", n = n, total = total),
+        )
+    } else {
+        (
+            tr!("writes.acks"),
+            tr!("writes.acked-by", n = n, total = total),
+        )
+    };
+    let is_pending = write.term.is_some() && !write.state.is_committed();
+    let dots = (0..total).map(|index| {
+        let has_tick = index + 1 == write.quorum() && !(is_pending && write.counts_disks);
+        html! { <i class={classes!((index < n).then_some("filled"), has_tick.then_some("quorum"))}></i> }
     });
-    html! { <span class="quorum-dots" role="img" aria-label={copies}>{for dots}</span> }
+    html! {
+        <span class="quorum-dots" role="img" aria-label={description.clone()} title={description}>
+            if is_pending { <span>{label}</span> }
+            {for dots}
+        </span>
+    }
+}
+
+/// Renders the number by which the status line tells a write apart from identical ones, if there are any.
+pub fn attempt_label(write: &WriteView) -> Html {
+    html! { if let Some(n) = write.attempt { <span class="attempt">{" "}{tr!("status.attempt", n = n)}</span> } }
 }

@@ -61,15 +61,18 @@ pub(super) fn highest_term_candidate(world: &World) -> Option<&Node> {
         .max_by_key(|node| (node.term(), node.role() == Role::Candidate))
 }
 
-/// Returns `(is_paused, ticks_left, id)` for the member whose election timer expires next. A paused member, whose timer
-/// is frozen, is returned only if no other member has a timer.
-pub(super) fn next_to_time_out(world: &World) -> Option<(bool, u64, NodeId)> {
-    let timers = world.members().filter_map(|member| {
-        let timer = member.server()?.node().election_timer()?;
-        let ticks = timer.timeout.saturating_sub(timer.elapsed);
-        Some((member.settings().paused, ticks, member.id()))
+/// Returns the member whose election timer expires next, and the ticks that are left on its own clock.
+pub(super) fn next_to_time_out(world: &World) -> Option<(NodeId, u64)> {
+    let running = world.members().filter(|it| is_running_unpaused(it));
+    let timers = running.filter_map(|member| {
+        let server = member
+            .server()
+            .filter(|it| it.node().role() != Role::Leader)?;
+        let ticks = server.node().ticks_until_timer()?;
+        let at = member.time_of_tick(server.tick_count() + ticks)?;
+        Some((at, member.id(), ticks))
     });
-    timers.min()
+    timers.min().map(|(_, id, ticks)| (id, ticks))
 }
 
 pub(super) fn is_running_unpaused(member: &Member) -> bool {

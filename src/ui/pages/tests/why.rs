@@ -21,7 +21,7 @@ fn committed_entry_is_explained_by_its_events_and_the_rule() {
     assert_contains(&text, &format!("infra{leader} commits the entry"));
     assert_contains(&text, "client A receives OK");
     let rule = dom.text("[data-testid=why-rule]");
-    assert!(rule.contains("majority of the voters") && rule.contains("§5.1"));
+    assert!(rule.contains("majority of the voters") && rule.contains("§5.2, §5.3"));
     assert_eq!(dom.count(".cell.asked"), 3, "the column is highlighted");
 }
 

@@ -49,6 +49,10 @@ impl Memo for ClientCardProps {
             }
         };
         let (response, tone) = card.response.unzip();
+        let response = match self.members.iter().find(|it| Some(it.0) == card.pending_at) {
+            Some((_, name, _)) => Some(tr!("response.sent-to", member = name)),
+            None => response.map(|it| it.text().to_owned()),
+        };
         let short = truncate(&card.input, 12);
         html! {
             <div class={classes!("pg-client", corner)} role="group" aria-label={name.clone()}>
@@ -64,7 +68,7 @@ impl Memo for ClientCardProps {
                 </button>
                 <p class="pg-response" role="status" data-tone={tone.map(status_color_class)}>
                     if let Some((value, response)) = card.sent_value.as_ref().zip(response) {
-                        <bdi title={value.clone()}>{truncate(value, 12)}</bdi><span>{": "}{response.text()}</span>
+                        <bdi title={value.clone()}>{truncate(value, 12)}</bdi><span>{": "}{response}</span>
                     }
                 </p>
             </div>

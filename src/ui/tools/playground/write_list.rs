@@ -1,7 +1,7 @@
 //! The playground's list of recent writes. A click on a row replays the write.
 
 use super::{Message, State};
-use crate::ui::components::{on_click, quorum_dots, status_color_class, term_style};
+use crate::ui::components::{attempt_label, on_click, quorum_dots, status_color_class, term_style};
 use crate::ui::player::{Permission, Player};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
 use crate::view::Names;
@@ -47,7 +47,9 @@ impl Memo for WriteRowProps {
                 <button type="button" class="pg-write" data-tone={status_color_class(write.state.tone())} style={write.term.map(term_style)}
                     title={tr!("writes.replay")} disabled={!self.may_replay} onclick={on_click(Message::PlayFrom(write.sent_at))}>
                     <span>
-                        <code title={write.value.clone()}>{KEY}{" = "}<bdi>{write.value.clone()}</bdi></code>{" "}
+                        <span class="pg-put">
+                            <code title={write.value.clone()}>{KEY}{" = "}<bdi>{write.value.clone()}</bdi></code>{attempt_label(write)}
+                        </span>{" "}
                         <b class="pg-state">{write.state_text()}</b>{" "}
                     </span>
                     <span>

@@ -4,7 +4,8 @@ use super::Message;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::components::{
-    autoscroll_list, button, quorum_dots, resume_button, status_color_class, term_style,
+    attempt_label, autoscroll_list, button, quorum_dots, resume_button, status_color_class,
+    term_style,
 };
 use crate::ui::player::Navigation;
 use crate::ui::scheduler::{Memo, MotionKind, Shared, keyed_memo, view_animated};
@@ -99,7 +100,7 @@ impl Memo for ResponseRowProps {
             <li data-testid="answer" data-outcome={names::outcome_class(&operation.outcome)}
                 data-member={member.to_string()}>
                 <span class="prompt">{format!("{} $", self.names.member(member))}</span>
-                {" "}<span class="command">{operation.command.clone()}</span>
+                {" "}<span class="command">{operation.command.clone()}{self.write_state.as_ref().map(attempt_label)}</span>
                 <span class="who faint">{self.response.client.clone()}</span>
                 {" "}{button("why-more", tr!("why.page.ask"), why)}
                 <div class="outcome">{view_outcome(operation)}{self.view_resume_or_skip()}</div>

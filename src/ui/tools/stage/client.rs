@@ -85,9 +85,9 @@ fn view_activity(client: &ClientView) -> Html {
         Some(operation) if !client.paused => {
             let more = match client.pending {
                 0 | 1 => String::new(),
-                all => format!("+{} ", all - 1),
+                all => format!(" +{}", all - 1),
             };
-            let waiting = format!("{} … {more}", command_verb(operation));
+            let waiting = format!("{}{more} … ", command_verb(operation));
             let waiting = MotionKind::ElapsedText(waiting, operation.called);
             html! {
                 <text class="operation" y="11">

@@ -59,7 +59,7 @@ macro_rules! define_rules {
 }
 
 define_rules! {
-    MajorityQuorum, "majority-quorum", "paper §5.1, §5.4.3", "Election Safety",
+    MajorityQuorum, "majority-quorum", "paper §5.2, §5.3", "Election Safety",
         "Electing a leader and committing an entry each require a majority of the voters.",
         "Two groups with no member in common can both decide, so one term can have two leaders.";
     OneVotePerTerm, "one-vote-per-term", "paper §5.2", "Election Safety",

@@ -11,6 +11,9 @@ use quorum_cluster::{
 use quorum_raft::{Entry, Envelope, Index, Message, Node, NodeId, Role, Term};
 use quorum_timeline::{EntryOutcome, Session};
 
+/// The number of recent requests that are searched for an identical write.
+const MAX_COMPARED_WRITES: usize = 100;
+
 /// The state of a write in the cluster. Its client may know less: see [`Response`](crate::playground::Response).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -121,10 +124,15 @@ impl EntryId {
         leaders.max_by_key(|node| node.term())
     }
 
+    /// Returns the leader that appended the entry, unless it has lost its role or a later leader has the entry.
+    pub fn original_leader(self, world: &World) -> Option<&Node> {
+        self.leader(world).filter(|node| node.term() == self.term)
+    }
+
     /// Returns the members known to have persisted the entry. While its leader is in office, those are the members that
     /// have acknowledged it.
     pub fn replicas(self, world: &World) -> Vec<NodeId> {
-        if let Some(leader) = self.leader(world).filter(|node| node.term() == self.term) {
+        if let Some(leader) = self.original_leader(world) {
             return acked_members(leader, self.index);
         }
         let persisted = self
@@ -261,4 +269,14 @@ pub(crate) fn drop_cause(session: &Session, write: &Operation) -> DropCause {
         }
     }
     cause
+}
+
+/// Returns a write's position, from 1, among the recent writes that are identical to it. `None` if it is unique.
+pub(crate) fn attempt_number(session: &Session, write: &Operation) -> Option<usize> {
+    let request = write.request().filter(|it| it.is_write())?;
+    let recent = session.operations().iter().rev().take(MAX_COMPARED_WRITES);
+    let mut same = recent.filter(|it| it.request() == Some(request));
+    let later = same.position(|it| it.id == write.id)?;
+    let earlier = same.count();
+    (earlier + later > 0).then_some(earlier + 1)
 }

@@ -123,6 +123,8 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
             template!("answer.lost?", "answer.lost-crashed-leader", CLIENT, LEADER_CRASHES),
         Claim::Lost { .. } =>
             template!("answer.lost?", "answer.lost", CLIENT, ANY_MEMBER),
+        Claim::CanRetry { cause: DropCause::CutLinkToLeader(_), .. } =>
+            template!("answer.retry?", "answer.retry-dropped", CLIENT, SPLIT_NETWORK),
         Claim::CanRetry { .. } =>
             template!("answer.retry?", "answer.retry", CLIENT, LEADER_CRASHES),
         Claim::GaveUp(_) =>

@@ -76,6 +76,7 @@ pub(super) enum Claim {
     /// The write is lost, but `leader` will commit another one that is sent to the same member.
     CanRetry {
         write: ClientRequest,
+        cause: DropCause,
         leader: NodeId,
     },
     /// The client has just given up on a write, with an error that leaves its outcome open.

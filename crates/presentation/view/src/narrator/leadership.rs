@@ -3,7 +3,9 @@
 use super::choose::{Facts, is_safe};
 use super::claim::{Blocker, Claim, Health, QuorumLoss};
 use crate::facts::entries::{latest_election, was_leader_at_crash};
-use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
+use crate::facts::quorum_meter::{
+    MeterState, MeterSubject, QuorumMeter, Tally, has_pre_vote_in_flight,
+};
 use crate::facts::reachability::{
     active_nodes, connected_nodes, could_lead, has_standard_quorums, is_quorum, reachable_members,
     reaches_quorum,
@@ -11,8 +13,8 @@ use crate::facts::reachability::{
 use crate::facts::shown_key::ShownKey;
 use crate::facts::sides::{SideState, partition_sides};
 use crate::members::{
-    is_running_unpaused, leader_node, log_entry, main_cluster_leader, node_of, running_nodes,
-    term_of,
+    is_running_unpaused, leader_node, log_entry, main_cluster_leader, next_to_time_out, node_of,
+    running_nodes, term_of,
 };
 use crate::wording::labels::lossy_text;
 use quorum_cluster::Member;
@@ -32,7 +34,11 @@ impl Facts<'_> {
     fn metered_election(&self, meter: &QuorumMeter) -> Option<Claim> {
         let pre = match meter.subject {
             MeterSubject::Votes => false,
-            MeterSubject::PreVotes => true,
+            MeterSubject::PreVotes
+                if has_pre_vote_in_flight(self.world, meter.leader_or_candidate) =>
+            {
+                true
+            }
             _ => return None,
         };
         let (member, term, votes) = (
@@ -220,23 +226,10 @@ impl Facts<'_> {
             previous.filter(|id| was_leader_at_crash(self.session, *id) && is_awaited(*id));
         crashed.map_or_else(
             || Claim::NoLeader {
-                next: self.next_to_time_out(),
+                next: next_to_time_out(self.world).map(|(id, _)| id),
             },
             Claim::LeaderDown,
         )
-    }
-
-    fn next_to_time_out(&self) -> Option<NodeId> {
-        let running = self.world.members().filter(|it| is_running_unpaused(it));
-        let timers = running.filter_map(|member| {
-            let server = member.server()?;
-            let ticks = server.node().ticks_until_timer()?;
-            Some((
-                member.time_of_tick(server.tick_count() + ticks)?,
-                member.id(),
-            ))
-        });
-        Some(timers.min()?.1)
     }
 
     pub fn two_leaders(&self) -> Option<Claim> {

@@ -3,7 +3,7 @@
 use super::claim::{Claim, ClientRequest, Health, QuorumLoss};
 use crate::facts::quorum_meter::Tally;
 use crate::facts::shown_key::USUAL_KEY;
-use crate::facts::write_state::{DropCause, EntryId};
+use crate::facts::write_state::{DropCause, EntryId, attempt_number};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
 use crate::members::term_of;
@@ -22,8 +22,6 @@ use std::fmt::Display;
 /// The maximum width of a key or value, and of a whole command, in monospace columns.
 const MAX_VALUE_WIDTH: usize = 12;
 const MAX_COMMAND_WIDTH: usize = 32;
-/// The number of recent requests that are searched for an identical write.
-const MAX_COMPARED_WRITES: usize = 100;
 
 /// The values for the placeholders of a claim's messages.
 pub(super) struct Placeholders<'a> {
@@ -150,7 +148,7 @@ impl<'a> Placeholders<'a> {
                 write,
                 leader: Some(leader),
             }
-            | Claim::CanRetry { write, leader }
+            | Claim::CanRetry { write, leader, .. }
             | Claim::Lost {
                 write,
                 cause: DropCause::CutLinkToLeader(leader) | DropCause::SentToDeadLeader(leader),
@@ -307,7 +305,7 @@ impl<'a> Placeholders<'a> {
                 MAX_COMMAND_WIDTH,
             )))
         };
-        self.attempt = self.attempt_number(request.id);
+        self.attempt = operation.and_then(|it| attempt_number(self.session, it));
         let value = self.put_value(request.id).or_else(command);
         self.values.extend(value.map(|value| ("value", value)));
         self.text("client", &client_name(request.client))
@@ -315,26 +313,14 @@ impl<'a> Placeholders<'a> {
     }
 
     fn entry(&mut self, entry: EntryId) -> &mut Self {
-        self.attempt = entry.write.and_then(|id| self.attempt_number(id));
+        let write = entry
+            .write
+            .and_then(|id| find_operation(self.session.operations(), id));
+        self.attempt = write.and_then(|it| attempt_number(self.session, it));
         let value = entry.write.and_then(|id| self.put_value(id));
         let number = || text_span(entry_range_text(Some((entry.index, entry.index))));
         self.add("value", value.unwrap_or_else(number));
         self.text("index", &entry.index).text("old", &entry.term)
-    }
-
-    /// Returns a write's position, from 1, among the recent writes that are identical to it. `None` if it is unique.
-    fn attempt_number(&self, write: OperationId) -> Option<usize> {
-        let operations = self.session.operations();
-        let request = find_operation(operations, write)?
-            .request()
-            .filter(|it| it.is_write())?;
-        let recent = operations.iter().rev().take(MAX_COMPARED_WRITES);
-        let same: Vec<OperationId> = recent
-            .filter(|it| it.request() == Some(request))
-            .map(|it| it.id)
-            .collect();
-        let later = same.iter().position(|id| *id == write)?;
-        (same.len() > 1).then_some(same.len() - later)
     }
 
     /// Returns the key and value of a put. The key that the playground and most lessons use goes without saying.

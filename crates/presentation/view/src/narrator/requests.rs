@@ -120,6 +120,7 @@ impl<'a> Facts<'a> {
             && leader.commit_index() == leader.last_index()
             && will_commit_writes(self.world, leader);
         is_due.then(|| Claim::CanRetry {
+            cause: drop_cause(self.session, write),
             write: ClientRequest::new(write),
             leader: leader.id(),
         })

@@ -48,6 +48,8 @@ pub struct ClientCard {
     pub sent_value: Option<String>,
     /// Whether a write is pending at `via`. After a failover, it may still be pending at the previous member.
     pub is_link_busy: bool,
+    /// The member at which a write is pending, if that is not `via`.
+    pub pending_at: Option<NodeId>,
 }
 
 impl ClientCard {
@@ -172,6 +174,9 @@ impl ClientSettings {
                 .or_else(suggestion)
                 .unwrap_or_default(),
             is_link_busy: waiting.is_some_and(|write| write.via == self.endpoint(client)),
+            pending_at: waiting
+                .map(|write| write.via)
+                .filter(|via| *via != self.endpoint(client)),
             sent_value: latest.map(|write| write.value.clone()),
             response: latest.map(|write| {
                 let tone = match (write.response, write.state) {

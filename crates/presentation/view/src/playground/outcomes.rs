@@ -3,7 +3,7 @@
 use super::KEY;
 use super::writes::{Response, WriteState, WriteView};
 use crate::facts::entries::written_value;
-use crate::facts::write_state::{EntryId, drop_cause, write_state};
+use crate::facts::write_state::{EntryId, attempt_number, drop_cause, write_state};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::Request;
@@ -54,10 +54,12 @@ impl WriteTracker {
                 client: operation.client,
                 via: operation.member,
                 value,
+                attempt: attempt_number(session, operation),
                 sent_at: operation.called,
                 state,
                 response: Response::from_operation(operation),
                 persisted_count: copies.len(),
+                counts_disks: entry.is_some_and(|it| it.original_leader(world).is_none()),
                 voter_count: voters.len(),
                 term: entry.map(|entry| entry.term),
             })

@@ -17,12 +17,16 @@ pub struct WriteView {
     /// The member that the client sent the write to.
     pub via: NodeId,
     pub value: String,
+    /// The write's position, from 1, among identical writes. `None` if it is unique.
+    pub attempt: Option<usize>,
     pub sent_at: SimTime,
     pub state: WriteState,
     pub response: Response,
     /// The number of voters that have persisted the write. While the leader that appended it is in office, this is that
     /// leader's count of acknowledgements. Afterwards, it is read from the members' disks.
     pub persisted_count: usize,
+    /// Whether `persisted_count` is read from the disks. Unlike acknowledgements, such copies don't commit the write.
+    pub counts_disks: bool,
     pub voter_count: usize,
     /// The term of the write's log entry. `None` if it has no entry, or if the entry was discarded.
     pub term: Option<Term>,

@@ -189,7 +189,12 @@ pub(crate) fn meter_for_connected_group(
     };
     let candidate = in_group().filter(campaigns).max_by_key(|node| {
         // Members without a quorum take turns repeating their pre-votes. Keep the meter on one of them.
-        let votes = reaches_quorum(world, node).then(|| granted_voters(node).len());
+        let votes = reaches_quorum(world, node).then(|| {
+            (
+                has_pre_vote_in_flight(world, node.id()),
+                granted_voters(node).len(),
+            )
+        });
         let next_term = node.term().0 + u64::from(node.role() == Role::PreCandidate);
         let is_candidate = node.role() == Role::Candidate;
         (next_term, is_candidate, votes, Reverse(node.id()))
@@ -198,6 +203,21 @@ pub(crate) fn meter_for_connected_group(
         Some(candidate) => Some(campaign_meter(session, candidate)),
         None => leader_meter(session, key, leader?),
     }
+}
+
+/// Returns whether a pre-vote request from `candidate`, or a response to it, is in flight. A member whose pre-vote went
+/// unanswered stays a pre-candidate, but does nothing until it times out again.
+pub(crate) fn has_pre_vote_in_flight(world: &World, candidate: NodeId) -> bool {
+    world.messages_in_flight().any(|(_, flight)| {
+        let Packet::Raft(sent) = &*flight.payload else {
+            return false;
+        };
+        match sent.message {
+            Message::PreVoteRequest { .. } => sent.from == candidate,
+            Message::PreVoteResponse { .. } => sent.to == candidate,
+            _ => false,
+        }
+    })
 }
 
 /// Returns the counter to show for a leader: its just-finished commit or election, or else its oldest pending write.
@@ -213,7 +233,14 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
         Some(_) => RESULT_SHOWN_UNDER_LOAD_US,
         None => RESULT_SHOWN_US,
     };
-    let is_recent = |at| session.now().since(at) <= shown_us;
+    // A result from before the leader lost its quorum would appear beside "cannot commit".
+    let last_action = session.last_action().map(|it| it.time);
+    let is_outdated = |at| {
+        last_action >= Some(at)
+            && has_standard_quorums(session.world())
+            && !reaches_quorum(session.world(), leader)
+    };
+    let is_recent = |at| session.now().since(at) <= shown_us && !is_outdated(at);
     let recent = commit.0.saturating_sub(MAX_SCAN_ENTRIES)..=commit.0;
     let newest = recent.rev().find_map(requested);
     let just_committed = newest.and_then(|entry| {

@@ -261,7 +261,7 @@ impl Explanation {
                 if *reason == RoleReason::ElectionLost)
         });
         self.add_event(ctx, split);
-        if let Some((false, ticks, id)) = next_to_time_out(ctx.world) {
+        if let Some((id, ticks)) = next_to_time_out(ctx.world) {
             let args = [("member", ctx.name_span(id)), ("ms", text_span(ticks))];
             self.add_text(None, key!("why.leader.timer"), &args);
         }

@@ -66,6 +66,34 @@ impl Oracle<'_> {
         }
     }
 
+    fn check_dots(&self, write: &WriteView) {
+        let Some((index, term)) = self
+            .session
+            .summary()
+            .entry_for_write(write.operation)
+            .filter(|_| write.term.is_some())
+        else {
+            return assert_eq!(write.persisted_count, 0);
+        };
+        let counted = if write.counts_disks {
+            let on_disk = members_where(self.world, |it| {
+                it.persistent_state()
+                    .entry(index)
+                    .is_some_and(|it| it.term == term)
+            });
+            &on_disk & &holders(self.world, index, term)
+        } else {
+            let leader = nodes(self.world).find(|it| is_leader_of(self.world, it.id(), term));
+            acks(leader.unwrap(), index)
+        };
+        let voters: Ids = self.world.conf_state().voters.into_iter().collect();
+        assert_eq!(
+            write.persisted_count,
+            (&counted & &voters).len(),
+            "{write:?}"
+        );
+    }
+
     pub fn check_write(&self, write: &WriteView) {
         self.note("write ", write.state);
         let (world, id) = (self.world, write.operation);
@@ -80,6 +108,7 @@ impl Oracle<'_> {
             self.truth.committed_writes.contains(&id),
             "{write:?}"
         );
+        self.check_dots(write);
         let holds = match write.state {
             WriteState::Sending => !is_appended,
             WriteState::Reconnecting => !is_appended && nodes(world).all(|it| it.id() != write.via),

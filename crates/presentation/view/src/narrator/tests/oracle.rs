@@ -199,8 +199,12 @@ impl Oracle<'_> {
                 self.check_lost(self.operation(write), cause);
                 self.note("lost ", cause);
             }
-            Claim::CanRetry { write, leader } => {
-                self.check_lost(self.operation(write), DropCause::Other);
+            Claim::CanRetry {
+                write,
+                cause,
+                leader,
+            } => {
+                self.check_lost(self.operation(write), cause);
                 assert_eq!(node(world, write.via).leader(), Some(leader));
                 self.fork().assert_write_commits(write.via);
             }

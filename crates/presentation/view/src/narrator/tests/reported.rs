@@ -373,3 +373,39 @@ fn repeated_value_is_told_apart_from_the_committed_one() {
     let answer = run.rewind_to("infra2 forwarded joe (attempt 2) to infra1");
     assert_eq!(plain(&answer.question), "Why is joe (attempt 2) lost?");
 }
+
+#[test]
+fn retry_mentions_real_etcd_only_for_a_partition() {
+    for (fault, is_partition) in [("crash infra1", false), ("partition infra1 | others", true)] {
+        let script =
+            format!("{fault}\nput name ann via infra2\nwait 50ms\ntime-out infra3\nwait 300ms");
+        let answer = play(3, &script).rewind_to("Write again.");
+        assert_eq!(plain(&answer.text).contains("partition"), is_partition);
+    }
+}
+
+#[test]
+fn commit_meter_leaves_a_side_that_cannot_commit() {
+    let meters = |side| {
+        let script = format!("put name ann via infra1\nwait 60ms\npartition {side} | others");
+        play(5, &script).view().quorum_meters.len()
+    };
+    assert_eq!((meters("infra1 infra2"), meters("infra4 infra5")), (0, 1));
+}
+
+#[test]
+fn unanswered_pre_vote_gives_way_to_one_in_progress() {
+    let healed = "start 5 members with election 20s..30s\npartition infra1 infra2 | others\ntime-out infra1\nwait 200ms\nheal";
+    let sentence = CheckedRun::from_script(healed).sentence();
+    assert!(sentence.starts_with("There is no leader."), "{sentence}");
+    let run = CheckedRun::from_script(&format!("{healed}\ntime-out infra4\nwait 1ms"));
+    assert_eq!(run.view().quorum_meters[0].leader_or_candidate, NodeId(4));
+}
+
+#[test]
+fn running_voters_are_counted_on_their_side() {
+    let view = play(5, "partition infra1 infra2 | others\ncrash infra5").view();
+    let side = &view.partition_sides[0];
+    assert_eq!(side.title(), "Running here: 2");
+    assert_eq!(side.voter_count_text(), "2 here");
+}
