@@ -181,7 +181,7 @@ pageTest('the workbench is printed with what has happened, and the button waits 
   await button(page, 'Print…').click();
   await until(page, () => window.had === 5);
   const { text, cutOff } = await printed(page);
-  assert.match(text, /at 3\.000 s[^]*What happened[^]*infra3 is elected leader[^]*3\.000 s/);
+  assert.match(text, /at 3\.000 s[^]*What happened[^]*infra3 won 3 of 5 votes[^]*3\.000 s/);
   assert.deepEqual(cutOff, []);
 });
 

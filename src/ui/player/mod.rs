@@ -64,6 +64,8 @@ pub struct Player {
     /// The topic that the open *Why?* panel explains, such as a log entry or a message. Other panels highlight that
     /// item.
     pub why_topic: Option<Topic>,
+    /// Whether *Why?* explains the current sentence in the status line, instead of `why_topic`.
+    pub explains_status_line: bool,
     /// The UI panels that are in the DOM. The data of all other panels is not refreshed.
     pub open_views: Vec<ViewId>,
     /// The member that client requests and console commands are sent to.
@@ -122,6 +124,7 @@ impl Player {
             selected_message: None,
             highlights: Shared::default(),
             why_topic: None,
+            explains_status_line: false,
             open_views: Vec::new(),
             endpoint: NodeId(1),
             is_endpoint_pinned: false,
@@ -251,7 +254,7 @@ impl Player {
         self.selection = Shared::new(Selection::first_member(&self.session));
         (self.why_topic, self.auto_pause_at) = (None, None);
         (self.idle_until, self.fast_forward) = (None, None);
-        self.reading_timer = ReadingTimer::default();
+        (self.reading_timer, self.explains_status_line) = (ReadingTimer::default(), false);
     }
 
     /// Recomputes the cluster diagram's view model at the playhead, including messages to be sent within `ahead_us`.

@@ -6,7 +6,7 @@ use super::cell_events;
 use super::row::{LogRowProps, cells_style};
 use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeObserver;
-use crate::ui::player::Player;
+use crate::ui::player::{Player, ViewId};
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
 use crate::view::{CellState, LogRow, MemberView};
 use crate::words::tr;
@@ -37,7 +37,7 @@ struct LogMatrixProps {
     pub selected_member: NodeId,
     /// The index of the log entry whose *Why?* explanation is open.
     pub explained_index: Option<Index>,
-    /// The log entries that the lesson highlights. See [`LogRowProps::highlighted_entries`].
+    /// The log entries that the lesson or *Why?* highlights. See [`LogRowProps::highlighted_entries`].
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
     /// Whether to use wide columns if at least five fit.
     pub prefers_wide: bool,
@@ -123,13 +123,19 @@ pub fn view_with_values(player: &Player) -> Html {
     let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
         <LogMatrix index_range={frame.log_range} last_certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
-            selected_member={player.selected_member} explained_index={player.explained_entry()} highlighted_entries={Vec::new()} prefers_wide=false shows_values=true overwritten_cells={overwritten} />
+            selected_member={player.selected_member} explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide=false shows_values=true overwritten_cells={overwritten} />
     }
 }
 
 /// Returns the index and term of each log entry that the lesson highlights. If the lesson also highlights exactly one
 /// member, the term comes from that member's log. Otherwise it is `None`, which matches any entry at the index.
+///
+/// While *Why?* explains a sentence about an entry, only that entry is highlighted.
 fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
+    let is_explained = player.explains_status_line && player.open_views.contains(&ViewId::Why);
+    if let Some((index, term)) = player.narration.entry.filter(|_| is_explained) {
+        return vec![(index, Some(term))];
+    }
     let frame = &player.side_panel_frame;
     let members = frame.log_rows.iter().map(|row| row.member);
     let mut highlighted = members.filter(|member| player.highlights.has_member(*member));

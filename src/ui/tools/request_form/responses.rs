@@ -100,7 +100,7 @@ impl Memo for ResponseRowProps {
             <li data-testid="answer" data-outcome={names::outcome_class(&operation.outcome)}
                 data-member={member.to_string()}>
                 <span class="prompt">{format!("{} $", self.names.member(member))}</span>
-                {" "}<span class="command">{operation.command.clone()}{self.write_state.as_ref().map(attempt_label)}</span>
+                {" "}<span class="command">{operation.command.clone()}</span>
                 <span class="who faint">{self.response.client.clone()}</span>
                 {" "}{button("why-more", tr!("why.page.ask"), why)}
                 <div class="outcome">{view_outcome(operation)}{self.view_resume_or_skip()}</div>
@@ -117,7 +117,7 @@ impl ResponseRowProps {
         let has_dots = write.term.is_some() && write.voter_count <= MAX_VOTER_DOTS;
         html! {
             <div class="write-state" data-tone={status_color_class(write.state.tone())} style={write.term.map(term_style)}>
-                <b>{write.state_text()}</b>{" "}
+                <span><b>{write.state_text()}</b>{attempt_label(write)}</span>{" "}
                 if has_dots { {quorum_dots(write)} }
                 if let Some(leader) = self.retry_leader {
                     <span>{tr!("write.again", leader = self.names.member(leader))}</span>

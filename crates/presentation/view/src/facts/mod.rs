@@ -1,6 +1,7 @@
 //! Facts about a run at the playhead. The narrator, the meters, the side labels and the lists of writes all take them
 //! from here, so that they agree.
 
+pub(crate) mod attempts;
 pub(crate) mod entries;
 pub(crate) mod quorum_meter;
 pub(crate) mod reachability;

@@ -8,11 +8,8 @@ use quorum_cluster::{
     Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
     TraceEventKind, World,
 };
-use quorum_raft::{Entry, Envelope, Index, Message, Node, NodeId, Role, Term};
+use quorum_raft::{DropReason, Entry, Envelope, Event, Index, Message, Node, NodeId, Role, Term};
 use quorum_timeline::{EntryOutcome, Session};
-
-/// The number of recent requests that are searched for an identical write.
-const MAX_COMPARED_WRITES: usize = 100;
 
 /// The state of a write in the cluster. Its client may know less: see [`Response`](crate::playground::Response).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,7 +33,7 @@ pub enum WriteState {
     Discarded,
     /// The write never reached a leader's log.
     RequestLost(DropCause),
-    /// The write is in some logs, but no leader that can reach a quorum is replicating it.
+    /// A leader has appended the write, but no leader that can reach a quorum is replicating it.
     Uncommitted,
 }
 
@@ -51,6 +48,8 @@ pub enum DropCause {
     /// The request timed out while the member that received it was waiting for a leader.
     NoLeader,
     Other,
+    /// The write was forwarded to the given member, which was no longer the leader and knew of no other.
+    SentToFormerLeader(NodeId),
 }
 
 /// The colour in which a write's state is shown.
@@ -145,17 +144,30 @@ impl EntryId {
         node.term_at(self.index) == Some(self.term)
     }
 
+    /// Returns the sender and receiver of each in-flight message that carries the entry.
+    fn links_in_flight(self, world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
+        let is_same = move |entry: &Entry| (entry.index, entry.term) == (self.index, self.term);
+        world
+            .messages_in_flight()
+            .filter_map(move |(_, it)| match &*it.payload {
+                Packet::Raft(Envelope {
+                    from,
+                    to,
+                    message: Message::AppendRequest { entries, .. },
+                    ..
+                }) if entries.iter().any(is_same) => Some((*from, *to)),
+                _ => None,
+            })
+    }
+
     /// Returns whether a copy of the entry may exist on a disk, in a message or in a member's queue.
     fn may_exist_outside_memory(self, world: &World) -> bool {
-        let is_same = |entry: &Entry| (entry.index, entry.term) == (self.index, self.term);
-        let carries = |sent: &Envelope| matches!(&sent.message, Message::AppendRequest { entries, .. } if entries.iter().any(is_same));
-        let mut flights = world.messages_in_flight();
-        flights.any(|(_, it)| matches!(&*it.payload, Packet::Raft(sent) if carries(sent)))
+        self.links_in_flight(world).next().is_some()
             || world.members().any(|member| {
                 member
                     .persistent_state()
                     .entry(self.index)
-                    .is_some_and(is_same)
+                    .is_some_and(|it| it.term == self.term)
                     || member.server().is_some_and(|it| it.inbox_len() > 0)
             })
     }
@@ -203,8 +215,18 @@ fn uncommitted_state(world: &World, entry: EntryId) -> WriteState {
         return WriteState::Replicating;
     }
     let holders: Vec<NodeId> = entry.holders(world).map(Member::id).collect();
-    let may_spread = active_nodes(world).any(|node| entry.is_in(node) && could_lead(world, node));
-    if !may_spread && !is_quorum(&world.conf_state(), &holders) {
+    let may_get_it = |node: &Node| {
+        let id = node.id();
+        let in_flight = entry.links_in_flight(world).filter(|(_, to)| *to == id);
+        let mut senders = in_flight.map(|(from, _)| from).chain(leader.map(Node::id));
+        let server = world.member(id).and_then(Member::server);
+        entry.is_in(node)
+            || senders.any(|from| world.connected(from, id))
+            || server.is_some_and(|it| it.inbox_len() > 0)
+    };
+    let may_spread = active_nodes(world).any(|node| may_get_it(node) && could_lead(world, node));
+    let has_active_holder = active_nodes(world).any(|node| entry.is_in(node));
+    if has_active_holder && !may_spread && !is_quorum(&world.conf_state(), &holders) {
         WriteState::NoMajority
     } else {
         WriteState::Uncommitted
@@ -243,11 +265,21 @@ fn state_before_append(world: &World, write: &Operation) -> Option<WriteState> {
 /// Scans the trace for the reason why a write never reached a leader's log.
 pub(crate) fn drop_cause(session: &Session, write: &Operation) -> DropCause {
     let deadline = write.called.after(session.options().request_timeout_us);
-    let mut cause = DropCause::Other;
+    let (mut cause, mut forwarded_at_step) = (DropCause::Other, None);
     for event in session.trace().between(write.called, deadline) {
         match &event.fact {
             TraceEventKind::Delivered { packet, .. } if packet.carries_request(write.id) => {
-                cause = DropCause::Other
+                cause = DropCause::Other;
+                forwarded_at_step = matches!(**packet, Packet::Raft(_)).then_some(event.step);
+            }
+            TraceEventKind::Learned {
+                member,
+                event:
+                    Event::Dropped {
+                        reason: DropReason::NoLeader,
+                    },
+            } if forwarded_at_step == Some(event.step) => {
+                return DropCause::SentToFormerLeader(*member);
             }
             TraceEventKind::Held { operation, .. } if *operation == write.id => {
                 cause = DropCause::NoLeader
@@ -269,14 +301,4 @@ pub(crate) fn drop_cause(session: &Session, write: &Operation) -> DropCause {
         }
     }
     cause
-}
-
-/// Returns a write's position, from 1, among the recent writes that are identical to it. `None` if it is unique.
-pub(crate) fn attempt_number(session: &Session, write: &Operation) -> Option<usize> {
-    let request = write.request().filter(|it| it.is_write())?;
-    let recent = session.operations().iter().rev().take(MAX_COMPARED_WRITES);
-    let mut same = recent.filter(|it| it.request() == Some(request));
-    let later = same.position(|it| it.id == write.id)?;
-    let earlier = same.count();
-    (earlier + later > 0).then_some(earlier + 1)
 }

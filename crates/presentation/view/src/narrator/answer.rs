@@ -51,7 +51,7 @@ pub struct QuorumOverlap {
     /// All voters. The last `quorum` of them acknowledged the entry first.
     pub voters: Vec<NodeId>,
     pub quorum: usize,
-    /// The label of the voters that acknowledged the entry.
+    /// The label of the voters that acknowledged the entry first.
     pub label: Vec<TextSpan>,
 }
 
@@ -187,12 +187,6 @@ fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
         | Claim::AwaitsLeader(write)
         | Claim::GaveUp(write) => Some(Topic::Operation(write.id)),
         Claim::Read { read, .. } => Some(Topic::Operation(read.id)),
-        Claim::Replicating { entry, .. }
-        | Claim::CannotCommit { entry, .. }
-        | Claim::EarlierTerm { entry, .. }
-        | Claim::Uncommitted { entry, .. }
-        | Claim::Committed { entry, .. }
-        | Claim::Discarded(entry) => Some(Topic::Entry(entry.index, entry.term)),
         Claim::Elected { leader: id, .. } | Claim::Leads { leader: id, .. }
             if leader == Some(id) =>
         {
@@ -207,6 +201,6 @@ fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
         {
             Some(Topic::Leader)
         }
-        _ => None,
+        _ => claim.entry().map(|it| Topic::Entry(it.index, it.term)),
     }
 }

@@ -121,6 +121,8 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
             template!("answer.dropped?", "answer.dropped", CLIENT, SPLIT_NETWORK),
         Claim::Lost { cause: DropCause::SentToDeadLeader(_), .. } =>
             template!("answer.lost?", "answer.lost-crashed-leader", CLIENT, LEADER_CRASHES),
+        Claim::Lost { cause: DropCause::SentToFormerLeader(_), .. } =>
+            template!("answer.lost?", "answer.lost-former-leader", CLIENT, ANY_MEMBER),
         Claim::Lost { .. } =>
             template!("answer.lost?", "answer.lost", CLIENT, ANY_MEMBER),
         Claim::CanRetry { cause: DropCause::CutLinkToLeader(_), .. } =>

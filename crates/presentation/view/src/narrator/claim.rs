@@ -195,6 +195,21 @@ pub(super) enum Claim {
     },
 }
 
+impl Claim {
+    /// Returns the log entry whose progress the claim reports.
+    pub fn entry(&self) -> Option<EntryId> {
+        match *self {
+            Claim::Replicating { entry, .. }
+            | Claim::CannotCommit { entry, .. }
+            | Claim::EarlierTerm { entry, .. }
+            | Claim::Uncommitted { entry, .. }
+            | Claim::Committed { entry, .. }
+            | Claim::Discarded(entry) => Some(entry),
+            _ => None,
+        }
+    }
+}
+
 /// A client's request, and the member that it was sent to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct ClientRequest {

@@ -32,6 +32,7 @@ use crate::facts::write_state::WriteTone;
 use crate::frame::TextSpan;
 use claim::Claim;
 use quorum_cluster::ClientId;
+use quorum_raft::{Index, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
@@ -45,6 +46,8 @@ pub struct Narration {
     pub tone: WriteTone,
     /// Whether [`answer`] explains this sentence.
     pub has_answer: bool,
+    /// The index and term of the log entry whose progress the sentence reports.
+    pub entry: Option<(Index, Term)>,
     /// The client whose write was lost, but would commit if it were sent again.
     pub retry_client: Option<ClientId>,
     /// Whether the sentence describes an idle cluster.
@@ -61,6 +64,7 @@ pub fn narrate(session: &Session) -> Narration {
         text: sentence::sentence(session, &claim),
         tone: sentence::tone(&claim),
         has_answer: !matches!(claim, Claim::Event(_) | Claim::Kubernetes(_)),
+        entry: claim.entry().map(|it| (it.index, it.term)),
         retry_client: match claim {
             Claim::CanRetry { write, .. } => Some(write.client),
             _ => None,
@@ -82,6 +86,14 @@ impl Narration {
             TextSpan::Text(text) if !self.is_verbatim => TextSpan::Text(text.replace("**", "")),
             _ => span.clone(),
         });
-        plain.collect()
+        // Adjacent text nodes are laid out slightly wider than the single one in a prerendered page, so join them.
+        let mut joined: Vec<TextSpan> = Vec::new();
+        for span in plain {
+            match (joined.last_mut(), span) {
+                (Some(TextSpan::Text(last)), TextSpan::Text(text)) => last.push_str(&text),
+                (_, span) => joined.push(span),
+            }
+        }
+        joined
     }
 }

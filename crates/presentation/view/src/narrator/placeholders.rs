@@ -1,9 +1,10 @@
 //! Fills the placeholders of a message with a claim's members, entry and counts.
 
 use super::claim::{Claim, ClientRequest, Health, QuorumLoss};
+use crate::facts::attempts::attempt_number;
 use crate::facts::quorum_meter::Tally;
 use crate::facts::shown_key::USUAL_KEY;
-use crate::facts::write_state::{DropCause, EntryId, attempt_number};
+use crate::facts::write_state::{DropCause, EntryId};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
 use crate::members::term_of;
@@ -151,7 +152,10 @@ impl<'a> Placeholders<'a> {
             | Claim::CanRetry { write, leader, .. }
             | Claim::Lost {
                 write,
-                cause: DropCause::CutLinkToLeader(leader) | DropCause::SentToDeadLeader(leader),
+                cause:
+                    DropCause::CutLinkToLeader(leader)
+                    | DropCause::SentToDeadLeader(leader)
+                    | DropCause::SentToFormerLeader(leader),
             } => self.request(*write).leader(*leader),
             Claim::Sending { write, .. }
             | Claim::Lost { write, .. }
@@ -228,9 +232,11 @@ impl<'a> Placeholders<'a> {
             Claim::NoQuorum { running, cause } => {
                 if let QuorumLoss::Partition(sides) = cause {
                     let names = self.names();
-                    let sides: Vec<String> =
-                        sides.iter().map(|it| names.comma_separated(it)).collect();
-                    self.text("list", &sides.join(" | "));
+                    let sides: Vec<String> = sides
+                        .iter()
+                        .map(|it| format!("({})", names.comma_separated(it)))
+                        .collect();
+                    self.text("list", &sides.join(&format!(" {} ", tr!("status.and"))));
                 }
                 self.tally(running)
             }

@@ -26,7 +26,6 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
 
         Claim::VoteDenied { reason, voter, .. } => match reason {
             VoteRefusal::StaleTerm { .. } => key!("status.denied-term"),
-
             VoteRefusal::AlreadyVoted { .. } => key!("status.denied-voted"),
             VoteRefusal::KnowsLeader { .. } => key!("status.denied-decided"),
             VoteRefusal::LogBehind { .. } => key!("status.denied-log"),
@@ -56,6 +55,7 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
         Claim::Lost { cause, .. } => match cause {
             DropCause::CutLinkToLeader(_) => key!("status.dropped"),
             DropCause::SentToDeadLeader(_) => key!("status.lost-crashed-leader"),
+            DropCause::SentToFormerLeader(_) => key!("status.lost-former-leader"),
             DropCause::NoLeader | DropCause::Other => key!("status.lost"),
         },
         Claim::CanRetry { .. } => key!("status.retry"),

@@ -2,8 +2,9 @@
 
 use super::KEY;
 use super::writes::{Response, WriteState, WriteView};
+use crate::facts::attempts::attempt_number;
 use crate::facts::entries::written_value;
-use crate::facts::write_state::{EntryId, attempt_number, drop_cause, write_state};
+use crate::facts::write_state::{EntryId, drop_cause, write_state};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::Request;

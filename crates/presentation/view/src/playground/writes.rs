@@ -55,6 +55,7 @@ impl WriteView {
         tr(match self.state {
             WriteState::Sending => key!("writes.sending"),
             WriteState::Reconnecting => key!("writes.member-down"),
+            WriteState::Replicating if self.counts_disks => key!("writes.earlier-term"),
             WriteState::Replicating => key!("writes.replicating"),
             WriteState::NoMajority => key!("writes.no-majority"),
             WriteState::NoLeader => key!("writes.no-leader"),
@@ -70,6 +71,9 @@ impl WriteView {
             }
             WriteState::RequestLost(DropCause::SentToDeadLeader(_)) => {
                 key!("writes.lost-crashed-leader")
+            }
+            WriteState::RequestLost(DropCause::SentToFormerLeader(_)) => {
+                key!("writes.lost-former-leader")
             }
             WriteState::RequestLost(DropCause::NoLeader) => key!("writes.lost-no-leader"),
             WriteState::RequestLost(DropCause::Other) => key!("writes.lost"),

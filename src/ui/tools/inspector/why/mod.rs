@@ -71,8 +71,6 @@ pub struct State {
     explanation: Option<Explanation>,
     /// The short answer. If there is one, `explanation` is shown under *Details*.
     answer: Option<Answer>,
-    /// Whether the panel explains the current sentence in the status line, instead of [`Player::why_topic`].
-    follows_status_line: bool,
     /// Whether the user has expanded *Details*.
     shows_details: bool,
     /// The analysis of whether the log entry in the displayed *Why?* explanation can still be lost.
@@ -95,13 +93,13 @@ pub struct State {
 impl State {
     /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
     pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
-        self.follows_status_line = false;
+        player.explains_status_line = false;
         self.open(topic, player);
     }
 
     /// Explains the sentence in the status line, and keeps doing so when the sentence changes.
     pub fn follow_status_line(&mut self, player: &mut Player) {
-        (self.follows_status_line, self.shows_details) = (true, false);
+        (player.explains_status_line, self.shows_details) = (true, false);
         self.open(None, player);
     }
 
@@ -123,7 +121,7 @@ impl State {
                 player.seek_time(time);
             }
             Message::PlayFailureScenario(time, without) => {
-                if std::mem::take(&mut self.follows_status_line) {
+                if std::mem::take(&mut player.explains_status_line) {
                     player.why_topic = self.answer.as_ref().and_then(|answer| answer.details);
                 }
                 let origin = (player.session.current_branch(), self.asked_at);
@@ -153,7 +151,7 @@ impl State {
         if is_frozen {
             return;
         }
-        if self.follows_status_line {
+        if player.explains_status_line {
             self.answer = narrator::answer(session);
             topic = self.answer.as_ref().and_then(|answer| answer.details);
         }
@@ -166,13 +164,13 @@ impl State {
             return;
         }
         self.suggestions = match topic {
-            None if !self.follows_status_line || self.answer.is_none() => {
+            None if !player.explains_status_line || self.answer.is_none() => {
                 suggest_questions(session)
             }
             _ => Vec::new(),
         };
         self.explanation = topic.map(|topic| explain(session, topic));
-        if !self.follows_status_line {
+        if !player.explains_status_line {
             let is_success = self
                 .explanation
                 .as_ref()

@@ -5,12 +5,14 @@
 mod split_vote;
 
 use super::entries::{PutEntry, committed_index, find_commit, markers_newest_first};
+use crate::facts::attempts::attempt_number;
 use crate::facts::reachability::{
     has_standard_quorums, is_quorum, reachable_members, reaches_quorum, voter_sets,
 };
 use crate::frame::{BallotView, MemberView, TextSpan};
 use crate::members::{node_of, running_nodes};
-use crate::wording::spans::tr_spans;
+use crate::operation_lookup::find_operation;
+use crate::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{OperationId, Packet, TraceEventKind, World};
 use quorum_raft::quorum::majority;
@@ -46,6 +48,8 @@ pub struct QuorumMeter {
     pub state: MeterState,
     /// Each candidate's votes, if the term has several candidates. Otherwise empty.
     pub candidates: Vec<(NodeId, Tally)>,
+    /// The position of the counted write among identical ones, if there are any.
+    pub(crate) attempt: Option<usize>,
     /// The last moment at which a finished count is shown.
     pub(crate) shown_until: Option<SimTime>,
 }
@@ -119,8 +123,11 @@ impl QuorumMeter {
         )];
         match &self.subject {
             MeterSubject::Write { value, .. } => {
-                let args = [("value", TextSpan::Code(shorten(value)))];
-                tr_spans(key!("meter.write"), &args)
+                let value = ("value", TextSpan::Code(shorten(value)));
+                match self.attempt {
+                    Some(n) => tr_spans(key!("meter.attempt"), &[value, ("n", text_span(n))]),
+                    None => tr_spans(key!("meter.write"), &[value]),
+                }
             }
             MeterSubject::OtherEntry(index) => {
                 vec![TextSpan::Text(tr!("meter.entry", index = index))]
@@ -291,7 +298,7 @@ pub(crate) fn deciding_meter(
 /// those components write all the time.
 fn is_user_entry(session: &Session, entry: &Entry) -> bool {
     OperationId::from_payload(&entry.payload).is_some_and(|id| {
-        let operation = crate::operation_lookup::find_operation(session.operations(), id);
+        let operation = find_operation(session.operations(), id);
         operation.is_none_or(|operation| !operation.client.is_kube_component())
     })
 }
@@ -360,6 +367,8 @@ pub(crate) fn meter_for_write(
         tallies: tally_voter_sets(leader.conf(), &counted),
         state,
         candidates: Vec::new(),
+        attempt: OperationId::from_payload(&entry.payload)
+            .and_then(|id| attempt_number(session, find_operation(session.operations(), id)?)),
         shown_until: None,
     }
 }
@@ -398,6 +407,7 @@ fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
         tallies: tally_voter_sets(node.conf(), &counted),
         state,
         candidates: Vec::new(),
+        attempt: None,
         shown_until: None,
     }
 }
@@ -418,6 +428,7 @@ pub(crate) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
         }],
         state: MeterState::Counting,
         candidates: Vec::new(),
+        attempt: None,
         shown_until: None,
     }
 }

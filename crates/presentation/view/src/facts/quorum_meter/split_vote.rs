@@ -44,6 +44,7 @@ pub(super) fn split_vote_meter(session: &Session, group: &[NodeId]) -> Option<Qu
         } else {
             MeterState::NoQuorum
         },
+        attempt: None,
         shown_until: None,
     })
 }

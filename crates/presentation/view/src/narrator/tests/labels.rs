@@ -117,6 +117,10 @@ impl Oracle<'_> {
                 .filter(has_it)
                 .any(|it| it.role() == Role::Leader),
             WriteState::NoMajority => {
+                self.predict((id, write.state), |mut fork| {
+                    let commits = fork.run(3, |it| it.truth.committed_writes.contains(&id));
+                    assert_ne!(commits, Some(true), "{write:?} commits without a repair");
+                });
                 let conf = world.conf_state();
                 is_appended
                     && 2 * nodes(world)

@@ -530,6 +530,13 @@ impl Oracle<'_> {
                 DropCause::CutLinkToLeader(id) => was_lost(id, LossReason::Cut),
                 DropCause::SentToDeadLeader(id) => was_lost(id, LossReason::ReceiverCrashed),
                 DropCause::NoLeader => has_event(&|it| matches!(it, TraceEventKind::Held { operation, .. } if *operation == write.id)),
+                DropCause::SentToFormerLeader(id) => {
+                    let mut events = self.session.trace().iter().rev();
+                    let delivery = events.find(|it| matches!(&it.fact, TraceEventKind::Delivered { packet, .. } if packet.carries_request(write.id)));
+                    let mut past = self.session.clone();
+                    past.seek_step(delivery.unwrap().step);
+                    node(past.world(), id).leader().is_none()
+                }
                 DropCause::Other => true,
             });
             fork.assert_write_is_lost(write.id);

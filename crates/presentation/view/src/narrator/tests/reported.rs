@@ -4,7 +4,7 @@ use super::random::CheckedRun;
 use crate::inspector::why::{Topic, explain};
 use crate::member_names::Names;
 use crate::narrator::{Answer, answer, narrate};
-use crate::playground::KEY;
+use crate::playground::{KEY, WriteTracker};
 use crate::replication::ReplicationView;
 use quorum_cluster::{
     Action, Certificates, ClientId, DataChange, Links, OperationId, Packet, Workload,
@@ -53,6 +53,10 @@ impl CheckedRun {
         ReplicationView::new(&self.session, KEY, &mut Default::default())
     }
 
+    fn write_state(&self) -> &'static str {
+        WriteTracker::default().recent_writes(&self.session)[0].state_text()
+    }
+
     fn side_labels(&self) -> Vec<&'static str> {
         self.view()
             .partition_sides
@@ -72,7 +76,9 @@ impl CheckedRun {
 #[test]
 fn commit_is_explained_by_overlapping_quorums() {
     let mut run = play(5, "");
-    run.rewind_to("5 of 5 members have acknowledged joe, so it is committed. 3 were enough.");
+    let all =
+        run.rewind_to("5 of 5 members have acknowledged joe, so it is committed. 3 were enough.");
+    assert_eq!(plain(&all.overlap.unwrap().label), "First 3 to acknowledge");
     let answer = run.rewind_to("3 of 5 members have acknowledged joe, so it is committed.");
     assert_eq!(plain(&answer.question), "Why are 3 of 5 enough?");
     assert_eq!(answer.rule, "Leader Completeness · Raft paper §5.4");
@@ -101,6 +107,7 @@ fn write_in_all_logs_outlives_its_leader() {
         "Entry 4 acknowledged by:"
     );
     assert_eq!(meter.caption(true), "2 of 5 · needs 3");
+    assert_eq!(run.write_state(), "Not committed: earlier term");
     run.rewind_to("ann is committed together with a later entry from term 2.");
 }
 
@@ -155,7 +162,7 @@ fn missing_quorum_is_explained_while_there_is_still_a_leader() {
         (
             4,
             "partition infra1 infra2 | others",
-            "infra1, infra2 | infra3, infra4",
+            "(infra1, infra2) and (infra3, infra4)",
         ),
     ] {
         let answer = play(members, fault).rewind_to("No quorum");
@@ -372,6 +379,11 @@ fn repeated_value_is_told_apart_from_the_committed_one() {
     let mut run = play(3, "crash infra1\nput name joe via infra2\nwait 50ms");
     let answer = run.rewind_to("infra2 forwarded joe (attempt 2) to infra1");
     assert_eq!(plain(&answer.question), "Why is joe (attempt 2) lost?");
+    let view = play(3, "put name joe via infra1\nwait 20ms").view();
+    assert_eq!(
+        plain(&view.quorum_meters[0].title(str::to_owned)),
+        "Acks: joe (attempt 2)"
+    );
 }
 
 #[test]
@@ -408,4 +420,21 @@ fn running_voters_are_counted_on_their_side() {
     let side = &view.partition_sides[0];
     assert_eq!(side.title(), "Running here: 2");
     assert_eq!(side.voter_count_text(), "2 here");
+}
+
+#[test]
+fn write_in_flight_from_a_crashed_leader_does_not_lack_a_majority() {
+    let run = play(5, "put name ann via infra1\nwait 8ms\ncrash infra1");
+    assert_eq!(run.write_state(), "Not committed");
+}
+
+#[test]
+fn write_forwarded_to_a_former_leader_names_that_cause() {
+    let mut run = play(
+        3,
+        "crash infra1\nrestart infra1\nput name ann via infra2\nwait 50ms",
+    );
+    assert_eq!(run.write_state(), "Lost: forwarded to a former leader");
+    let answer = run.rewind_to("ann was forwarded to infra1, which was no longer the leader.");
+    assert!(plain(&answer.text).contains("infra1 knew of no leader"));
 }
