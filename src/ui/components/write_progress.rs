@@ -13,8 +13,8 @@ pub fn status_color_class(tone: WriteTone) -> &'static str {
     }
 }
 
-/// Renders a write's replication progress as a row of dots, one per voter. Until the write commits, a label says whether
-/// they count acknowledgements or disks. A tick marks the quorum, except where reaching it would commit nothing.
+/// Renders a write's replication progress as a row of dots, one per voter. Unless all have acknowledged it, a label says
+/// whether they count acknowledgements or disks. A tick marks the quorum, except where reaching it would commit nothing.
 pub fn quorum_dots(write: &WriteView) -> Html {
     let (n, total) = (write.persisted_count, write.voter_count);
     let (label, description) = if write.counts_disks {
@@ -28,14 +28,15 @@ pub fn quorum_dots(write: &WriteView) -> Html {
             tr!("writes.acked-by", n = n, total = total),
         )
     };
-    let is_pending = write.term.is_some() && !write.state.is_committed();
+    let has_label = write.term.is_some() && (write.counts_disks || n < total);
+    let shows_quorum = write.state.is_committed() || !write.counts_disks;
     let dots = (0..total).map(|index| {
-        let has_tick = index + 1 == write.quorum() && !(is_pending && write.counts_disks);
+        let has_tick = index + 1 == write.quorum() && shows_quorum;
         html! { <i class={classes!((index < n).then_some("filled"), has_tick.then_some("quorum"))}></i> }
     });
     html! {
         <span class="quorum-dots" role="img" aria-label={description.clone()} title={description}>
-            if is_pending { <span>{label}</span> }
+            if has_label { <span>{label}</span> }
             {for dots}
         </span>
     }

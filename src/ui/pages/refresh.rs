@@ -81,6 +81,7 @@ impl Page {
     }
 
     pub(super) fn refresh_tools(&mut self) {
+        self.player.is_why_open = self.layout.is_open(ViewId::Why);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
         // `Page::on_chunk_settled` refreshes them once the chunk is loaded.
         if self.tools.lesson.shows_write_certainty() && Chunk::Workbench.is_loaded() {

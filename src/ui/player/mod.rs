@@ -66,6 +66,8 @@ pub struct Player {
     pub why_topic: Option<Topic>,
     /// Whether *Why?* explains the current sentence in the status line, instead of `why_topic`.
     pub explains_status_line: bool,
+    /// Whether the *Why?* panel is open. `open_views` also lists it while it is the tab of a closed inspector.
+    pub is_why_open: bool,
     /// The UI panels that are in the DOM. The data of all other panels is not refreshed.
     pub open_views: Vec<ViewId>,
     /// The member that client requests and console commands are sent to.
@@ -125,6 +127,7 @@ impl Player {
             highlights: Shared::default(),
             why_topic: None,
             explains_status_line: false,
+            is_why_open: false,
             open_views: Vec::new(),
             endpoint: NodeId(1),
             is_endpoint_pinned: false,

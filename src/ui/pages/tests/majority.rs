@@ -110,7 +110,7 @@ fn writes_on_both_sides_of_a_partition_are_explained() {
     assert!(page.play_until(METER_CAPTION, "2 of 5 · needs 3") < 5.0);
     assert!(page.play_until(".write-state", "is reachable now. Send the request again.") < 13.0);
     let states = page.dom().texts(WRITE_STATE);
-    assert_eq!(states, ["No majority", "Dropped: leader unreachable"]);
+    assert_eq!(states, ["No majority", "Dropped: leader was unreachable"]);
     page.send_request(Verb::Put, "name", "eve", 5);
     page.play_until(".stale", "stale");
     assert!(!page.text(".answers").contains("Send the request again"));

@@ -238,7 +238,7 @@ fn writing_on_both_sides_at_once_leads_to_a_commit_within_twenty_seconds() {
         visit.wait(pause);
         visit.click("write-b");
         visit.click("write-a");
-        visit.wait_for(".pg-state", "Dropped: leader unreachable");
+        visit.wait_for(".pg-state", "Dropped: leader was unreachable");
         visit.wait_for(
             STATUS_LINE,
             "forwarded ann to infra3, but could not reach it",

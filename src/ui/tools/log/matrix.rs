@@ -6,7 +6,7 @@ use super::cell_events;
 use super::row::{LogRowProps, cells_style};
 use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeObserver;
-use crate::ui::player::{Player, ViewId};
+use crate::ui::player::Player;
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
 use crate::view::{CellState, LogRow, MemberView};
 use crate::words::tr;
@@ -132,7 +132,7 @@ pub fn view_with_values(player: &Player) -> Html {
 ///
 /// While *Why?* explains a sentence about an entry, only that entry is highlighted.
 fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
-    let is_explained = player.explains_status_line && player.open_views.contains(&ViewId::Why);
+    let is_explained = player.explains_status_line && player.is_why_open;
     if let Some((index, term)) = player.narration.entry.filter(|_| is_explained) {
         return vec![(index, Some(term))];
     }

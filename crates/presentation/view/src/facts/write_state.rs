@@ -2,7 +2,7 @@
 
 use crate::facts::entries::{committed_index, find_commit};
 use crate::facts::quorum_meter::{acked_members, can_reach_ack_quorum};
-use crate::facts::reachability::{active_nodes, could_lead, is_quorum};
+use crate::facts::reachability::{active_nodes, could_lead, is_quorum, reachable_members};
 use crate::members::{log_entry, node_of, persisted_index, running_nodes};
 use quorum_cluster::{
     Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
@@ -145,7 +145,7 @@ impl EntryId {
     }
 
     /// Returns the sender and receiver of each in-flight message that carries the entry.
-    fn links_in_flight(self, world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub fn links_in_flight(self, world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
         let is_same = move |entry: &Entry| (entry.index, entry.term) == (self.index, self.term);
         world
             .messages_in_flight()
@@ -224,7 +224,11 @@ fn uncommitted_state(world: &World, entry: EntryId) -> WriteState {
             || senders.any(|from| world.connected(from, id))
             || server.is_some_and(|it| it.inbox_len() > 0)
     };
-    let may_spread = active_nodes(world).any(|node| may_get_it(node) && could_lead(world, node));
+    // A member that has just joined doesn't know the voters yet.
+    let may_lead = |node: &Node| {
+        could_lead(world, node) || is_quorum(&world.conf_state(), &reachable_members(world, node))
+    };
+    let may_spread = active_nodes(world).any(|node| may_get_it(node) && may_lead(node));
     let has_active_holder = active_nodes(world).any(|node| entry.is_in(node));
     if has_active_holder && !may_spread && !is_quorum(&world.conf_state(), &holders) {
         WriteState::NoMajority
@@ -283,6 +287,13 @@ pub(crate) fn drop_cause(session: &Session, write: &Operation) -> DropCause {
             }
             TraceEventKind::Held { operation, .. } if *operation == write.id => {
                 cause = DropCause::NoLeader
+            }
+            // A crash loses the writes that wait for a leader.
+            TraceEventKind::Crashed { member, .. }
+                if *member == write.member
+                    && write.returned.as_ref().is_none_or(|it| event.time <= it.0) =>
+            {
+                cause = DropCause::Other
             }
             TraceEventKind::Lost {
                 from: Address::Member(_),

@@ -73,11 +73,13 @@ macro_rules! template {
 pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplate> {
     Some(match claim {
         Claim::Event(_) | Claim::Failure(_) | Claim::Kubernetes(_) => return None,
-        Claim::VoteDenied { reason, voter, .. } => match reason {
+        Claim::VoteDenied { reason, voter, pre, .. } => match reason {
             VoteRefusal::LogBehind { .. } =>
                 template!("answer.denied?", "answer.denied-log", Raft(Rule::UpToDateLog), DIFFERENT_LOGS),
             VoteRefusal::StaleTerm { .. } =>
                 template!("answer.denied?", "answer.denied-term", Raft(Rule::StepDown), CHOOSING_A_LEADER),
+            VoteRefusal::AlreadyVoted { .. } if *pre =>
+                template!("answer.denied?", "answer.denied-voted-pre", Raft(Rule::OneVotePerTerm), PRE_VOTE),
             VoteRefusal::AlreadyVoted { .. } =>
                 template!("answer.denied?", "answer.denied-voted", Raft(Rule::OneVotePerTerm), TWO_CANDIDATES),
             VoteRefusal::KnowsLeader { .. } =>
@@ -186,7 +188,7 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
         Claim::LeaderDown(_) =>
             template!("answer.leader-crashed?", "answer.leader-crashed", Raft(Rule::RandomTimeouts), LEADER_CRASHES),
         Claim::LeaderCutOff { .. } =>
-            template!("answer.leader-cut-off?", "answer.leader-cut-off", Raft(Rule::MajorityQuorum), SPLIT_NETWORK),
+            template!("answer.leader-cut-off?", "answer.leader-cut-off", LEADER, SPLIT_NETWORK),
         Claim::StaleLeader { .. } =>
             template!("answer.stale-leader?", "answer.stale-leader", Raft(Rule::StepDown), SPLIT_NETWORK),
         Claim::Blocked { cause, .. } => match cause {
@@ -208,7 +210,7 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
         Claim::Behind { .. } =>
             template!("answer.behind?", "answer.behind", Raft(Rule::ConsistencyCheck), CATCHING_UP),
         Claim::Leads { health: Health::Degraded(_), .. } =>
-            template!("answer.degraded?", "answer.degraded", Raft(Rule::MajorityQuorum), HOW_MANY_MAY_FAIL),
+            template!("answer.degraded?", "answer.degraded", LEADER, HOW_MANY_MAY_FAIL),
         Claim::Leads { health: Health::Value { copies, .. }, .. } if copies.voter_count == 1 =>
             template!("answer.alone?", "answer.alone", Raft(Rule::MajorityQuorum), ONE_MEMBER),
         Claim::Leads { .. } =>

@@ -93,6 +93,8 @@ pub(super) enum Claim {
         leader: NodeId,
         entry: EntryId,
         acks: Tally,
+        /// Whether the entry is in a message or in another log. A new leader holds it back until a follower responds.
+        is_sent: bool,
     },
     /// The leader can't commit the entry, because it is connected only to `reachable`. A durable entry can't be lost.
     CannotCommit {

@@ -168,6 +168,7 @@ impl<'a> Placeholders<'a> {
                 leader,
                 entry,
                 acks: tally,
+                ..
             }
             | Claim::CannotCommit {
                 leader,

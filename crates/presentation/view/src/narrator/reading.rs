@@ -45,6 +45,7 @@ impl Gist {
             {
                 write.id.0
             }
+            Claim::Replicating { is_sent: false, .. } => 0,
             Claim::Replicating { entry, .. } | Claim::Committed { entry, .. } if !is_burst => {
                 entry.index.0
             }

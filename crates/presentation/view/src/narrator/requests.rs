@@ -150,6 +150,8 @@ impl<'a> Facts<'a> {
         let (leader, term, acks) = (node.id(), node.term(), meter.tallies[0].clone());
         match meter.state {
             MeterState::Counting if acks.missing() > 0 => Some(Claim::Replicating {
+                is_sent: entry.links_in_flight(self.world).next().is_some()
+                    || entry.holders(self.world).any(|it| it.id() != leader),
                 leader,
                 entry,
                 acks,

@@ -63,6 +63,7 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
         Claim::Read { .. } => key!("status.reading"),
 
         Claim::Replicating { acks, .. } if acks.voter_count == 1 => key!("status.persisting"),
+        Claim::Replicating { is_sent: false, .. } => key!("status.appended"),
         Claim::Replicating { .. } => key!("status.replicating"),
         Claim::CannotCommit {
             is_durable: true, ..

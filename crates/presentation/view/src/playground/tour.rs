@@ -75,9 +75,7 @@ impl Tour {
         let succeeded = |write: &WriteView| matches!(write.response, Response::Ok(_));
         self.done_by_step[STEP_WRITE] |= user_writes.iter().any(succeeded);
 
-        let mut members = world.members().map(Member::id);
-        self.has_failed_over |= leader_with_quorum(world).is_some()
-            && members.any(|id| was_leader_at_crash(session, id));
+        self.has_failed_over |= leader_with_quorum(world).is_some() && is_old_leader_down(session);
         self.done_by_step[STEP_FAILOVER] |= self.has_failed_over
             && world.members().all(|member| member.server().is_some())
             && world.is_converged();
@@ -160,17 +158,23 @@ impl Tour {
             _ if !can_commit => (key!("tour.restart-first"), crash),
             STEP_WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
             STEP_FAILOVER if self.has_failed_over => {
-                (key!("tour.restart"), crash.filter(|_| offers_restart))
+                let text = match world.members().all(|it| it.server().is_some()) {
+                    true => key!("tour.restarted"),
+                    false if is_old_leader_down(session) => key!("tour.restart"),
+                    false => key!("tour.restart-rest"),
+                };
+                (text, crash.filter(|_| offers_restart))
             }
             STEP_FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
             STEP_FAILOVER => (key!("tour.crash"), crash),
             STEP_MINORITY_PUT | STEP_MAJORITY_PUT if !split => (key!("tour.partition"), network),
             STEP_MINORITY_PUT => {
                 client = client_on(false);
-                let text = match (client, leader) {
-                    (None, _) => key!("tour.connect-minority"),
-                    (_, None) => key!("tour.write-minority"),
-                    (_, Some(_)) => key!("tour.write-minority-late"),
+                let leader_side = leader_node(world).map(|it| replication.side_index(it.id()));
+                let text = match client.map(|it| replication.side_index(clients.endpoint(it))) {
+                    None => key!("tour.connect-minority"),
+                    side if side == leader_side => key!("tour.write-minority"),
+                    _ => key!("tour.write-minority-late"),
                 };
                 (text, write_with(client))
             }
@@ -182,7 +186,8 @@ impl Tour {
                 });
                 (text, write_with(client))
             }
-            STEP_HEAL => (key!("tour.heal"), network.filter(|_| split)),
+            STEP_HEAL if split => (key!("tour.heal"), network),
+            STEP_HEAL => (key!("tour.healed"), None),
             _ => (key!("tour.end"), None),
         };
         let committed = writes.iter().find(|write| write.state.is_committed());
@@ -197,4 +202,9 @@ impl Tour {
             highlight,
         }
     }
+}
+
+fn is_old_leader_down(session: &Session) -> bool {
+    let mut members = session.world().members().map(Member::id);
+    members.any(|id| was_leader_at_crash(session, id))
 }

@@ -81,7 +81,12 @@ impl Oracle<'_> {
                     .entry(index)
                     .is_some_and(|it| it.term == term)
             });
-            &on_disk & &holders(self.world, index, term)
+            // As in the log, a copy counts once its sync has returned. That takes longer in a paused or slow member.
+            let has_returned = members_where(self.world, |it| {
+                it.server()
+                    .is_none_or(|it| it.node().persisted_index() >= index)
+            });
+            &(&on_disk & &has_returned) & &holders(self.world, index, term)
         } else {
             let leader = nodes(self.world).find(|it| is_leader_of(self.world, it.id(), term));
             acks(leader.unwrap(), index)

@@ -9,11 +9,11 @@ use crate::playground::DropCause;
 use crate::replication::Tally;
 use quorum_cluster::kubernetes::Controllers;
 use quorum_cluster::{
-    Address, ClientId, LossReason, Operation, OperationId, Outcome, TraceEvent, TraceEventKind,
-    World,
+    Address, ClientId, LossReason, Operation, OperationId, Outcome, Packet, TraceEvent,
+    TraceEventKind, World,
 };
 use quorum_kv::Request;
-use quorum_raft::{Ballot, Event, Index, NodeId, Role, RoleReason, Term, VoteRefusal};
+use quorum_raft::{Ballot, Event, Index, Message, NodeId, Role, RoleReason, Term, VoteRefusal};
 use quorum_timeline::Session;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -229,7 +229,14 @@ impl Oracle<'_> {
                 leader,
                 entry,
                 ref acks,
+                is_sent,
             } => {
+                let is_in_flight = world.messages_in_flight().any(|(_, it)| matches!(&*it.payload, Packet::Raft(sent)
+                    if matches!(&sent.message, Message::AppendRequest { entries, .. } if entries.iter().any(|it| (it.index, it.term) == (entry.index, entry.term)))));
+                assert_eq!(
+                    is_sent,
+                    is_in_flight || holders(world, entry.index, entry.term).len() > 1
+                );
                 self.assert_uncommitted_at(leader, entry);
                 self.check_needs(leader, entry.index, entry.index, acks);
             }

@@ -27,7 +27,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// Seeds whose runs reach a rare state in which a claim or label was false.
-const REGRESSION_SEEDS: [u64; 3] = [395, 609, 1365];
+const REGRESSION_SEEDS: [u64; 4] = [215, 395, 609, 1365];
 
 /// A session that is checked after every step.
 pub struct CheckedRun {

@@ -438,3 +438,39 @@ fn write_forwarded_to_a_former_leader_names_that_cause() {
     let answer = run.rewind_to("ann was forwarded to infra1, which was no longer the leader.");
     assert!(plain(&answer.text).contains("infra1 knew of no leader"));
 }
+
+#[test]
+fn entry_that_a_new_leader_holds_back_is_only_appended() {
+    let mut run = play(
+        3,
+        "crash infra1\ntime-out infra2\nwait until infra2 leads\nput name ann via infra2\nwait 100ms",
+    );
+    run.rewind_to("infra2 has appended ann. It has 1 of the 2");
+    run.rewind_to("infra2 replicates ann. It has 1 of the 2");
+}
+
+#[test]
+fn crash_of_a_waiting_member_is_not_blamed_on_the_missing_leader() {
+    let state = |fault| {
+        play(
+            3,
+            &format!(
+                "crash all\nrestart infra2\nput name ann via infra2\nwait 50ms\n{fault}\nwait 10s"
+            ),
+        )
+        .write_state()
+    };
+    assert_eq!(state(""), "Lost: no leader");
+    assert_eq!(state("crash infra2"), "Lost: never reached a leader");
+}
+
+#[test]
+fn pre_vote_for_a_used_term_is_explained_as_a_question() {
+    let mut run = CheckedRun::from_script(
+        "start 3 members with election 20s..30s\npartition infra3 | others\ntime-out infra1\nwait until infra1 leads\ncrash infra1 infra2\nwait 50ms\nrestart infra2\nheal\ntime-out infra3\nwait 50ms",
+    );
+    let answer = run.rewind_to("infra2 denies infra3 its pre-vote");
+    assert!(
+        plain(&answer.text).starts_with("infra3 asked whether infra2 would vote for it in term 1.")
+    );
+}

@@ -2,6 +2,7 @@
 
 mod random;
 mod scenarios;
+mod tour;
 
 use super::*;
 use crate::auto_speed::{SpeedInputs, SpeedLevel};

@@ -154,7 +154,7 @@ impl Oracle {
     }
 }
 
-fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
+pub(super) fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     let member = NodeId(1 + random.below(size));
     let client = CLIENT_IDS[random.below(2) as usize];
     let world = fixture.session.world();
@@ -247,7 +247,7 @@ fn view_matches_engine_after_every_step_of_random_runs() {
         "Leader not known",
         "Timed out: outcome unknown",
         "Discarded",
-        "Dropped: leader unreachable",
+        "Dropped: leader was unreachable",
         "Lost: forwarded to a crashed leader",
     ] {
         assert!(seen.contains(kind), "no run reached {kind}: {seen:?}");
