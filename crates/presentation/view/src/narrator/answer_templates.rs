@@ -91,6 +91,8 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
             VoteRefusal::MayHavePromised =>
                 template!("answer.denied?", "answer.denied-lease", Raft(Rule::RestartedVoterWaits), OLD_READS),
         },
+        Claim::AppendRejected { is_empty: true, .. } =>
+            template!("answer.rejects-empty?", "answer.rejects-empty", Raft(Rule::ConsistencyCheck), CATCHING_UP),
         Claim::AppendRejected { found: None, .. } =>
             template!("answer.rejects?", "answer.rejects-gap", Raft(Rule::ConsistencyCheck), CATCHING_UP),
         Claim::AppendRejected { .. } =>

@@ -31,6 +31,8 @@ pub(super) enum Claim {
         index: Index,
         expected: Term,
         found: Option<Term>,
+        /// Whether the request had no entries, like one that only announces a commit.
+        is_empty: bool,
     },
     /// After a rejection, the leader has just set a follower's next index to `next`.
     BacksUp {

@@ -135,7 +135,7 @@ impl Facts<'_> {
             } => {
                 // Members without a quorum repeat their campaigns indefinitely. The missing quorum is what matters.
                 node_of(self.world, candidate).filter(|node| reaches_quorum(self.world, node))?;
-                let candidate_last = self.position_in_request(event, candidate, member)?;
+                let (candidate_last, _) = self.position_in_request(event, candidate, member)?;
                 Some(Claim::VoteDenied {
                     voter: member,
                     candidate,
@@ -180,14 +180,16 @@ impl Facts<'_> {
         match *decision {
             // A new member rejects index 0 to ask for a snapshot.
             Event::AppendRefused { leader, prev_index } if prev_index > node.snapshot_index() => {
-                let (index, expected) = self.position_in_request(event, leader, member)?;
+                let ((index, expected), message) =
+                    self.position_in_request(event, leader, member)?;
                 let found = node.term_at(index);
                 (index == prev_index && found != Some(expected)).then_some(Claim::AppendRejected {
                     member,
                     leader,
                     index,
                     expected,
-                    found,
+found,
+is_empty: matches!(message, Message::AppendRequest { entries, .. } if entries.is_empty()),
                 })
             }
             Event::Mismatched {
@@ -222,13 +224,14 @@ impl Facts<'_> {
     }
 
     /// Returns the index and term in the request that `decision` answers: a candidate's last entry, or the entry that
-    /// precedes those in an AppendEntries request. Returns `None` unless the step delivered exactly one such request.
+    /// precedes those in an AppendEntries request. Also returns the request. Returns `None` unless the step delivered
+    /// exactly one such request.
     fn position_in_request(
         &self,
         decision: &TraceEvent,
         from: NodeId,
         to: NodeId,
-    ) -> Option<(Index, Term)> {
+    ) -> Option<((Index, Term), &Message)> {
         let events = self
             .session
             .trace()
@@ -246,7 +249,7 @@ impl Facts<'_> {
                                 prev_index,
                                 prev_term,
                                 ..
-                            } => Some((prev_index, prev_term)),
+                            } => Some(((prev_index, prev_term), &sent.message)),
                             Message::VoteRequest {
                                 last_index,
                                 last_term,
@@ -255,7 +258,7 @@ impl Facts<'_> {
                             | Message::PreVoteRequest {
                                 last_index,
                                 last_term,
-                            } => Some((last_index, last_term)),
+                            } => Some(((last_index, last_term), &sent.message)),
                             _ => None,
                         }
                     }

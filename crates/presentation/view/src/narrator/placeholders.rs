@@ -106,6 +106,7 @@ impl<'a> Placeholders<'a> {
                 index,
                 expected,
                 found,
+                ..
             } => {
                 self.member("member", *member)
                     .leader(*leader)

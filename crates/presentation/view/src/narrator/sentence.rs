@@ -35,6 +35,7 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
             VoteRefusal::LeaderIsAlive { .. } => key!("status.denied-heartbeat"),
             VoteRefusal::MayHavePromised => key!("status.denied-lease"),
         },
+        Claim::AppendRejected { is_empty: true, .. } => key!("status.rejects-empty"),
         Claim::AppendRejected { found: None, .. } => key!("status.rejects-gap"),
         Claim::AppendRejected { .. } => key!("status.rejects-conflict"),
         Claim::Restarted { .. } => key!("status.restarted"),

@@ -118,7 +118,11 @@ impl Oracle<'_> {
                 index,
                 expected,
                 found,
+                is_empty,
             } => {
+                assert!(self.recent().any(|it| matches!(&it.fact, TraceEventKind::Delivered { packet, .. }
+                    if matches!(&**packet, Packet::Raft(sent) if sent.to == member
+                        && matches!(&sent.message, Message::AppendRequest { prev_index, entries, .. } if (*prev_index, entries.is_empty()) == (index, is_empty))))));
                 self.assert_decided(member, |it| {
                     *it == Event::AppendRefused {
                         leader,

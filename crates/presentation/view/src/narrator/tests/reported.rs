@@ -474,3 +474,14 @@ fn pre_vote_for_a_used_term_is_explained_as_a_question() {
         plain(&answer.text).starts_with("infra3 asked whether infra2 would vote for it in term 1.")
     );
 }
+
+#[test]
+fn rejected_request_without_entries_is_not_called_entries() {
+    let mut run = play(
+        3,
+        "crash infra3\nput name ann via infra1\nwait 100ms\nrestart infra3\nwait 300ms",
+    );
+    let answer =
+        run.rewind_to("infra3 rejects infra1's request: it doesn't have entry 3 from term 1.");
+    assert!(plain(&answer.text).contains("carries no entries"));
+}
