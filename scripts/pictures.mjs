@@ -212,7 +212,7 @@ const pictures = [
       await untilAnswered(page);
       await page.getByTestId('answer').getByRole('button', { name: 'Why?' }).click();
       await page.getByRole('button', { name: 'Details' }).click();
-      await page.getByTestId('certainty').waitFor();
+      await page.getByTestId('certainty').evaluate((chart) => chart.scrollIntoView());
     },
   },
   {
