@@ -56,7 +56,7 @@ pageTest('a saved picture and a saved strip contain no tooltip', { address: `?wo
   assert.match(await page.locator('.stagewrap text title').first().textContent(), tooltip);
   await button(page, 'Share').click();
   const picture = await savedTexts(page, 'Save image');
-  assert.match(picture, /^\w+ … \+\d+ \d+ ms$/m);
+  assert.match(picture, /^\w+ \+\d+ … \d+ ms$/m);
   assert.doesNotMatch(picture, tooltip);
 
   await page.keyboard.press('Escape');
