@@ -188,8 +188,8 @@ impl Facts<'_> {
                     leader,
                     index,
                     expected,
-found,
-is_empty: matches!(message, Message::AppendRequest { entries, .. } if entries.is_empty()),
+                    found,
+                    is_empty: matches!(message, Message::AppendRequest { entries, .. } if entries.is_empty()),
                 })
             }
             Event::Mismatched {
