@@ -92,6 +92,13 @@ impl MemberMetrics {
         Point::new(x.min(space - width / 2.0 - 2.0), -self.radius * 0.8)
     }
 
+    /// Returns the centre and the radius of the member's power button.
+    pub fn power_button(&self) -> (Point, f64) {
+        let radius = (self.radius * 0.4).clamp(8.0, 12.0);
+        let distance = self.radius + radius / 2.0;
+        (Point::new(-0.78 * distance, -0.62 * distance), radius)
+    }
+
     /// Returns the distance from the member's centre to the top of the leader's crown.
     fn top_extent(&self) -> f64 {
         self.radius + 17.0 * self.decoration_scale
