@@ -94,6 +94,19 @@ impl Node {
         Ok(())
     }
 
+    /// Returns the reads for which this leader is confirming its leadership, oldest first. Each comes with the followers
+    /// that have acknowledged its round of heartbeats, in order of arrival.
+    pub fn unconfirmed_reads(&self) -> impl Iterator<Item = (ReadContext, &[NodeId])> {
+        let reads = match &self.role {
+            RoleState::Leader(leader) => Some(&leader.reads.awaiting_quorum),
+            _ => None,
+        };
+        reads
+            .into_iter()
+            .flatten()
+            .map(|it| (it.context, &it.acks[..]))
+    }
+
     /// Handles a local or forwarded request for a read index. Responds at once if possible, for example under a valid
     /// leader lease. Otherwise, queues the read until the leader has committed an entry of its term and confirmed its
     /// leadership.
