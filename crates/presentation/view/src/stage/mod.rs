@@ -5,10 +5,12 @@ pub mod aria_labels;
 pub(crate) mod fault_views;
 pub mod geometry;
 pub(crate) mod look_ahead;
+pub mod meter_size;
 pub mod partition_areas;
 mod partition_draft;
 pub mod partition_lines;
 pub(crate) mod partition_side_order;
+pub mod playground_layout;
 
 pub use look_ahead::{LookAhead, look_ahead};
 pub use partition_draft::CutDraft;

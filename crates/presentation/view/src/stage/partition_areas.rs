@@ -5,15 +5,17 @@
 //! pie. The borders lead from a common hub, through the gaps between members, to the edge of the stage. Two sides are
 //! thus divided by one line, which is straight unless obstructed.
 
-use super::geometry::{Point, Rect, StageLayout};
+use super::geometry::{Point, QuorumMeterSize, Rect, StageLayout};
+use super::meter_size::empty_meter_sizes;
 use super::partition_lines::{Cut, adjacent_member_runs, crossing_fraction};
+use crate::replication::QuorumMeter;
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
 /// The size in pixels of a partition side's full label, which includes the text "can commit" or "cannot commit".
-const FULL_LABEL_SIZE: (f64, f64) = (150.0, 44.0);
-const SHORT_LABEL_SIZE: (f64, f64) = (58.0, 32.0);
+pub(super) const FULL_LABEL_SIZE: (f64, f64) = (150.0, 44.0);
+pub(super) const SHORT_LABEL_SIZE: (f64, f64) = (58.0, 32.0);
 
 /// The maximum number of partition sides that get a label and a quorum meter (vote counter). Placing these is slow.
 const MAX_LABELLED_SIDES: usize = 5;
@@ -40,8 +42,82 @@ pub struct PartitionArea {
     /// The centre of the side's label, and whether the label is large enough to say if the side can commit writes.
     /// `None` if no label fits.
     pub label_placement: Option<(Point, bool)>,
-    /// The centre of the side's quorum meter (vote counter). `None` for sides after the first `MAX_LABELLED_SIDES`.
+    /// The centre of the side's quorum meter (vote counter). `None` for sides after the first `MAX_LABELLED_SIDES`,
+    /// and on the playground if no meter fits.
     pub quorum_meter_centre: Option<Point>,
+    /// The largest width and height that the meter may have.
+    meter_room: (f64, f64),
+}
+
+impl PartitionArea {
+    fn new(members: Vec<NodeId>, polygons: Polygons) -> Self {
+        PartitionArea {
+            polygons,
+            members,
+            label_placement: None,
+            quorum_meter_centre: None,
+            meter_room: (f64::INFINITY, f64::INFINITY),
+        }
+    }
+
+    /// Returns the centre of `meter` on this side and the largest size that fits there, or `None` if none fits.
+    pub fn meter_placement(
+        &self,
+        meter: &QuorumMeter,
+        layout: &StageLayout,
+    ) -> Option<(Point, QuorumMeterSize)> {
+        let (sizes, (width, height)) = (empty_meter_sizes(layout), self.meter_room);
+        let mut sizes = sizes.iter().map(|size| size.with_rows_of(meter));
+        self.quorum_meter_centre
+            .zip(sizes.find(|size| size.width <= width && size.height <= height))
+    }
+
+    /// Chooses the position of this side's meter and the room for it. Returns the area to keep free, if a meter fits.
+    fn reserve_meter(&mut self, search: &PositionSearch) -> Option<Rect> {
+        /// The cost of each of the [`empty_meter_sizes`]. A heading is worth more than two corners on another side.
+        const SIZE_COSTS: [f64; 3] = [0.0, 1_000.0, 1_250.0];
+        const COST_OF_SINGLE_ROW: f64 = 350.0;
+        if search.packing == Packing::Overlapping {
+            let size = quorum_meter_outer_size(search.layout);
+            let (_, at) = search.cheapest_below(f64::INFINITY, size, &self.polygons)?;
+            self.quorum_meter_centre = Some(at);
+            return Some(Rect::around(at, size.0, size.1));
+        }
+        let (mut lowest_cost, mut area) = (f64::INFINITY, None);
+        let sizes = empty_meter_sizes(search.layout);
+        let largest = if search.packing == Packing::Tight {
+            2
+        } else {
+            usize::from(!sizes[0].has_heading)
+        };
+        for (size, size_cost) in sizes.iter().zip(SIZE_COSTS).skip(largest) {
+            // Room for several candidates is reserved in advance, so that nothing moves during an election.
+            for (candidates, penalty) in [(self.members.len(), 0.0), (0, COST_OF_SINGLE_ROW)] {
+                let penalty = penalty + size_cost;
+                let room = size.room_for(candidates);
+                let outer = (room.0 + size.margin(), room.1 + size.margin());
+                if let Some((cost, at)) =
+                    search.cheapest_below(lowest_cost - penalty, outer, &self.polygons)
+                {
+                    lowest_cost = cost + penalty;
+                    (self.quorum_meter_centre, self.meter_room) = (Some(at), room);
+                    area = Some(Rect::around(at, outer.0, outer.1));
+                }
+            }
+        }
+        area
+    }
+}
+
+/// The strategy for sharing the stage among the meters and labels of all sides.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Packing {
+    /// Every meter has its full size, and covers as little as possible.
+    Overlapping,
+    /// Nothing overlaps: a meter shrinks or is omitted instead. The largest side chooses first.
+    Roomy,
+    /// Like `Roomy`, but the smaller sides reach to the centre of the ring and choose first, and all meters are small.
+    Tight,
 }
 
 /// The area of a client's card, and the member that the client is connected to.
@@ -60,24 +136,34 @@ pub fn layout_partition(
     cards: &[ClientRectAndEndpoint],
     reserved: &[Rect],
 ) -> PartitionLayout {
+    divide_stage(layout, sides, cards, reserved, Packing::Overlapping)
+}
+
+pub(super) fn divide_stage(
+    layout: &StageLayout,
+    sides: &[Vec<NodeId>],
+    cards: &[ClientRectAndEndpoint],
+    reserved: &[Rect],
+    packing: Packing,
+) -> PartitionLayout {
     let mut taken = [&occupied_areas(layout, cards), reserved].concat();
-    let meter = quorum_meter_outer_size(layout);
     if sides.len() < 2 {
         // With two members, their link runs through the centre, so the quorum meter goes below it.
         let below = if layout.members.len() == 2 {
-            meter.1
+            quorum_meter_outer_size(layout).1
         } else {
             0.0
         };
         let wanted = layout.centre.moved(0.0, below);
-        let at = best_position(layout, meter, wanted, &[], &taken, &[]);
-        taken.push(Rect::around(at, meter.0, meter.1));
-        let region = PartitionArea {
-            polygons: Vec::new(),
-            members: layout.members.iter().map(|member| member.id).collect(),
-            label_placement: None,
-            quorum_meter_centre: Some(at),
-        };
+        let members = layout.members.iter().map(|member| member.id).collect();
+        let mut region = PartitionArea::new(members, Vec::new());
+        taken.extend(region.reserve_meter(&PositionSearch {
+            layout,
+            wanted,
+            taken: &taken,
+            links: &[],
+            packing,
+        }));
         return PartitionLayout {
             cuts: Vec::new(),
             side_areas: vec![region],
@@ -85,34 +171,43 @@ pub fn layout_partition(
         };
     }
 
-    let (cuts, polygons) = side_outlines(layout, sides, &taken, cards);
-
-    // Place quorum meters before labels, starting with the smallest side, which has the least space.
+    let (cuts, polygons) = side_outlines(layout, sides, &taken, cards, packing);
     let mut regions: Vec<PartitionArea> = Vec::new();
-    for (side, (members, polygons)) in sides.iter().zip(polygons).enumerate().rev() {
-        let at = (side < MAX_LABELLED_SIDES).then(|| {
-            let middle = member_centroid(layout, members);
-            let links = link_segments(layout, members, cards);
-            best_position(layout, meter, middle, &polygons, &taken, &links)
-        });
-        taken.extend(at.map(|at| Rect::around(at, meter.0, meter.1)));
-        regions.push(PartitionArea {
-            polygons,
-            members: members.clone(),
-            label_placement: None,
-            quorum_meter_centre: at,
-        });
+    for (members, polygons) in sides.iter().zip(polygons) {
+        regions.push(PartitionArea::new(members.clone(), polygons));
     }
-    regions.reverse();
+
+    // Place quorum meters before labels. The last side is the smallest, which has the least space.
+    let count = sides.len().min(MAX_LABELLED_SIDES);
+    for turn in 0..count {
+        let region = match packing {
+            Packing::Overlapping | Packing::Tight => &mut regions[count - 1 - turn],
+            Packing::Roomy => &mut regions[turn],
+        };
+        taken.extend(region.reserve_meter(&PositionSearch {
+            layout,
+            wanted: member_centroid(layout, &region.members),
+            taken: &taken,
+            links: &link_segments(layout, &region.members, cards),
+            packing,
+        }));
+    }
     let is_roomy = layout.quorum_meter_size(1).has_heading;
     let sizes = &[FULL_LABEL_SIZE, SHORT_LABEL_SIZE][usize::from(!is_roomy)..];
     for (members, region) in sides.iter().zip(&mut regions).take(MAX_LABELLED_SIDES) {
         let is_left = member_centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
         let (polygons, links) = (&region.polygons, link_segments(layout, members, cards));
+        let search = PositionSearch {
+            layout,
+            wanted: corner,
+            taken: &taken,
+            links: &links,
+            packing,
+        };
         // Omit a label that would cover something. The quorum meter and the status line give the same information.
         let found = sizes.iter().find_map(|&size| {
-            let at = best_position(layout, size, corner, polygons, &taken, &links);
+            let (_, at) = search.cheapest_below(f64::INFINITY, size, polygons)?;
             let area = Rect::around(at, size.0, size.1);
             let is_free = || total_overlap(&area, &taken) < 0.04 * size.0 * size.1;
             (contains_box(polygons, at, size) && is_free()).then_some((at, area, size))
@@ -199,8 +294,7 @@ impl PartitionLayout {
 /// Returns the size of a quorum meter (vote or acknowledgement counter), including its margin.
 fn quorum_meter_outer_size(layout: &StageLayout) -> (f64, f64) {
     let meter = layout.quorum_meter_size(1);
-    let margin = if meter.has_heading { 12.0 } else { 2.0 };
-    (meter.width + margin, meter.height + margin)
+    (meter.width + meter.margin(), meter.height + meter.margin())
 }
 
 /// Returns the areas covered by the members and the client cards.
@@ -219,6 +313,7 @@ fn side_outlines(
     sides: &[Vec<NodeId>],
     taken: &[Rect],
     cards: &[ClientRectAndEndpoint],
+    packing: Packing,
 ) -> (Vec<Cut>, Vec<Polygons>) {
     let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
     for (side, members) in sides.iter().enumerate() {
@@ -227,7 +322,7 @@ fn side_outlines(
     }
     wedges.shared_sort_by_key(|(_, run)| run[0]);
     let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
-    let borders = PartitionLineRouter::new(layout, taken, cards).route(&starts);
+    let borders = PartitionLineRouter::new(layout, taken, cards).route(&starts, packing);
     let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
     for (i, (side, run)) in wedges.iter().enumerate() {
         let ([hub, gap, exit], [_, next_gap, next_exit]) =
@@ -305,57 +400,99 @@ fn total_overlap(area: &Rect, taken: &[Rect]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
-/// Searches a grid for the best centre of a box. Roughly in order of importance, the box should avoid the `taken`
-/// areas, stay inside the `polygons`, avoid the `links`, and be near `wanted`.
+/// Returns the best centre for a box that may overlap the `taken` areas if it has to.
 fn best_position(
     layout: &StageLayout,
-    (width, height): (f64, f64),
+    size: (f64, f64),
     wanted: Point,
     polygons: &[Vec<Point>],
     taken: &[Rect],
     links: &[(Point, Point)],
 ) -> Point {
-    const COST_OF_WRONG_SIDE: f64 = 10_000.0;
-    const COST_OF_LINK: f64 = 170.0;
-
-    const COST_OF_CORNER_OUTSIDE: f64 = 400.0;
-    let on_stage = |at: Point| {
-        Point::new(
-            at.x.min(layout.width - width / 2.0).max(width / 2.0),
-            at.y.min(layout.height - height / 2.0).max(height / 2.0),
-        )
+    let search = PositionSearch {
+        layout,
+        wanted,
+        taken,
+        links,
+        packing: Packing::Overlapping,
     };
-    let step = layout.width.max(layout.height) / 100.0;
-    let grid = (0..=(layout.width / step) as u32).flat_map(|x| {
-        let rows = 0..=(layout.height / step) as u32;
-        rows.map(move |y| Point::new(f64::from(x) * step, f64::from(y) * step))
-    });
-    let mut best = (f64::INFINITY, wanted);
-    for at in [wanted].into_iter().chain(grid).map(on_stage) {
-        let mut cost = at.distance(wanted);
-        if cost < best.0 {
-            cost += 3.0 * total_overlap(&Rect::around(at, width, height), taken);
+    let found = search.cheapest_below(f64::INFINITY, size, polygons);
+    found.map_or(wanted, |(_, at)| at)
+}
+
+/// A grid search for the centre of a box. Roughly in order of importance, the box should avoid the `taken` areas, stay
+/// on its side of the partition, avoid the `links`, and be near `wanted`.
+struct PositionSearch<'a> {
+    layout: &'a StageLayout,
+    wanted: Point,
+    taken: &'a [Rect],
+    links: &'a [(Point, Point)],
+    packing: Packing,
+}
+
+impl PositionSearch<'_> {
+    /// Returns the cost and the centre of the best position on the side with these `polygons`, if it costs less than
+    /// `limit`. Unless overlap is allowed, the box covers nothing and its centre lies on that side.
+    fn cheapest_below(
+        &self,
+        limit: f64,
+        (width, height): (f64, f64),
+        polygons: &[Vec<Point>],
+    ) -> Option<(f64, Point)> {
+        const COST_OF_WRONG_SIDE: f64 = 10_000.0;
+        const COST_OF_LINK: f64 = 170.0;
+
+        const COST_OF_CORNER_OUTSIDE: f64 = 400.0;
+        if limit <= 0.0 {
+            return None;
         }
-        if cost < best.0 {
-            // A box at the edge of the stage touches the polygon's outline.
-            let corners = box_corners(at, (width - 2.0, height - 2.0));
-            let outside = corners.iter().filter(|it| !contains_point(polygons, **it));
-            let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
-            let crosses = |&(a, b): &(Point, Point)| {
-                let mut diagonals = diagonals.iter();
-                diagonals.any(|&(c, d)| crossing_fraction(a, b, c, d).is_some())
-            };
-            if !polygons.is_empty() {
-                cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
-                cost += COST_OF_WRONG_SIDE * f64::from(!contains_point(polygons, at));
+        let (layout, wanted, taken, links) = (self.layout, self.wanted, self.taken, self.links);
+        let on_stage = |at: Point| {
+            Point::new(
+                at.x.min(layout.width - width / 2.0).max(width / 2.0),
+                at.y.min(layout.height - height / 2.0).max(height / 2.0),
+            )
+        };
+        let step = layout.width.max(layout.height) / 100.0;
+        let grid = (0..=(layout.width / step) as u32).flat_map(|x| {
+            let rows = 0..=(layout.height / step) as u32;
+            rows.map(move |y| Point::new(f64::from(x) * step, f64::from(y) * step))
+        });
+        let mut best = (limit, wanted);
+        for at in [wanted].into_iter().chain(grid).map(on_stage) {
+            let mut cost = at.distance(wanted);
+            if cost >= best.0 {
+                continue;
             }
-            cost += COST_OF_LINK * f64::from(links.iter().any(crosses));
+            let area = Rect::around(at, width, height);
+            if self.packing == Packing::Overlapping {
+                cost += 3.0 * total_overlap(&area, taken);
+            } else if taken.iter().any(|other| area.overlap(other) > 0.0)
+                || !polygons.is_empty() && !contains_point(polygons, at)
+            {
+                continue;
+            }
+            if cost < best.0 {
+                // A box at the edge of the stage touches the polygon's outline.
+                let corners = box_corners(at, (width - 2.0, height - 2.0));
+                let outside = corners.iter().filter(|it| !contains_point(polygons, **it));
+                let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
+                let crosses = |&(a, b): &(Point, Point)| {
+                    let mut diagonals = diagonals.iter();
+                    diagonals.any(|&(c, d)| crossing_fraction(a, b, c, d).is_some())
+                };
+                if !polygons.is_empty() {
+                    cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
+                    cost += COST_OF_WRONG_SIDE * f64::from(!contains_point(polygons, at));
+                }
+                cost += COST_OF_LINK * f64::from(links.iter().any(crosses));
+            }
+            if cost < best.0 {
+                best = (cost, at);
+            }
         }
-        if cost < best.0 {
-            best = (cost, at);
-        }
+        (best.0 < limit).then_some(best)
     }
-    best.1
 }
 
 /// Returns the corners of the stage between two points on its edge, clockwise.
@@ -393,8 +530,8 @@ impl<'a> PartitionLineRouter<'a> {
 
     /// Routes one border per index `i` in `starts`, passing between members `i - 1` and `i` on the ring. Returns three
     /// points per border: the hub where all borders meet, a point between the two members, and the outer end.
-    fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
-        let (hub, gaps) = self.junction_and_gap_points(starts);
+    fn route(&mut self, starts: &[usize], packing: Packing) -> Vec<[Point; 3]> {
+        let (hub, gaps) = self.junction_and_gap_points(starts, packing);
         let border = |gap: Point| {
             let exit = self.endpoint_on_stage_edge(hub, gap);
             self.lines_to_avoid.push((gap, exit));
@@ -403,7 +540,7 @@ impl<'a> PartitionLineRouter<'a> {
         gaps.into_iter().map(border).collect()
     }
 
-    fn junction_and_gap_points(&self, starts: &[usize]) -> (Point, Vec<Point>) {
+    fn junction_and_gap_points(&self, starts: &[usize], packing: Packing) -> (Point, Vec<Point>) {
         const SHIFTS: [f64; 7] = [0.0, -0.06, 0.06, -0.12, 0.12, -0.2, 0.2];
         let layout = self.layout;
         let spacing = TAU / layout.members.len() as f64;
@@ -419,7 +556,7 @@ impl<'a> PartitionLineRouter<'a> {
             };
             SHIFTS.into_iter().map(gap)
         };
-        let &[first, second] = starts else {
+        let (&[first, second], Packing::Overlapping | Packing::Roomy) = (starts, packing) else {
             let gap = |start: &usize| {
                 cheapest(
                     gaps(*start)
@@ -615,8 +752,13 @@ mod tests {
                 partitions.push((0..3).map(|rest| every_third(rest).collect()).collect());
             }
             for sides in partitions {
-                let (_, regions) =
-                    side_outlines(layout, &sides, &occupied_areas(layout, cards), cards);
+                let (_, regions) = side_outlines(
+                    layout,
+                    &sides,
+                    &occupied_areas(layout, cards),
+                    cards,
+                    Packing::Overlapping,
+                );
                 for (side, region) in sides.iter().zip(&regions) {
                     for member in &layout.members {
                         let is_inside = contains_point(region, member.at);

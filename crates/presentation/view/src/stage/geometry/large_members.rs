@@ -19,6 +19,8 @@ const MIN_RADIUS_FOR_ROLE_LABEL: f64 = 30.0;
 const COMPACT_METER_THRESHOLD_PX: f64 = 200.0;
 /// The largest width-to-height ratio of the ring of members.
 const MAX_ASPECT: f64 = 2.8;
+/// The distances to try, in pixels, when moving the ring down. The last two are for the playground's full-size cards.
+const TOP_MARGINS: [f64; 7] = [0.0, 15.0, 30.0, 50.0, 75.0, 105.0, 140.0];
 /// The width of a character in the monospaced font, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.6;
 
@@ -129,6 +131,16 @@ pub struct QuorumMeterSize {
 impl StageLayout {
     /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
     pub fn with_large_members(ids: &[NodeId], size: (f64, f64), reserved: &[Rect]) -> StageLayout {
+        StageLayout::largest_ring(ids, size, reserved, false)
+    }
+
+    /// Implements [`Self::with_large_members`]. On the playground, the members' power buttons need space too.
+    pub(in crate::stage) fn largest_ring(
+        ids: &[NodeId],
+        size: (f64, f64),
+        reserved: &[Rect],
+        is_playground: bool,
+    ) -> StageLayout {
         // A single member would look lost at the size that suits a ring.
         let (across, down) = match ids.len() {
             ..=1 => (8.0, 4.6),
@@ -155,12 +167,21 @@ impl StageLayout {
         });
         let unnamed = UNLABELLED_MEMBER_RADII.map(|radius| (radius, LabelPlace::Hidden));
         // To clear the reserved corners, try other aspect ratios first, and then move the ring down.
-        let margins = &[0.0, 15.0, 30.0, 50.0, 75.0][..if reserved.is_empty() { 1 } else { 5 }];
+        let has_tall_cards = is_playground && fits_full_client_cards(size);
+        let margins = match reserved {
+            [] => &TOP_MARGINS[..1],
+            _ if has_tall_cards => &TOP_MARGINS,
+            _ => &TOP_MARGINS[..5],
+        };
         for member in named.chain(unnamed) {
             for margin in margins {
                 for aspect in aspects.into_iter().chain([MAX_ASPECT]) {
+                    // A ring that is squeezed between the cards has no room for the meter in its centre.
+                    if has_tall_cards && aspect < 1.0 {
+                        continue;
+                    }
                     let layout = fit_ring(ids, size, member, *margin, aspect);
-                    if layout.members_avoid(reserved) {
+                    if layout.members_avoid(reserved, is_playground) {
                         return layout;
                     }
                 }
@@ -176,7 +197,14 @@ impl StageLayout {
 
     /// Returns the size of a quorum meter (vote or acknowledgement counter) with `rows` rows of one slot per voter.
     pub fn quorum_meter_size(&self, rows: usize) -> QuorumMeterSize {
-        let has_heading = stage_fits_details((self.width, self.height));
+        self.meter_size_with_heading(rows, stage_fits_details((self.width, self.height)))
+    }
+
+    pub(in crate::stage) fn meter_size_with_heading(
+        &self,
+        rows: usize,
+        has_heading: bool,
+    ) -> QuorumMeterSize {
         let is_low = self.height < COMPACT_METER_THRESHOLD_PX;
         let (slot, gap) = match (has_heading, self.members.len()) {
             (true, count) if count > SMALL_CLUSTER_MAX => (8.0, 2.0),
@@ -275,13 +303,24 @@ impl StageLayout {
         points.find(is_free).unwrap_or(from)
     }
 
-    fn members_avoid(&self, reserved: &[Rect]) -> bool {
+    pub(in crate::stage) fn power_button_area(&self, member: &MemberPlace) -> Rect {
+        let (offset, radius) = self.member_metrics().power_button();
+        Rect::around(
+            member.at.moved(offset.x, offset.y),
+            2.0 * radius,
+            2.0 * radius,
+        )
+    }
+
+    fn members_avoid(&self, reserved: &[Rect], has_power_buttons: bool) -> bool {
         let mut taken = reserved.to_vec();
         self.members.iter().all(|member| {
-            let areas = self.member_part_areas(member);
+            let [circle, label, crown, chip] = self.member_part_areas(member);
+            let areas = [circle, label, crown, chip, self.power_button_area(member)];
+            let areas = &areas[..4 + usize::from(has_power_buttons)];
             let is_free = |area: &Rect| taken.iter().all(|other| area.overlap(other) == 0.0);
             let is_clear = areas.iter().all(is_free);
-            taken.extend(areas);
+            taken.extend_from_slice(areas);
             is_clear
         })
     }

@@ -96,6 +96,14 @@ impl Rect {
     }
 }
 
+/// Returns the factor by which a stage of this pixel size is scaled: more than 1 on a large screen or a projector.
+pub fn stage_zoom((width, height): (f64, f64)) -> f64 {
+    const MAX_UNSCALED_SIZE: (f64, f64) = (1_000.0, 620.0);
+    (width / MAX_UNSCALED_SIZE.0)
+        .min(height / MAX_UNSCALED_SIZE.1)
+        .clamp(1.0, 2.0)
+}
+
 /// Returns the ring angle of member `i` of `count`, going clockwise from the top. Two members are placed side by side.
 pub fn ring_angle(i: usize, count: usize) -> f64 {
     let start = if count == 2 { PI } else { -FRAC_PI_2 };

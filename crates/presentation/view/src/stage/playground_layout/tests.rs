@@ -1,0 +1,257 @@
+//! Checks that nothing on the playground's stage overlaps. `QUORUM_GEOMETRY_RUNS` sets the number of random states.
+
+use super::*;
+use crate::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
+use crate::stage::geometry::{Point, QuorumMeterSize, stage_zoom};
+use crate::stage::partition_areas::{FULL_LABEL_SIZE, SHORT_LABEL_SIZE, contains_point};
+use crate::test_support::Xorshift;
+use quorum_raft::Term;
+use std::cmp::Reverse;
+
+const LAPTOP: (f64, f64) = (883.0, 521.0);
+const PHONE: (f64, f64) = (390.0, 340.0);
+/// Stage sizes measured in a browser. The last three are a small phone, an iframe, and a laptop at 200% zoom.
+const REAL_SIZES: [(f64, f64); 6] = [
+    LAPTOP,
+    (993.0, 700.0),
+    PHONE,
+    (320.0, 320.0),
+    (440.0, 406.0),
+    (380.0, 222.0),
+];
+
+#[derive(Debug)]
+struct State {
+    size: (f64, f64),
+    ids: Vec<NodeId>,
+    /// The sides of the partition, largest first.
+    sides: Vec<Vec<NodeId>>,
+    endpoints: [NodeId; 2],
+}
+
+struct Stage {
+    cards: [Rect; 2],
+    layout: StageLayout,
+    partition: PartitionLayout,
+}
+
+/// Returns the size of the stage in a random window, following `styles/playground/layout.css`.
+fn random_size(random: &mut Xorshift) -> (f64, f64) {
+    let kind = random.below(4);
+    let mut between = |min: u64, max: u64| (min + random.below(max - min + 1)) as f64;
+    let (width, height) = match kind {
+        0 => return random.pick(&REAL_SIZES).unwrap(),
+        1 => (between(320, 639), between(568, 950)),
+        2 => (between(640, 1_280), between(360, 720)),
+        _ => (between(640, 2_560), between(360, 1_440)),
+    };
+    if width < 640.0 {
+        return (width, (height - 324.0).clamp(320.0, 1.2 * width));
+    }
+    let (min_side, max_side) = if width < 1_200.0 {
+        (260.0, 340.0)
+    } else {
+        (340.0, 480.0)
+    };
+    // The height of the header, status line and buttons varies with the window, and an iframe has no header.
+    let bars = between(94, 200);
+    (
+        width - (0.31 * width).clamp(min_side, max_side),
+        (height - bars).max(222.0),
+    )
+}
+
+impl State {
+    fn random(seed: u64) -> State {
+        let mut random = Xorshift::new(seed);
+        let size = random_size(&mut random);
+        let ids: Vec<NodeId> = (1..=1 + random.below(9)).map(NodeId).collect();
+        let count = 1 + random.below(3);
+        let mut sides = vec![Vec::new(); count as usize];
+        for id in &ids {
+            sides[random.below(count) as usize].push(*id);
+        }
+        sides.retain(|side| !side.is_empty());
+        sides.sort_by_key(|side| Reverse(side.len()));
+        let endpoints = [(); 2].map(|()| random.pick(&ids).unwrap());
+        State {
+            size,
+            ids,
+            sides,
+            endpoints,
+        }
+    }
+
+    /// Creates a cluster of `count` members, of which `cut_off` adjacent ones from index `start` form a second side.
+    fn with_adjacent_sides(size: (f64, f64), count: u64, start: usize, cut_off: usize) -> State {
+        let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
+        let mut ring = ids.clone();
+        ring.rotate_left(start);
+        let mut sides = vec![ring.split_off(cut_off), ring];
+        sides.retain(|side| !side.is_empty());
+        let endpoints = [NodeId(count), NodeId(count.min(2))];
+        State {
+            size,
+            ids,
+            sides,
+            endpoints,
+        }
+    }
+
+    fn lay_out(&self) -> Stage {
+        let zoom = stage_zoom(self.size);
+        let size = (self.size.0 / zoom, self.size.1 / zoom);
+        let cards = client_card_areas(size, zoom);
+        let layout = layout_members(&self.ids, size, &cards);
+        let wired = [0, 1].map(|i| (cards[i], self.endpoints[i]));
+        let partition = layout_partition(&layout, &self.sides, &wired);
+        Stage {
+            cards,
+            layout,
+            partition,
+        }
+    }
+}
+
+impl Stage {
+    /// Places the meter of an election on a side. With one candidate, it is as large as the meter of a write.
+    fn meter(&self, side: usize, candidates: usize) -> Option<(Point, QuorumMeterSize)> {
+        let area = &self.partition.side_areas[side];
+        let voters: Vec<NodeId> = self.layout.members.iter().map(|it| it.id).collect();
+        let (id, tally) = (area.members[0], Tally::new(&voters, &[]));
+        let rows = if candidates > 1 { candidates } else { 0 };
+        let meter = QuorumMeter {
+            leader_or_candidate: id,
+            term: Term(2),
+            subject: MeterSubject::Votes,
+            tallies: vec![tally.clone()],
+            state: MeterState::Counting,
+            candidates: vec![(id, tally); rows],
+            attempt: None,
+            shown_until: None,
+        };
+        area.meter_placement(&meter, &self.layout)
+    }
+
+    /// Returns the name and area of everything drawn. A member's parts share a name, as do all sizes of a meter.
+    fn items(&self) -> Vec<(String, Rect)> {
+        let mut items = [0, 1]
+            .map(|i| (format!("card {i}"), self.cards[i]))
+            .to_vec();
+        for member in &self.layout.members {
+            let parts = self.layout.member_part_areas(member).into_iter();
+            let parts = parts.chain([self.layout.power_button_area(member)]);
+            items.extend(parts.map(|part| (format!("member {}", member.id), part)));
+        }
+        for (side, area) in self.partition.side_areas.iter().enumerate() {
+            for (at, size) in (1..=area.members.len()).filter_map(|count| self.meter(side, count)) {
+                items.push((
+                    format!("meter {side}"),
+                    Rect::around(at, size.width, size.height),
+                ));
+            }
+            if let Some((at, is_full)) = area.label_placement {
+                let (width, height) = if is_full {
+                    FULL_LABEL_SIZE
+                } else {
+                    SHORT_LABEL_SIZE
+                };
+                items.push((format!("label {side}"), Rect::around(at, width, height)));
+            }
+        }
+        items
+    }
+
+    fn first_defect(&self) -> Option<String> {
+        let items = self.items();
+        let stage = Rect {
+            left: 0.0,
+            top: 0.0,
+            right: self.layout.width,
+            bottom: self.layout.height,
+        };
+        for (name, area) in &items {
+            if !stage.contains_rect(area) {
+                return Some(format!("{name} leaves the stage"));
+            }
+            let mut others = items.iter().filter(|(other, _)| other != name);
+            if let Some((other, _)) = others.find(|(_, other)| area.overlap(other) > 0.0) {
+                return Some(format!("{other} covers {name}"));
+            }
+        }
+        let sides = &self.partition.side_areas;
+        if sides.len() == 1 {
+            return self
+                .meter(0, 1)
+                .is_none()
+                .then(|| "the only meter is omitted".to_owned());
+        }
+        for member in &self.layout.members {
+            if sides.iter().any(|side| {
+                contains_point(&side.polygons, member.at) != side.members.contains(&member.id)
+            }) {
+                return Some(format!("member {} is on another side", member.id));
+            }
+        }
+        let stray = sides.iter().position(|side| {
+            side.quorum_meter_centre
+                .is_some_and(|at| !contains_point(&side.polygons, at))
+        });
+        stray.map(|side| format!("meter {side} is on another side"))
+    }
+}
+
+#[test]
+fn nothing_overlaps_or_leaves_the_stage_in_random_states() {
+    let runs = std::env::var("QUORUM_GEOMETRY_RUNS").map_or(200, |runs| runs.parse().unwrap());
+    let check = |seed| {
+        let state = State::random(seed);
+        let defect = state.lay_out().first_defect()?;
+        Some(format!("seed {seed}: {defect} in {state:?}"))
+    };
+    let defects: Vec<String> = (0..runs).filter_map(check).collect();
+    assert!(
+        defects.is_empty(),
+        "{} of {runs} states failed:\n{}",
+        defects.len(),
+        defects.join("\n")
+    );
+}
+
+#[test]
+fn unpartitioned_cluster_has_a_free_meter_at_real_sizes() {
+    for size in REAL_SIZES {
+        for count in 1..=9 {
+            let state = State::with_adjacent_sides(size, count, 0, 0);
+            assert_eq!(state.lay_out().first_defect(), None, "{state:?}");
+        }
+    }
+}
+
+#[test]
+fn two_adjacent_sides_both_have_a_meter_on_a_laptop_and_a_phone() {
+    for size in [LAPTOP, PHONE] {
+        for (count, cut_off) in [(5, 1), (5, 2), (6, 1), (6, 2), (6, 3)] {
+            for start in 0..count as usize {
+                let state = State::with_adjacent_sides(size, count, start, cut_off);
+                let stage = state.lay_out();
+                assert_eq!(stage.first_defect(), None, "{state:?}");
+                assert!(
+                    stage.meter(0, 1).and(stage.meter(1, 1)).is_some(),
+                    "{state:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn five_members_stay_large_at_real_sizes() {
+    let radius = |size| {
+        State::with_adjacent_sides(size, 5, 0, 0)
+            .lay_out()
+            .layout
+            .radius
+    };
+    assert_eq!(REAL_SIZES.map(radius), [41.0, 50.0, 26.0, 25.0, 32.0, 16.0]);
+}
