@@ -2,9 +2,9 @@
 
 use super::StageProps;
 use crate::raft::NodeId;
-use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout, fits_full_client_cards};
+use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
 use crate::view::stage::partition_areas::{self, ClientRectAndEndpoint, PartitionLayout};
-use crate::view::stage::partition_lines;
+use crate::view::stage::{partition_lines, playground_layout};
 
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
@@ -31,13 +31,22 @@ impl PageKind {
         }
     }
 
+    fn place_members(self, ids: &[NodeId], size: (f64, f64), corners: &[Rect]) -> StageLayout {
+        if self == PageKind::Playground {
+            playground_layout::layout_members(ids, size, corners)
+        } else {
+            StageLayout::with_large_members(ids, size, corners)
+        }
+    }
+
     /// Returns the rectangles in the cluster diagram's upper corners that are hidden behind this page's controls.
     /// `zoom` is the diagram's scale factor. The hard-coded sizes must match the style sheets.
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             PageKind::Lesson => return Vec::new(),
-            PageKind::Playground if fits_full_client_cards(size) => (14.0, [(188.0, 128.0); 2]),
-            PageKind::Playground => (8.0, [(112.0, 82.0); 2]),
+            PageKind::Playground => {
+                return playground_layout::client_card_areas(size, zoom).to_vec();
+            }
             PageKind::Embed if size.0 < NARROW_WIDTH_PX => (4.0, [(0.0, 0.0), (108.0, 44.0)]),
             PageKind::Embed => (8.0, [(0.0, 0.0), (144.0, 50.0)]),
             PageKind::Workbench if size.0 < NARROW_WIDTH_PX => (4.0, [(92.0, 46.0), (132.0, 88.0)]),
@@ -61,7 +70,7 @@ pub(crate) fn layout_members(
     zoom: f64,
     page: PageKind,
 ) -> StageLayout {
-    StageLayout::with_large_members(ids, size, &page.covered_corners(size, zoom))
+    page.place_members(ids, size, &page.covered_corners(size, zoom))
 }
 
 /// The inputs of a [`BaseLayout`], which also serve as its cache key.
@@ -124,11 +133,15 @@ impl BaseLayout {
             Some(demo) => (demo.cards.to_vec(), (size.0, size.1 - demo.height)),
             None => (page.covered_corners(size, inputs.zoom), size),
         };
-        let layout = StageLayout::with_large_members(ids, size, &corners);
+        let layout = page.place_members(ids, size, &corners);
         let endpoints = inputs.client_endpoints.iter().copied();
         let cards: Vec<ClientRectAndEndpoint> = corners.iter().copied().zip(endpoints).collect();
-        let (sides, other_corners) = (&inputs.partition_sides, &corners[cards.len()..]);
-        let partition = partition_areas::layout_partition(&layout, sides, &cards, other_corners);
+        let sides = &inputs.partition_sides;
+        let partition = if page == PageKind::Playground {
+            playground_layout::layout_partition(&layout, sides, &cards)
+        } else {
+            partition_areas::layout_partition(&layout, sides, &cards, &corners)
+        };
         BaseLayout {
             inputs,
             kubernetes,

@@ -3,9 +3,9 @@
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate};
-use crate::view::stage::geometry::{
-    Point, QuorumMeterSize, StageLayout, format_coord, svg_translate,
-};
+use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
+use crate::view::stage::meter_size::MAX_CANDIDATE_ROWS;
+pub use crate::view::stage::meter_size::meter_size;
 use crate::view::stage::partition_areas::PartitionLayout;
 use crate::view::{Names, TextSpan};
 use crate::words::tr;
@@ -17,8 +17,6 @@ const MAX_VALUE_CHARS: usize = 6;
 const MIN_CHECKED_SLOT_PX: f64 = 10.0;
 /// A check mark that fits into a circle of diameter 1.
 const CHECK_MARK: &str = "M-.2 .02L-.06 .17L.21-.16";
-/// The most candidates that get a row of slots each. More candidates are listed with their counts, in two columns.
-const MAX_CANDIDATE_ROWS: usize = 3;
 const MAX_NAME_CHARS: usize = 7;
 
 /// The quorum meter (vote or acknowledgement counter) for each side of a partition, or for the whole diagram if there
@@ -65,7 +63,7 @@ impl Memo for QuorumMeterProps {
             _ => "counting",
         };
         let (top, bottom) = (-size.height / 2.0, size.height / 2.0);
-        let rows_height = rows_height(meter, size);
+        let rows_height = size.rows_height(meter);
         let (heading, caption) = if size.has_heading {
             (31.0, 11.0)
         } else {
@@ -118,32 +116,13 @@ impl Memo for QuorumMeterProps {
     }
 }
 
-/// Returns the size of a meter. It grows if the rows of several candidates need more room than one row of slots.
-pub fn meter_size(meter: &QuorumMeter, layout: &StageLayout) -> QuorumMeterSize {
-    let mut size = layout.quorum_meter_size(0);
-    size.height += rows_height(meter, size);
-    size
-}
-
-fn rows_height(meter: &QuorumMeter, size: QuorumMeterSize) -> f64 {
-    match meter.candidates.len() {
-        0 => meter.tallies.len() as f64 * (size.slot_diameter + 6.0),
-        count if count <= MAX_CANDIDATE_ROWS => count as f64 * candidate_row_height(size),
-        count => count.div_ceil(2) as f64 * candidate_row_height(size),
-    }
-}
-
-fn candidate_row_height(size: QuorumMeterSize) -> f64 {
-    if size.has_heading { 19.0 } else { 13.0 }
-}
-
 impl QuorumMeterProps {
     /// Renders the name and the votes of each candidate, starting at the y coordinate `top`.
     fn view_candidates(&self, top: f64) -> Html {
         let (candidates, width) = (&self.meter.candidates, self.size.width);
         let ids: Vec<_> = candidates.iter().map(|(id, _)| *id).collect();
         let names = self.names.abbreviate_all(&ids, MAX_NAME_CHARS);
-        let height = candidate_row_height(self.size);
+        let height = self.size.candidate_row_height();
         let label = |x: f64, y: f64, text: String| {
             html! {
                 <text class="meter-candidate" x={format_coord(x)} y={format_coord(y)} dy="0.36em">{text}</text>
