@@ -9,7 +9,7 @@ import { schemeOf, watchScheme } from '../start/scheme.js';
 /** The version of the messages. */
 const VERSION = 1;
 /** The attributes that become parameters of the address. */
-const PARAMETERS = ['playground', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
+const PARAMETERS = ['playground', 'experiment', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
 /** It makes itself so high at most, in pixels. */
 const MOST = 1_200;
 /**

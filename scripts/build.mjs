@@ -50,6 +50,7 @@ async function weigh({ files, chunks, script, style }) {
   let table = '';
   for (const [addresses, what] of [
     [[...core, ...of('playground')], 'the playground'],
+    [of('explore').filter((address) => !of('playground').includes(address)), 'more with its cards and experiments'],
     [[...core, ...of('lesson')], 'a lesson, without its text'],
     [afterLesson('translations'), 'more in another language'],
     [afterLesson('console'), 'more with the console'],

@@ -128,7 +128,7 @@ export const suites = [
   { name: 'page', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await stage.run(['scripts/build'])) },
   { name: 'browser', lane: 'web', isDefault: true, needs: 'page', run: browserTests('--grep-invert', '@ci|@soak') },
   // It uses one core, so it runs beside the chaos runs.
-  { name: 'narrator-soak', lane: 'web', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'narrator::tests::random') },
+  { name: 'narrator-soak', lane: 'web', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'oracle_accepts') },
 
   { name: 'browser-ci', lane: 'last', needs: 'page', run: browserTests('--grep', '@ci') },
   { name: 'browser-soak', lane: 'last', needs: 'page', run: browserTests('--grep', '@soak') },

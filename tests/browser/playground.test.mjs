@@ -1,5 +1,5 @@
 // The playground in a browser: input devices, focus, layout, storage, loading, URLs and embedding. Its timing, the tour's logic and
-// bad input are tested without a browser, in src/ui/pages/tests/playground.rs.
+// bad input are tested without a browser, in src/ui/pages/tests/playground.
 
 import assert from 'node:assert/strict';
 import { copyFile, mkdtemp, rm } from 'node:fs/promises';
@@ -10,7 +10,8 @@ import { pathToFileURL } from 'node:url';
 import { hide, isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { advance, advanceUntil, installClock } from './clock.mjs';
-import { clock, frames, member, middle, roles, until } from './quorum.mjs';
+import { swipe, tabTo } from './input-devices.mjs';
+import { clock, frames, middle, roles, until } from './quorum.mjs';
 import { serveSimply } from './simple-server.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
@@ -64,8 +65,9 @@ const values = (page) => page.locator('#app .member-text .applied').allTextConte
 const writes = (page) => page.locator('#app .pg-write code').allTextContents();
 const stored = (page, key) => page.evaluate((key) => [localStorage.getItem(key), sessionStorage.getItem(key)], key);
 const scrollTop = (page) => page.evaluate(() => scrollY);
-/** The position of the rewind slider, in steps of 10 ms of the run. */
-const playhead = async (page) => Number(await page.locator('#app .pg-rewind input').inputValue());
+const power = (page, id) => page.locator(`#app .power[data-power="${id}"]`);
+/** The time of the playhead, in steps of 10 ms of the run. */
+const playhead = async (page) => Math.ceil(await page.locator('#app .pg-rewind input').getAttribute('data-us') / 10_000);
 const inAllMembers = (value) => Array(5).fill(value);
 
 /** Advances the clock until client A has its OK and all five members have applied `ann`. */
@@ -145,19 +147,6 @@ async function takeTour(page, press) {
   assert.equal(layouts.length, 1, layouts.join('; '));
   assert.match(layouts[0], /overflow 0$/);
   return [...prompts, await page.locator('#app .pg-tour p').textContent()];
-}
-
-/** Moves the focus to `target` with Tab or Shift+Tab. */
-async function tabTo(page, target) {
-  for (let presses = 0; presses < 40; presses++) {
-    const key = await target.evaluate((one) => {
-      if (one === document.activeElement) return null;
-      return one.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab';
-    });
-    if (!key) return;
-    await page.keyboard.press(key);
-  }
-  assert.fail(`Tab does not reach ${target}`);
 }
 
 playgroundTest('the tour can be finished with the keyboard alone, and buttons keep the focus', {}, async (page) => {
@@ -299,7 +288,7 @@ playgroundTest('after a theme change on the home page, one click in the workbenc
 playgroundTest('Workbench opens the same run at the same moment, and Back returns to the home page', {}, async (page) => {
   const home = page.url();
   await writeAnn(page);
-  await member(page, 1).click();
+  await power(page, 1).click();
   await advance(page, 2_000);
   await button(page, 'play').click();
   const before = { roles: await roles(page), playhead: await page.locator('.pg-clock').textContent() };
@@ -340,7 +329,7 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   await button(page, 'crash').click();
   await advance(page, 10_000);
   await visit(page);
-  await member(page, 4).click();
+  await power(page, 4).click();
   assert.deepEqual(await stored(page, 'quorum.run'), saved);
 
   await workbenchLink(page).click();
@@ -352,7 +341,7 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   assert.deepEqual(await roles(page), savedRoles);
 });
 
-playgroundTest('Share gives a #r= link that opens the run in the workbench, and Escape closes its panel', { main: true }, async (page) => {
+playgroundTest('the #r= fragment of a shared run alone opens the workbench, and Escape closes the Share panel', { main: true }, async (page) => {
   await button(page, 'crash').click();
   await page.locator('#share').click();
   const link = await page.locator('#share-link').inputValue();
@@ -363,7 +352,7 @@ playgroundTest('Share gives a #r= link that opens the run in the workbench, and 
   await page.locator('#share-link').waitFor({ state: 'detached' });
   await page.locator('#share:focus').waitFor();
   await page.goto('about:blank');
-  await page.goto(link);
+  await page.goto(link.replace('?playground=home', ''));
   await isThere(page);
   await advanceUntil(page, `.member[data-member="${LEADER}"][data-role=crashed]`);
   await page.getByTestId('clock').waitFor();
@@ -389,12 +378,11 @@ for (const size of [laptop, phone]) {
 
 // Pointer, touch and keys
 
-playgroundTest('a click on a member crashes it, and another one restarts it; Enter does the same', { main: true }, async (page) => {
-  const { x, y } = await middle(page, 1);
-  for (const toggle of [() => page.mouse.click(x, y), () => member(page, 1).locator('.power').click(), () => member(page, 1).press('Enter')]) {
+playgroundTest('a click on a power button crashes its member, and another one restarts it; Enter does the same', { main: true }, async (page) => {
+  for (const toggle of [() => power(page, 1).click(), () => power(page, 1).press('Enter')]) {
     await toggle();
     assert.deepEqual(await roles(page), ['crashed', 'follower', 'leader', 'follower', 'follower']);
-    assert.match(await member(page, 1).getAttribute('aria-label'), /^Restart infra1/);
+    assert.match(await power(page, 1).getAttribute('aria-label'), /^Restart infra1/);
     await toggle();
     await advanceUntil(page, '.member[data-member="1"][data-role=follower]');
   }
@@ -425,14 +413,6 @@ playgroundTest('dragging a line across the stage partitions the network', { main
   assert.equal(await page.locator('.side-tint').count(), 0);
 });
 
-async function swipe(page, from, to) {
-  const session = await page.context().newCDPSession(page);
-  const at = (share) => [{ x: Math.round(from.x + (to.x - from.x) * share), y: Math.round(from.y + (to.y - from.y) * share) }];
-  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) });
-  for (let i = 1; i <= 10; i++) await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(i / 10) });
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-}
-
 playgroundTest('on a touch screen, a horizontal drag on the stage partitions the network', { ...phone, soak: true }, async (page) => {
   await swipe(page, ...await lineAboveLowestMembers(page));
   await assertSplitTwoToThree(page);
@@ -447,7 +427,7 @@ playgroundTest('on a touch screen, a vertical drag on the stage scrolls the page
   assert.equal(await page.locator('[data-testid=wall], .side-tint, .member[data-role=crashed]').count(), 0);
 });
 
-playgroundTest('Space, the arrow keys and Page Down scroll the page and do not control playback', {}, async (page) => {
+playgroundTest('without the focus in the playground, Space, the arrow keys and Page Down scroll the page and do not control playback', {}, async (page) => {
   const before = await playhead(page);
   await page.evaluate(() => {
     window.prevented = [];
@@ -469,7 +449,7 @@ playgroundTest('Space, the arrow keys and Page Down scroll the page and do not c
 
 // Controls
 
-playgroundTest('the rewind slider shows an earlier state and pauses; its end resumes the run', {}, async (page) => {
+playgroundTest('the rewind slider shows an earlier state and pauses; its end is the present', {}, async (page) => {
   await writeAnn(page);
   await advance(page, 2_000);
   const slider = page.getByRole('slider', { name: 'Rewind' });
@@ -483,9 +463,10 @@ playgroundTest('the rewind slider shows an earlier state and pauses; its end res
   assert.ok(!(await values(page)).includes('ann'));
   assert.equal(await page.getByTestId('speed').textContent(), 'paused');
   await slider.press('ArrowRight');
-  assert.equal(await playhead(page), 1);
+  await advanceUntil(page, '[data-testid=status]', 'pre-vote');
   await slider.press('End');
   assert.deepEqual(await values(page), inAllMembers('ann'));
+  await slider.press('Space');
   await advance(page, 1_000);
   assert.ok(await playhead(page) > end);
 });
@@ -506,7 +487,7 @@ playgroundTest("via chooses a client's member, and shows the fail-over when that
   await via.selectOption('via infra1');
   await writeAnn(page);
   assert.match(await source(), /^A via infra1/);
-  await member(page, 1).click();
+  await power(page, 1).click();
   const next = await via.inputValue();
   assert.match(next, /^via infra[2-5]$/);
   assert.equal(await via.getByRole('option', { name: 'via infra1' }).isDisabled(), true);
@@ -698,7 +679,7 @@ for (const size of [laptop, phone]) {
     await accessibleInBothThemes(page);
     await advanceUntil(page, '[data-testid=status]', 'Write again');
     await accessibleInBothThemes(page);
-    for (let id = 1; id <= 5; id++) await member(page, id).press('Enter');
+    for (let id = 1; id <= 5; id++) await power(page, id).press('Enter');
     await button(page, 'write-a').click();
     await page.getByRole('alert').filter({ hasText: 'No member is running' }).waitFor();
     await accessibleInBothThemes(page);

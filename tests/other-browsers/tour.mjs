@@ -26,7 +26,7 @@ export async function tour(browser, home) {
   await browser.open(home);
   await press(one('#app [data-press=write-a]'), 'the playground');
   await until(browser, `${one('#app .pg-response')}.textContent.includes('OK')`, 'the answer to the first write');
-  await press(one('#app .member[data-role=leader]'), "the playground's leader");
+  await press(one('#app .power[data-power="3"]'), "the power button of the playground's leader");
   await until(browser, one('#app .member[data-role=crashed]'), 'the crash in the playground');
   await press(one('#app [data-press=network]'), 'the button that partitions');
   await until(browser, one('#app .side-tint'), 'the partition in the playground');

@@ -27,6 +27,32 @@ pub(super) fn initial_page() -> Page {
 }
 
 impl App {
+    /// Opens the playground's first run: the one in `link`, or else this tab's, or else the one that the URL describes.
+    pub(super) fn start_playground(&mut self, link: Option<String>) {
+        let is_home = !self.page.is_embedded;
+        if let Some(link) = link {
+            self.page.tools.playground.pending_state = is_home.then(Default::default);
+            return self.open_run_link(link);
+        }
+        let starts_experiment = is_home && browser::query_param("experiment").is_some();
+        let storage = self
+            .playground_storage
+            .as_ref()
+            .filter(|_| !starts_experiment);
+        if !storage.is_some_and(|it| it.restore(self.page)) {
+            self.page.apply_url_parameters();
+        }
+        if is_home && browser::query_param("playground").is_some() {
+            browser::clear_query_and_fragment();
+        }
+    }
+
+    pub(super) fn save_playground(&mut self) {
+        if let Some(storage) = &mut self.playground_storage {
+            storage.save(self.page);
+        }
+    }
+
     /// Handles the latest click on a button in the static HTML of `index.html`. Returns `false` if no click is pending,
     /// or if the click must wait until the initial lesson has loaded.
     pub(super) fn handle_static_click(&mut self) -> bool {
@@ -61,10 +87,16 @@ impl App {
     fn reload(&mut self) {
         let page = &*self.page;
         // An iframe may have no storage, and a lesson's URL restores only the lesson's run.
-        let is_restored = !(page.is_playground()
-            || page.is_embedded
-            || browser::is_in_iframe()
-            || browser::has_run_or_lesson());
+        let is_kept = page.is_playground()
+            && self
+                .playground_storage
+                .as_ref()
+                .is_some_and(|it| !it.has_failed);
+        let is_restored = is_kept
+            || !(page.is_playground()
+                || page.is_embedded
+                || browser::is_in_iframe()
+                || browser::has_run_or_lesson());
         let needs_link = !is_restored && !page.tools.lesson.is_active() && page.route.shows_run();
         match needs_link.then(|| page.player.share_fragment()).transpose() {
             Ok(link) => browser::reload(link.as_deref()),

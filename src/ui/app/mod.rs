@@ -6,10 +6,12 @@
 mod autosave;
 mod effects;
 mod home;
+mod playground_storage;
 mod preferences;
 mod url;
 
 use autosave::Autosave;
+use playground_storage::PlaygroundStorage;
 
 use super::browser::{
     self, DropTarget, HostCall, HostPage, Listener, VisibilityObserver, focus, has_focused_element,
@@ -89,6 +91,7 @@ pub struct App {
     preferences: preferences::PreferenceWriter,
     autosave: Autosave,
     autosave_timer: Option<Timeout>,
+    playground_storage: Option<PlaygroundStorage>,
     /// The time of the last key press while an element had the focus.
     last_keydown_ms: f64,
     _visibility: VisibilityObserver,
@@ -119,6 +122,7 @@ impl Component for App {
         let on_call = ctx.link().callback(AppMessage::HostCall);
         tools::set_dispatcher(ctx.link().callback(AppMessage::Page));
         let mut app = App {
+            playground_storage: PlaygroundStorage::new(&page),
             page: Box::leak(Box::new(page)),
             loading_chunks: Vec::new(),
             has_loaded_chunks: false,
@@ -150,7 +154,7 @@ impl Component for App {
         let mut others = ["proofs", "incident"].into_iter();
         let shows_run =
             !app.page.is_playground() && !others.any(|name| browser::query_param(name).is_some());
-        if link.is_none() && lesson.is_none() && saved.is_none() {
+        if link.is_none() && lesson.is_none() && saved.is_none() && !app.page.is_playground() {
             app.page.apply_url_parameters();
         }
         if let Some((code, position)) = saved {
@@ -164,7 +168,9 @@ impl Component for App {
                 page.restore_saved_run(code, position);
             }
         }
-        if let Some(link) = link {
+        if app.page.is_playground() {
+            app.start_playground(link);
+        } else if let Some(link) = link {
             app.open_run_link(link);
         }
         if browser::query_param("proofs").is_some() {
@@ -199,8 +205,13 @@ impl Component for App {
         ) {
             self.advance_playback();
         }
-        if !matches!(msg, AppMessage::Tick(_)) {
+        let is_tick = matches!(msg, AppMessage::Tick(_));
+        if !is_tick {
             self.page.render_slots.invalidate_all();
+        }
+        // These can open the workbench.
+        if matches!(msg, AppMessage::StaticClick | AppMessage::ChunkLoaded(_)) {
+            self.save_playground();
         }
         let should_render = match msg {
             AppMessage::Page(message) => {
@@ -276,6 +287,9 @@ impl Component for App {
         self.notify_host();
         self.schedule_background(ctx);
         self.maybe_autosave(ctx, false);
+        if !is_tick {
+            self.save_playground();
+        }
         if should_render {
             self.frame_clock.before_render();
         }

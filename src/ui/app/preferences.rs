@@ -24,6 +24,7 @@ const PROGRESS_KEY: &str = "quorum.lessons";
 const SEEN_SYMBOLS_KEY: &str = "quorum.marks";
 const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
+const EXPERIMENTS_KEY: &str = "quorum.experiments";
 /// Media query for windows with space for panels beside the stage (cluster diagram).
 const DESKTOP_QUERY: &str = "(min-width: 75em) and (min-height: 38.75em)";
 /// Media query for tablet-sized and larger windows. The log panel's open state is saved only in such windows, because
@@ -71,6 +72,7 @@ pub fn restore(page: &mut Page) {
     page.layout.log_open = !should_save_key(LOG_OPEN_KEY)
         || load_local(LOG_OPEN_KEY).is_none_or(|value| value != "closed");
     page.layout.inspector_open = was_open(INSPECTOR_KEY);
+    page.tools.experiments.finished = load_local(EXPERIMENTS_KEY).unwrap_or_default();
     let lesson = &mut page.tools.lesson;
     lesson.progress = CourseProgress::from_text(&load_local(PROGRESS_KEY).unwrap_or_default());
     lesson.known_symbols =
@@ -114,7 +116,7 @@ fn set_document_language() {
 }
 
 /// The preferences as local storage key-value pairs.
-type StorageEntries = [(&'static str, Cow<'static, str>); 9];
+type StorageEntries = [(&'static str, Cow<'static, str>); 10];
 
 fn storage_entries(page: &Page) -> StorageEntries {
     let (layout, lesson) = (&page.layout, &page.tools.lesson);
@@ -131,6 +133,10 @@ fn storage_entries(page: &Page) -> StorageEntries {
         (INSPECTOR_KEY, open(layout.inspector_open)),
         (PROGRESS_KEY, lesson.progress.to_string().into()),
         (TOUR_KEY, if has_finished_tour { "done" } else { "" }.into()),
+        (
+            EXPERIMENTS_KEY,
+            page.tools.experiments.finished.clone().into(),
+        ),
         (SEEN_SYMBOLS_KEY, lesson.known_symbols.to_text().into()),
         (CUSTOM_LESSON_KEY, String::from(draft).into()),
     ]

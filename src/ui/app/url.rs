@@ -99,7 +99,11 @@ impl App {
         let is_over = share.error().is_some() || !self.page.player.is_unedited_first_run();
         if self.has_run_link && is_over && share.replay_progress().is_none() {
             self.has_run_link = false;
-            browser::clear_linked_run();
+            if self.page.is_playground() {
+                browser::clear_query_and_fragment();
+            } else {
+                browser::clear_linked_run();
+            }
         }
     }
 }

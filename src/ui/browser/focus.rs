@@ -14,6 +14,10 @@ pub fn focus(selectors: &str) {
         let Some(element) = query_selector(selector) else {
             continue;
         };
+        // Focusing it again would scroll to it.
+        if selector.ends_with(":focus") {
+            return;
+        }
         // SVG elements have the method `focus` too, though they are not HTML elements.
         let _ = element.unchecked_ref::<HtmlElement>().focus();
         if document().active_element().as_ref() == Some(&element) {

@@ -12,7 +12,8 @@ pub const STATIC_CLICK_EVENT: &str = "quorum-press";
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum PlaygroundUrlKind {
-    /// The home page, which shows the interactive cluster with the top bar and the list of lessons.
+    /// The home page, which shows the interactive cluster with the top bar and the list of lessons. A shared run
+    /// opens there with `?playground=home`.
     Home,
     /// `?playground`, which shows the interactive cluster without the rest of the home page.
     Standalone,
@@ -27,8 +28,13 @@ pub fn playground_url_kind() -> Option<PlaygroundUrlKind> {
     let mut others = ["show", "workbench", "proofs", "incident"].into_iter();
     let asks_for_other =
         linked_lesson().is_some() || others.any(|name| query_param(name).is_some());
-    (query_param("playground").is_some() && !asks_for_other)
-        .then_some(PlaygroundUrlKind::Standalone)
+    match query_param("playground")
+        .filter(|_| !asks_for_other)?
+        .as_str()
+    {
+        "home" if !is_in_iframe() => Some(PlaygroundUrlKind::Home),
+        _ => Some(PlaygroundUrlKind::Standalone),
+    }
 }
 
 /// Returns and clears the name of the static `index.html` button that was clicked last.

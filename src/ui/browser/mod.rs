@@ -36,13 +36,14 @@ pub use scroll::{
 };
 pub use size::{SizeObserver, initial_element_size, window_size};
 pub use storage::{load_local, load_session_or_local, save_local, save_session_and_local};
+pub(crate) use storage::{load_session, save_session};
 pub use svg_export::{capture_svgs, download_image, svg_data_url};
-pub(crate) use url::reload;
 pub use url::{
     base_url, clear_linked_incident, clear_linked_run, has_run_or_lesson, is_localhost_or_file,
     linked_incident, linked_lesson, linked_run, linked_submission, open_app_in_new_tab, push_query,
     query_param, query_params, static_pages_url,
 };
+pub(crate) use url::{clear_query_and_fragment, reload};
 pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
 pub use web_animations::{LinearMotion, animate, with_view_transition};
 pub use worker_pool::{WorkerPool, run_worker};

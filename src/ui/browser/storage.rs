@@ -26,6 +26,15 @@ pub fn load_session_or_local(key: &str) -> Option<String> {
     storages().find_map(|storage| storage.get_item(key).ok().flatten())
 }
 
+/// Writes a value for this tab only. Returns `false` if session storage is full or blocked.
+pub(crate) fn save_session(key: &str, value: &str) -> bool {
+    matches!(window().session_storage(), Ok(Some(storage)) if storage.set_item(key, value).is_ok())
+}
+
+pub(crate) fn load_session(key: &str) -> Option<String> {
+    window().session_storage().ok()??.get_item(key).ok()?
+}
+
 pub fn load_local(key: &str) -> Option<String> {
     if !has_window() {
         return None;

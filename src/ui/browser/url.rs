@@ -45,6 +45,11 @@ pub fn clear_linked_incident() {
     replace_state("?incident");
 }
 
+/// Replaces the URL with that of the home page.
+pub(crate) fn clear_query_and_fragment() {
+    replace_state(&base_url());
+}
+
 fn replace_state(url: &str) {
     if let Ok(history) = window().history() {
         // Fails only for pages that have no history.

@@ -13,6 +13,19 @@ pub fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
     Callback::from(move |_| dispatcher().emit(request.clone()))
 }
 
+/// Returns a `keydown` handler that dispatches `request` for Enter and, if `takes_space`, for Space.
+pub fn on_activation_key<R: Dispatch + Copy>(
+    request: R,
+    takes_space: bool,
+) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" || takes_space && event.key() == " " {
+            event.prevent_default();
+            dispatcher().emit(request);
+        }
+    })
+}
+
 pub fn button<R: Dispatch + Clone>(
     class: &'static str,
     text: impl Into<AttrValue>,

@@ -25,8 +25,9 @@ mod write_progress;
 
 pub use action_bar::{command_button, is_action_bar_command, target_name, view_action_bar};
 pub use button::{
-    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, close_button, icon_button, on_click,
-    play_button, resume_button, segment_button, svg_icon_button, tab_button,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, close_button, icon_button,
+    on_activation_key, on_click, play_button, resume_button, segment_button, svg_icon_button,
+    tab_button,
 };
 pub use copy_field::{AutoCopyField, copy_status_text};
 pub use dialog::{Dialog, DialogProps};
@@ -47,7 +48,7 @@ pub use pod::{customer_icon, pod_icon};
 pub(crate) use server_render::render_to_string;
 pub use sheet::sheet_header;
 pub use shell_command::CopyableCommand;
-pub use spans::view_spans;
+pub use spans::{view_markup, view_spans};
 pub use term_color::term_style;
 pub use text_widgets::{autoscroll_list, error_alert, name_value_row};
 pub use timeline_viewport::TimelineViewport;

@@ -14,3 +14,28 @@ pub fn view_spans(spans: &[TextSpan], names: &Names) -> Html {
     });
     nodes.collect()
 }
+
+/// Renders text in which `**bold**` is emphasized and `[brackets]` link to the course. Markup is parsed only in
+/// [`TextSpan::Text`], so user-entered values, which are [`TextSpan::Code`], are shown verbatim.
+pub fn view_markup(spans: &[TextSpan], names: &Names) -> Html {
+    let rendered = spans.iter().map(|span| {
+        let TextSpan::Text(text) = span else {
+            return view_spans(std::slice::from_ref(span), names);
+        };
+        let emphasized = |text: &str| -> Html {
+            let parts = text.split("**").enumerate();
+            let parts = parts.map(|(i, part)| match i % 2 {
+                0 => html! { {part.to_owned()} },
+                _ => html! { <b>{part.to_owned()}</b> },
+            });
+            parts.collect()
+        };
+        let parts = text.split(['[', ']']).enumerate();
+        let parts = parts.map(|(i, part)| match i % 2 {
+            0 => emphasized(part),
+            _ => html! { <a href="#course">{part.to_owned()}</a> },
+        });
+        parts.collect()
+    });
+    rendered.collect()
+}

@@ -33,9 +33,12 @@ fn filter_unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
     chunks.iter().copied().filter(|chunk| !chunk.is_loaded())
 }
 
-/// Returns whether `message` is a navigation or layout message.
+/// Returns whether `message` only changes what the page shows.
 fn is_navigation(message: &Message) -> bool {
-    matches!(message, Message::Navigate(_) | Message::Layout(_))
+    matches!(
+        message,
+        Message::Navigate(_) | Message::Layout(_) | Message::Cards(_) | Message::Experiments(_)
+    )
 }
 
 /// Returns whether console input may need `Chunk::Jq`, now or later through an alias, a variable or a file.
@@ -93,6 +96,7 @@ impl Page {
             }
             _ => match message.chunk() {
                 Chunk::Playground => &[Chunk::Playground],
+                Chunk::Explore => &[Chunk::Explore],
                 Chunk::Lesson => &[Chunk::Lesson],
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],
@@ -128,13 +132,17 @@ impl Page {
         needed.flat_map(filter_unloaded).collect()
     }
 
-    /// Returns the Wasm chunks needed by the UI panels that the current lesson step or embedded app shows. During a
+    /// Returns the Wasm chunks needed by the UI panels that the lesson step, embed or playground shows. During a
     /// lesson, `Chunk::Workbench` is left out, because it is prefetched anyway.
     fn visible_tool_chunks(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.embed_views);
         let console = lesson.shows_ui_part(UiPart::Console) || shown.contains(&ViewId::Console);
         let workbench = shown.contains(&ViewId::Branches);
-        let all = [(console, Chunk::Console), (workbench, Chunk::Workbench)];
+        let all = [
+            (console, Chunk::Console),
+            (workbench, Chunk::Workbench),
+            (self.is_playground(), Chunk::Explore),
+        ];
         all.into_iter()
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
     }

@@ -15,6 +15,7 @@ use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
 use crate::ui::player::{Chunk, Lifecycle, Player, ViewId};
+use crate::ui::tools::playground::SavedState;
 use crate::ui::tools::{self, Message, Tools};
 use crate::view::inspector::why::Topic;
 use crate::words::Language;
@@ -90,8 +91,24 @@ chunk! { playground with the tools of Chunk::Playground {
     fn view(page: &Page) -> Html { PlaygroundRoute::view(page) }
     /// Advances the playground's timers by `wall_us` of real time. Returns whether the status line needs updating.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.advance_timers(wall_us, &mut page.player) }
-    fn continue_recording(page: &mut Page) -> bool { page.tools.playground.try_adopt_session(&mut page.player) }
-    fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.player) }
+    fn redirect(page: &Page, message: Message) -> Option<Message> { PlaygroundRoute::redirect(page, message) }
+    fn react(page: &mut Page) { PlaygroundRoute::react(page) }
+    fn adopt_run(page: &mut Page) -> bool { page.adopt_run() }
+    fn save(page: &Page) -> Option<(String, SavedState)> { page.save_playground() }
+    fn restore(page: &mut Page, run: String, state: SavedState) -> bool { page.restore_playground(run, state) }
+}}
+
+chunk! { explore with the tools of Chunk::Explore {
+    fn view_card(page: &Page) -> Html { tools::cards::view(&page.tools.cards, &page.player) }
+    fn view_experiments(page: &Page) -> Html {
+        tools::experiments::view(&page.tools.experiments, &page.player, page.is_embedded)
+    }
+    fn refresh_prompt(tools: &mut Tools, player: &mut Player) {
+        tools.experiments.refresh_prompt(player, &tools.playground.requests, &tools.playground.client_settings)
+    }
+    fn url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
+    /// Keeps the playground's code in few files, as `keep_lesson_chunk_unsplit` does for lessons. It is never called.
+    fn link_playground() { std::hint::black_box(playground::CODE); }
 }}
 
 chunk! { lesson with the tools of Chunk::Lesson {
@@ -160,6 +177,7 @@ impl Chunk {
         match self {
             Chunk::Core => true,
             Chunk::Playground => playground::LOADED.get().is_some(),
+            Chunk::Explore => explore::LOADED.get().is_some(),
             Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
             Chunk::Console => console::LOADED.get().is_some(),
@@ -174,6 +192,7 @@ impl Chunk {
         match self {
             Chunk::Core => {}
             Chunk::Playground => playground::load().await,
+            Chunk::Explore => explore::load().await,
             Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
             Chunk::Console => console::load().await,
@@ -192,6 +211,7 @@ impl Chunk {
     #[cfg(test)]
     pub fn unload_all() {
         playground::LOADED.take();
+        explore::LOADED.take();
         lesson::LOADED.take();
         workbench::LOADED.take();
         console::LOADED.take();
@@ -207,6 +227,7 @@ impl Page {
         let (tools, player) = (&mut self.tools, &mut self.player);
         match message.chunk() {
             Chunk::Playground => playground::update(tools, message, player),
+            Chunk::Explore => explore::update(tools, message, player),
             Chunk::Lesson => lesson::update(tools, message, player),
             Chunk::Workbench => workbench::update(tools, message, player),
             Chunk::Console => console::update(tools, message, player),
@@ -245,13 +266,14 @@ macro_rules! tool_hooks {
 
 /// The entry points of each Wasm chunk that contains tools (UI panels). Callers skip unloaded chunks: their tools are
 /// still in the initial state, so they need no lifecycle events.
-const TOOL_HOOKS: [ToolHooks; 6] = [
+const TOOL_HOOKS: [ToolHooks; 7] = [
     ToolHooks {
         chunk: Chunk::Core,
         apply_lifecycle: Tools::apply_lifecycle::<CORE_CHUNK_ID>,
         next_background_message: Tools::background_work::<CORE_CHUNK_ID>,
     },
     tool_hooks!(Chunk::Playground, playground),
+    tool_hooks!(Chunk::Explore, explore),
     tool_hooks!(Chunk::Lesson, lesson),
     tool_hooks!(Chunk::Workbench, workbench),
     tool_hooks!(Chunk::Console, console),

@@ -12,6 +12,7 @@ mod lesson;
 mod member;
 mod page;
 mod playground;
+mod playground_runs;
 mod printout;
 mod refresh;
 mod routing;

@@ -445,7 +445,9 @@ impl Page {
         // The playground's run must not displace the workbench's, which is the one that can be reopened.
         let is_untouched = self.player.is_unedited_first_run() || self.is_playground();
         let previous = self.player.replace_session(session, is_playing);
-        self.tools.share.store_outgoing_run(&previous, is_untouched);
+        if self.tools.playground.pending_state.is_none() {
+            self.tools.share.store_outgoing_run(&previous, is_untouched);
+        }
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
         if [ViewId::SideBySide, ViewId::Storyboard].contains(&self.layout.stage_view) {
             self.layout.stage_view = ViewId::Stage;
@@ -457,10 +459,7 @@ impl Page {
                 self.layout.close(ViewId::Why);
             }
             self.set_route(&LessonRoute);
-        } else if !(self.is_playground()
-            && self.is_embedded
-            && chunks::playground::continue_recording(self))
-        {
+        } else if !(self.is_playground() && chunks::playground::adopt_run(self)) {
             self.set_route(self.simulation_route());
         }
         self.apply_url_parameters();

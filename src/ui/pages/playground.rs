@@ -2,11 +2,17 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::cluster::EtcdVersion;
-use crate::ui::player::{Navigation, PlaybackHold, ViewId};
-use crate::ui::tools::{Message, log, playground, stage};
-use crate::view::playground::{TOUR_CLUSTER_SIZE, new_cluster_with_version};
+use crate::ui::browser::media_matches;
+use crate::ui::layout;
+use crate::ui::player::{Chunk, Navigation, PlaybackHold, ViewId};
+use crate::ui::tools::{Message, cards, experiments, log, playground, share, stage};
+use crate::view::commands::CommandTarget;
+use crate::view::playground::{TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version};
 use crate::words::tr;
 use yew::prelude::*;
+
+/// Media query for windows whose stage has no room for a card, which then takes the log's place.
+const DOCKED_CARD_QUERY: &str = "(width < 60em), (height < 36em)";
 
 #[non_exhaustive]
 pub struct PlaygroundRoute;
@@ -17,15 +23,72 @@ impl PlaygroundRoute {
         let links = cards.map(|card| stage::ClientLink {
             client: card.id,
             member: card.via,
-            is_waiting: card.is_link_busy,
+            is_waiting: card.is_waiting() && card.pending_at.is_none(),
         });
+        let mut card = page.tools.cards.target.map(|target| stage::OpenCard {
+            target,
+            content: Some(chunks::explore::view_card(page)),
+        });
+        let docked = card
+            .as_mut()
+            .filter(|_| media_matches(DOCKED_CARD_QUERY))
+            .and_then(|it| it.content.take());
         html! {
             <>
-                {page.view_playground(stage::view_for_playground(&page.player, links.collect(), None))}
+                {page.view_playground(stage::view_for_playground(&page.player, links.collect(), card, None), docked)}
                 {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
         }
+    }
+
+    /// Turns selections into cards, and lets Escape or a click on the background close what is open.
+    pub(super) fn redirect(page: &Page, message: Message) -> Option<Message> {
+        let tools = &page.tools;
+        let close = || {
+            let menu = tools
+                .playground
+                .open_menu
+                .map(|it| playground::Message::ToggleMenu(it).into());
+            menu.or(tools.cards.target.map(|_| cards::Message::Close.into()))
+        };
+        match message {
+            Message::Navigate(Navigation::Select(
+                target @ (CommandTarget::Member(_) | CommandTarget::Message(_)),
+                by_keyboard,
+            )) => Some(cards::Message::Toggle(target, by_keyboard).into()),
+            Message::Navigate(Navigation::Select(..))
+            | Message::Stage(stage::Message::CloseActionBar) => close(),
+            Message::Layout(layout::Message::Escape) if page.layout.overlay.is_none() => {
+                let list = tools
+                    .experiments
+                    .is_list_open
+                    .then(|| experiments::Message::ToggleList.into());
+                close().or(list).or(Some(message))
+            }
+            Message::Playground(playground::Message::Reset) => {
+                match tools.experiments.active_name(&page.player) {
+                    Some(name) if page.is_embedded => {
+                        Some(experiments::Message::Start(name.to_owned()).into())
+                    }
+                    _ => Some(message),
+                }
+            }
+            _ => Some(message),
+        }
+    }
+
+    pub(super) fn react(page: &mut Page) {
+        let tools = &mut page.tools;
+        if tools.playground.after_update(&mut page.player) {
+            page.layout.close(ViewId::Why);
+        }
+        tools.cards.close_if_outdated(&mut page.player);
+        if tools.share.replay_progress().is_none() {
+            // The run failed to open, or the user cancelled.
+            tools.playground.pending_state = None;
+        }
+        page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
     }
 }
 
@@ -46,33 +109,29 @@ impl Route for PlaygroundRoute {
     /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
         match view {
-            ViewId::Why => TargetRoute::ThisRoute,
+            ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
             _ if page.is_embedded => TargetRoute::Unavailable,
-            ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
             _ => TargetRoute::Workbench,
         }
     }
 
-    /// Drops selection messages, because nothing can be selected in the playground.
-    fn intercept_message(&self, _: &Page, message: Message) -> Option<Message> {
-        (!matches!(message, Message::Navigate(Navigation::Select(..)))).then_some(message)
+    fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
+        chunks::playground::redirect(page, message)
     }
 
     fn after_update(&self, page: &mut Page) {
-        if chunks::playground::resume_after_action(page) {
-            page.layout.close(ViewId::Why);
-        }
-        page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
+        chunks::playground::react(page)
     }
 
-    /// Disables shortcuts, so that Space and the arrow keys still scroll the home page.
+    /// Disables the global shortcuts, so that Space and the arrow keys still scroll the home page.
     fn has_shortcuts(&self) -> bool {
         false
     }
 
     fn on_leave(&self, page: &mut Page) {
         page.player.playback.hold = PlaybackHold::None;
-        (page.player.playground_etcd_key, page.player.error) = (None, None);
+        (page.player.is_playground, page.player.error) = (false, None);
+        page.tools.cards.target = None;
     }
 }
 
@@ -99,21 +158,50 @@ impl Page {
         self.route.name() == PlaygroundRoute.name()
     }
 
-    /// Renders the playground's controls and panels around `stage`, the cluster diagram.
-    pub(crate) fn view_playground(&self, stage: Html) -> Html {
-        let (state, player) = (&self.tools.playground, &self.player);
+    /// Renders the playground's controls and panels around `stage`, the cluster diagram. `card` takes the log's place.
+    pub(crate) fn view_playground(&self, stage: Html, card: Option<Html>) -> Html {
+        let (state, experiment, player) = (
+            &self.tools.playground,
+            &self.tools.experiments,
+            &self.player,
+        );
+        let suggested = match &experiment.prompt {
+            Some(prompt) if !prompt.is_conclusion => prompt.highlight,
+            _ => state.suggested_button(player),
+        };
+        let share = self
+            .is_embedded
+            .then(|| share::view_panel_toggle(self.layout.is_open(ViewId::Share)));
+        let class = classes!(
+            "pg",
+            (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
+        );
         html! {
-            <main class="pg">
+            <main {class} tabindex="-1" onkeydown={playground::on_key_down(player)} onmousedown={playground::on_mouse_down}>
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
-                <div class="pg-stage">{playground::view_client_cards(state, player)}{stage}</div>
+                <div class="pg-stage">{playground::view_client_cards(state, player, suggested)}{stage}</div>
                 {playground::view_status_line(player, &self.announcement)}
-                <div class="pg-dock">{playground::view_fault_and_play_buttons(state, player)}{playground::view_rewind_bar(state, player)}</div>
+                <div class="pg-dock">
+                    {playground::view_fault_and_play_buttons(state, player, suggested)}
+                    {playground::view_rewind_bar(state, player, share.unwrap_or_default())}
+                </div>
                 <div class="pg-side">
                     if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
-                    {playground::view_tour(state, player)}
+                    if experiment.is_list_open || experiment.active_name(player).is_some() {
+                        {self.view_when_loaded(Chunk::Explore, chunks::explore::view_experiments)}
+                    } else {
+                        {playground::view_tour(state, player, experiments::view_list_button("pg-link", tr!("tour.experiments")))}
+                    }
+                    if let Some(card) = card { {card} }
+                    {playground::view_notice(state)}
                     {log::view_with_values(player)}
-                    {playground::view_writes(state, player)}
-                    if !self.is_embedded { {playground::view_restart_tour_button(state)} }
+                    {playground::view_requests(state, player)}
+                    if !self.is_embedded {
+                        <div class="pg-guides">
+                            {experiments::view_list_button("btn ghost", tr!("experiment.title"))}
+                            {playground::view_restart_tour_button(state)}
+                        </div>
+                    }
                     {playground::view_cluster_size(player)}
                 </div>
             </main>

@@ -83,6 +83,9 @@ impl Page {
     pub(super) fn refresh_tools(&mut self) {
         self.player.is_why_open = self.layout.is_open(ViewId::Why);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
+        if self.player.is_playground && Chunk::Explore.is_loaded() {
+            chunks::explore::refresh_prompt(&mut self.tools, &mut self.player);
+        }
         // `Page::on_chunk_settled` refreshes them once the chunk is loaded.
         if self.tools.lesson.shows_write_certainty() && Chunk::Workbench.is_loaded() {
             chunks::workbench::refresh_failure_scenarios(self);

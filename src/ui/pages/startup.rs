@@ -37,6 +37,9 @@ impl Page {
         let Some(parameters) = self.url_parameters.take() else {
             return;
         };
+        if let Some(name) = parameters.experiment {
+            self.open_experiment(name);
+        }
         if let Some(speed) = parameters.speed {
             self.player.playback.set_speed(speed);
         }

@@ -3,8 +3,8 @@
 use super::Page;
 use crate::ui::layout;
 use crate::ui::player::{Navigation, ViewId};
-use crate::ui::tools::{Message, lesson, playground};
-use crate::view::playground::CLIENT_IDS;
+use crate::ui::tools::{Message, experiments, lesson, playground};
+use crate::view::playground::{CLIENT_IDS, ClientCommand};
 use crate::words::Language;
 
 /// Returns the message for a prerendered button, given its `data-press` attribute (`name` or `name:argument`). Used for
@@ -12,9 +12,14 @@ use crate::words::Language;
 pub fn button_message(name: &str) -> Option<Message> {
     use playground::Message::*;
     let (name, argument) = name.split_once(':').unwrap_or((name, ""));
+    let client = CLIENT_IDS[usize::from(name.ends_with("-b"))];
     Some(match name {
-        "write-a" => Write(CLIENT_IDS[0]).into(),
-        "write-b" => Write(CLIENT_IDS[1]).into(),
+        "write-a" | "write-b" => Send(client, ClientCommand::Write).into(),
+        "read-a" | "read-b" => Send(client, ClientCommand::Read).into(),
+        "menu-a" | "menu-b" => ToggleMenu(client).into(),
+        "step-back" => Step(false).into(),
+        "step-forward" => Step(true).into(),
+        "experiments" => experiments::Message::ToggleList.into(),
         "crash" => CrashOrRestart.into(),
         "network" => PartitionOrHeal.into(),
         "play" => PlayOrPause.into(),

@@ -20,13 +20,15 @@ pub struct UrlParameters {
     /// The UI panels that an embedded app shows beside the cluster diagram. `None` shows the full simulator instead.
     pub embedded_views: Option<Vec<ViewId>>,
     pub opens_scenarios: bool,
+    /// The name of the playground's experiment to start.
+    pub(crate) experiment: Option<String>,
     pub permissions: Permissions,
     /// One message per invalid parameter, each with an example of a valid value.
     pub errors: Vec<String>,
 }
 
 /// All known parameter names, including those that other modules parse.
-const KNOWN_PARAMETERS: [&str; 18] = [
+const KNOWN_PARAMETERS: [&str; 19] = [
     "lesson",
     "step",
     "at",
@@ -42,6 +44,7 @@ const KNOWN_PARAMETERS: [&str; 18] = [
     "title",
     "host",
     "playground",
+    "experiment",
     "workbench",
     "proofs",
     "incident",
@@ -88,6 +91,7 @@ impl UrlParameters {
             }
             "poster" => self.started_from_poster = true,
             "workbench" => self.opens_scenarios = value == "scenarios",
+            "experiment" => self.experiment = Some(value.to_owned()),
             "compare" => self.what_if_code = Some(value.to_owned()),
             "show" => self.embedded_views = Some(parse_list(name, value, &ViewId::EMBEDDABLE)?),
             "allow" if value == "all" => self.permissions = Permissions::default(),

@@ -5,8 +5,10 @@
 pub enum Chunk {
     /// Always loaded: the engine, timeline state, cluster diagram, Raft log table, etcd write form and saved runs.
     Core,
-    /// The playground's controls, status line, list of writes and tour.
+    /// The playground's controls, status line, list of requests and tour.
     Playground,
+    /// The member card, the message card and the experiments. It loads once the playground responds.
+    Explore,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All routes and tools that are in no other chunk.
@@ -35,6 +37,7 @@ impl Chunk {
     pub fn from_name(name: &str) -> Option<Chunk> {
         Some(match name {
             "playground" => Chunk::Playground,
+            "explore" => Chunk::Explore,
             "lesson" => Chunk::Lesson,
             "workbench" => Chunk::Workbench,
             "console" => Chunk::Console,

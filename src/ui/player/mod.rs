@@ -40,6 +40,7 @@ use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
 use crate::view::narrator::{Narration, ReadingTimer, narrate};
+use crate::view::playground;
 use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
 use crate::view::stage::LookAhead;
 use crate::view::{Frame, MessageView, Wording, WriteAvailability, message_view};
@@ -86,10 +87,10 @@ pub struct Player {
     pub side_panel_frame: SharedFrame,
     /// The view model of the Kubernetes demo, if the run has one, at the same moment as [`Player::frame`].
     pub kubernetes: Option<Shared<KubernetesView>>,
-    /// The single etcd key that the playground (the home page's cluster) writes to. If set, the Raft log table shows
-    /// the values written to this key. `None` outside the playground.
-    pub playground_etcd_key: Option<&'static str>,
-    /// The etcd key whose value each member shows in the cluster diagram, unless `playground_etcd_key` is set.
+    /// Whether the playground (the home page's cluster) shows the run. Its members show the key that was last used, and
+    /// its log shows values.
+    pub is_playground: bool,
+    /// The etcd key whose value each member shows in the cluster diagram, except in the playground.
     pub displayed_etcd_key: ShownKey,
     /// Each member's value of the etcd key shown in the cluster diagram, and the replication progress, at the same
     /// moment as [`Player::frame`].
@@ -138,7 +139,7 @@ impl Player {
             side_panel_frame: SharedFrame::default(),
             frame: SharedFrame::default(),
             kubernetes: kubernetes_view(&session).map(Shared::new),
-            playground_etcd_key: None,
+            is_playground: false,
             displayed_etcd_key: ShownKey::default(),
             key_replication: Shared::default(),
             replication_cache: replication::Cache::default(),
@@ -196,11 +197,7 @@ impl Player {
         );
         let views = self.open_views.clone();
         let shown = (self.selection.clone(), self.why_topic, views);
-        let shown = (
-            shown,
-            self.displayed_etcd_key.clone(),
-            self.playground_etcd_key,
-        );
+        let shown = (shown, self.displayed_etcd_key.clone(), self.is_playground);
         let incident = self.incident.as_ref();
         let incident = incident.map(|replay| Rc::as_ptr(replay.drawn()));
         let position = (self.scene().position(), incident);
@@ -286,19 +283,26 @@ impl Player {
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
         self.displayed_etcd_key.update(session);
-        let key = self
-            .playground_etcd_key
-            .unwrap_or(self.displayed_etcd_key.get());
+        let key = if self.is_playground {
+            playground::last_used_key(session)
+        } else {
+            self.displayed_etcd_key.get()
+        };
         let is_about_messages = self.highlights.has_messages()
             || matches!(self.selection.target, CommandTarget::Message(_));
         let labelling = ValueLabeller::new(key, is_about_messages);
         self.narration = narrate(session);
         let mut frame = labelling.build_narrated_frame(session, &self.narration);
-        let state = ReplicationView::new(session, key, &mut self.replication_cache);
-        if self.playground_etcd_key.is_some() {
+        let mut state = ReplicationView::new(session, key, &mut self.replication_cache);
+        if self.is_playground {
+            state.count_other_keys(session, &self.replication_cache);
             let columns = (frame.log.first, frame.log.last);
-            frame.log.rows =
-                replication::log_rows_with_values(session, key, columns, &state.overwritten);
+            frame.log.rows = replication::log_rows_with_values(
+                session,
+                playground::KEY,
+                columns,
+                &state.overwritten,
+            );
         }
         self.key_replication.set_if_changed(state);
         self.predicted_events = match ahead_us {

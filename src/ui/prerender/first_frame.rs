@@ -22,7 +22,7 @@ pub(super) async fn render_first_frame() -> String {
     for (class, size) in STAGE_SIZES {
         stages += &render_static_stage(&page.player, class, size).await;
     }
-    let playground = page.view_playground(raw_html(stages));
+    let playground = page.view_playground(raw_html(stages), None);
     let html = render_to_string(html! { <div class="page playground">{playground}</div> }).await;
     // The Content Security Policy forbids `style` attributes, and ids would be duplicated.
     let html = remove_attributes(&html, &["style", "id", "data-testid", "tabindex"]);
@@ -30,7 +30,7 @@ pub(super) async fn render_first_frame() -> String {
 }
 
 async fn render_static_stage(player: &Player, class: &str, (width, height): (f64, f64)) -> String {
-    let stage = stage::view_for_playground(player, Vec::new(), Some((width, height)));
+    let stage = stage::view_for_playground(player, Vec::new(), None, Some((width, height)));
     let still = FrozenAt(player.session.now());
     let html = render_to_string(
         html! { <ContextProvider<FrozenAt> context={still}>{stage}</ContextProvider<FrozenAt>> },

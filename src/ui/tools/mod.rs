@@ -19,9 +19,11 @@
 //! - a style sheet in `styles`, if it needs one, and the sheet's line in `index.css`
 
 pub mod branches;
+pub mod cards;
 pub mod cluster_export;
 pub mod console;
 pub mod embed;
+pub mod experiments;
 pub mod help;
 pub mod image_export;
 pub mod incident;
@@ -72,6 +74,8 @@ register_tools! {
         Incident(incident)
         Stage(stage)
         Playground(playground)
+        Cards(cards)
+        Experiments(experiments)
         Sequence(sequence)
         Knowledge(knowledge)
         Log(log)

@@ -8,7 +8,7 @@ use crate::kubernetes::{has_component_end, is_keepalive_packet};
 use crate::members::{is_running_unpaused, running_nodes};
 use crate::packets::{classify_vote_message, is_heartbeat_or_redundant};
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
-use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
+use quorum_raft::{Envelope, Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MemberStatus, Session};
 
@@ -153,6 +153,7 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
             Message::PreVoteResponse { .. } => !futile.contains(&envelope.to),
             // During an outage under load, only the election is worth slow motion.
             _ if has_load => classify_vote_message(&envelope.message).is_some(),
+            _ if is_futile_read_retry(world, envelope) => false,
             _ => {
                 !is_heartbeat_or_redundant(world, packet)
                     && !is_keepalive_packet(world, ends, packet)
@@ -183,6 +184,25 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     } else {
         SpeedLevel::Idle
     }
+}
+
+/// Returns whether a message repeats an attempt to confirm a read, although its leader is unreachable or has no quorum.
+fn is_futile_read_retry(world: &World, sent: &Envelope) -> bool {
+    /// Long enough for the first attempt.
+    const FIRST_ATTEMPT_US: u64 = 50_000;
+    let leader = match sent.message {
+        Message::Heartbeat { round: Some(_), .. } => sent.from,
+        Message::HeartbeatResponse { round: Some(_), .. } | Message::ReadIndexRequest { .. } => {
+            sent.to
+        }
+        _ => return false,
+    };
+    let can_confirm = world.connected(sent.from, sent.to)
+        && leaders(world).any(|it| it.id() == leader && reaches_quorum(world, it));
+    !can_confirm
+        && world
+            .pending_operations()
+            .all(|it| world.now().since(it.called) > FIRST_ATTEMPT_US)
 }
 
 /// Returns the running members that can't reach a quorum, and so can't win a pre-vote. Returns an empty list unless at

@@ -11,6 +11,7 @@
 
 mod ballots;
 mod client;
+mod course;
 mod deprecated;
 mod enum_table;
 mod facts;
@@ -18,6 +19,7 @@ mod fault_tolerance;
 mod flights;
 mod frame;
 mod frame_builder;
+mod member_moves;
 mod member_names;
 mod members;
 mod operation_lookup;

@@ -7,6 +7,7 @@ use super::*;
 use crate::cluster::{Action, ClientId, Workload};
 use crate::ui::tools::playground::Message as Play;
 use crate::ui::tools::share;
+use crate::view::playground::ClientCommand;
 
 const METER_CAPTION: &str = ".meter[data-shown=true] .meter-caption";
 const WRITE_STATE: &str = ".write-state b";
@@ -281,7 +282,7 @@ fn embedded_playground_continues_a_recording_and_resets_to_it() {
     assert_eq!(page.position(), moment);
     page.send(Play::PartitionOrHeal);
     page.play_until("[data-testid=status]", "All logs match");
-    page.send(Play::Write(ClientId(0)));
+    page.send(Play::Send(ClientId(0), ClientCommand::Write));
     page.play_until(".pg-response", "OK");
     page.send(Play::Reset);
     assert_eq!(page.position(), moment);

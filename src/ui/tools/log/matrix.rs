@@ -116,7 +116,7 @@ pub fn view(player: &Player, style: MatrixStyle) -> Html {
     }
 }
 
-/// Renders the playground's log matrix, whose larger cells show the values written to [`Player::playground_etcd_key`].
+/// Renders the playground's log matrix, whose larger cells show the written values.
 pub fn view_with_values(player: &Player) -> Html {
     let frame = &player.frame;
     let overwritten = player.key_replication.overwritten.iter();

@@ -9,6 +9,9 @@ use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
+/// The length above which a value gets a smaller font, so that an entry such as `age=ann` fits into its cell.
+const MAX_SHORT_VALUE_BYTES: usize = 5;
+
 /// Returns the inline CSS for a row of `count` cells, each `column` pixels wide. The first `from` cells are not
 /// rendered, so left padding takes their place.
 pub fn cells_style(from: usize, count: usize, column: u32) -> String {
@@ -86,7 +89,8 @@ impl LogRowProps {
             "cell",
             emphasis,
             is_overwritten.then_some("overwritten"),
-            is_no_op.then_some("no-op")
+            is_no_op.then_some("no-op"),
+            (has_value && text.len() > MAX_SHORT_VALUE_BYTES).then_some("long")
         );
         html! {
             <span {class} role="gridcell" key={index} style={term_style(cell.term)}

@@ -1,22 +1,24 @@
-//! The playground's controls: fault buttons, play button, rewind slider, speed menu and cluster size.
+//! The playground's controls: fault buttons, playback buttons, rewind slider, speed menu and cluster size.
 
 use super::{Message, State};
 use crate::raft::quorum::majority;
-use crate::sim::SimTime;
 use crate::ui::components::{
-    glossary_term_button, input_value, on_click, selected_index, term_style,
+    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, glossary_term_button, input_value, on_click,
+    selected_index, term_style,
 };
 use crate::ui::player::{Permission, Player, Speed, dispatcher};
 use crate::view::names::format_duration;
-use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourHighlight, TrackSegment};
+use crate::view::playground::{
+    CLUSTER_SIZES, CrashButton, TourHighlight, TrackSegment, crashed_members,
+};
 use crate::view::stage::geometry::format_coord;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// The fixed speeds in the speed menu, as [`Speed`] indexes. They range from 1/200 of real time to real time.
 const FIXED_SPEEDS: [usize; 5] = [2, 4, 6, 8, 9];
-/// The rewind slider's step in milliseconds, about one message delay.
-const REWIND_STEP_MS: u64 = 10;
+/// The resolution of the rewind slider.
+const STEPS_PER_PERCENT: f64 = 10.0;
 
 /// Renders a button that stays focusable and clickable while disabled, so that a click can show the reason.
 fn view_button(
@@ -32,11 +34,17 @@ fn view_button(
     }
 }
 
-/// Renders *Crash the leader*, *Partition the network* and the play button.
-pub fn view_fault_and_play_buttons(state: &State, player: &Player) -> Html {
-    let class =
-        |control| classes!((state.suggested_button() == Some(control)).then_some("suggested"));
+/// Renders *Crash the leader*, *Partition the network* and the playback buttons.
+pub fn view_fault_and_play_buttons(
+    state: &State,
+    player: &Player,
+    suggested: Option<TourHighlight>,
+) -> Html {
+    let class = |control| classes!((suggested == Some(control)).then_some("suggested"));
     let crash = match state.crash_button {
+        _ if crashed_members(player.session.world()).len() > 1 => {
+            tr!("playground.restart-all").to_owned()
+        }
         CrashButton::Restart(id) => tr!("value.restart", member = player.frame.names.member(id)),
         _ => tr!("playground.crash-leader").to_owned(),
     };
@@ -59,27 +67,51 @@ pub fn view_fault_and_play_buttons(state: &State, player: &Player) -> Html {
             if player.permits(Permission::Partition) {
                 {view_button("network", class(TourHighlight::Partition), player.frame.member_ids.len() < 2, Message::PartitionOrHeal, network)}
             }
-            {view_play_button(player)}
+            {view_playback_buttons(player, class(TourHighlight::Play))}
         </div>
     }
 }
 
-fn view_play_button(player: &Player) -> Html {
-    let (name, shape) = if player.playback.appears_playing() {
+/// Renders the play button between the two step buttons.
+fn view_playback_buttons(player: &Player, play_class: Classes) -> Html {
+    let icon_button = |id: &'static str,
+                       class: Classes,
+                       (name, shape): (&'static str, &'static str),
+                       message: Message| {
+        html! {
+            <button type="button" class={classes!("btn", class)} data-press={id} aria-label={name} title={name}
+                data-speed={(id == "play").then(|| player.playback.speed_label())} onclick={on_click(message)}>
+                <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={shape} fill="currentColor" /></svg>
+            </button>
+        }
+    };
+    let step = |id, look, forward| {
+        let may_step = player.permits(Permission::ControlPlayback);
+        may_step.then(|| {
+            icon_button(
+                id,
+                classes!("ghost", "pg-step"),
+                look,
+                Message::Step(forward),
+            )
+        })
+    };
+    let play = if player.playback.appears_playing() {
         (tr!("play.pause"), "M2.5 1H6v12H2.5zM8 1h3.5v12H8z")
     } else {
         (tr!("play.play"), "M3.5 1l10 6-10 6z")
     };
     html! {
-        <button type="button" class="btn pg-play" data-press="play" aria-label={name} title={name}
-            data-speed={player.playback.speed_label()} onclick={on_click(Message::PlayOrPause)}>
-            <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={shape} fill="currentColor" /></svg>
-        </button>
+        <div class="pg-playback">
+            {step("step-back", (tr!("play.step-back"), STEP_BACK_ICON_PATH), false)}
+            {icon_button("play", classes!("pg-play", play_class), play, Message::PlayOrPause)}
+            {step("step-forward", (tr!("play.step"), STEP_FORWARD_ICON_PATH), true)}
+        </div>
     }
 }
 
-/// Renders the rewind slider, the speed menu and *Reset*.
-pub fn view_rewind_bar(state: &State, player: &Player) -> Html {
+/// Renders the rewind slider, the speed menu and *Reset*, followed by `extra`.
+pub fn view_rewind_bar(state: &State, player: &Player, extra: Html) -> Html {
     html! {
         <div class="pg-transport">
             if player.permits(Permission::ControlPlayback) {
@@ -87,19 +119,23 @@ pub fn view_rewind_bar(state: &State, player: &Player) -> Html {
                 {view_speed_menu(player)}
             }
             {view_button("reset", classes!("ghost"), false, Message::Reset, html! { {tr!("playground.reset")} })}
+            {extra}
         </div>
     }
 }
 
 fn view_rewind_slider(state: &State, player: &Player) -> Html {
-    let rewind = &state.rewind_track;
-    let step_us = REWIND_STEP_MS * 1_000;
-    let steps = |time: SimTime| time.since(rewind.from).div_ceil(step_us).to_string();
-    let from = rewind.from;
+    let (track, scale) = (&state.track, state.track.clone());
     let oninput = dispatcher().reform(move |event: InputEvent| {
-        let steps: u64 = input_value(&event).parse().unwrap_or_default();
-        Message::Seek(from.after(steps * step_us))
+        let steps: u32 = input_value(&event).parse().unwrap_or_default();
+        Message::Seek(scale.time_at(f64::from(steps) / STEPS_PER_PERCENT))
     });
+    let marks: String = track
+        .action_marks
+        .iter()
+        .map(|at| format!("M{} 0v1", format_coord(*at)))
+        .collect();
+    let steps = |percent: f64| ((percent * STEPS_PER_PERCENT).round() as u32).to_string();
     let render_segment = |segment: &TrackSegment| {
         html! {
             <rect x={format!("{}%", format_coord(segment.start_percent))} width={format!("{}%", format_coord(segment.length_percent))} height="100%"
@@ -110,16 +146,16 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
     let clock = format_duration(now.0);
     html! {
         <>
-            <label class="pg-rewind">
-                <span>{tr!("playground.rewind")}</span>
+            <label class="pg-rewind" title={tr!("playground.rewind")}>
                 <span class="pg-track">
                     <svg aria-hidden="true">
                         <pattern id="outage" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                             <rect width="5" height="5" /><rect class="stripe" width="2" height="5" />
                         </pattern>
-                        {for rewind.segments.iter().map(render_segment)}
+                        {for track.segments.iter().map(render_segment)}
                     </svg>
-                    <input type="range" min="0" max={steps(rewind.to)} value={steps(now)} aria-valuetext={clock.clone()}
+                    <svg class="pg-marks" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true"><path d={marks} /></svg>
+                    <input type="range" min="0" max={steps(100.0)} value={steps(track.percent_at(now))} data-us={now.0.to_string()} aria-valuetext={clock.clone()}
                         aria-label={tr!("playground.rewind")} {oninput} />
                 </span>
             </label>

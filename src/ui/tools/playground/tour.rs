@@ -1,8 +1,7 @@
 //! The playground's guided tour: the *Try this* box and its restart button.
 
-use super::status::view_markup;
 use super::{Message, State};
-use crate::ui::components::button;
+use crate::ui::components::{button, view_markup};
 use crate::ui::player::Player;
 use crate::view::playground::TOUR_STEP_COUNT;
 use crate::words::tr;
@@ -12,13 +11,13 @@ use yew::prelude::*;
 pub fn view_restart_tour_button(state: &State) -> Html {
     html! {
         if state.tour_prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEP_COUNT) {
-            <div class="pg-tour-again">{button("btn ghost", tr!("tour.again"), Message::RestartTour)}</div>
+            {button("btn ghost", tr!("tour.again"), Message::RestartTour)}
         }
     }
 }
 
-/// Renders the current step of the guided tour, or nothing if the tour isn't shown.
-pub fn view_tour(state: &State, player: &Player) -> Html {
+/// Renders the current step of the guided tour, or nothing if the tour isn't shown. `next` follows its last prompt.
+pub fn view_tour(state: &State, player: &Player, next: Html) -> Html {
     let Some(prompt) = &state.tour_prompt else {
         return Html::default();
     };
@@ -30,7 +29,10 @@ pub fn view_tour(state: &State, player: &Player) -> Html {
         <section class="pg-tour" aria-label={tr!("tour.title")} data-step={prompt.step.to_string()}>
             <h2>{tr!("tour.title")}</h2>
             <span class="pg-steps" role="img" aria-label={progress}>{for steps}</span>
-            <p role="status">{view_markup(&prompt.text, &player.frame.names)}</p>
+            <p role="status">
+                {view_markup(&prompt.text, &player.frame.names)}
+                if prompt.step == TOUR_STEP_COUNT { {" "}{next} }
+            </p>
         </section>
     }
 }

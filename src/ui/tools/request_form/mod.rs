@@ -79,7 +79,7 @@ impl Tool for State {
             self.write_outcome_cache = (branch, WriteTracker::default());
         }
         // The playground tracks writes in its own list.
-        if player.playground_etcd_key.is_none() {
+        if !player.is_playground {
             let states = WriteStates::new(&player.session, &mut self.write_outcome_cache.1);
             self.write_states.set_if_changed(states);
         }

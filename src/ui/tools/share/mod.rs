@@ -65,6 +65,8 @@ enum RunSource {
 pub struct State {
     /// The simulation run or lesson that the share link opens, or the error from creating the link.
     link_target: Option<Result<EmbedContent, String>>,
+    /// The query parameters of the share link.
+    link_parameters: Vec<(&'static str, String)>,
     /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     copy_succeeded: Option<bool>,
     lesson: Option<ShareableLesson>,
@@ -256,6 +258,13 @@ impl State {
 
     fn make_link(&mut self, player: &Player) {
         self.copy_succeeded = None;
+        self.link_parameters.clear();
+        if player.is_playground {
+            self.link_parameters.push(("playground", "home".to_owned()));
+            if !player.playback.appears_playing() {
+                self.link_parameters.push(("play", "no".to_owned()));
+            }
+        }
         self.link_target = Some(match self.lesson_to_share() {
             Some(lesson) => lesson.content_at_step(1),
             None => player.share_fragment().map(EmbedContent::Run),

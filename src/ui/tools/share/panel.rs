@@ -115,7 +115,8 @@ fn view_link(state: &State) -> Html {
     match link {
         Ok(subject) => {
             let home = base_url();
-            let link = static_lesson_url(subject).unwrap_or_else(|| subject.url(&home, &[]));
+            let link = static_lesson_url(subject)
+                .unwrap_or_else(|| subject.url(&home, &state.link_parameters));
             let length = tr!("recording.length", n = link.len());
             html! {
                 <>

@@ -10,7 +10,7 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Navigation, Permission, Player, Selection, SharedFrame, ViewId};
 use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{Point, format_coord};
+use crate::view::stage::geometry::{Point, Rect, flight_fraction, format_coord};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -159,4 +159,41 @@ fn action_bar_size(target: CommandTarget, buttons: usize, has_view_button: bool)
     };
     let rows = rows + f64::from(u8::from(has_view_button));
     (width, rows * row_height + 8.0)
+}
+
+/// Renders the open card beside its member or message, where it covers the least.
+pub(super) fn view_open_card(props: &StageProps, positions: &Positions, zoom: f64) -> Option<Html> {
+    /// The width and the greatest height of a card, as in `styles/cards.css`.
+    const CARD_SIZE: (f64, f64) = (236.0, 300.0);
+    let card = props.open_card.as_ref()?;
+    let flights = &props.frame.messages_in_flight;
+    let (mut centre, mut radius) = positions.selection_anchor_circle(card.target, flights)?;
+    if let Some(flight) = flights
+        .iter()
+        .find(|it| card.target == CommandTarget::Message(it.id))
+    {
+        let path = positions.message_path(flight)?;
+        let progress = flight_fraction(flight.sent.0, flight.arrives.0, props.paused_at?.0);
+        (centre, radius) = (
+            path.start_point
+                .lerp(path.end_point, progress.min(path.max_progress)),
+            2.0 * radius,
+        );
+    }
+    // The card's own subject counts several times, so that anything else is covered first.
+    let taken = [
+        &positions.occupied_areas[..],
+        &[Rect::around(centre, 2.0 * radius, 2.0 * radius); 20],
+    ]
+    .concat();
+    let size = (CARD_SIZE.0 / zoom, CARD_SIZE.1 / zoom);
+    let at = positions
+        .member_layout
+        .place_box_avoiding((centre, radius), size, &taken);
+    let style = format!(
+        "left:{}px;top:{}px",
+        format_coord(at.x * zoom),
+        format_coord(at.y * zoom)
+    );
+    Some(html! { <div class="card-place" {style}>{card.content.clone()?}</div> })
 }

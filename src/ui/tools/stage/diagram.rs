@@ -2,31 +2,28 @@
 //! layers.
 
 use super::base_layout::LayoutInputs;
-use super::controls::{view_corner_buttons, view_selection_bar};
-use super::gesture::{Gesture, hit_radius};
+use super::controls::{view_corner_buttons, view_open_card, view_selection_bar};
+use super::gesture::{Gesture, hit_radius, prevent_scroll_during_drag};
 use super::label_schedule::LabelSchedule;
 use super::member::MemberProps;
 use super::member_value::KeyValueProps;
 use super::messages::{LostMessageProps, MessageProps};
 use super::network::{LinksProps, member_side_letter, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
-use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps, meter_size};
+use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
 use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
 use crate::cluster::Address;
-use crate::ui::browser::{SizeObserver, initial_element_size, media_matches};
+use crate::ui::browser::{Listener, SizeObserver, initial_element_size, media_matches};
 use crate::ui::components::error_alert;
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Shared, keyed_memo, memo};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::{PartitionSide, truncate_key};
-use crate::view::stage::geometry::{Point, Rect, format_coord};
+use crate::view::stage::geometry::{Point, Rect, format_coord, stage_zoom};
 use crate::view::{FlightView, MessageShape, names};
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
-
-/// The largest stage that is drawn at scale 1, in pixels. On a larger stage, everything is scaled up.
-const MAX_UNSCALED_SIZE: (f64, f64) = (1_000.0, 620.0);
 
 /// The minimum height of a cluster diagram that includes Kubernetes components. A shorter diagram is scaled down.
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
@@ -36,9 +33,7 @@ pub(crate) fn zoom_for_size((width, height): (f64, f64), has_kubernetes: bool) -
     if has_kubernetes && (1.0..MIN_KUBERNETES_HEIGHT_PX).contains(&height) {
         return height / MIN_KUBERNETES_HEIGHT_PX;
     }
-    (width / MAX_UNSCALED_SIZE.0)
-        .min(height / MAX_UNSCALED_SIZE.1)
-        .clamp(1.0, 2.0)
+    stage_zoom((width, height))
 }
 
 pub enum DiagramMessage {
@@ -67,6 +62,7 @@ pub struct StageDiagram {
     gesture: Option<Gesture>,
     hovered_link: Option<CommandTarget>,
     resize_observer: Option<SizeObserver>,
+    touch_listener: Option<Listener>,
 }
 
 impl Component for StageDiagram {
@@ -86,6 +82,13 @@ impl Component for StageDiagram {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         let should_observe = first && ctx.props().fixed_size.is_none();
         if should_observe && let Some(element) = self.container_ref.cast::<Element>() {
+            if ctx.props().playground_links.is_some() {
+                self.touch_listener = Some(Listener::new(
+                    &element,
+                    "touchmove",
+                    prevent_scroll_during_drag,
+                ));
+            }
             let link = ctx.link().clone();
             let report =
                 move |width, height| link.send_message(DiagramMessage::Resized(width, height));
@@ -105,7 +108,9 @@ impl Component for StageDiagram {
                 self.update_layout(ctx.props());
             }
             DiagramMessage::PointerDown(event) => {
-                self.start_gesture(&event, |at| Gesture::DrawLine(vec![at]));
+                if let Some(positions) = self.positions.clone() {
+                    self.start_gesture(&event, |at| Gesture::new(&positions, at));
+                }
                 // On a member this may be a click, so capture the pointer only once it moves.
                 if self.is_on_background(&event) {
                     self.capture_pointer(&event);
@@ -160,6 +165,7 @@ impl Component for StageDiagram {
                 <div class="flights" style={scaled}>
                     if let Some(positions) = &self.positions { {self.view_messages(props, positions)} }
                 </div>
+                if let Some(positions) = &self.positions { {view_open_card(props, positions, zoom)} }
                 if !props.hides_controls {
                     if let Some(positions) = &self.positions { {view_selection_bar(props, positions, zoom)} }
                     {view_corner_buttons(props)}
@@ -246,7 +252,7 @@ impl StageDiagram {
         };
         if let Some(gesture) = &mut self.gesture {
             let needs_render = gesture.move_to(at);
-            if gesture.is_drawing_line() {
+            if gesture.is_drag() {
                 self.capture_pointer(event);
             }
             return needs_render;
@@ -287,6 +293,7 @@ impl StageDiagram {
                 {view_etcd_key_caption(&props.replication_status.key, positions)}
                 <g>{for self.meter_props(props, positions).map(|(region, card)| keyed_memo(region as u64, card))}</g>
                 <g onpointerdown={link.callback(DiagramMessage::PointerDown)} onpointermove={link.callback(DiagramMessage::PointerMove)}
+                    onpointercancel={link.callback(|_| DiagramMessage::CancelGesture)}
                     onpointerup={link.callback(|_| DiagramMessage::CancelGesture)}>{view_members(props, positions)}</g>
                 <g>{view_lost_messages(props, positions, self.meter_areas(props, positions))}</g>
                 if let Some(gesture) = &self.gesture { {gesture.view(positions)} }
@@ -319,15 +326,13 @@ impl StageDiagram {
         self.quorum_meters
             .iter()
             .filter_map(|(region, meter, is_shown)| {
+                let area = positions.partition_layout.side_areas.get(region)?;
+                let (position, size) = area.meter_placement(meter, &positions.member_layout)?;
                 let card = QuorumMeterProps {
                     meter: meter.clone(),
                     is_shown,
-                    position: positions
-                        .partition_layout
-                        .side_areas
-                        .get(region)?
-                        .quorum_meter_centre?,
-                    size: meter_size(meter, &positions.member_layout),
+                    position,
+                    size,
                     names: props.frame.names.clone(),
                 };
                 Some((region, card))
@@ -347,7 +352,9 @@ impl StageDiagram {
         let meters = self.meter_areas(props, positions);
         let is_drawn = |flight: &&Shared<FlightView>| {
             // During a pause on a commit, messages sent at that instant would pile up on their sender.
-            let is_at_sender = (positions.is_playground || props.is_auto_paused)
+            let is_at_sender = (positions.is_playground
+                && matches!(flight.from, Address::Member(_))
+                || props.is_auto_paused)
                 && Some(flight.sent) == props.paused_at;
             !(is_at_sender || flight.label.is_empty() && props.has_fast_heartbeats)
         };
@@ -378,6 +385,12 @@ impl StageDiagram {
                 // A lesson that highlights messages means the requests, not the replies.
                 is_highlight_direct: highlighted.filter(|is_self| !is_self || is_request(flight)),
                 label_path,
+                button_ends: (positions.is_playground && props.is_paused).then(|| {
+                    [flight.from, flight.to]
+                        .map(|end| props.frame.names.address_name(end))
+                        .join(" → ")
+                }),
+                selects_on_press: positions.is_playground,
                 size_metrics: positions.member_layout.member_metrics(),
                 unlabelled_scale: positions.member_layout.decoration_scale(),
             };
@@ -423,12 +436,19 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let members = members.map(|(member, short_name)| {
         let is_student = props.highlights.student_member == Some(member.id);
         let mut heartbeats = replication.heartbeat_links.iter();
+        let is_last_selected = props.last_selected_member == member.id;
+        let card = props.open_card.as_ref().map(|it| it.target);
         let member_props = MemberProps {
             member: member.clone(),
             short_name,
             positions: positions.clone(),
-            is_selected: props.last_selected_member == member.id
-                && !props.selection.target.is_worker_node(),
+            is_selected: if positions.is_playground {
+                card == Some(CommandTarget::Member(member.id))
+            } else {
+                is_last_selected && !props.selection.target.is_worker_node()
+            },
+            is_last_selected,
+            has_power_button: props.has_power_buttons,
             is_highlighted: is_student || props.highlights.has_member(member.id),
             is_played_by_student: is_student,
             side_letter: member_side_letter(&props.frame.partition_sides, member.id),

@@ -1,5 +1,5 @@
-//! Pointer gestures on the stage: drawing a line to partition the network, dragging a partition line, and clicking a
-//! link.
+//! Pointer gestures on the stage: drawing a line to partition the network, dragging a partition line or a member,
+//! and clicking a link.
 
 use super::Message;
 use super::positions::Positions;
@@ -20,6 +20,8 @@ pub enum Gesture {
     DrawLine(Vec<Point>),
     /// Dragging an existing partition line: its index, the start of the drag and the current pointer position.
     DragPartitionLine(usize, Point, Point),
+    /// Dragging a member to another side of a partition: the start of the drag and the current pointer position.
+    DragMember(NodeId, Point, Point),
 }
 
 /// Returns the members on each side of a line that the user drew, larger group first. `None` if the line is too short.
@@ -40,7 +42,25 @@ pub fn hit_radius(event: &PointerEvent) -> f64 {
     }
 }
 
+/// Handles `touchmove`, so that a finger drags a member or a partition line instead of scrolling the page. Browsers
+/// ignore `touch-action` inside an SVG, and Yew's touch listeners are passive.
+pub fn prevent_scroll_during_drag(event: Event) {
+    let target = event.target_unchecked_into::<web_sys::Element>();
+    if let Ok(Some(_)) = target.closest("svg:has(.wall) :is(.member, .wall)") {
+        event.prevent_default();
+    }
+}
+
 impl Gesture {
+    /// Returns the gesture that starts at `at`, other than on a partition line.
+    pub fn new(positions: &Positions, at: Point) -> Gesture {
+        let can_move = positions.is_playground && !positions.partition_lines().is_empty();
+        match positions.member_layout.member_at(at).filter(|_| can_move) {
+            Some(member) => Gesture::DragMember(member, at, at),
+            None => Gesture::DrawLine(vec![at]),
+        }
+    }
+
     /// Updates the gesture with a new pointer position. Returns whether the stage needs to re-render.
     pub fn move_to(&mut self, at: Point) -> bool {
         match self {
@@ -51,19 +71,20 @@ impl Gesture {
                 }
                 far
             }
-            Gesture::DragPartitionLine(_, _, to) => {
+            Gesture::DragPartitionLine(_, _, to) | Gesture::DragMember(_, _, to) => {
                 *to = at;
                 true
             }
         }
     }
 
-    /// Returns whether the gesture is a drawn line that is too long to be a click.
-    pub fn is_drawing_line(&self) -> bool {
-        let Gesture::DrawLine(stroke) = self else {
-            return false;
+    /// Returns whether the gesture has moved too far to be a click on a member.
+    pub fn is_drag(&self) -> bool {
+        let ends = match self {
+            Gesture::DrawLine(stroke) => stroke.first().zip(stroke.last()),
+            Gesture::DragMember(_, from, to) => Some((from, to)),
+            Gesture::DragPartitionLine(..) => None,
         };
-        let ends = stroke.first().zip(stroke.last());
         ends.is_some_and(|(first, last)| first.distance(*last) > MAX_CLICK_DISTANCE_PX)
     }
 
@@ -71,6 +92,7 @@ impl Gesture {
     fn preview_line_points(&self, positions: &Positions) -> Vec<Point> {
         match self {
             Gesture::DrawLine(stroke) => stroke.clone(),
+            Gesture::DragMember(..) => Vec::new(),
             Gesture::DragPartitionLine(index, from, to) => {
                 match positions.partition_lines().get(*index) {
                     Some(cut) => partition_lines::points_after_drag(&cut.points, *from, *to),
@@ -102,10 +124,18 @@ impl Gesture {
     /// within `radius` pixels of a network link, selects that link and returns `None`.
     pub fn finish(self, positions: &Positions, radius: f64) -> Option<Message> {
         match &self {
+            Gesture::DragMember(member, _, to) => Some(Message::MoveMember {
+                member: *member,
+                peer: *positions.partition_layout.side_at(*to)?.members.first()?,
+            }),
             Gesture::DrawLine(stroke) => {
                 let (first, last) = (*stroke.first()?, *stroke.last()?);
-                if let Some((_, cut_off)) = split_members(positions, stroke) {
-                    return Some(Message::Isolate(cut_off));
+                if let Some((rest, cut_off)) = split_members(positions, stroke) {
+                    return Some(if positions.is_playground {
+                        Message::Split(rest, cut_off)
+                    } else {
+                        Message::Isolate(cut_off)
+                    });
                 }
                 if first.distance(last) > MAX_CLICK_DISTANCE_PX {
                     return None;
@@ -142,6 +172,10 @@ impl Gesture {
             positions.partition_lines(),
         );
         let sizes = match self {
+            Gesture::DragMember(_, _, to) => {
+                let [cx, cy, r] = [to.x, to.y, positions.member_layout.radius].map(format_coord);
+                return html! { if self.is_drag() { <circle class="dragged-member" {cx} {cy} {r} /> } };
+            }
             Gesture::DrawLine(_) => {
                 split_members(positions, &line).map(|(a, b)| (a.len(), b.len()))
             }

@@ -1,12 +1,12 @@
 //! A member on the stage: a circle styled by role and coloured by term, with an arc for its election timer.
 
 use super::fault_badges;
-use super::member_value::{KeyValueProps, view_power_toggle_icon};
+use super::member_value::KeyValueProps;
 use super::positions::Positions;
 use crate::ui::components::{
-    election_timer_arc, leader_crown, on_click, role_attribute, term_style,
+    election_timer_arc, leader_crown, on_activation_key, on_click, role_attribute, term_style,
 };
-use crate::ui::player::{Dispatch, Navigation, PlayerMessage, dispatcher};
+use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::{Command, CommandTarget};
 use crate::view::replication::{truncate, truncate_key};
@@ -14,7 +14,7 @@ use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, StageLayout, format_coord, svg_translate,
 };
-use crate::view::{MemberView, RoleView, names};
+use crate::view::{MemberView, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -28,6 +28,9 @@ pub struct MemberProps {
     pub short_name: String,
     pub positions: Shared<Positions>,
     pub is_selected: bool,
+    /// Whether the focus returns to this member when a card closes.
+    pub is_last_selected: bool,
+    pub has_power_button: bool,
     /// Whether the lesson highlights the member.
     pub is_highlighted: bool,
     /// Whether the student is playing the role of this member.
@@ -55,12 +58,11 @@ impl Memo for MemberProps {
             layout.member_metrics().decoration_scale,
         );
         let is_playground = self.positions.is_playground;
-        let (onclick, onkeydown) = if is_playground {
-            click_and_key_handlers(PlayerMessage::ToggleFault(Command::Crash, member.id), false)
-        } else {
-            let select = Navigation::Select(CommandTarget::Member(member.id), false);
-            click_and_key_handlers(select, self.is_selected)
-        };
+        let target = CommandTarget::Member(member.id);
+        let onclick = on_click(Navigation::Select(target, false));
+        // On the selected member, Space is left to the play/pause shortcut.
+        let onkeydown =
+            on_activation_key(Navigation::Select(target, is_playground), !self.is_selected);
         let (at, hue) = (svg_translate(pos.at), color_style(member));
         let role = role_attribute(member.role);
         let paused = member.machine.paused.to_string();
@@ -71,9 +73,8 @@ impl Memo for MemberProps {
                 <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue}
                     data-member={member.id.to_string()} data-role={role} data-term={member.term.to_string()}
                     data-paused={paused.clone()} data-spoken={highlighted.clone()} data-stale-leader={self.is_stale_leader().to_string()}
-                    aria-pressed={(!is_playground).then(|| self.is_selected.to_string())}
+                    aria-pressed={self.is_selected.to_string()} data-last-selected={(is_playground && self.is_last_selected).then_some("")}
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
-                    if is_playground { <title>{self.click_action_label()}</title> }
                     {view_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
                     if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
                     if self.is_selected { {view_selection_brackets(arc + 2.0 * scale, scale)} }
@@ -89,7 +90,6 @@ impl Memo for MemberProps {
                     if member.role == RoleView::Crashed && self.shown_value().is_none() {
                         <path class="cross" d={cross_path(radius * 0.62)} />
                     }
-                    if is_playground && pos.label == LabelPlace::Below { {view_power_toggle_icon(radius)} }
                 </g>
                 <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
                     data-role={role} data-paused={paused} data-spoken={highlighted} {onclick}>
@@ -98,6 +98,7 @@ impl Memo for MemberProps {
                     if let Some(value) = &self.key_value { {value.view_badges(pos, layout, self.hides_spoilers)} }
                     if !is_playground { {fault_badges::view_badges(&member.machine, radius, scale)} }
                 </g>
+                if self.has_power_button { {self.view_power_button(pos, layout)} }
             </>
         }
     }
@@ -120,22 +121,6 @@ fn view_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-/// Returns click and keydown (Enter, Space) handlers that dispatch `select`. Space is ignored if already `selected`.
-fn click_and_key_handlers<R: Dispatch + Copy>(
-    select: R,
-    selected: bool,
-) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
-    let on_key = Callback::from(move |event: KeyboardEvent| {
-        // On the selected member, Space is left to the play/pause shortcut.
-        let activates = event.key() == "Enter" || (event.key() == " " && !selected);
-        if activates {
-            event.prevent_default();
-            dispatcher().emit(select);
-        }
-    });
-    (on_click(select), on_key)
-}
-
 fn cross_path(extent: f64) -> String {
     let r = format_coord(extent);
     format!("M-{r} -{r}L{r} {r}M{r} -{r}L-{r} {r}")
@@ -156,11 +141,23 @@ impl MemberProps {
         value.filter(|_| self.positions.member_layout.fits_values())
     }
 
-    /// Returns the label for clicking the member on the playground page: "restart" if it has crashed, else "crash".
-    fn click_action_label(&self) -> String {
-        match self.member.role {
+    /// Renders the button at the upper left of the member, which crashes or restarts it.
+    fn view_power_button(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+        let label = match self.member.role {
             RoleView::Crashed => tr!("value.restart", member = self.member.name),
             _ => tr!("value.crash", member = self.member.name),
+        };
+        let (offset, radius) = layout.member_metrics().power_button();
+        let toggle = PlayerMessage::ToggleFault(Command::Crash, self.member.id);
+        html! {
+            <g class="power" role="button" tabindex="0" transform={svg_translate(pos.at.moved(offset.x, offset.y))} data-power={self.member.id.to_string()}
+                aria-label={label.clone()} onclick={on_click(toggle)} onkeydown={on_activation_key(toggle, true)}>
+                <title>{label}</title>
+                // A larger target for a finger, which reaches away from the member.
+                <circle class="power-target" cx="-3" cy="-3" r={format_coord(radius + 5.0)} />
+                <circle r={format_coord(radius)} />
+                <path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" transform={format!("scale({})", format_coord(radius / 12.0))} />
+            </g>
         }
     }
 
@@ -168,10 +165,6 @@ impl MemberProps {
         let value = self.key_value.as_ref().filter(|v| !v.key.is_empty());
         let value = value.map(|v| truncate(&v.value.description(&v.key), 200));
         match (value, &self.member) {
-            (Some(value), member) if self.positions.is_playground => {
-                let role = names::role_and_term_text(member.role, member.term);
-                format!("{} ({role}, {value})", self.click_action_label())
-            }
             (Some(value), member) => format!("{}, {value}", member_label(member, self.side_letter)),
             (None, member) => member_label(member, self.side_letter),
         }
@@ -188,21 +181,33 @@ impl MemberProps {
                 let key = truncate_key(&value.key, columns);
                 Some(("applied-key", format!("{key} =")))
             }
+            Some(value)
+                if self.positions.is_playground
+                    && pos.label != LabelPlace::Hidden
+                    && radius >= MIN_TWO_LINE_RADIUS_PX =>
+            {
+                Some((
+                    "applied-key",
+                    truncate_key(&value.key, (radius / 4.2) as usize),
+                ))
+            }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
             // The label below the circle already shows the term.
             _ if layout.fits_key_name() => None,
             _ => (radius >= MIN_TWO_LINE_RADIUS_PX && member.knows_term())
                 .then(|| ("term-number", format!("T{}", member.term))),
         };
-        let drop = heading.as_ref().map_or(0.0, |_| (radius * 0.1).max(5.0));
+        let other_keys = value.and_then(|it| it.view_other_keys(layout));
+        let lift = if other_keys.is_some() { 4.0 } else { 0.0 };
+        let drop = heading.as_ref().map_or(0.0, |_| (radius * 0.1).max(5.0)) - lift;
         let number = (radius * 0.56).max(11.0);
         html! {
             <>
                 if let Some((class, text)) = heading {
-                    <text {class} y={format_coord((-radius * 0.28).min(-4.0))} font-size={format_coord(font)}>{text}</text>
+                    <text {class} y={format_coord((-radius * 0.28).min(-4.0) - 0.7 * lift)} font-size={format_coord(font)}>{text}</text>
                 }
                 if let Some(value) = value {
-                    {value.view_applied_value(layout, drop)}
+                    {value.view_applied_value(layout, drop)}{other_keys}
                 } else {
                     <text class="number" font-size={format_coord(number)} y={format_coord(number * 0.35 + drop)}>{self.short_name.clone()}</text>
                 }

@@ -14,6 +14,9 @@ const MAX_UNAPPLIED_CHARS: usize = 5;
 /// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
 const MAX_TOOLTIP_CHARS: usize = 2_000;
 
+/// The minimum radius at which a member's circle fits a key, its value and the number of other keys, in pixels.
+const MIN_THREE_LINE_RADIUS_PX: f64 = 20.0;
+
 /// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
 pub struct KeyValueProps {
@@ -57,6 +60,23 @@ impl KeyValueProps {
         html! { <g>{for [value]}</g> }
     }
 
+    /// Renders the number of other keys below the value, if there are any and the circle has room.
+    pub fn view_other_keys(&self, layout: &StageLayout) -> Option<Html> {
+        let radius = Some(layout.radius).filter(|it| *it >= MIN_THREE_LINE_RADIUS_PX)?;
+        let mut text = match self.value.other_keys {
+            0 => return None,
+            1 => tr!("value.other-key").to_owned(),
+            n => tr!("value.other-keys", n = n),
+        };
+        let font = (radius * 0.26).clamp(9.0, 11.0);
+        if text.len() as f64 * font * 0.55 > radius * 1.45 {
+            text = format!("+{}", self.value.other_keys);
+        }
+        Some(
+            html! { <text class="applied-key other-keys" y={format_coord(radius * 0.4 + 6.5)} font-size={format_coord(font)}>{text}</text> },
+        )
+    }
+
     fn view_unapplied_chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let Some(write) = &self.value.unapplied else {
             return Html::default();
@@ -88,7 +108,8 @@ impl KeyValueProps {
         let text = tr!("value.stale");
         let width = text.chars().count() as f64 * 6.0 + 12.0;
         // On a small member, shrink and lower the badge so that it doesn't cover the value.
-        let transform = if layout.radius < 24.0 {
+        let transform = if layout.radius < 24.0 || layout.radius < 32.0 && self.value.other_keys > 0
+        {
             svg_translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)"
         } else {
             svg_translate(Point::new(0.0, layout.radius - 2.0))
@@ -102,15 +123,6 @@ impl KeyValueProps {
                 </g>
             }
         }
-    }
-}
-
-/// Renders the power symbol at the upper left of a member. It shows that a click on the member crashes or restarts it.
-pub fn view_power_toggle_icon(radius: f64) -> Html {
-    html! {
-        <g class="power" transform={svg_translate(Point::new(-radius * 0.86, -radius * 0.72))}>
-            <circle r="12" /><path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" />
-        </g>
     }
 }
 

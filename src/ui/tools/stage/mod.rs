@@ -34,7 +34,7 @@ use crate::ui::player::{
     Tool, ViewId,
 };
 use crate::ui::scheduler::{FrozenAt, Shared};
-use crate::view::commands::{CommandTarget, Direction};
+use crate::view::commands::{CommandTarget, Direction, move_member_action};
 use crate::view::kubernetes::KubernetesView;
 use crate::view::replication::ReplicationView;
 use crate::view::stage::CutDraft;
@@ -55,6 +55,13 @@ pub enum Message {
     SelectNextLink,
     /// Cuts the links between the given members and all others.
     Isolate(Vec<NodeId>),
+    /// Replaces any partition with one between these two sides.
+    Split(Vec<NodeId>, Vec<NodeId>),
+    /// Moves a member to the side of the partition that `peer` is on.
+    MoveMember {
+        member: NodeId,
+        peer: NodeId,
+    },
     MovePartitionLine {
         /// The members that the partition line encloses now.
         from_members: Vec<NodeId>,
@@ -101,6 +108,13 @@ impl Tool for State {
             Message::SelectNextMessage => next = shortcuts::next_message(player),
             Message::SelectNextLink => next = shortcuts::next_link(player),
             Message::Isolate(members) => partition::isolate_members(&members, player),
+            Message::Split(larger, smaller) => partition::split(larger, smaller, player),
+            Message::MoveMember { member, peer } => {
+                if let Some(action) = move_member_action(player.session.world(), member, Some(peer))
+                {
+                    player.try_action(action, ViewId::Stage);
+                }
+            }
             Message::MovePartitionLine {
                 from_members: from,
                 to_members: to,
@@ -231,6 +245,18 @@ pub struct StageProps {
     /// The lines from the playground page's two clients to their endpoints. That page renders the clients itself.
     /// `None` on all other pages, where the diagram draws the clients.
     pub(crate) playground_links: Option<Vec<ClientLink>>,
+    /// Whether playback waits for the user.
+    pub(crate) is_paused: bool,
+    pub(crate) has_power_buttons: bool,
+    pub(crate) open_card: Option<OpenCard>,
+}
+
+/// The card of a member or a message.
+#[derive(Clone, PartialEq)]
+pub(crate) struct OpenCard {
+    pub target: CommandTarget,
+    /// The card to draw beside `target`, or `None` if the page shows it elsewhere.
+    pub content: Option<Html>,
 }
 
 /// A line from a client on the playground page to its endpoint. The client sits in an upper corner of the diagram.
@@ -242,15 +268,17 @@ pub(crate) struct ClientLink {
     pub is_waiting: bool,
 }
 
-/// Renders the cluster diagram for the playground page, where clicking a member crashes or restarts it. The upper
+/// Renders the cluster diagram for the playground page, where each member has a power button. The upper
 /// corners are left free for the page's two clients. If `size` is `None`, the diagram fills its container.
 pub(crate) fn view_for_playground(
     player: &Player,
     client_links: Vec<ClientLink>,
+    open_card: Option<OpenCard>,
     size: Option<(f64, f64)>,
 ) -> Html {
     let props = StageProps {
-        last_selected_member: NodeId(0),
+        has_power_buttons: player.permits(Permission::Crash),
+        open_card,
         hides_controls: true,
         fixed_size: size,
         playground_links: Some(client_links),
@@ -354,5 +382,8 @@ fn base_props(state: &State, player: &Player) -> StageProps {
         paused_at: (rate == 0.0).then(|| player.scene().position().time),
         is_auto_paused: playback.is_auto_speed() && playback.is_on_hold(),
         playground_links: None,
+        is_paused: !playback.appears_playing(),
+        has_power_buttons: false,
+        open_card: None,
     }
 }

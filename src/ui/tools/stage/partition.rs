@@ -67,6 +67,14 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     repartition(groups, player);
 }
 
+/// Replaces any partition with one between two sides.
+pub fn split(larger: Vec<NodeId>, smaller: Vec<NodeId>, player: &mut Player) {
+    if smaller.is_empty() {
+        return player.set_error(&ActionError::OneSided, ViewId::Stage);
+    }
+    repartition(vec![larger, smaller], player);
+}
+
 /// Updates the partition after the user drags a partition line. The line enclosed the members in `around`, and now
 /// encloses those in `to`. If `to` is empty, the line is removed and its links are healed.
 pub fn move_partition_line(around: &[NodeId], to: &[NodeId], player: &mut Player) {

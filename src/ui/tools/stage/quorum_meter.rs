@@ -5,7 +5,6 @@ use crate::ui::scheduler::{Memo, Shared};
 use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate};
 use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
 use crate::view::stage::meter_size::MAX_CANDIDATE_ROWS;
-pub use crate::view::stage::meter_size::meter_size;
 use crate::view::stage::partition_areas::PartitionLayout;
 use crate::view::{Names, TextSpan};
 use crate::words::tr;
@@ -58,7 +57,7 @@ impl Memo for QuorumMeterProps {
     fn view(&self) -> Html {
         let (meter, size) = (&self.meter, self.size);
         let state = match meter.state {
-            MeterState::Committed | MeterState::Elected => "reached",
+            MeterState::Committed | MeterState::Elected | MeterState::Confirmed => "reached",
             MeterState::NoQuorum | MeterState::EarlierTerm => "blocked",
             _ => "counting",
         };

@@ -6,6 +6,7 @@ mod command;
 mod number_input;
 mod parameters;
 
+pub use crate::member_moves::move_member_action;
 pub use command::Command;
 pub use number_input::{NumberError, NumberSpec, Unit, parse_number};
 pub use parameters::Parameter;

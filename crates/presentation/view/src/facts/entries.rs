@@ -68,6 +68,12 @@ pub(crate) fn committed_index(session: &Session) -> Index {
         .map_or(Index(0), |(index, _)| index)
 }
 
+/// Returns the last index that any leader had committed before `time`.
+pub(crate) fn committed_index_before(session: &Session, time: SimTime) -> Index {
+    let earlier = commits_newest_first(session).find(|(_, at)| *at < time);
+    earlier.map_or(Index(0), |(index, _)| index)
+}
+
 /// Finds the moment when a leader's commit index first reached or passed `index`. Returns that commit index and the
 /// time, or `None` if the entry isn't committed yet.
 pub(crate) fn find_commit(session: &Session, index: Index) -> Option<(Index, SimTime)> {

@@ -6,6 +6,7 @@ pub(crate) mod entries;
 pub(crate) mod quorum_meter;
 pub(crate) mod reachability;
 pub(crate) mod readiness;
+pub(crate) mod reads;
 pub(crate) mod shown_key;
 pub(crate) mod sides;
 pub(crate) mod write_state;

@@ -57,6 +57,11 @@ impl ShownKey {
     }
 }
 
+/// Returns whether a put can be named by its value alone. A value such as `age=10` would look like a put of another key.
+pub(crate) fn is_clear_without_key(key: &str, value: &str) -> bool {
+    key == USUAL_KEY && !value.trim().is_empty() && !value.contains('=')
+}
+
 /// Returns the single key that a request puts or deletes, if it is valid UTF-8. For a transaction, returns the first
 /// such key in the success branch.
 fn written_key(request: &Request) -> Option<&str> {

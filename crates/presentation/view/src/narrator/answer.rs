@@ -1,11 +1,10 @@
 //! The answer to the *Why?* beside a sentence.
 
-use super::answer_templates::{
-    CHANGING_MEMBERS, CourseLesson, Source, YOU_ARE_INFRA3, template_for,
-};
+use super::answer_templates::{Source, template_for};
 use super::choose::{choose_claim, is_safe};
 use super::claim::Claim;
 use super::placeholders::Placeholders;
+use crate::course::{CHANGING_MEMBERS, LessonLink, YOU_ARE_INFRA3, lesson_link};
 use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::EntryId;
 use crate::frame::TextSpan;
@@ -32,16 +31,6 @@ pub struct Answer {
     pub lesson: LessonLink,
     /// The query that lists the events behind the answer.
     pub details: Option<Topic>,
-}
-
-/// A lesson of the course.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct LessonLink {
-    /// The value for `?lesson=`.
-    pub name: &'static str,
-    /// The lesson's number and title.
-    pub title: &'static str,
 }
 
 /// A diagram that shows why any quorum of voters includes one that has a committed entry.
@@ -156,13 +145,6 @@ fn cite(property: &str, section: &str) -> String {
     tr!("answer.rule", property = property, section = section)
 }
 
-fn lesson_link((name, title): CourseLesson) -> LessonLink {
-    LessonLink {
-        name,
-        title: tr(title),
-    }
-}
-
 /// Returns the query whose events support a claim, unless it would answer a different question.
 fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
     let leader = leader_node(session.world()).map(|node| node.id());
@@ -186,7 +168,10 @@ fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
         | Claim::Reconnecting(write)
         | Claim::AwaitsLeader(write)
         | Claim::GaveUp(write) => Some(Topic::Operation(write.id)),
-        Claim::Read { read, .. } => Some(Topic::Operation(read.id)),
+        Claim::Read { read, .. }
+        | Claim::ConfirmsRead { read, .. }
+        | Claim::ReadWithoutQuorum { read, .. }
+        | Claim::ReadReturned { read, .. } => Some(Topic::Operation(read.id)),
         Claim::Elected { leader: id, .. } | Claim::Leads { leader: id, .. }
             if leader == Some(id) =>
         {

@@ -1,6 +1,7 @@
 //! The question, answer, rule and lesson for each kind of claim.
 
 use super::claim::{Blocker, Claim, Health, QuorumLoss};
+use crate::course::*;
 use crate::facts::write_state::DropCause;
 use Source::{Raft, Text};
 use quorum_raft::VoteRefusal;
@@ -27,35 +28,6 @@ const CLIENT: Source = Text(key!("answer.rule.client"));
 const COMMIT: Source = Text(key!("answer.rule.commit"));
 const ALARM: Source = Text(key!("answer.rule.alarm"));
 const TRANSFER: Source = Text(key!("answer.rule.transfer"));
-
-/// A lesson's folder, and the message with its number and title.
-pub(super) type CourseLesson = (&'static str, Key);
-
-const ONE_MEMBER: CourseLesson = ("one-member", key!("answer.lesson.one-member"));
-const CHOOSING_A_LEADER: CourseLesson =
-    ("choosing-a-leader", key!("answer.lesson.choosing-a-leader"));
-const ANY_MEMBER: CourseLesson = ("any-member", key!("answer.lesson.any-member"));
-const MAJORITY_COMMIT: CourseLesson = ("majority-commit", key!("answer.lesson.majority-commit"));
-const WHEN_CERTAIN: CourseLesson = ("when-certain", key!("answer.lesson.when-certain"));
-const CATCHING_UP: CourseLesson = ("catching-up", key!("answer.lesson.catching-up"));
-pub(super) const YOU_ARE_INFRA3: CourseLesson =
-    ("you-are-infra3", key!("answer.lesson.you-are-infra3"));
-const LEADER_CRASHES: CourseLesson = ("leader-crashes", key!("answer.lesson.leader-crashes"));
-const HOW_MANY_MAY_FAIL: CourseLesson =
-    ("how-many-may-fail", key!("answer.lesson.how-many-may-fail"));
-const SPLIT_NETWORK: CourseLesson = ("split-network", key!("answer.lesson.split-network"));
-const OLD_READS: CourseLesson = ("old-reads", key!("answer.lesson.old-reads"));
-const TWO_CANDIDATES: CourseLesson = ("two-candidates", key!("answer.lesson.two-candidates"));
-const DIFFERENT_LOGS: CourseLesson = ("different-logs", key!("answer.lesson.different-logs"));
-const STORED_IS_NOT_COMMITTED: CourseLesson = (
-    "stored-is-not-committed",
-    key!("answer.lesson.stored-is-not-committed"),
-);
-const SNAPSHOTS: CourseLesson = ("snapshots", key!("answer.lesson.snapshots"));
-pub(super) const CHANGING_MEMBERS: CourseLesson =
-    ("changing-members", key!("answer.lesson.changing-members"));
-const PRE_VOTE: CourseLesson = ("pre-vote", key!("answer.lesson.pre-vote"));
-const SLOW_DISKS: CourseLesson = ("slow-disks", key!("answer.lesson.slow-disks"));
 
 macro_rules! template {
     ($question:literal, $text:literal, $source:expr, $lesson:expr) => {
@@ -135,9 +107,11 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
             template!("answer.retry?", "answer.retry", CLIENT, LEADER_CRASHES),
         Claim::GaveUp(_) =>
             template!("answer.gave-up?", "answer.gave-up", CLIENT, ANY_MEMBER),
-        Claim::Read { is_serializable: true, .. } =>
+        Claim::ConfirmsRead { .. } => template!("answer.read-confirming?", "answer.read-confirming", Raft(Rule::ReadFreshRound), OLD_READS),
+        Claim::ReadWithoutQuorum { .. } => template!("answer.read-blocked?", "answer.read-blocked", Raft(Rule::ReadFreshRound), OLD_READS),
+        Claim::Read { is_serializable: true, .. } | Claim::ReadReturned { is_serializable: true, .. } =>
             template!("answer.read?", "answer.serializable", CLIENT, OLD_READS),
-        Claim::Read { .. } =>
+        Claim::Read { .. } | Claim::ReadReturned { .. } =>
             template!("answer.read?", "answer.linearizable", Raft(Rule::ReadFreshRound), OLD_READS),
         Claim::Replicating { acks, .. } if acks.voter_count == 1 =>
             template!("answer.persisting?", "answer.persisting", Raft(Rule::DurableAck), ONE_MEMBER),

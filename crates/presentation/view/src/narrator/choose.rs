@@ -34,7 +34,11 @@ pub(super) fn choose_claim(session: &Session) -> (Claim, Option<SimTime>) {
         return (claim, Some(until));
     }
     let ends = facts.meters.iter().filter_map(|it| it.shown_until);
-    let until = ends.chain(facts.commit_shown_until()).min();
+    let read_until = facts.lingering_read().map(|(_, until)| until);
+    let until = ends
+        .chain(facts.commit_shown_until())
+        .chain(read_until)
+        .min();
     let claim = match demo {
         Some(demo) => Claim::Kubernetes(demo),
         None => facts.two_leaders().unwrap_or_else(|| facts.state_claim()),
@@ -83,6 +87,8 @@ impl<'a> Facts<'a> {
             .or_else(|| self.election())
             .or_else(|| self.blocked_leader())
             .or_else(|| self.write_in_progress())
+            .or_else(|| self.read_in_progress())
+            .or_else(|| Some(self.lingering_read()?.0))
             .or_else(|| self.waiting_request())
             .or_else(|| self.quorum_loss())
             .or_else(|| self.stale_leader())

@@ -1,6 +1,7 @@
 //! The kinds of statement that the narrator can make. A prediction assumes that no fault begins or ends.
 
 use crate::facts::quorum_meter::Tally;
+use crate::facts::reads::ReadResult;
 use crate::facts::write_state::{DropCause, EntryId};
 use crate::kubernetes::DemoClaim;
 use quorum_cluster::{ClientId, Operation, OperationId, TraceEvent};
@@ -88,6 +89,24 @@ pub(super) enum Claim {
         read: ClientRequest,
         is_serializable: bool,
         response: Option<TraceEvent>,
+    },
+
+    /// The read is pending, and `acks` have confirmed that `leader` still leads.
+    ConfirmsRead {
+        read: ClientRequest,
+        leader: NodeId,
+        acks: Tally,
+    },
+    /// The member of a linearizable read is connected to no quorum. The read is pending, or has just timed out.
+    ReadWithoutQuorum {
+        read: ClientRequest,
+        has_timed_out: bool,
+    },
+    /// A read of one key has just returned `result`.
+    ReadReturned {
+        read: ClientRequest,
+        is_serializable: bool,
+        result: ReadResult,
     },
 
     /// The leader commits the entry as soon as `acks` reaches the quorum.

@@ -91,12 +91,18 @@ impl Facts<'_> {
         if !self.is_from_user(operation) {
             return None;
         }
+        let is_call = matches!(event.fact, TraceEventKind::Called { .. });
+        if is_call == operation.returned.is_none()
+            && let Some(claim) = self.read_outcome(operation)
+        {
+            return Some(claim);
+        }
         let request = ClientRequest::new(operation);
         let is_write = operation.request().is_some_and(Request::is_write);
         let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
         let is_tracked = has_standard_quorums(self.world) && !self.has_load;
         match (operation.request(), outcome) {
-            (_, Some(_)) if matches!(event.fact, TraceEventKind::Called { .. }) => None,
+            (_, Some(_)) if is_call => None,
             (Some(Request::Range(range)), None | Some(Outcome::Answered(_))) => Some(Claim::Read {
                 read: request,
                 is_serializable: range.serializable,

@@ -10,6 +10,7 @@ use crate::facts::reachability::{
     active_nodes, connected_nodes, could_lead, has_standard_quorums, is_quorum, reachable_members,
     reaches_quorum,
 };
+use crate::facts::reads::single_key_read;
 use crate::facts::shown_key::ShownKey;
 use crate::facts::sides::{SideState, partition_sides};
 use crate::members::{
@@ -268,6 +269,11 @@ impl Facts<'_> {
         let mut shown = ShownKey::default();
         shown.update(self.session);
         let key = shown.get();
+        // The playground's members now show the key that was read.
+        let read = self.recent_requests().next().and_then(single_key_read);
+        if read.is_some_and(|it| it.key != key.as_bytes()) {
+            return None;
+        }
         let value_at = |id| {
             Some(
                 self.world

@@ -7,10 +7,11 @@
 //! | module | job |
 //! |---|---|
 //! | `claim` | the kinds of claim |
-//! | `choose` | picks the most important claim from `decisions`, `requests` and `leadership` |
+//! | `choose` | picks the most important claim from `decisions`, `requests`, `reads` and `leadership` |
 //! | `sentence`, `answer_templates` | the words for a claim and for its *Why?*, filled in by `placeholders` |
 //! | `answer` | assembles the answer to *Why?* |
 //! | `reading` | the time that automatic speed leaves for reading a sentence |
+//! | `stepping` | moves the playhead by one sentence |
 
 mod answer;
 mod answer_templates;
@@ -20,13 +21,17 @@ mod decisions;
 mod leadership;
 mod placeholders;
 mod reading;
+mod reads;
 mod requests;
 mod sentence;
+mod stepping;
 #[cfg(test)]
 mod tests;
 
-pub use answer::{Answer, LessonLink, QuorumOverlap, answer, answer_for_commit};
+pub use crate::course::LessonLink;
+pub use answer::{Answer, QuorumOverlap, answer, answer_for_commit};
 pub use reading::ReadingTimer;
+pub use stepping::{step_to_next_sentence, step_to_previous_sentence};
 
 use crate::facts::write_state::WriteTone;
 use crate::frame::TextSpan;

@@ -3,7 +3,7 @@
 use super::claim::{Claim, ClientRequest, Health, QuorumLoss};
 use crate::facts::attempts::attempt_number;
 use crate::facts::quorum_meter::Tally;
-use crate::facts::shown_key::USUAL_KEY;
+use crate::facts::shown_key::is_clear_without_key;
 use crate::facts::write_state::{DropCause, EntryId};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
@@ -164,7 +164,13 @@ impl<'a> Placeholders<'a> {
             | Claim::Reconnecting(write)
             | Claim::AwaitsLeader(write)
             | Claim::GaveUp(write) => self.request(*write),
-            Claim::Read { read, .. } => self.request(*read),
+            Claim::Read { read, .. } | Claim::ReadWithoutQuorum { read, .. } => self.request(*read),
+            Claim::ConfirmsRead { read, leader, acks } => {
+                self.request(*read).leader(*leader).tally(acks)
+            }
+            Claim::ReadReturned { read, result, .. } => self
+                .read_value(read.id, result.value.as_deref())
+                .request(*read),
             Claim::Replicating {
                 leader,
                 entry,
@@ -320,6 +326,17 @@ impl<'a> Placeholders<'a> {
             .member("via", request.via)
     }
 
+    fn read_value(&mut self, read: OperationId, value: Option<&str>) -> &mut Self {
+        let key =
+            find_operation(self.session.operations(), read).and_then(|it| it.request()?.key());
+        let key = key.map(|it| lossy_text(it)).unwrap_or_default();
+        let text = match value {
+            Some(value) => key_and_value(&key, value),
+            None => TextSpan::Code(truncate_key(&key, MAX_VALUE_WIDTH)),
+        };
+        self.add("value", text)
+    }
+
     fn entry(&mut self, entry: EntryId) -> &mut Self {
         let write = entry
             .write
@@ -337,7 +354,7 @@ impl<'a> Placeholders<'a> {
             return None;
         };
         let (key, value) = (lossy_text(&put.key), lossy_text(&put.value));
-        Some(if key == USUAL_KEY && !value.trim().is_empty() {
+        Some(if is_clear_without_key(&key, &value) {
             TextSpan::Code(truncate(&value, MAX_VALUE_WIDTH))
         } else {
             key_and_value(&key, &value)

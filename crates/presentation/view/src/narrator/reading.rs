@@ -20,10 +20,10 @@ const MAX_FORECAST_STEPS: usize = 100;
 /// The part of a claim that makes it a new sentence. A count that rises, or a second member that takes the same decision,
 /// doesn't.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Gist(Discriminant<Claim>, u64);
+pub(super) struct Gist(Discriminant<Claim>, u64);
 
 impl Gist {
-    fn new(claim: &Claim, session: &Session) -> Gist {
+    pub fn new(claim: &Claim, session: &Session) -> Gist {
         let is_burst = session.world().pending_operations().count() > MAX_NARRATED_WRITES;
         let subject = match claim {
             Claim::Event(event)
@@ -49,6 +49,9 @@ impl Gist {
             Claim::Replicating { entry, .. } | Claim::Committed { entry, .. } if !is_burst => {
                 entry.index.0
             }
+            Claim::ConfirmsRead { acks, .. } => u64::from(acks.missing() == 0),
+            Claim::ReadWithoutQuorum { has_timed_out, .. } => u64::from(*has_timed_out),
+            Claim::ReadReturned { read, .. } if !is_burst => read.id.0,
             Claim::VoteDenied { reason, .. } => match reason {
                 VoteRefusal::LogBehind { .. } => 1,
                 VoteRefusal::AlreadyVoted { .. } => 2,

@@ -20,8 +20,8 @@ use quorum_timeline::EntryOutcome;
 
 /// The number of recent requests and actions that the narrator considers.
 const MAX_RECENT: usize = 16;
-/// The simulated time for which an idle cluster reports its last commit: about eight seconds at automatic speed.
-const COMMIT_SHOWN_US: u64 = 600_000;
+/// The simulated time for which an idle cluster reports its last commit or read: about eight seconds at automatic speed.
+pub(super) const RESULT_SHOWN_US: u64 = 600_000;
 
 impl<'a> Facts<'a> {
     /// Returns whether a request comes from neither a workload nor a Kubernetes component.
@@ -30,7 +30,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the user's recent requests, newest first.
-    fn recent_requests(&self) -> impl Iterator<Item = &'a Operation> {
+    pub fn recent_requests(&self) -> impl Iterator<Item = &'a Operation> {
         let recent = self.session.operations().iter().rev().take(MAX_RECENT);
         recent.filter(|it| !self.has_load && self.is_from_user(it))
     }
@@ -43,7 +43,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether the user has taken an action that matches `test` at or after `time`.
-    fn has_acted_since(&self, time: SimTime, test: fn(&Action) -> bool) -> bool {
+    pub fn has_acted_since(&self, time: SimTime, test: fn(&Action) -> bool) -> bool {
         let recent = self.session.past_actions().take(MAX_RECENT);
         recent
             .take_while(|it| it.time >= time)
@@ -77,7 +77,7 @@ impl<'a> Facts<'a> {
         // The playground opens just after a run's first write, and must start idle.
         self.recent_requests().nth(1)?;
         let (_, at) = find_commit(self.session, committed_index(self.session))?;
-        Some(at.after(COMMIT_SHOWN_US)).filter(|until| *until >= self.session.now())
+        Some(at.after(RESULT_SHOWN_US)).filter(|until| *until >= self.session.now())
     }
 
     fn commit(&self, meter: &QuorumMeter) -> Option<Claim> {
@@ -217,11 +217,13 @@ impl<'a> Facts<'a> {
     fn stuck_request(&self, operation: &Operation) -> Option<Claim> {
         let (request, is_waiting) = (ClientRequest::new(operation), operation.returned.is_none());
         match operation.request()? {
-            Request::Range(range) if is_waiting => Some(Claim::Read {
-                read: request,
-                is_serializable: range.serializable,
-                response: None,
-            }),
+            Request::Range(range) if is_waiting => {
+                self.read_outcome(operation).or(Some(Claim::Read {
+                    read: request,
+                    is_serializable: range.serializable,
+                    response: None,
+                }))
+            }
             other if !other.is_write() => None,
             _ => match write_state(self.session, operation) {
                 WriteState::Reconnecting => Some(Claim::Reconnecting(request)),

@@ -62,6 +62,19 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
         Claim::CanRetry { .. } => key!("status.retry"),
         Claim::GaveUp(_) => key!("status.gave-up"),
         Claim::Read { .. } => key!("status.reading"),
+        Claim::ConfirmsRead { acks, .. } if acks.missing() == 0 => key!("status.read-confirmed"),
+        Claim::ConfirmsRead { .. } => key!("status.read-confirming"),
+        Claim::ReadWithoutQuorum {
+            has_timed_out: true,
+            ..
+        } => key!("status.read-timed-out"),
+        Claim::ReadWithoutQuorum { .. } => key!("status.read-blocked"),
+        Claim::ReadReturned { result, .. } => match (&result.value, result.is_stale) {
+            (Some(_), false) => key!("status.read-value"),
+            (Some(_), true) => key!("status.read-stale"),
+            (None, false) => key!("status.read-missing"),
+            (None, true) => key!("status.read-missing-stale"),
+        },
 
         Claim::Replicating { acks, .. } if acks.voter_count == 1 => key!("status.persisting"),
         Claim::Replicating { is_sent: false, .. } => key!("status.appended"),
@@ -133,6 +146,8 @@ pub(super) fn tone(claim: &Claim) -> WriteTone {
     match claim {
         Claim::Committed { .. } => WriteTone::Good,
         Claim::Lost { .. }
+        | Claim::ReadWithoutQuorum { .. }
+        | Claim::ReadReturned { .. }
         | Claim::CannotCommit { .. }
         | Claim::NoQuorum { .. }
         | Claim::Rivals { .. } => WriteTone::Warning,

@@ -1,6 +1,7 @@
 //! The playground's two clients: their endpoints, the values in their input fields, and failover.
 
 use super::KEY;
+use super::requests::{ClientCommand, RequestHeader, RequestView};
 use super::writes::{Response, WriteState, WriteTone, WriteView};
 use crate::members::connected_groups;
 use quorum_cluster::{Action, ClientId, OperationId, World};
@@ -14,6 +15,7 @@ use std::iter::once;
 pub const CLIENT_IDS: [ClientId; 2] = [ClientId(0), ClientId(1)];
 /// The maximum length of a value, in characters. It keeps a simulation run small enough to share as a link.
 pub const MAX_VALUE_CHARS: usize = 1_000;
+const MAX_KEY_CHARS: usize = 200;
 
 /// The values that prefill each client's input field, in order.
 const SUGGESTED_VALUES: [[&str; 6]; 2] = [
@@ -26,6 +28,7 @@ const SUGGESTED_VALUES: [[&str; 6]; 2] = [
 #[non_exhaustive]
 pub struct ClientSettings {
     endpoints: [NodeId; 2],
+    keys: [String; 2],
     /// The text that the user has typed into each client's field since that client's last write.
     typed_values: [Option<String>; 2],
     /// The last operation that had completed when the playground was opened. The UI shows a client's result only for
@@ -40,15 +43,15 @@ pub struct ClientCard {
     pub id: ClientId,
     /// The member that the client is connected to.
     pub via: NodeId,
-    /// The text in the client's input field.
+    /// The text in the client's key field.
+    pub key: String,
+    /// The text in the client's value field.
     pub input: String,
-    /// The response to the client's latest write, and its colour. `None` before the first write.
+    /// The response to the client's latest request, and its colour. `None` before the first one.
     pub response: Option<(Response, WriteTone)>,
-    /// The value of the write that `response` belongs to. By then, `input` may hold the next value.
-    pub sent_value: Option<String>,
-    /// Whether a write is pending at `via`. After a failover, it may still be pending at the previous member.
-    pub is_link_busy: bool,
-    /// The member at which a write is pending, if that is not `via`.
+    /// The request that `response` belongs to. By then, `input` may hold the next value.
+    pub latest: Option<RequestView>,
+    /// The member at which a request is pending, if that is not `via`, as after a failover.
     pub pending_at: Option<NodeId>,
 }
 
@@ -65,6 +68,13 @@ impl ClientCard {
 
 impl WriteView {
     /// Returns the letter of the client that sent the write.
+    pub fn client_letter(&self) -> char {
+        letter(self.client)
+    }
+}
+
+impl RequestHeader<'_> {
+    /// Returns the letter of the client that sent the request.
     pub fn client_letter(&self) -> char {
         letter(self.client)
     }
@@ -89,6 +99,7 @@ impl ClientSettings {
         };
         ClientSettings {
             endpoints: via.map(NodeId),
+            keys: [KEY, KEY].map(str::to_owned),
             typed_values: [None, None],
             last_setup_op: OperationId(1),
         }
@@ -118,16 +129,34 @@ impl ClientSettings {
         self.typed_values[client_index(client)] = Some(text);
     }
 
-    /// Reconnects each client that has a pending write to the member that the write was sent to. This is needed when
-    /// the user replays an earlier part of the simulation, in which the client used a different member.
+    /// Returns the text in a client's key field.
+    pub fn key(&self, client: ClientId) -> &str {
+        &self.keys[client_index(client)]
+    }
+
+    pub fn set_key(&mut self, client: ClientId, text: String) {
+        self.keys[client_index(client)] = text;
+    }
+
+    /// Like [`Self::follow_pending_requests`], for clients that only write.
     pub fn follow_pending_writes(&mut self, writes: &[WriteView]) {
-        let pending = writes
-            .iter()
-            .rev()
-            .filter(|write| write.response == Response::Waiting);
-        for write in pending.filter(|write| CLIENT_IDS.contains(&write.client)) {
-            self.set_endpoint(write.client, write.via);
+        self.follow_pending_requests(&as_requests(writes));
+    }
+
+    /// Reconnects each client that has a pending request to the member that it was sent to. This is needed when the
+    /// user replays an earlier part of the simulation, in which the client used a different member.
+    pub fn follow_pending_requests(&mut self, requests: &[RequestView]) {
+        for request in requests.iter().rev().map(RequestView::header) {
+            if request.response == Response::Waiting && CLIENT_IDS.contains(&request.client) {
+                self.set_endpoint(request.client, request.via);
+            }
         }
+    }
+
+    /// Makes the cards show all requests after the playhead, which may be before the end of the setup.
+    pub fn rewind_to(&mut self, session: &Session) {
+        let sent = OperationId(session.operations().len() as u64);
+        self.last_setup_op = self.last_setup_op.min(sent);
     }
 
     /// Reconnects each client that is connected to a stopped member. Picks a running member on the same side of any
@@ -151,68 +180,116 @@ impl ClientSettings {
         }
     }
 
-    /// Builds a client's card. `writes` must be ordered newest first.
+    /// Builds the card of a client that only writes. `writes` must be ordered newest first.
     pub fn card(&self, client: ClientId, writes: &[WriteView]) -> ClientCard {
-        let sent = || writes.iter().filter(|write| write.client == client);
+        self.card_for_requests(client, &as_requests(writes))
+    }
+
+    /// Builds a client's card. `requests` must be ordered newest first.
+    pub fn card_for_requests(&self, client: ClientId, requests: &[RequestView]) -> ClientCard {
+        let sent = || requests.iter().filter(|it| it.header().client == client);
         let latest = sent()
             .next()
-            .filter(|write| write.operation > self.last_setup_op);
-        let waiting = latest.filter(|write| write.response == Response::Waiting);
+            .filter(|it| it.header().operation > self.last_setup_op);
+        let waiting = latest.filter(|it| it.header().response == Response::Waiting);
         let suggestion = || {
             let rounds = once(String::new()).chain((2..).map(|round: u32| round.to_string()));
             let mut values = rounds.flat_map(|suffix| {
                 SUGGESTED_VALUES[client_index(client)].map(|name| format!("{name}{suffix}"))
             });
-            values.find(|value| sent().all(|write| write.value != *value))
+            values.find(|value| {
+                sent()
+                    .filter_map(RequestView::as_write)
+                    .all(|it| it.value != *value)
+            })
         };
         let typed = self.typed_values[client_index(client)].clone();
+        let pending_put = waiting
+            .and_then(RequestView::as_write)
+            .filter(|it| !it.is_delete);
+        let (via, pending_at) = (self.endpoint(client), waiting.map(|it| it.header().via));
         ClientCard {
             id: client,
-            via: self.endpoint(client),
+            via,
+            key: self.key(client).to_owned(),
             input: typed
-                .or_else(|| Some(waiting?.value.clone()))
+                .or_else(|| Some(pending_put?.value.clone()))
                 .or_else(suggestion)
                 .unwrap_or_default(),
-            is_link_busy: waiting.is_some_and(|write| write.via == self.endpoint(client)),
-            pending_at: waiting
-                .map(|write| write.via)
-                .filter(|via| *via != self.endpoint(client)),
-            sent_value: latest.map(|write| write.value.clone()),
-            response: latest.map(|write| {
-                let tone = match (write.response, write.state) {
-                    (Response::Ok(_), _) => WriteTone::Good,
-                    (Response::Waiting, WriteState::Committed) => WriteTone::Neutral,
-                    (Response::Waiting, state) => state.tone(),
-                    _ => WriteTone::Warning,
-                };
-                (write.response, tone)
-            }),
+            pending_at: pending_at.filter(|it| *it != via),
+            response: latest.map(|it| (it.header().response, response_tone(it))),
+            latest: latest.cloned(),
         }
     }
 
     /// Returns the action that writes the value in a client's input field, and resets the field.
     ///
     /// # Errors
-    /// Returns a message for the user if the value is empty or too long, or if the client's member is down.
+    /// See [`Self::request_action`].
     pub fn write_action(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
-        if card.input.trim().is_empty() {
-            return Err(tr!("playground.empty-value", client = card.letter()));
+        self.request_action(card, ClientCommand::Write, world)
+    }
+
+    /// Returns the action that sends `command` for the key in a client's card. A write resets the value's field.
+    ///
+    /// # Errors
+    /// Returns a message for the user if the key or the value is empty or too long, or if the client's member is down.
+    pub fn request_action(
+        &mut self,
+        card: &ClientCard,
+        command: ClientCommand,
+        world: &World,
+    ) -> Result<Action, String> {
+        // A phone's keyboard adds a space after a word, which would make a second key that looks like the first.
+        let key = card.key.trim().to_owned();
+        if key.is_empty() {
+            return Err(tr!("playground.empty-key", client = card.letter()));
         }
-        if card.input.chars().count() > MAX_VALUE_CHARS {
-            return Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS));
+        if key.chars().count() > MAX_KEY_CHARS {
+            return Err(tr!("playground.long-key", limit = MAX_KEY_CHARS));
         }
+        let request = match command {
+            ClientCommand::Write if card.input.trim().is_empty() => {
+                return Err(tr!("playground.empty-value", client = card.letter()));
+            }
+            ClientCommand::Write if card.input.chars().count() > MAX_VALUE_CHARS => {
+                return Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS));
+            }
+            ClientCommand::Write => Request::put(key, card.input.clone()),
+            ClientCommand::Read => Request::get(key, false),
+            ClientCommand::SerializableRead => Request::get(key, true),
+            ClientCommand::Delete => Request::delete(key),
+        };
         if world.members().all(|member| member.server().is_none()) {
             return Err(tr!("playground.all-down").to_owned());
         }
         if !is_running(world, card.via) {
             return Err(tr!("playground.side-down", client = card.letter()));
         }
-        self.typed_values[client_index(card.id)] = None;
+        if command == ClientCommand::Write {
+            self.typed_values[client_index(card.id)] = None;
+        }
         Ok(Action::Request {
             client: card.id,
             member: card.via,
-            request: Request::put(KEY, card.input.clone()),
+            request,
         })
+    }
+}
+
+fn as_requests(writes: &[WriteView]) -> Vec<RequestView> {
+    writes.iter().cloned().map(RequestView::Write).collect()
+}
+
+fn response_tone(request: &RequestView) -> WriteTone {
+    match request {
+        RequestView::Read(read) => read.tone(),
+        RequestView::Write(write) => match (write.response, write.state) {
+            (Response::Ok(_), _) => WriteTone::Good,
+            (Response::Waiting, WriteState::Committed) => WriteTone::Neutral,
+            (Response::Waiting, state) => state.tone(),
+            _ => WriteTone::Warning,
+        },
     }
 }
 

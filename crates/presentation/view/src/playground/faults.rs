@@ -42,6 +42,11 @@ pub fn crash_button(session: &Session) -> CrashButton {
     }
 }
 
+pub fn crashed_members(world: &World) -> Vec<NodeId> {
+    let ids = world.members().map(Member::id);
+    ids.filter(|id| !is_running(world, *id)).collect()
+}
+
 pub fn is_partitioned(world: &World) -> bool {
     connected_groups(world).len() > 1
 }

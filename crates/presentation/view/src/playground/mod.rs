@@ -1,11 +1,14 @@
-//! The playground: a cluster with two clients that write one key, and three actions: write, crash and partition.
+//! The playground: a cluster with two key-value clients, a guided tour and experiments.
 //!
 //! This module has the view models for everything around the cluster diagram. The diagram itself shows a
 //! [`ReplicationView`].
 
 mod clients;
+mod event_track;
+pub mod experiments;
 mod faults;
 mod outcomes;
+mod requests;
 mod rewind_track;
 mod status;
 #[cfg(test)]
@@ -13,9 +16,12 @@ mod tests;
 mod tour;
 mod writes;
 
+pub use crate::facts::reads::ReadResult;
 pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
-pub use faults::{CrashButton, crash_button, is_partitioned, partition_action};
+pub use event_track::EventTrack;
+pub use faults::{CrashButton, crash_button, crashed_members, is_partitioned, partition_action};
 pub use outcomes::WriteTracker;
+pub use requests::{ClientCommand, ReadView, RequestHeader, RequestView};
 pub use rewind_track::{RewindTrack, TrackSegment};
 #[expect(deprecated, reason = "a released name, for programs that use it")]
 pub use status::{PlaygroundStatus, status_line};
@@ -33,7 +39,7 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 use std::ops::RangeInclusive;
 
-/// The key that both playground clients write.
+/// The key that both playground clients start with.
 pub const KEY: &str = crate::facts::shown_key::USUAL_KEY;
 /// The numbers of members that the playground supports.
 pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
@@ -71,6 +77,18 @@ pub fn new_cluster_with_version(members: usize, version: EtcdVersion) -> Session
     assert!(result.is_ok(), "the first write is invalid");
     settle(&mut session);
     session
+}
+
+/// Returns the key of the latest request before the playhead, which the playground's members show.
+pub fn last_used_key(session: &Session) -> &str {
+    let mut keys = session
+        .operations()
+        .iter()
+        .rev()
+        .filter_map(|it| it.request()?.key());
+    keys.next()
+        .and_then(|key| std::str::from_utf8(key).ok())
+        .unwrap_or(KEY)
 }
 
 /// Returns whether a simulation run can be opened in the playground, which has controls and status messages only for

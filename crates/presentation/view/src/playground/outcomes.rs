@@ -1,6 +1,7 @@
-//! Builds the rows of the lists of writes.
+//! Builds the rows of the lists of requests.
 
 use super::KEY;
+use super::requests::{ReadView, RequestView};
 use super::writes::{Response, WriteState, WriteView};
 use crate::facts::attempts::attempt_number;
 use crate::facts::entries::written_value;
@@ -10,8 +11,8 @@ use quorum_cluster::{Operation, OperationId};
 use quorum_kv::Request;
 use quorum_timeline::Session;
 
-/// The maximum length of the playground's list of writes.
-const MAX_LISTED_WRITES: usize = 100;
+/// The maximum length of the playground's list of requests.
+const MAX_LISTED_REQUESTS: usize = 100;
 
 /// Computes the states of client writes on one timeline branch. Caches the states of failed writes, because finding the
 /// cause of a failure requires scanning the trace.
@@ -26,10 +27,23 @@ impl WriteTracker {
     /// Returns the writes to the playground's key up to the playhead, newest first. The tracker caches results, so it
     /// must not be reused on another timeline branch.
     pub fn recent_writes(&mut self, session: &Session) -> Vec<WriteView> {
-        let newest = session.operations().iter().rev().take(MAX_LISTED_WRITES);
+        let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);
         let writes =
             newest.filter(|it| it.request().and_then(|it| written_value(it, KEY)).is_some());
         self.write_views(session, writes.collect())
+    }
+
+    /// Returns the puts, deletes and reads of any key up to the playhead, newest first.
+    pub fn recent_requests(&mut self, session: &Session) -> Vec<RequestView> {
+        let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);
+        let views = newest.filter_map(|operation| match operation.request()? {
+            Request::Put(_) | Request::DeleteRange(_) => self
+                .write_views(session, vec![operation])
+                .pop()
+                .map(RequestView::Write),
+            _ => ReadView::new(session, operation).map(RequestView::Read),
+        });
+        views.collect()
     }
 
     /// Builds a [`WriteView`] for each operation in `writes`. A view's `value` is empty unless the operation is a put.
@@ -54,7 +68,13 @@ impl WriteTracker {
                 operation: operation.id,
                 client: operation.client,
                 via: operation.member,
+                key: operation
+                    .request()?
+                    .key()
+                    .map(|it| lossy_text(it))
+                    .unwrap_or_default(),
                 value,
+                is_delete: matches!(operation.request()?, Request::DeleteRange(_)),
                 attempt: attempt_number(session, operation),
                 sent_at: operation.called,
                 state,

@@ -1,4 +1,5 @@
-//! The track of the playground's rewind slider, which shows leader terms and outages.
+//! The terms and outages on a rewind slider, and a track that is linear in time. The playground uses an
+//! [`EventTrack`](super::EventTrack).
 
 use quorum_raft::Term;
 use quorum_sim::SimTime;
@@ -36,28 +37,37 @@ impl RewindTrack {
         let end = session.end().time;
         let to = end.max(from.after(MIN_TRACK_US));
         let percent = |at: SimTime| 100.0 * at.since(from) as f64 / to.since(from) as f64;
-        let segment = |start: SimTime, until: SimTime, term| TrackSegment {
-            start_percent: percent(start),
-            length_percent: percent(until) - percent(start),
-            term,
-        };
-        let summary = session.summary();
-        let markers = summary.non_commit_markers().iter();
-        let terms = markers.filter_map(|marker| match marker.what {
-            MarkerKind::Elected(_, term) => Some(segment(marker.at.time, end, Some(term))),
-            _ => None,
-        });
-        let outages = summary
-            .outages()
-            .iter()
-            .map(|outage| segment(outage.from.time, outage.to.map_or(end, |to| to.time), None));
-        let bands = terms
-            .chain(outages)
-            .filter(|segment| segment.length_percent > 0.0);
         RewindTrack {
             from,
             to,
-            segments: bands.collect(),
+            segments: track_segments(session, &percent),
         }
     }
+}
+
+/// Returns the terms and then the outages of the current branch. `percent` maps a time to its place on the track.
+pub(super) fn track_segments(
+    session: &Session,
+    percent: &dyn Fn(SimTime) -> f64,
+) -> Vec<TrackSegment> {
+    let end = session.end().time;
+    let segment = |start: SimTime, until: SimTime, term| TrackSegment {
+        start_percent: percent(start),
+        length_percent: percent(until) - percent(start),
+        term,
+    };
+    let summary = session.summary();
+    let markers = summary.non_commit_markers().iter();
+    let terms = markers.filter_map(|marker| match marker.what {
+        MarkerKind::Elected(_, term) => Some(segment(marker.at.time, end, Some(term))),
+        _ => None,
+    });
+    let outages = summary
+        .outages()
+        .iter()
+        .map(|outage| segment(outage.from.time, outage.to.map_or(end, |to| to.time), None));
+    let bands = terms
+        .chain(outages)
+        .filter(|segment| segment.length_percent > 0.0);
+    bands.collect()
 }

@@ -2,7 +2,7 @@
 //! (such as a new leader) is reached in the simulation, even if the user did the steps in a different order.
 
 use super::clients::{CLIENT_IDS, ClientSettings, is_running, letter};
-use super::faults::{CrashButton, crash_button, is_partitioned};
+use super::faults::{CrashButton, crash_button, crashed_members, is_partitioned};
 use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
 use crate::facts::entries::was_leader_at_crash;
@@ -45,18 +45,51 @@ pub struct Prompt {
     pub highlight: Option<TourHighlight>,
 }
 
-/// A playground button that the guided tour can highlight.
+/// A playground button that the guided tour or an experiment can highlight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum TourHighlight {
     Write(ClientId),
     Crash,
     Partition,
+    Read(ClientId),
+    SerializableRead(ClientId),
+    Endpoint(ClientId),
+    Play,
+    /// The power buttons of all members.
+    Power,
+}
+
+impl Prompt {
+    /// Makes the prompt agree with a status line that tells `client` to write again.
+    pub fn defer_to_retry(&mut self, client: ClientId) {
+        let retry = TourHighlight::Write(client);
+        if self.highlight.is_some_and(|it| it != retry) {
+            self.text = tr_spans(key!("tour.retry"), &[("client", text_span(letter(client)))]);
+            self.highlight = Some(retry);
+        }
+    }
 }
 
 impl Tour {
     fn current_step(&self) -> usize {
         self.done_by_step.iter().take_while(|done| **done).count()
+    }
+
+    /// Encodes the progress for [`Tour::from_bits`].
+    pub fn to_bits(&self) -> u64 {
+        let done = self.done_by_step.iter().rev();
+        done.fold(u64::from(self.has_failed_over), |bits, done| {
+            bits << 1 | u64::from(*done)
+        })
+    }
+
+    pub fn from_bits(bits: u64) -> Tour {
+        let is_set = |bit: usize| bits >> bit & 1 == 1;
+        Tour {
+            done_by_step: std::array::from_fn(is_set),
+            has_failed_over: is_set(TOUR_STEP_COUNT),
+        }
     }
 
     pub fn is_finished(&self) -> bool {
@@ -151,7 +184,8 @@ impl Tour {
         let write_with =
             |client: Option<ClientId>| client.filter(|_| !is_writing).map(TourHighlight::Write);
         let (crash, network) = (Some(TourHighlight::Crash), Some(TourHighlight::Partition));
-        let offers_restart = matches!(button, CrashButton::Restart(_));
+        let restarts_all = crashed_members(world).len() > 1;
+        let offers_restart = restarts_all || matches!(button, CrashButton::Restart(_));
         let mut client = None;
         let (text, highlight): (Key, _) = match step {
             _ if !can_commit && split => (key!("tour.heal-first"), network),
@@ -166,6 +200,7 @@ impl Tour {
                 (text, crash.filter(|_| offers_restart))
             }
             STEP_FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
+            STEP_FAILOVER if restarts_all => (key!("tour.restart-rest"), crash),
             STEP_FAILOVER => (key!("tour.crash"), crash),
             STEP_MINORITY_PUT | STEP_MAJORITY_PUT if !split => (key!("tour.partition"), network),
             STEP_MINORITY_PUT => {
@@ -191,7 +226,10 @@ impl Tour {
             _ => (key!("tour.end"), None),
         };
         let committed = writes.iter().find(|write| write.state.is_committed());
-        let value = truncate(committed.map_or("", |write| &write.value), 8);
+        let value = truncate(
+            &committed.map(WriteView::short_command).unwrap_or_default(),
+            10,
+        );
         let args = [
             ("value", TextSpan::Code(value)),
             ("client", text_span(client.map(letter).unwrap_or_default())),

@@ -1,5 +1,6 @@
 //! The rows of the playground's list of writes: each write's state in the cluster, and the client's response.
 
+use crate::facts::shown_key::is_clear_without_key;
 pub use crate::facts::write_state::{DropCause, WriteState, WriteTone};
 use crate::wording::names::format_duration;
 use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
@@ -16,7 +17,10 @@ pub struct WriteView {
     pub client: ClientId,
     /// The member that the client sent the write to.
     pub via: NodeId,
+    /// The key of a put or a delete. Empty for other writes.
+    pub key: String,
     pub value: String,
+    pub is_delete: bool,
     /// The write's position, from 1, among identical writes. `None` if it is unique.
     pub attempt: Option<usize>,
     pub sent_at: SimTime,
@@ -32,7 +36,7 @@ pub struct WriteView {
     pub term: Option<Term>,
 }
 
-/// The result of a write as its client sees it.
+/// The result of a request as its client sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Response {
@@ -48,6 +52,24 @@ pub enum Response {
 impl WriteView {
     pub fn quorum(&self) -> usize {
         majority(self.voter_count)
+    }
+
+    /// Returns the write as `name = ann` or `del name`.
+    pub fn command(&self) -> String {
+        if self.is_delete {
+            format!("del {}", self.key)
+        } else {
+            format!("{} = {}", self.key, self.value)
+        }
+    }
+
+    /// Returns [`Self::command`], or only the value if the key goes without saying.
+    pub fn short_command(&self) -> String {
+        if is_clear_without_key(&self.key, &self.value) {
+            self.value.clone()
+        } else {
+            self.command()
+        }
     }
 
     pub fn state_text(&self) -> &'static str {
@@ -82,10 +104,7 @@ impl WriteView {
 
     /// Returns the client's response as text, such as `OK after 41 ms`.
     pub fn response_text(&self) -> String {
-        match self.response {
-            Response::Ok(us) => tr!("writes.ok-after", time = format_duration(us)),
-            other => other.text().to_owned(),
-        }
+        self.response.text_with_latency()
     }
 }
 
@@ -101,6 +120,14 @@ impl Response {
                 }
                 _ => Response::Error,
             },
+        }
+    }
+
+    /// Returns [`Self::text`], or for a success a text such as `OK after 41 ms`.
+    pub fn text_with_latency(self) -> String {
+        match self {
+            Response::Ok(us) => tr!("writes.ok-after", time = format_duration(us)),
+            other => other.text().to_owned(),
         }
     }
 

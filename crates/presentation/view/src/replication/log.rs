@@ -26,6 +26,7 @@ pub struct OverwrittenEntry {
     pub term: Term,
     /// The value that the entry would have put to the displayed key, or `None` for any other kind of entry.
     pub value: Option<String>,
+    entry: Entry,
 }
 
 /// A cache of recently overwritten log entries. Finding them requires replaying part of the simulation run.
@@ -70,6 +71,7 @@ impl OverwriteCache {
                         index: entry.index,
                         term: entry.term,
                         value: PutEntry::from_entry(entry, key).map(|put| put.value),
+                        entry: entry.clone(),
                     }));
                 });
             }
@@ -102,18 +104,17 @@ pub fn log_rows_with_values(
     overwritten: &[OverwrittenEntry],
 ) -> Vec<LogRow> {
     let names = Names::from_world(session.world());
+    let label = |entry: &Entry| cell_label(entry, key).unwrap_or_else(|| names.entry_label(entry));
     let value_cell = |member: &Member, index: Index| {
         let mut old = overwritten.iter();
         if let Some(old) = old.find(|old| (old.member, old.index) == (member.id(), index)) {
             return LogCell {
                 state: CellState::Stored,
                 term: old.term,
-                label: { old.value.clone() }.unwrap_or_else(|| tr!("value.no-op").to_owned()),
+                label: label(&old.entry),
             };
         }
-        build_cell(member, index, |entry| {
-            cell_label(entry, key).unwrap_or_else(|| names.entry_label(entry))
-        })
+        build_cell(member, index, label)
     };
     let row = |member: &Member| LogRow {
         member: member.id(),
@@ -127,6 +128,9 @@ pub fn log_rows_with_values(
 fn cell_label(entry: &Entry, key: &str) -> Option<String> {
     match entry.payload {
         Payload::Noop => Some(tr!("value.no-op").to_owned()),
-        _ => PutEntry::from_entry(entry, key).map(|put| put.value),
+        // Without its key, a value such as `age=10` would look like a put of another key.
+        _ => PutEntry::from_entry(entry, key)
+            .map(|put| put.value)
+            .filter(|it| !it.contains('=')),
     }
 }

@@ -91,6 +91,19 @@ impl ReplicationView {
         }
     }
 
+    /// Fills in [`MemberValue::other_keys`], which takes time linear in the number of keys.
+    pub fn count_other_keys(&mut self, session: &Session, cache: &Cache) {
+        for value in &mut self.values {
+            let member = session.world().member(value.member);
+            if let Some(store) = member.and_then(|it| cache.crashed_stores.kv_store_of(it)) {
+                value.other_keys = store
+                    .iter()
+                    .filter(|it| it.key != self.key.as_bytes())
+                    .count();
+            }
+        }
+    }
+
     pub fn member_value(&self, member: NodeId) -> Option<&MemberValue> {
         self.values.iter().find(|value| value.member == member)
     }

@@ -1,11 +1,11 @@
 //! The value that each member has for a key, and whether it is stale.
 
 use super::log::OverwrittenEntry;
-use crate::facts::entries::{PutEntry, entries_newest_first, written_value};
+use crate::facts::entries::{PutEntry, entries_newest_first};
 use crate::members::{last_index, persisted_index};
 use crate::wording::labels::lossy_text;
-use quorum_cluster::{Member, Outcome, TICK_US, TraceEventKind, World};
-use quorum_kv::{Revision, Store};
+use quorum_cluster::{CallResponseBody, Member, Outcome, TICK_US, TraceEventKind, World};
+use quorum_kv::{Request, Response, ResponseBody, Revision, Store};
 use quorum_raft::{Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
@@ -29,6 +29,9 @@ pub struct MemberValue {
     pub is_stale: bool,
     /// Whether the member acts as leader although another one was elected in a later term.
     pub is_stale_leader: bool,
+    /// The number of other keys in the member's store. It is 0 until
+    /// [`count_other_keys`](super::ReplicationView::count_other_keys) is called.
+    pub other_keys: usize,
 }
 
 /// A write in a member's log that is not applied yet.
@@ -80,7 +83,7 @@ impl CrashedStoreCache {
         }
     }
 
-    fn kv_store_of<'a>(&'a self, member: &'a Member) -> Option<&'a Store> {
+    pub(super) fn kv_store_of<'a>(&'a self, member: &'a Member) -> Option<&'a Store> {
         let on_disk = || Some(&self.0.iter().find(|it| it.0.0 == member.id())?.1);
         member.server().map(|it| it.store()).or_else(on_disk)
     }
@@ -109,6 +112,7 @@ pub(super) fn member_values(
                 .or_else(|| unapplied_write(member, key)),
             is_stale: group.is_some_and(|it| is_stale(session, member, &acknowledged, it)),
             is_stale_leader: is_stale_leader(session, member),
+            other_keys: 0,
         }
     };
     session.world().visible_members().map(value).collect()
@@ -195,14 +199,16 @@ fn discarded_write(member: NodeId, overwritten: &[OverwrittenEntry]) -> Option<U
     })
 }
 
-/// Returns the response time and revision of each recent successful write of `key`.
+/// Returns the response time and revision of each recent successful put or delete of `key`.
 fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)> {
     let recent = session.operations().iter().rev().take(MAX_SCAN_ITEMS);
     let writes = recent.filter_map(|operation| {
         let Some((at, Outcome::Answered(answer))) = &operation.returned else {
             return None;
         };
-        written_value(operation.request()?, key).map(|_| (*at, answer.revision()))
+        let request = operation.request().filter(|it| it.key().is_some_and(|it| it == key.as_bytes()))?;
+        let has_deleted = matches!(&answer.body, CallResponseBody::Store(Response { body: ResponseBody::DeleteRange(it), .. }) if it.deleted > 0);
+        (has_deleted || matches!(request, Request::Put(_))).then(|| (*at, answer.revision()))
     });
     writes.collect()
 }

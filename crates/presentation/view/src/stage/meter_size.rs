@@ -1,15 +1,10 @@
 //! The size of a quorum meter (vote or acknowledgement counter), given its content and the space available.
 
 use super::geometry::{QuorumMeterSize, StageLayout};
-use crate::replication::QuorumMeter;
+use crate::facts::quorum_meter::QuorumMeter;
 
 /// The most candidates that get a row of slots each. More candidates are listed with their counts, in two columns.
 pub const MAX_CANDIDATE_ROWS: usize = 3;
-
-/// Returns the full size of a meter. It grows if the rows of several candidates need more room than one row of slots.
-pub fn meter_size(meter: &QuorumMeter, layout: &StageLayout) -> QuorumMeterSize {
-    layout.quorum_meter_size(0).with_rows_of(meter)
-}
 
 /// Returns the sizes of a meter without rows, largest first: the usual one, one without a heading, and the smallest.
 pub(super) fn empty_meter_sizes(layout: &StageLayout) -> [QuorumMeterSize; 3] {

@@ -4,6 +4,7 @@
 pub mod aria_labels;
 pub(crate) mod fault_views;
 pub mod geometry;
+mod hit_test;
 pub(crate) mod look_ahead;
 pub mod meter_size;
 pub mod partition_areas;

@@ -8,7 +8,7 @@
 use super::geometry::{Point, QuorumMeterSize, Rect, StageLayout};
 use super::meter_size::empty_meter_sizes;
 use super::partition_lines::{Cut, adjacent_member_runs, crossing_fraction};
-use crate::replication::QuorumMeter;
+use crate::facts::quorum_meter::QuorumMeter;
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;

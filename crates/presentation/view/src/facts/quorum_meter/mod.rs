@@ -1,7 +1,8 @@
-//! The quorum meter, a widget that shows a leader's acknowledgements for a write, or a candidate's votes.
+//! The quorum meter, a widget that shows a leader's acknowledgements for a write or a read, or a candidate's votes.
 //!
 //! The counts and the result come from that leader's or candidate's Raft state. The trace only gives the arrival order.
 
+mod read;
 mod split_vote;
 
 use super::entries::{PutEntry, committed_index, find_commit, markers_newest_first};
@@ -68,6 +69,8 @@ pub enum MeterSubject {
     OtherEntry(Index),
     Votes,
     PreVotes,
+    /// Heartbeat responses that confirm the leader, so that this linearizable read can be served.
+    Read(OperationId),
 }
 
 /// The votes or acknowledgements counted within one set of voters. Learners are excluded.
@@ -107,6 +110,8 @@ pub enum MeterState {
     EarlierTerm,
     Committed,
     Elected,
+    /// A quorum has confirmed the leader for a read.
+    Confirmed,
 }
 
 impl QuorumMeter {
@@ -135,6 +140,7 @@ impl QuorumMeter {
             MeterSubject::Votes if !self.candidates.is_empty() => {
                 vec![TextSpan::Text(tr!("meter.votes-in-term", term = self.term))]
             }
+            MeterSubject::Read(_) => tr_spans(key!("meter.read"), &[]),
             MeterSubject::Votes => tr_spans(key!("meter.votes"), &member),
             MeterSubject::PreVotes => tr_spans(key!("meter.pre-votes"), &member),
         }
@@ -162,6 +168,12 @@ impl QuorumMeter {
                 return tr!(
                     "meter.committed-at",
                     count = counts(|it| it.quorum.min(it.counted_voters.len()))
+                );
+            }
+            (MeterState::Confirmed, _) => {
+                return tr!(
+                    "meter.confirmed-by",
+                    count = counts(|it| it.counted_voters.len())
                 );
             }
             (MeterState::Elected, _) => tr!("meter.elected").to_owned(),
@@ -208,7 +220,29 @@ pub(crate) fn meter_for_connected_group(
     });
     match candidate {
         Some(candidate) => Some(campaign_meter(session, candidate)),
-        None => leader_meter(session, key, leader?),
+        None => match (
+            leader_meter(session, key, leader?),
+            read::read_meter(session, leader?),
+        ) {
+            (Some(write), Some(read)) if outranks_read(session, &write, &read) => Some(write),
+            (write, read) => read.or(write),
+        },
+    }
+}
+
+/// Returns whether a leader's count for a write or an election is more notable than its count for a read.
+fn outranks_read(session: &Session, meter: &QuorumMeter, read: &QuorumMeter) -> bool {
+    let MeterSubject::Read(id) = read.subject else {
+        return true;
+    };
+    let called = find_operation(session.operations(), id).map(|it| it.called);
+    match (meter.state, &meter.subject) {
+        (
+            MeterState::Committed,
+            MeterSubject::Write { index, .. } | MeterSubject::OtherEntry(index),
+        ) => find_commit(session, *index).map(|(_, at)| at) > called,
+        (MeterState::Elected | MeterState::NoQuorum, _) => false,
+        _ => true,
     }
 }
 

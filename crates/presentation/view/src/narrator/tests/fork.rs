@@ -1,7 +1,9 @@
 //! Experiments on copies of the world, with which the oracle tests predictions.
 
 use super::truth::*;
-use quorum_cluster::{Action, Certificates, ClientId, DataChange, OperationId, TICK_US, World};
+use quorum_cluster::{
+    Action, Certificates, ClientId, DataChange, OperationId, Packet, TICK_US, World,
+};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Role, Term};
 
@@ -122,6 +124,27 @@ impl Fork {
                 return;
             }
         }
+    }
+
+    pub fn assert_read_is_not_confirmed(mut self, via: NodeId) {
+        let request = Request::get("probe", false);
+        self.world
+            .act(Action::Request {
+                client: PROBE,
+                member: via,
+                request,
+            })
+            .unwrap();
+        let read = self.world.pending_operations().last().unwrap().id;
+        let is_answered = |it: &Fork| {
+            let mut packets = it.world.messages_in_flight().map(|(_, it)| &*it.payload);
+            packets.any(|it| matches!(it, Packet::Response { operation, result: Ok(_) } if *operation == read))
+        };
+        assert_ne!(
+            self.run(1, is_answered),
+            Some(true),
+            "a read via {via} succeeds"
+        );
     }
 
     pub fn assert_put_has_no_effect(mut self, via: NodeId) {

@@ -39,6 +39,13 @@ impl Oracle<'_> {
             node(self.world, meter.leader_or_candidate),
             &meter.tallies[0],
         );
+        if let MeterSubject::Read(read) = meter.subject {
+            assert_eq!(
+                meter.state == MeterState::Confirmed,
+                tally.counted_voters.len() >= tally.quorum
+            );
+            return self.check_confirmations(node.id(), read, tally);
+        }
         let (MeterSubject::Write { index, .. } | MeterSubject::OtherEntry(index)) = meter.subject
         else {
             assert_eq!(
@@ -62,7 +69,7 @@ impl Oracle<'_> {
             MeterState::Committed => {
                 assert!(node.commit_index() >= index && tally.counted_voters.len() >= tally.quorum)
             }
-            MeterState::Elected => panic!("an entry is not elected"),
+            MeterState::Elected | MeterState::Confirmed => panic!("not a state of an entry"),
         }
     }
 

@@ -229,6 +229,21 @@ impl Oracle<'_> {
                 );
             }
 
+            Claim::ConfirmsRead {
+                read,
+                leader,
+                ref acks,
+            } => {
+                assert!(self.operation(read).returned.is_none());
+                self.check_confirmations(leader, read.id, acks);
+            }
+            Claim::ReadWithoutQuorum {
+                read,
+                has_timed_out,
+            } => self.check_read_without_quorum(self.operation(read), has_timed_out),
+            Claim::ReadReturned {
+                read, ref result, ..
+            } => self.check_read_result(self.operation(read), result),
             Claim::Replicating {
                 leader,
                 entry,

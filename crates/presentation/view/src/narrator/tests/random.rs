@@ -3,12 +3,13 @@
 
 use super::oracle::Oracle;
 use super::truth::{Truth, members_where};
+use crate::commands::move_member_action;
 use crate::member_names::Names;
 use crate::narrator::choose::choose_claim;
 use crate::narrator::claim::Claim;
 use crate::narrator::{answer, narrate};
 use crate::playground::{
-    ClientSettings, KEY, WriteTracker, is_partitioned, new_cluster, partition_action,
+    ClientSettings, KEY, RequestView, WriteTracker, is_partitioned, new_cluster, partition_action,
 };
 use crate::replication::{Cache, ReplicationView};
 use crate::test_support::Xorshift;
@@ -34,7 +35,7 @@ pub struct CheckedRun {
     pub session: Session,
     /// Each claim, with the position at which it appeared.
     pub claims: Vec<(Position, Claim)>,
-    truth: Truth,
+    pub truth: Truth,
     tried: RefCell<BTreeSet<String>>,
     seen: RefCell<BTreeSet<String>>,
     caches: (Cache, WriteTracker),
@@ -59,6 +60,11 @@ impl CheckedRun {
         let script = Script::parse(text).unwrap();
         let mut session = script.session(None).unwrap();
         assert_eq!(Runner::new(script).run(&mut session), Verdict::Passed);
+        CheckedRun::replay(session)
+    }
+
+    /// Checks each step of a finished run.
+    pub fn replay(mut session: Session) -> CheckedRun {
         session.seek_step(0);
         let mut run = CheckedRun::new(session);
         for step in 1..=run.session.end().step {
@@ -102,12 +108,21 @@ impl CheckedRun {
         view.quorum_meters
             .iter()
             .for_each(|it| oracle.check_meter(it));
-        self.caches
-            .1
-            .recent_writes(session)
+        let requests = self.caches.1.recent_requests(session);
+        for request in requests
             .iter()
+            .filter(|it| it.header().client.0 < 2)
             .take(5)
-            .for_each(|it| oracle.check_write(it));
+        {
+            match request {
+                RequestView::Write(write) => oracle.check_write(write),
+                RequestView::Read(read) => {
+                    if let Some(result) = &read.result {
+                        oracle.check_read_result(oracle.operation_by_id(read.operation), result);
+                    }
+                }
+            }
+        }
     }
 
     /// Advances by `us`, or by a few hundred steps if that comes first.
@@ -164,7 +179,32 @@ fn check_wording(session: &Session) {
     }
 }
 
-fn playground_action(world: &World, random: &mut Xorshift) -> Option<Action> {
+pub fn playground_action(world: &World, random: &mut Xorshift) -> Option<Action> {
+    let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
+    let (member, client) = (random.pick(&all)?, ClientId(random.below(2) as u8));
+    let key = random.pick(&[KEY, KEY, KEY, "age"])?;
+    let request = match random.below(30) {
+        0..=3 => Request::get(key, false),
+        4..=6 => Request::get(key, true),
+        7 => Request::delete(key),
+        8 => Request::put("age", format!("{}", random.below(3))),
+        9 => return Some(Action::TimeOutNow { member }),
+        10 => return move_member_action(world, member, None),
+        11 => return move_member_action(world, member, random.pick(&all)),
+        12 => {
+            let flight = random.pick(&Vec::from_iter(world.messages_in_flight().map(|it| it.0)))?;
+            return Some(Action::DropMessage { flight });
+        }
+        _ => return write_or_fault(world, random),
+    };
+    Some(Action::Request {
+        client,
+        member,
+        request,
+    })
+}
+
+fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
     let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
     let down = Vec::from_iter(members_where(world, |it| it.server().is_none()));
     let member = random.pick(&all)?;
@@ -317,7 +357,7 @@ fn workbench_action(world: &World, random: &mut Xorshift) -> Option<Action> {
         40 => Action::RestartWorker {
             client: ClientId::worker(1),
         },
-        _ => playground_action(world, random)?,
+        _ => write_or_fault(world, random)?,
     })
 }
 
@@ -390,17 +430,18 @@ fn run_seed(seed: u64) -> BTreeSet<String> {
     let mut random = Xorshift::new(seed);
     let is_playground = seed.is_multiple_of(2);
     let mut run = if is_playground {
-        CheckedRun::new(new_cluster(1 + (seed / 2 % 9) as usize))
+        CheckedRun::replay(new_cluster(1 + (seed / 2 % 9) as usize))
     } else {
         workbench_run(seed, &mut random)
     };
-    let choose_action = if is_playground {
-        playground_action
-    } else {
-        workbench_action
+    // Some states need a long sequence of writes and faults, which other actions would interrupt.
+    let choose_action = match seed % 4 {
+        0 => write_or_fault,
+        2 => playground_action,
+        _ => workbench_action,
     };
     let timeout_us = 1_200 * run.session.options().raft.election_timeout_max;
-    for _ in 0..30 {
+    for _ in 0..if is_playground { 45 } else { 30 } {
         if choose_action(run.session.world(), &mut random)
             .is_some_and(|it| run.session.act(it).is_ok())
         {
@@ -479,6 +520,9 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
         "side NoLeader",
         "side CannotCommit",
         "meter EarlierTerm",
+        "meter Confirmed",
+        "stale true",
+        "stale false",
         "write Discarded",
         "write Uncommitted",
     ]);

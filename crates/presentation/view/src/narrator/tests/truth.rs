@@ -2,6 +2,7 @@
 
 use quorum_cluster::{Address, Member, OperationId, World};
 use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
+use quorum_sim::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub type Ids = BTreeSet<NodeId>;
@@ -12,6 +13,8 @@ pub struct Truth {
     pub appended: BTreeSet<OperationId>,
     pub committed_writes: BTreeSet<OperationId>,
     pub committed: BTreeSet<(Index, Term)>,
+    /// The write at each committed index, and the time at which it was first seen to be committed.
+    pub commits: BTreeMap<Index, (OperationId, SimTime)>,
     /// The voters of each `(term, candidate)`.
     pub votes: BTreeMap<(Term, NodeId), Ids>,
     pub leaders: BTreeSet<(Term, NodeId)>,
@@ -31,8 +34,12 @@ impl Truth {
                 (from.0 + 1..=member.applied_index().0).filter_map(|it| entry_at(member, Index(it)))
             {
                 self.committed.insert((entry.index, entry.term));
-                self.committed_writes
-                    .extend(OperationId::from_payload(&entry.payload));
+                if let Some(write) = OperationId::from_payload(&entry.payload) {
+                    self.committed_writes.insert(write);
+                    self.commits
+                        .entry(entry.index)
+                        .or_insert((write, world.now()));
+                }
             }
         }
         for node in nodes(world) {
@@ -52,6 +59,11 @@ impl Truth {
                 if entry.index <= node.commit_index() {
                     self.committed.insert((entry.index, entry.term));
                     self.committed_writes.extend(write);
+                    if let Some(write) = write {
+                        self.commits
+                            .entry(entry.index)
+                            .or_insert((write, world.now()));
+                    }
                 }
             }
             if let Some(vote) = node.vote() {

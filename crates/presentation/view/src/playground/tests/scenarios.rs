@@ -125,9 +125,9 @@ fn client_of_a_crashed_member_moves_within_its_side() {
     let mut fixture = Fixture::new(5);
     fixture.partition();
     fixture.write(B).unwrap();
-    assert!(fixture.card(B).is_link_busy);
+    assert_eq!(fixture.card(B).pending_at, None);
     fixture.crash(2);
-    assert!(fixture.card(B).is_waiting() && !fixture.card(B).is_link_busy);
+    assert!(fixture.card(B).is_waiting() && fixture.card(B).pending_at.is_some());
     // infra1 is equally near, but on the other side.
     assert_eq!(fixture.clients.endpoint(B), NodeId(3));
 }

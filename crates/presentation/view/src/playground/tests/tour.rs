@@ -26,7 +26,7 @@ fn phrases(fixture: &Fixture, has_led: &BTreeSet<NodeId>) -> [(&'static str, boo
         ("client B, on the minority side", in_minority(B)),
         ("client A, on the majority side", in_majority(A)),
         (
-            "No client can write on the minority side",
+            "No client is connected to the minority",
             !in_minority(A) && !in_minority(B),
         ),
         (

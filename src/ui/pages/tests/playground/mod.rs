@@ -1,17 +1,40 @@
 //! Tests of the playground and its guided tour, with wall-clock time simulated frame by frame.
 
+mod cards;
+mod client;
+mod experiments;
+mod playback;
+mod saved_runs;
+
 use super::super::{UrlParameters, button_message};
 use super::*;
-use crate::cluster::Action;
+use crate::cluster::{Action, ClientId};
 use crate::ui::player::{Chunk, PlaybackHold};
 use crate::ui::tools::playground::Message as Play;
 use crate::ui::tools::share;
 use crate::view::narrator::narrate;
-use crate::view::playground::CLIENT_IDS;
+use crate::view::playground::{CLIENT_IDS, ClientCommand};
 
+const A: ClientId = CLIENT_IDS[0];
+const B: ClientId = CLIENT_IDS[1];
 const FRAME_US: u64 = 20_000;
 const STATUS_LINE: &str = "[data-testid=status]";
 const TOUR_TEXT: &str = ".pg-tour p";
+
+/// Opens the standalone playground with these URL parameters.
+fn embed(pairs: &[(&str, &str)]) -> Page {
+    let parameters = UrlParameters::parse(
+        pairs
+            .iter()
+            .map(|&(name, value)| (name.into(), value.into())),
+    );
+    assert_eq!(parameters.errors, [""; 0]);
+    let mut page = Page::new_playground(true, false);
+    page.player.permissions = parameters.permissions.clone();
+    page.url_parameters = Some(parameters);
+    page.apply_url_parameters();
+    page
+}
 
 /// A playground page with a simulated wall clock.
 struct Harness {
@@ -58,6 +81,19 @@ impl Harness {
     fn click(&mut self, name: &str) {
         self.click_times.push(self.wall_us);
         self.send(button_message(name).unwrap());
+    }
+
+    fn toggle_power(&mut self, member: u64) {
+        self.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(member)));
+    }
+
+    #[track_caller]
+    fn assert_shows(&self, selector: &str, text: &str) {
+        assert!(
+            self.dom.has_text(selector, text),
+            "no {text} in {:?}",
+            self.dom.texts(selector)
+        );
     }
 
     fn next_frame(&mut self) {
@@ -153,7 +189,7 @@ fn new_leader_is_elected_within_eight_seconds_and_heartbeats_glow_in_real_time()
     let mut visit = Harness::new();
     visit.click("crash");
     assert_eq!(visit.speed_label(), "real time");
-    assert_eq!(visit.dom.buttons_named("Restart infra3").len(), 1);
+    assert_eq!(visit.dom.text("[data-press=crash]"), "Restart infra3");
     assert!(visit.wait_for(".meter", "Elected") <= 8.0);
 
     let mut visit = Harness::new();
@@ -279,13 +315,13 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
     let returning = Page::new_playground(false, true).dom();
     assert!(!returning.has(".pg-tour") && returning.buttons_named("Start the tour").len() == 1);
     let embedded = Page::new_playground(true, false).dom();
-    assert!(!embedded.has(".pg-tour, .pg-tour-again"));
+    assert!(!embedded.has(".pg-tour, .pg-guides"));
 }
 
 #[test]
 fn markup_in_a_value_stays_text() {
     let mut visit = Harness::new();
-    let value = "<i>**[x]**=1";
+    let value = "<i>**[x]**&1";
     visit.send(Play::SetValue(CLIENT_IDS[1], value.to_owned()));
     visit.click("write-b");
     visit.wait_for(STATUS_LINE, "it is committed");
@@ -300,7 +336,9 @@ fn markup_in_a_value_stays_text() {
 fn fifty_quick_writes_all_commit() {
     let mut visit = Harness::new();
     for _ in 0..50 {
-        visit.page.send(Play::Write(CLIENT_IDS[0]));
+        visit
+            .page
+            .send(Play::Send(CLIENT_IDS[0], ClientCommand::Write));
         visit.page.elapse(100_000);
     }
     visit.page.elapse(1_000_000);
@@ -321,7 +359,9 @@ fn every_action_works_or_explains_itself_with_all_members_down() {
     assert_eq!(visit.dom.texts(".side-verdict"), ["cannot commit"; 2]);
     visit.click("network");
     visit.wait(1.0);
-    (0..3).for_each(|_| visit.click("crash"));
+    assert_eq!(visit.dom.text("[data-press=crash]"), "Restart all");
+    visit.click("crash");
+    assert_eq!(visit.dom.member_roles(), ["follower"; 5]);
     visit.wait_for(".meter", "Elected");
 }
 
@@ -337,7 +377,7 @@ fn replay_repeats_a_write_and_acting_in_the_past_starts_a_branch() {
     visit.send(Play::Seek(called.after(20_000)));
     assert_eq!(visit.speed_label(), "paused");
     visit.click("crash");
-    assert!(visit.page.player.playback.is_playing);
+    assert_eq!(visit.speed_label(), "paused");
     assert_eq!(visit.page.player.session.branches().count(), 2);
 }
 
@@ -359,28 +399,21 @@ fn workbench_continues_the_run_and_keeps_the_saved_one() {
         page.send(leave);
         assert_eq!(page.route.name(), "workbench");
         assert_eq!(page.position() == position, is_same_run);
-        assert!(page.player.playback.is_auto_speed() && page.player.playground_etcd_key.is_none());
+        assert!(page.player.playback.is_auto_speed() && !page.player.is_playground);
         assert_eq!(page.tools.share.previous_run().unwrap()[..], code);
     }
 }
 
 #[test]
-fn playground_needs_no_other_chunk_and_respects_url_parameters() {
+fn first_write_needs_no_other_chunk_and_respects_url_parameters() {
     Chunk::unload_all();
     futures::executor::block_on(Chunk::Playground.load());
     let mut visit = Harness::new();
     visit.click("write-a");
     visit.wait_for(".pg-response", "OK");
-    assert_eq!(visit.page.chunks_to_load(), []);
+    assert_eq!(visit.page.chunks_to_load(), [Chunk::Explore]);
 
-    let pairs = [("playground", ""), ("speed", "1/20"), ("allow", "write")];
-    let parameters = UrlParameters::parse(pairs.map(|(name, value)| (name.into(), value.into())));
-    assert_eq!(parameters.errors, [""; 0]);
-    let mut page = Page::new_playground(true, false);
-    page.player.permissions = parameters.permissions.clone();
-    page.url_parameters = Some(parameters);
-    page.apply_url_parameters();
-    let dom = page.dom();
+    let dom = embed(&[("playground", ""), ("speed", "1/20"), ("allow", "write")]).dom();
     assert_eq!(dom.attribute(".pg-play", "data-speed"), "1/20×");
     assert_eq!(dom.attributes(".pg-actions button", "data-press"), ["play"]);
 }
@@ -388,8 +421,8 @@ fn playground_needs_no_other_chunk_and_respects_url_parameters() {
 #[test]
 fn automatic_playback_continues_from_between_two_events_of_one_moment() {
     let mut page = Page::new_playground(false, true);
-    page.send(Play::Write(CLIENT_IDS[0]));
-    page.send(Play::Write(CLIENT_IDS[1]));
+    page.send(Play::Send(CLIENT_IDS[0], ClientCommand::Write));
+    page.send(Play::Send(CLIENT_IDS[1], ClientCommand::Write));
     let now = page.player.session.now();
     page.player.session.undo();
     let polls = std::cell::Cell::new(0);
@@ -449,7 +482,9 @@ fn response_names_the_value_that_was_sent() {
     visit.click("write-a");
     visit.wait_for(".pg-response", "ann: ✓ OK");
     assert_eq!(
-        visit.dom.attribute(".pg-client.first input", "value"),
+        visit
+            .dom
+            .attribute(".pg-client.first input + input", "value"),
         "eve"
     );
     let seconds = visit.wait_for(STATUS_LINE, "have name = ann");
@@ -484,4 +519,23 @@ fn paused_workbench_shows_the_write_states_of_the_playgrounds_run() {
     visit.click("play");
     visit.page.send(button_message("workbench").unwrap());
     assert_eq!(visit.page.dom().count(".write-state .quorum-dots i"), 2 * 4);
+}
+
+#[test]
+fn tour_agrees_with_a_status_line_that_suggests_writing_again() {
+    let mut visit = Harness::new();
+    visit.click("network");
+    visit.click("write-a");
+    visit.wait_for(STATUS_LINE, "Write again");
+    visit.assert_shows(TOUR_TEXT, "Write again with client A");
+}
+
+#[test]
+fn changing_the_size_says_that_it_discards_the_users_writes() {
+    let mut visit = Harness::new();
+    visit.click("more");
+    assert_eq!(visit.dom.text(".pg-notice"), "");
+    visit.click("write-a");
+    visit.click("more");
+    visit.assert_shows(".pg-notice", "starts a new cluster");
 }

@@ -1,0 +1,157 @@
+//! The list of experiments. The narrator's oracle checks each conclusion.
+
+use super::goals::Goal::{self, *};
+use super::network::Situation;
+use super::{CompoundButton, Experiment, Step};
+use crate::course;
+use crate::members::{leader_node, running_nodes};
+use crate::playground::KEY;
+use crate::playground::clients::CLIENT_IDS;
+use crate::playground::requests::ClientCommand::{Read, SerializableRead, Write};
+use quorum_cluster::{Action, World};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_words::{Key, key};
+
+#[rustfmt::skip]
+pub static EXPERIMENTS: &[Experiment] = &[
+    Experiment {
+        name: "minority-read",
+        title: key!("experiment.minority-read"),
+        members: 5,
+        setup: || vec![split(3, 5), Action::Request { client: CLIENT_IDS[1], member: NodeId(2), request: Request::put(KEY, "bob") }],
+        steps: &[
+            step(key!("experiment.read-majority"), Succeeds(Read, Situation::OnSideOf(3))),
+            step(key!("experiment.read-minority"), TimesOut(Read, Situation::OnSideOf(2))),
+            step(key!("experiment.read-serializable"), Succeeds(SerializableRead, Situation::OnSideOf(2))),
+        ],
+        conclusion: key!("experiment.minority-read.end"),
+        conclusion_if_equal: Some(key!("experiment.minority-read.end-equal")),
+        lesson: course::OLD_READS,
+    },
+    Experiment {
+        name: "race",
+        title: key!("experiment.race"),
+        members: 5,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.pause"), Paused),
+            step(key!("experiment.write"), Writing),
+            step(key!("experiment.write-too"), Racing),
+            step(key!("experiment.play-race"), Raced),
+        ],
+        conclusion: key!("experiment.race.end"),
+        conclusion_if_equal: Some(key!("experiment.race.end-equal")),
+        lesson: course::TWO_WRITERS,
+    },
+    Experiment {
+        name: "mid-write",
+        title: key!("experiment.mid-write"),
+        members: 5,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.write-and-hold"), Forwarding),
+            step(key!("experiment.crash-early"), LostWithLeader),
+            step(key!("experiment.write-again"), OnMajority),
+            step(key!("experiment.crash-late"), SurvivedLeader).with_button(key!("playground.crash-leader"), crash_leader),
+        ],
+        conclusion: key!("experiment.mid-write.end"),
+        conclusion_if_equal: None,
+        lesson: course::WHEN_CERTAIN,
+    },
+    Experiment {
+        name: "fault-tolerance",
+        title: key!("experiment.fault-tolerance"),
+        members: 5,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.two-down"), Down(2)),
+            step(key!("experiment.write-commits"), Succeeds(Write, Situation::WithDown(2))),
+            step(key!("experiment.three-down"), Down(3)),
+            step(key!("experiment.write-commits"), TimesOut(Write, Situation::WithDown(3))),
+        ],
+        conclusion: key!("experiment.fault-tolerance.end"),
+        conclusion_if_equal: None,
+        lesson: course::HOW_MANY_MAY_FAIL,
+    },
+    Experiment {
+        name: "four-members",
+        title: key!("experiment.four-members"),
+        members: 4,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.one-down"), Down(1)),
+            step(key!("experiment.write-commits"), Succeeds(Write, Situation::WithDown(1))),
+            step(key!("experiment.two-down"), Down(2)),
+            step(key!("experiment.write-commits"), TimesOut(Write, Situation::WithDown(2))),
+        ],
+        conclusion: key!("experiment.four-members.end"),
+        conclusion_if_equal: None,
+        lesson: course::HOW_MANY_MAY_FAIL,
+    },
+    Experiment {
+        name: "even-split",
+        title: key!("experiment.even-split"),
+        members: 6,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.split-four"), Split(4)).with_button(key!("experiment.split-button"), |_| vec![split(4, 6)]),
+            step(key!("experiment.write-four"), Succeeds(Write, Situation::OnSideOf(4))),
+            step(key!("experiment.split-three"), Split(3)),
+            step(key!("experiment.write-commits"), TimesOut(Write, Situation::OnSideOf(3))),
+        ],
+        conclusion: key!("experiment.even-split.end"),
+        conclusion_if_equal: None,
+        lesson: course::SPLIT_NETWORK,
+    },
+    Experiment {
+        name: "power-loss",
+        title: key!("experiment.power-loss"),
+        members: 5,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.write"), Succeeds(Write, Situation::WithDown(0))),
+            step(key!("experiment.cut-power"), PowerCut).with_button(key!("experiment.cut-power-button"), crash_all),
+            step(key!("experiment.restart-all"), Down(0)),
+            step(key!("experiment.read-back"), Succeeds(Read, Situation::WithDown(0))),
+        ],
+        conclusion: key!("experiment.power-loss.end"),
+        conclusion_if_equal: Some(key!("experiment.power-loss.end-equal")),
+        lesson: course::WHEN_CERTAIN,
+    },
+];
+
+const fn step(prompt: Key, goal: Goal) -> Step {
+    Step {
+        prompt,
+        goal,
+        button: None,
+    }
+}
+
+impl Step {
+    const fn with_button(self, label: Key, actions: fn(&World) -> Vec<Action>) -> Step {
+        Step {
+            button: Some(CompoundButton { label, actions }),
+            ..self
+        }
+    }
+}
+
+/// Separates the `first` members from the rest of `total`.
+fn split(first: u64, total: u64) -> Action {
+    let sides = [1..=first, first + 1..=total].map(|ids| ids.map(NodeId).collect());
+    Action::Partition {
+        groups: sides.into(),
+    }
+}
+
+fn crash_leader(world: &World) -> Vec<Action> {
+    Vec::from_iter(leader_node(world).map(|it| Action::Crash { member: it.id() }))
+}
+
+fn crash_all(world: &World) -> Vec<Action> {
+    running_nodes(world)
+        .map(|it| Action::Crash { member: it.id() })
+        .collect()
+}

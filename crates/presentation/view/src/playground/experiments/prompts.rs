@@ -1,0 +1,227 @@
+//! Chooses an experiment's prompt: the instruction of its current step, or else the reason why that has to wait.
+
+use super::goals::{Goal, Progress, is_on_its_way};
+use super::network::Situation;
+use super::{Experiment, Step};
+use crate::facts::reachability::{active_nodes, could_lead, leader_with_quorum};
+use crate::frame::TextSpan;
+use crate::members::{node_of, term_of};
+use crate::playground::clients::{CLIENT_IDS, ClientSettings, letter};
+use crate::playground::faults::{CrashButton, crash_button};
+use crate::playground::requests::{ClientCommand, RequestView};
+use crate::playground::tour::TourHighlight;
+use crate::playground::writes::{Response, WriteState};
+use crate::wording::spans::{text_span, tr_spans};
+use crate::wording::text_width::{truncate, truncate_key};
+use quorum_cluster::{Action, ClientId, Member};
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_words::{Key, key, tr};
+
+/// The maximum width of a key or a value in a prompt, in monospace columns.
+const MAX_VALUE_WIDTH: usize = 12;
+
+/// The content of an experiment's panel.
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct ExperimentPrompt {
+    /// The number of steps that are complete.
+    pub step: usize,
+    /// The instruction or the conclusion. Text between two `**` is emphasized.
+    pub text: Vec<TextSpan>,
+    pub is_conclusion: bool,
+    pub highlight: Option<TourHighlight>,
+    /// The label and the actions of a button that carries out the step.
+    pub button: Option<(&'static str, Vec<Action>)>,
+    /// Whether the step has to be carried out at this moment, so that playback should wait.
+    pub is_urgent: bool,
+    /// Whether the cluster no longer suits the step, so that the student should start again.
+    pub needs_restart: bool,
+}
+
+/// A reason why the student can't carry out a step yet.
+enum Obstacle {
+    PendingRequest,
+    Election,
+    /// No client is connected to a suitable member, such as this one.
+    Endpoint(NodeId),
+    /// The cluster has other faults than the step needs.
+    Faults,
+}
+
+impl Experiment {
+    /// Returns the prompt at the playhead. `requests` must be ordered newest first.
+    pub fn prompt(
+        &self,
+        session: &Session,
+        requests: &[RequestView],
+        clients: &ClientSettings,
+        is_paused: bool,
+    ) -> ExperimentPrompt {
+        let setup = (self.setup)();
+        // Every playground cluster starts with one write.
+        let setup_requests = 1 + setup
+            .iter()
+            .filter(|it| matches!(it, Action::Request { .. }))
+            .count();
+        let mut progress = Progress::new(session, requests, setup_requests);
+        let index = progress.advance(self.steps, is_paused);
+        let prompt = match self.steps.get(index) {
+            None => self.conclude(&progress.values),
+            Some(step) => match choose_client(step.goal, &progress, clients) {
+                Ok(_) if step.goal == Goal::Raced && !is_paused => {
+                    explain(Obstacle::PendingRequest, session, false)
+                }
+                Ok(client) => instruct(step, client, &progress),
+                Err(obstacle) => explain(obstacle, session, is_paused),
+            },
+        };
+        ExperimentPrompt {
+            step: index,
+            ..prompt
+        }
+    }
+
+    fn conclude(&self, values: &[Option<&str>]) -> ExperimentPrompt {
+        let spans = values.iter().map(|value| match value {
+            Some(value) => TextSpan::Code(truncate(value, MAX_VALUE_WIDTH)),
+            None => text_span(tr!("value.none")),
+        });
+        let args: Vec<(&str, TextSpan)> = ["first", "second", "third"]
+            .into_iter()
+            .zip(spans)
+            .collect();
+        let if_equal = self
+            .conclusion_if_equal
+            .filter(|_| values.first() == values.get(1));
+        ExperimentPrompt {
+            text: tr_spans(if_equal.unwrap_or(self.conclusion), &args),
+            is_conclusion: true,
+            ..ExperimentPrompt::default()
+        }
+    }
+}
+
+/// Returns the client with which to reach a goal. For a goal that needs no request, any will do.
+fn choose_client(
+    goal: Goal,
+    progress: &Progress,
+    clients: &ClientSettings,
+) -> Result<ClientId, Obstacle> {
+    let (world, faults) = (progress.session.world(), progress.faults());
+    let needs_leader = !matches!(
+        goal,
+        Goal::TimesOut(..) | Goal::Succeeds(ClientCommand::SerializableRead, _)
+    );
+    let unpartitioned = Situation::WithDown(faults.down.len());
+    let (situation, is_pending) = match goal {
+        Goal::Succeeds(command, situation) | Goal::TimesOut(command, situation) => {
+            let is_pending = |request: &RequestView| {
+                request.header().response == Response::Waiting
+                    && progress.matches(request, command, situation)
+                    && (!needs_leader || request.as_write().is_none_or(is_on_its_way))
+            };
+            (situation, progress.new_requests().any(is_pending))
+        }
+        Goal::Forwarding | Goal::OnMajority => {
+            let mut puts = progress.new_puts();
+            (
+                unpartitioned,
+                puts.any(|it| is_on_its_way(it) || it.state == WriteState::Unknown),
+            )
+        }
+        Goal::Paused | Goal::Writing | Goal::Racing => (unpartitioned, false),
+        _ => return Ok(CLIENT_IDS[0]),
+    };
+    let leader = leader_with_quorum(world).map(|it| it.id());
+    // The leader doesn't forward its own clients' writes.
+    let is_suitable = |id: &NodeId| {
+        faults.puts_in(situation, *id) && (goal != Goal::Forwarding || Some(*id) != leader)
+    };
+    let has_quorum = active_nodes(world).any(|it| could_lead(world, it));
+    let member = world.members().map(Member::id).find(is_suitable);
+    let member = member
+        .filter(|_| has_quorum || !needs_leader)
+        .ok_or(Obstacle::Faults)?;
+    if is_pending {
+        return Err(Obstacle::PendingRequest);
+    }
+    let is_writing = |client: &ClientId| {
+        progress
+            .pending_put()
+            .is_some_and(|it| it.client == *client)
+    };
+    let is_waiting = |client: &ClientId| world.pending_operations().any(|it| it.client == *client);
+    let connected = CLIENT_IDS
+        .into_iter()
+        .filter(|it| is_suitable(&clients.endpoint(*it)));
+    let client = connected
+        .min_by_key(|it| (is_writing(it), is_waiting(it)))
+        .ok_or(Obstacle::Endpoint(member))?;
+    let known = node_of(world, clients.endpoint(client)).and_then(|it| it.leader());
+    if needs_leader && (leader.is_none() || known != leader) {
+        return Err(Obstacle::Election);
+    }
+    Ok(client)
+}
+
+fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPrompt {
+    let session = progress.session;
+    let down = progress.faults().down.len();
+    let crashes_leader = down < 2 && matches!(crash_button(session), CrashButton::Crash(_));
+    let highlight = match step.goal {
+        Goal::Split(_) => None,
+        _ if step.button.is_some() => None,
+        Goal::Paused | Goal::Raced => Some(TourHighlight::Play),
+        Goal::Down(0) if down > 1 => Some(TourHighlight::Crash),
+        Goal::LostWithLeader | Goal::SurvivedLeader if crashes_leader => Some(TourHighlight::Crash),
+        Goal::Down(_) | Goal::PowerCut | Goal::LostWithLeader | Goal::SurvivedLeader => {
+            Some(TourHighlight::Power)
+        }
+        Goal::Succeeds(ClientCommand::Read, _) | Goal::TimesOut(ClientCommand::Read, _) => {
+            Some(TourHighlight::Read(client))
+        }
+        Goal::Succeeds(ClientCommand::SerializableRead, _) => {
+            Some(TourHighlight::SerializableRead(client))
+        }
+        _ => Some(TourHighlight::Write(client)),
+    };
+    let rival = progress.pending_put().filter(|_| step.goal == Goal::Racing);
+    let key = rival.map_or(progress.key, |it| &it.key);
+    let args = [
+        ("client", text_span(letter(client))),
+        ("key", TextSpan::Code(truncate_key(key, MAX_VALUE_WIDTH))),
+    ];
+    ExperimentPrompt {
+        text: tr_spans(step.prompt, &args),
+        highlight,
+        button: step
+            .button
+            .map(|it| (tr(it.label), (it.actions)(session.world()))),
+        is_urgent: matches!(step.goal, Goal::LostWithLeader | Goal::SurvivedLeader),
+        ..ExperimentPrompt::default()
+    }
+}
+
+fn explain(obstacle: Obstacle, session: &Session, is_paused: bool) -> ExperimentPrompt {
+    let mut args = Vec::new();
+    let (text, highlight): (Key, _) = match obstacle {
+        Obstacle::Faults => (key!("experiment.changed"), None),
+        Obstacle::Endpoint(id) => {
+            args.push(("member", TextSpan::Member(id, term_of(session.world(), id))));
+            (
+                key!("experiment.connect"),
+                Some(TourHighlight::Endpoint(CLIENT_IDS[0])),
+            )
+        }
+        _ if is_paused => (key!("experiment.play"), Some(TourHighlight::Play)),
+        Obstacle::PendingRequest => (key!("experiment.watch"), None),
+        Obstacle::Election => (key!("experiment.wait-for-leader"), None),
+    };
+    ExperimentPrompt {
+        text: tr_spans(text, &args),
+        highlight,
+        needs_restart: matches!(obstacle, Obstacle::Faults),
+        ..ExperimentPrompt::default()
+    }
+}

@@ -1,0 +1,112 @@
+//! Tests of saving, restoring and sharing the playground's run.
+
+use super::*;
+use crate::ui::tools::experiments::Message as Experiments;
+use crate::ui::tools::playground::SavedState;
+
+fn restored(run: String, state: SavedState) -> Page {
+    let mut page = Page::new_playground(false, false);
+    assert!(page.restore_playground(run, state));
+    while page.tools.share.replay_progress().is_some() {
+        assert_eq!(page.save_playground(), None, "it would overwrite the run");
+        page.send(share::Message::ContinueOpening(1_000));
+    }
+    assert!(page.is_playground() && page.tools.share.previous_run().is_none());
+    page
+}
+
+#[test]
+fn restored_run_has_its_playhead_clients_pause_and_prompt() {
+    for experiment in [None, Some("power-loss")] {
+        let mut page = Page::new_playground(false, false);
+        assert_eq!(page.save_playground(), None);
+        if let Some(name) = experiment {
+            page.send(Experiments::Start(name.into()));
+        }
+        page.send(Play::SetKey(A, "paused 鍵".into()));
+        page.send(Play::SetEndpoint(A, NodeId(1)));
+        page.send(Play::Send(A, ClientCommand::Write));
+        page.send(Play::SetSpeed(Some(Speed::from_index(2))));
+        page.advance(60_000_000);
+        page.send(Play::Seek(crate::sim::SimTime(5_000_000)));
+        let (run, state) = page.save_playground().unwrap();
+        let again = restored(run, state);
+        assert_eq!(again.save_playground(), page.save_playground());
+        assert_eq!(again.position(), page.position());
+        let shown = ".pg-tour, .pg-experiment, .pg-writes, option[selected], [data-testid=speed]";
+        assert_eq!(again.dom().texts(shown), page.dom().texts(shown));
+        assert_eq!(
+            again.dom().attribute(".pg-fields input", "value"),
+            "paused 鍵"
+        );
+    }
+}
+
+#[test]
+fn damaged_state_keeps_the_run_and_a_damaged_run_is_reported() {
+    let mut page = Page::new_playground(false, false);
+    page.send(Play::CrashOrRestart);
+    let (run, _) = page.save_playground().unwrap();
+    let state = SavedState("via-a 99\nvia-b x\nspeed 9999\ntour -1\nexperiment ?\n\0".into());
+    let dom = restored(run.clone(), state).dom();
+    assert_eq!(dom.text("option[selected]"), "via infra5");
+    assert_eq!(dom.member_roles()[2], "crashed");
+
+    let mut page = Page::new_playground(false, false);
+    assert!(!page.restore_playground(run[..run.len() / 2].into(), SavedState::default()));
+    assert_contains(&page.text(".pg-notice"), "is damaged");
+}
+
+#[test]
+fn any_sequence_of_controls_gives_a_run_that_is_restored_exactly() {
+    use crate::view::playground::experiments::EXPERIMENTS;
+    let buttons = [
+        "write-a",
+        "write-b",
+        "read-a",
+        "read-b",
+        "crash",
+        "network",
+        "play",
+        "step-back",
+        "step-forward",
+    ];
+    let mut state = 1_u64;
+    let mut below = |limit: u64| {
+        state = state
+            .wrapping_mul(6_364_136_223_846_793_005)
+            .wrapping_add(1);
+        (state >> 33) % limit
+    };
+    for experiment in EXPERIMENTS {
+        let mut page = Page::new_playground(false, false);
+        page.send(Experiments::Start(experiment.name.into()));
+        for turn in 0..60 {
+            let (member, peer) = (NodeId(1 + below(4)), NodeId(1 + below(4)));
+            let end_us = page.player.session.end().time.0;
+            match below(16) {
+                0 => page.send(Play::Seek(crate::sim::SimTime(
+                    below(2) * below(end_us + 1),
+                ))),
+                1 => page.send(Play::Undo),
+                2 => page.send(PlayerMessage::ToggleFault(Command::Crash, member)),
+                3 => page.send(Navigation::Select(CommandTarget::Member(member), false)),
+                4 => page.send(stage::Message::MoveMember { member, peer }),
+                5 | 6 => page.advance(below(2_000_000)),
+                other => page.send(button_message(buttons[other as usize - 7]).unwrap()),
+            }
+            page.frame_after(FRAME_US);
+            if turn % 10 == 9 {
+                page.refresh();
+                let (run, saved) = page.save_playground().unwrap();
+                let again = restored(run, saved);
+                assert_eq!(
+                    again.player.session.trace_hash(),
+                    page.player.session.trace_hash()
+                );
+                let shown = ".pg-writes, .applied";
+                assert_eq!(again.dom().texts(shown), page.dom().texts(shown));
+            }
+        }
+    }
+}

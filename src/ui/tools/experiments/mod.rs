@@ -1,0 +1,142 @@
+//! The playground's experiments: their list, and the prompt of the one in progress.
+
+mod view;
+
+pub use view::{view, view_list_button};
+
+use crate::cluster::Action;
+use crate::ui::player::{Chunk, Effect, Permission, PlaybackHold, Player, Tool, ViewId};
+use crate::view::playground::experiments::{EXPERIMENTS, Experiment, ExperimentPrompt};
+use crate::view::playground::{ClientSettings, RequestView};
+use crate::words::tr;
+
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub enum Message {
+    ToggleList,
+    /// Replaces the run with that of the named experiment.
+    Start(String),
+    /// Takes the actions of the prompt's button.
+    Act(Vec<Action>),
+}
+
+#[derive(Default)]
+#[non_exhaustive]
+pub struct State {
+    /// The name of the experiment that was started last, and the `Player::run_generation` of its run.
+    pub started: Option<(String, u64)>,
+    pub is_list_open: bool,
+    /// The names of the experiments that the user has finished, separated by spaces.
+    pub finished: String,
+    pub prompt: Option<ExperimentPrompt>,
+    /// Whether playback has already stopped for the current prompt.
+    has_held: bool,
+}
+
+impl Tool for State {
+    type Message = Message;
+    const CHUNK: Chunk = Chunk::Explore;
+
+    fn update(&mut self, message: Message, player: &mut Player) {
+        match message {
+            Message::ToggleList => {
+                self.is_list_open = !self.is_list_open;
+                player.emit(Effect::Focus(
+                    ".pg-experiments, .pg-experiment, [data-press=experiments]",
+                ));
+            }
+            Message::Start(name) => {
+                if let Some(experiment) = Experiment::named(&name) {
+                    player.replace_session(experiment.new_session(), true);
+                    // At a fixed speed, the moments that a prompt is about can pass between two frames.
+                    player.playback.enable_auto_speed();
+                    self.started = Some((name, player.run_generation));
+                    player.emit(Effect::ClusterRestarted);
+                    player.emit(Effect::Focus(".pg-experiment .btn, .pg-experiment"));
+                }
+            }
+            Message::Act(actions) => {
+                for action in actions {
+                    player.try_action(action, ViewId::Stage);
+                }
+                player.emit(Effect::Focus(":focus, .pg-experiment"));
+            }
+        }
+    }
+
+    fn reset(&mut self) {
+        (self.is_list_open, self.prompt) = (false, None);
+    }
+}
+
+impl State {
+    /// Returns the name of the experiment to which the current run belongs.
+    pub fn active_name(&self, player: &Player) -> Option<&str> {
+        let (name, generation) = self.started.as_ref()?;
+        (*generation == player.run_generation).then_some(name)
+    }
+
+    fn active(&self, player: &Player) -> Option<&'static Experiment> {
+        Experiment::named(self.active_name(player)?)
+    }
+
+    fn has_finished(&self, experiment: &Experiment) -> bool {
+        self.finished.split(' ').any(|name| name == experiment.name)
+    }
+
+    /// Recomputes the prompt, and holds playback if the user has to act at this moment.
+    pub fn refresh_prompt(
+        &mut self,
+        player: &mut Player,
+        requests: &[RequestView],
+        clients: &ClientSettings,
+    ) {
+        let Some(experiment) = self.active(player) else {
+            return;
+        };
+        let prompt = experiment.prompt(
+            &player.session,
+            requests,
+            clients,
+            !player.playback.is_playing,
+        );
+        if prompt.is_conclusion && !self.has_finished(experiment) {
+            self.finished = format!("{} {}", experiment.name, self.finished);
+        }
+        let is_due = prompt.is_urgent && player.session.next_action().is_none();
+        if !std::mem::replace(&mut self.has_held, is_due) && is_due {
+            player.playback.hold = PlaybackHold::ForUser;
+        }
+        self.prompt = Some(prompt);
+    }
+}
+
+/// Returns the reason why `?experiment=NAME` can't be opened, if any.
+pub fn url_error(name: &str, player: &Player) -> Option<String> {
+    let Some(experiment) = Experiment::named(name) else {
+        let names: Vec<&str> = EXPERIMENTS.iter().map(|it| it.name).collect();
+        let expected = format!("experiment={}", names.join(", "));
+        return Some(tr!(
+            "embed.mistake",
+            name = "experiment",
+            value = name,
+            expected = expected
+        ));
+    };
+    let missing = missing_permissions(experiment, player);
+    (!missing.is_empty()).then(|| tr!("experiment.not-allowed", names = missing.join(",")))
+}
+
+/// Returns the values that `allow` lacks for an experiment.
+fn missing_permissions(experiment: &Experiment, player: &Player) -> Vec<&'static str> {
+    let is_needed = |permission| match permission {
+        Permission::Write => true,
+        Permission::Crash => experiment.needs_crashes(),
+        Permission::Partition => experiment.needs_partitions(),
+        Permission::ControlPlayback | Permission::OtherFaults => false,
+    };
+    let missing = Permission::ALL
+        .iter()
+        .filter(|(_, it)| is_needed(*it) && !player.permits(*it));
+    missing.map(|(name, _)| *name).collect()
+}

@@ -1,0 +1,52 @@
+//! Space and the arrow keys. They control playback only while the playground has the focus, and otherwise scroll the page.
+
+use super::Message;
+use crate::ui::player::{Permission, Player, dispatcher};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, FocusOptions, HtmlElement};
+use yew::prelude::*;
+
+fn closest(event: &Event, selectors: &str) -> Option<Element> {
+    event
+        .target_dyn_into::<Element>()?
+        .closest(selectors)
+        .ok()?
+}
+
+/// Returns the `keydown` handler of the playground's root element.
+pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
+    let may_step = player.permits(Permission::ControlPlayback);
+    Callback::from(move |event: KeyboardEvent| {
+        let is_modified =
+            event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
+        if is_modified
+            || event.default_prevented()
+            || closest(&event, "[type=text], select").is_some()
+        {
+            return;
+        }
+        let message = match &event.key()[..] {
+            " " if closest(&event, "button, summary").is_none() => Message::PlayOrPause,
+            "ArrowLeft" if may_step => Message::Step(false),
+            "ArrowRight" if may_step => Message::Step(true),
+            _ => return,
+        };
+        event.prevent_default();
+        dispatcher().emit(message);
+    })
+}
+
+/// Focuses the playground instead of a clicked button, so that Space pauses instead of pressing the button again.
+pub fn on_mouse_down(event: MouseEvent) {
+    if closest(&event, ".btn, .pg-link, .pg-write, .stage [role=button]").is_some()
+        && let Some(root) = closest(&event, ".pg")
+    {
+        event.prevent_default();
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        // Focusing doesn't fail.
+        let _ = root
+            .unchecked_ref::<HtmlElement>()
+            .focus_with_options(&options);
+    }
+}

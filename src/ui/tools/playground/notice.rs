@@ -1,0 +1,97 @@
+//! The playground's notice: a hint or a warning that needs no response, and so doesn't replace the status line.
+
+use super::{Message, State};
+use crate::cluster::Action;
+use crate::kv::Request;
+use crate::timeline::{BranchId, Position, Session};
+use crate::ui::components::{button, close_button};
+use crate::words::tr;
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Notice {
+    /// An action at the position `at` has replaced `count` later ones, which are still on `branch`.
+    Replaced {
+        count: usize,
+        branch: BranchId,
+        at: Position,
+    },
+    PartitionHint,
+    /// The user has written a value such as `age=10`, and may have meant a key.
+    KeyInValue,
+    /// A change of the size has discarded the user's requests.
+    NewCluster,
+    NoNextStep,
+    NoPreviousStep,
+    SaveFailed,
+    RestoreFailed,
+}
+
+impl Notice {
+    /// Returns the notice to show instead of `shown` after an action, which was taken on `branch`.
+    pub(super) fn after_action(
+        shown: Option<Notice>,
+        session: &Session,
+        branch: BranchId,
+        may_hint: bool,
+    ) -> Option<Notice> {
+        let info = |id| session.branches().find(|it| it.id == id);
+        let (before, now) = (info(branch)?, info(session.current_branch())?);
+        if before.id != now.id {
+            let added = session
+                .past_actions()
+                .take_while(|it| it.step > now.fork.step)
+                .count();
+            let count = (before.actions + added).saturating_sub(now.actions);
+            if count > 0 {
+                return Some(Notice::Replaced {
+                    count,
+                    branch,
+                    at: now.fork,
+                });
+            }
+        }
+        match (shown, session.last_action()?.action) {
+            // Several actions in one pause are undone together.
+            (Some(Notice::Replaced { at, .. }), _) if at.time == session.now() => shown,
+            (Some(Notice::SaveFailed), _) => shown,
+            (_, Action::Partition { .. }) if may_hint => Some(Notice::PartitionHint),
+            (
+                _,
+                Action::Request {
+                    request: Request::Put(put),
+                    ..
+                },
+            ) if put.value.contains(&b'=') => Some(Notice::KeyInValue),
+            _ => None,
+        }
+    }
+
+    fn text(self) -> String {
+        let text = match self {
+            Notice::Replaced { count: 1, .. } => tr!("playground.replaced-one"),
+            Notice::Replaced { count, .. } => return tr!("playground.replaced", n = count),
+            Notice::PartitionHint => tr!("playground.partition-hint"),
+            Notice::KeyInValue => tr!("playground.key-in-value"),
+            Notice::NewCluster => tr!("playground.new-cluster"),
+            Notice::NoNextStep => tr!("playground.no-next-step"),
+            Notice::NoPreviousStep => tr!("playground.no-previous-step"),
+            Notice::SaveFailed => tr!("playground.save-failed"),
+            Notice::RestoreFailed => tr!("playground.restore-failed"),
+        };
+        text.to_owned()
+    }
+}
+
+pub fn view_notice(state: &State) -> Html {
+    html! {
+        <div class="pg-notice" role="status">
+            if let Some(notice) = state.notice {
+                <p>{notice.text()}</p>
+                if matches!(notice, Notice::Replaced { .. }) { {button("btn", tr!("playground.undo"), Message::Undo)} }
+                {close_button("close-notice", Message::DismissNotice)}
+            }
+        </div>
+    }
+}

@@ -1,0 +1,189 @@
+//! Handles the playground's messages, and reacts to the user's actions from any source.
+
+use super::{Message, Notice, State};
+use crate::cluster::{Action, ClientId, EtcdVersion};
+use crate::ui::player::{Effect, PlaybackHold, Player, ViewId};
+use crate::view::narrator::{step_to_next_sentence, step_to_previous_sentence};
+use crate::view::playground::{self, CLUSTER_SIZES, ClientCommand, CrashButton, TOUR_CLUSTER_SIZE};
+use crate::words::tr;
+
+impl State {
+    /// Reacts to an action since the last call, and returns whether there was one. A pause lasts, but a hold ends,
+    /// unless the guided tour now waits for a write.
+    pub fn after_update(&mut self, player: &mut Player) -> bool {
+        if !player.is_playground {
+            // An experiment has replaced the run.
+            self.init_for_session(player, false);
+        }
+        let (session, playback) = (&player.session, &mut player.playback);
+        let edit = (session.current_branch(), session.edits());
+        let before = self.last_edit.replace(edit).filter(|it| *it != edit);
+        if let Some((branch, _)) = before {
+            let waits = self
+                .tour
+                .as_ref()
+                .is_some_and(|it| it.awaits_write(session));
+            playback.hold = if waits {
+                PlaybackHold::ForUser
+            } else {
+                PlaybackHold::None
+            };
+            (self.is_edited, self.awaits_play, self.open_menu) = (true, true, None);
+            self.notice =
+                Notice::after_action(self.notice, session, branch, !self.has_shown_partition_hint);
+            self.has_shown_partition_hint |= self.notice == Some(Notice::PartitionHint);
+        }
+        self.awaits_play &= !playback.is_playing;
+        before.is_some()
+    }
+
+    pub(super) fn handle(&mut self, message: Message, player: &mut Player) -> Result<(), String> {
+        let members = player.session.options().members;
+        self.notice
+            .take_if(|it| matches!(it, Notice::NoNextStep | Notice::NoPreviousStep));
+        match message {
+            Message::Send(client, command) => self.send(client, command, player)?,
+            Message::RetrySerializable(client, key) => {
+                self.client_settings.set_key(client, key);
+                self.send(client, ClientCommand::SerializableRead, player)?;
+                keep_focus_in_card(client, player);
+            }
+            Message::SetKey(client, text) => self.client_settings.set_key(client, text),
+            Message::SetValue(client, text) => self.client_settings.set_value(client, text),
+            Message::SetEndpoint(client, member) => {
+                self.client_settings.set_endpoint(client, member)
+            }
+            Message::ToggleMenu(client) if self.open_menu == Some(client) => {
+                self.open_menu = None;
+                keep_focus_in_card(client, player);
+            }
+            Message::ToggleMenu(client) => self.open_menu = Some(client),
+            Message::CrashOrRestart => crash_or_restart(player)?,
+            Message::PartitionOrHeal => self.partition_or_heal(player)?,
+            Message::Reset => {
+                let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
+                self.start_new_cluster(members, with_tour, player);
+            }
+            Message::GrowOrShrinkCluster(grows) => {
+                let members = if grows { members + 1 } else { members - 1 };
+                if !CLUSTER_SIZES.contains(&members) {
+                    return Err(tr!("playground.size-limit").to_owned());
+                }
+                let had_requests =
+                    self.requests.len() > 1 || self.notice == Some(Notice::NewCluster);
+                self.start_new_cluster(members, false, player);
+                self.notice = had_requests.then_some(Notice::NewCluster);
+            }
+            Message::RestartTour => {
+                player.playback.is_playing = true;
+                self.start_new_cluster(TOUR_CLUSTER_SIZE, true, player);
+                player.emit(Effect::Focus("[data-press=write-a]"));
+            }
+            Message::PlayOrPause => player.toggle_playback(),
+            Message::Step(forward) => self.step(forward, player),
+            Message::Seek(time) | Message::PlayFrom(time) => {
+                player.seek_time(time);
+                player.playback.hold = PlaybackHold::None;
+                player.playback.is_playing = message == Message::PlayFrom(time);
+            }
+            Message::SetSpeed(Some(speed)) => player.playback.set_speed(speed),
+            Message::SetSpeed(None) => player.playback.enable_auto_speed(),
+            Message::Undo => self.undo(player),
+            Message::DismissNotice => self.notice = None,
+        }
+        Ok(())
+    }
+
+    fn send(
+        &mut self,
+        client: ClientId,
+        command: ClientCommand,
+        player: &mut Player,
+    ) -> Result<(), String> {
+        let card = self
+            .client_settings
+            .card_for_requests(client, &self.requests);
+        let action = self
+            .client_settings
+            .request_action(&card, command, player.session.world())?;
+        if player.try_action(action, ViewId::Stage) && self.open_menu == Some(client) {
+            keep_focus_in_card(client, player);
+        }
+        Ok(())
+    }
+
+    fn partition_or_heal(&mut self, player: &mut Player) -> Result<(), String> {
+        let world = player.session.world();
+        let action = if playground::is_partitioned(world) {
+            Action::Heal
+        } else {
+            playground::partition_action(world, &mut self.client_settings)
+                .ok_or(tr!("playground.no-network"))?
+        };
+        player.try_action(action, ViewId::Stage);
+        Ok(())
+    }
+
+    fn step(&mut self, forward: bool, player: &mut Player) {
+        (player.playback.is_playing, player.playback.hold) = (false, PlaybackHold::None);
+        let (has_moved, notice) = if forward {
+            (
+                step_to_next_sentence(&mut player.session),
+                Notice::NoNextStep,
+            )
+        } else {
+            (
+                step_to_previous_sentence(&mut player.session),
+                Notice::NoPreviousStep,
+            )
+        };
+        if !has_moved && !matches!(self.notice, Some(Notice::Replaced { .. })) {
+            self.notice = Some(notice);
+        }
+    }
+
+    fn undo(&mut self, player: &mut Player) {
+        if let Some(Notice::Replaced { branch, at, .. }) = self.notice.take() {
+            player.switch_branch(branch);
+            player.seek_position(at);
+            self.last_edit = Some((branch, player.session.edits()));
+            player.emit(Effect::Focus("[data-press=play]"));
+        }
+    }
+
+    fn start_new_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
+        let initial = self.initial_session.as_deref();
+        let initial = initial.filter(|s| s.options().members == members).cloned();
+        let session = initial
+            .unwrap_or_else(|| playground::new_cluster_with_version(members, EtcdVersion::LATEST));
+        player.replace_session(session, player.playback.is_playing);
+        self.init_for_session(player, with_tour);
+        player.emit(Effect::ClusterRestarted);
+    }
+}
+
+fn crash_or_restart(player: &mut Player) -> Result<(), String> {
+    let down = playground::crashed_members(player.session.world());
+    let actions = match playground::crash_button(&player.session) {
+        _ if down.len() > 1 => down
+            .into_iter()
+            .map(|member| Action::Restart { member })
+            .collect(),
+        CrashButton::Crash(member) => vec![Action::Crash { member }],
+        CrashButton::Restart(member) => vec![Action::Restart { member }],
+        _ => return Err(tr!("playground.no-leader").to_owned()),
+    };
+    for action in actions {
+        player.try_action(action, ViewId::Stage);
+    }
+    Ok(())
+}
+
+/// Moves the focus from a control that disappears to the client's menu button. After a click, the playground keeps it.
+fn keep_focus_in_card(client: ClientId, player: &mut Player) {
+    let selectors = [
+        ".pg:focus, [data-press=menu-a]",
+        ".pg:focus, [data-press=menu-b]",
+    ];
+    player.emit(Effect::Focus(selectors[usize::from(client.0 > 0)]));
+}
