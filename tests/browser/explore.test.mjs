@@ -148,6 +148,7 @@ for (const size of [laptop, phone]) {
     await accessibleInBothThemes(page);
     await named(page, 'Can the minority still read?').click();
     await expect(find(page, '.pg-experiment')).toBeInViewport({ ratio: 0.99 });
+    await expect(find(page, ':focus-visible')).toHaveCount(0);
     await button(page, 'menu-b').click();
     await accessibleInBothThemes(page);
   });

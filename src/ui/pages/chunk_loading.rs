@@ -78,6 +78,7 @@ impl Page {
             Message::Navigate(Navigation::Explain(_) | Navigation::ExplainStatusLine) => {
                 for_view(ViewId::Why)
             }
+            Message::Navigate(Navigation::StepSentence(_)) => &[Chunk::Explore],
             Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
             Message::Navigate(Navigation::ToggleMemberView) if self.can_open_member_view() => {
                 Chunk::FOR_WORKBENCH

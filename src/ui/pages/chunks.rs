@@ -106,6 +106,7 @@ chunk! { explore with the tools of Chunk::Explore {
     fn refresh_prompt(tools: &mut Tools, player: &mut Player) {
         tools.experiments.refresh_prompt(player, &tools.playground.requests, &tools.playground.client_settings)
     }
+    fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
     fn url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
     /// Keeps the playground's code in few files, as `keep_lesson_chunk_unsplit` does for lessons. It is never called.
     fn link_playground() { std::hint::black_box(playground::CODE); }

@@ -239,6 +239,7 @@ impl Page {
             Navigation::ToggleView(view) => self.toggle_view(view),
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
+            Navigation::StepSentence(forward) => chunks::explore::step(self, forward),
             Navigation::Seek(position) => self.player.seek_position(position),
             Navigation::Explain(_) | Navigation::ExplainStatusLine
                 if self.route.route_for_view(self, ViewId::Why) == TargetRoute::Unavailable => {}

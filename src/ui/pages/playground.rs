@@ -12,7 +12,7 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// Media query for windows whose stage has no room for a card, which then takes the log's place.
-const DOCKED_CARD_QUERY: &str = "(width < 60em), (height < 36em)";
+const DOCKED_CARD_QUERY: &str = "(width < 75em), (height < 36em)";
 
 #[non_exhaustive]
 pub struct PlaygroundRoute;
@@ -177,7 +177,7 @@ impl Page {
             (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
         );
         html! {
-            <main {class} tabindex="-1" onkeydown={playground::on_key_down(player)} onmousedown={playground::on_mouse_down}>
+            <main {class} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 <div class="pg-stage">{playground::view_client_cards(state, player, suggested)}{stage}</div>
                 {playground::view_status_line(player, &self.announcement)}

@@ -3,6 +3,10 @@
 use super::{Page, chunks};
 use crate::raft::NodeId;
 use crate::ui::player::{Chunk, Highlights, Lifecycle, ViewId};
+use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
+
+/// The longest wall-clock time between two updates of an experiment's prompt, if an urgent one may follow.
+const PROMPT_INTERVAL_US: u64 = 300_000;
 
 impl Page {
     /// Advances playback by `wall_us` of real time, or until `should_stop` returns `true`. Returns the unused time in
@@ -11,6 +15,17 @@ impl Page {
         let rate = self.player.rate();
         if !(rate > 0.0 || self.player.playback.is_on_hold()) {
             return 0;
+        }
+        // On a slow device, the moment at which an experiment holds playback could pass between two frames.
+        let prompt = self.tools.experiments.prompt.as_ref();
+        if wall_us > PROMPT_INTERVAL_US
+            && self.is_playground()
+            && prompt.is_some_and(|it| it.precedes_urgent)
+        {
+            let left_us = self.advance_time_slice(PROMPT_INTERVAL_US, should_stop);
+            self.needs_render |= self.refresh_view_models(false);
+            let rest_us = wall_us.min(MAX_WALL_US_PER_FRAME) - PROMPT_INTERVAL_US;
+            return left_us + self.advance_time_slice(rest_us, should_stop);
         }
         let left_us = self.player.advance_time_slice(wall_us, should_stop);
         let wall_us = wall_us.saturating_sub(left_us);

@@ -7,7 +7,7 @@ pub enum Chunk {
     Core,
     /// The playground's controls, status line, list of requests and tour.
     Playground,
-    /// The member card, the message card and the experiments. It loads once the playground responds.
+    /// Stepping, the member card, the message card and the experiments. It loads once the playground responds.
     Explore,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,

@@ -36,6 +36,8 @@ pub enum Navigation {
     ToggleMemberView,
     /// Moves the playhead.
     Seek(Position),
+    /// Pauses the playground at the next sentence of the status line (`true`), or at the previous one.
+    StepSentence(bool),
     /// Opens the panel that lists client operations, and selects the given operation.
     ShowOperation(OperationId),
 }

@@ -5,8 +5,12 @@ use crate::ui::components::{button, close_button};
 use crate::ui::player::Player;
 use crate::view::RoleView;
 use crate::view::inspector::cards::{CardAction, MemberCard, MessageCard};
+use crate::view::replication::truncate;
 use crate::words::tr;
 use yew::prelude::*;
+
+/// The maximum width of a key, a value or a field, in monospace columns.
+const MAX_TEXT_WIDTH: usize = 60;
 
 /// Renders the open card, if any.
 pub fn view(state: &State, player: &Player) -> Html {
@@ -50,7 +54,8 @@ fn view_message(card: &MessageCard, player: &Player) -> Html {
 }
 
 fn view_row(name: &str, value: String) -> Html {
-    html! { <div><dt>{name.to_owned()}</dt><dd>{value}</dd></div> }
+    let [name, short] = [name, &value].map(|text| truncate(text, MAX_TEXT_WIDTH));
+    html! { <div><dt>{name}</dt><dd title={(short != value).then_some(value)}>{short.clone()}</dd></div> }
 }
 
 fn view_card(

@@ -6,7 +6,7 @@ use crate::ui::components::{
     STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, glossary_term_button, input_value, on_click,
     selected_index, term_style,
 };
-use crate::ui::player::{Permission, Player, Speed, dispatcher};
+use crate::ui::player::{Navigation, Permission, Player, Speed, dispatcher};
 use crate::view::names::format_duration;
 use crate::view::playground::{
     CLUSTER_SIZES, CrashButton, TourHighlight, TrackSegment, crashed_members,
@@ -77,10 +77,10 @@ fn view_playback_buttons(player: &Player, play_class: Classes) -> Html {
     let icon_button = |id: &'static str,
                        class: Classes,
                        (name, shape): (&'static str, &'static str),
-                       message: Message| {
+                       onclick: Callback<MouseEvent>| {
         html! {
             <button type="button" class={classes!("btn", class)} data-press={id} aria-label={name} title={name}
-                data-speed={(id == "play").then(|| player.playback.speed_label())} onclick={on_click(message)}>
+                data-speed={(id == "play").then(|| player.playback.speed_label())} {onclick}>
                 <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={shape} fill="currentColor" /></svg>
             </button>
         }
@@ -92,7 +92,7 @@ fn view_playback_buttons(player: &Player, play_class: Classes) -> Html {
                 id,
                 classes!("ghost", "pg-step"),
                 look,
-                Message::Step(forward),
+                on_click(Navigation::StepSentence(forward)),
             )
         })
     };
@@ -104,7 +104,7 @@ fn view_playback_buttons(player: &Player, play_class: Classes) -> Html {
     html! {
         <div class="pg-playback">
             {step("step-back", (tr!("play.step-back"), STEP_BACK_ICON_PATH), false)}
-            {icon_button("play", classes!("pg-play", play_class), play, Message::PlayOrPause)}
+            {icon_button("play", classes!("pg-play", play_class), play, on_click(Message::PlayOrPause))}
             {step("step-forward", (tr!("play.step"), STEP_FORWARD_ICON_PATH), true)}
         </div>
     }

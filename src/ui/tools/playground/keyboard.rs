@@ -1,7 +1,7 @@
 //! Space and the arrow keys. They control playback only while the playground has the focus, and otherwise scroll the page.
 
 use super::Message;
-use crate::ui::player::{Permission, Player, dispatcher};
+use crate::ui::player::{Navigation, Permission, Player, dispatcher};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
@@ -25,23 +25,23 @@ pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
         {
             return;
         }
-        let message = match &event.key()[..] {
-            " " if closest(&event, "button, summary").is_none() => Message::PlayOrPause,
-            "ArrowLeft" if may_step => Message::Step(false),
-            "ArrowRight" if may_step => Message::Step(true),
+        match &event.key()[..] {
+            " " if closest(&event, "button, summary").is_none() => {
+                dispatcher().emit(Message::PlayOrPause)
+            }
+            key @ ("ArrowLeft" | "ArrowRight") if may_step => {
+                dispatcher().emit(Navigation::StepSentence(key == "ArrowRight"))
+            }
             _ => return,
-        };
+        }
         event.prevent_default();
-        dispatcher().emit(message);
     })
 }
 
-/// Focuses the playground instead of a clicked button, so that Space pauses instead of pressing the button again.
-pub fn on_mouse_down(event: MouseEvent) {
-    if closest(&event, ".btn, .pg-link, .pg-write, .stage [role=button]").is_some()
-        && let Some(root) = closest(&event, ".pg")
-    {
-        event.prevent_default();
+/// Moves the focus from a clicked button to the playground, so that Space pauses instead of pressing the button again.
+pub fn on_mouse_up(event: MouseEvent) {
+    const ROOT: &str = ".pg:has(:focus:is(.btn, .pg-link, .pg-write, .stage [role=button]))";
+    if let Some(root) = closest(&event, ROOT) {
         let options = FocusOptions::new();
         options.set_prevent_scroll(true);
         // Focusing doesn't fail.

@@ -13,7 +13,7 @@ mod update;
 
 pub use clients::view_client_cards;
 pub use controls::{view_cluster_size, view_fault_and_play_buttons, view_rewind_bar};
-pub use keyboard::{on_key_down, on_mouse_down};
+pub use keyboard::{on_key_down, on_mouse_up};
 pub use notice::{Notice, view_notice};
 pub use request_list::view_requests;
 pub use saved_state::SavedState;
@@ -59,8 +59,6 @@ pub enum Message {
     /// Starts a new cluster and restarts the guided tour from its first step.
     RestartTour,
     PlayOrPause,
-    /// Pauses at the next sentence of the status line (`true`), or at the previous one.
-    Step(bool),
     /// Moves the playhead and pauses.
     Seek(SimTime),
     /// Moves the playhead and starts playback.

@@ -68,6 +68,10 @@ impl Notice {
         }
     }
 
+    pub(super) fn is_about_step(self) -> bool {
+        matches!(self, Notice::NoNextStep | Notice::NoPreviousStep)
+    }
+
     fn text(self) -> String {
         let text = match self {
             Notice::Replaced { count: 1, .. } => tr!("playground.replaced-one"),

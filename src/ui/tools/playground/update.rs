@@ -39,8 +39,7 @@ impl State {
 
     pub(super) fn handle(&mut self, message: Message, player: &mut Player) -> Result<(), String> {
         let members = player.session.options().members;
-        self.notice
-            .take_if(|it| matches!(it, Notice::NoNextStep | Notice::NoPreviousStep));
+        self.notice.take_if(|it| it.is_about_step());
         match message {
             Message::Send(client, command) => self.send(client, command, player)?,
             Message::RetrySerializable(client, key) => {
@@ -80,7 +79,6 @@ impl State {
                 player.emit(Effect::Focus("[data-press=write-a]"));
             }
             Message::PlayOrPause => player.toggle_playback(),
-            Message::Step(forward) => self.step(forward, player),
             Message::Seek(time) | Message::PlayFrom(time) => {
                 player.seek_time(time);
                 player.playback.hold = PlaybackHold::None;
@@ -124,7 +122,10 @@ impl State {
         Ok(())
     }
 
-    fn step(&mut self, forward: bool, player: &mut Player) {
+    /// Pauses at the next or the previous sentence. It has no message of this tool, so that its code can load later.
+    pub fn step(&mut self, forward: bool, player: &mut Player) {
+        player.error = None;
+        self.notice.take_if(|it| it.is_about_step());
         (player.playback.is_playing, player.playback.hold) = (false, PlaybackHold::None);
         let (has_moved, notice) = if forward {
             (

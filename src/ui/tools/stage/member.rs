@@ -174,7 +174,12 @@ impl MemberProps {
     /// its short name. A smaller line above may show the key, the short name or the term.
     fn view_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
-        let font = (radius * 0.28).clamp(10.0, 12.0);
+        let min_font = if self.positions.is_playground && radius < 24.0 {
+            9.0
+        } else {
+            10.0
+        };
+        let font = (radius * 0.28).clamp(min_font, 12.0);
         let heading = match value {
             Some(value) if layout.fits_key_name() => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;

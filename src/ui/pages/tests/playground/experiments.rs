@@ -121,3 +121,15 @@ fn url_reports_an_unknown_experiment_and_one_that_allow_prevents() {
     let dom = embed(&[("experiment", "race"), ("allow", "write")]).dom();
     assert!(dom.has(".pg-experiment") && !dom.has("[data-press=experiments]"));
 }
+
+#[test]
+fn time_stops_for_the_crash_even_if_frames_are_far_apart() {
+    let mut page = embed(&[("experiment", "mid-write")]);
+    page.send(Play::Send(A, ClientCommand::Write));
+    page.frame_after(100_000);
+    (0..4).for_each(|_| page.frame_after(1_500_000));
+    assert_contains(&page.text(PROMPT), "Crash the leader now");
+    page.send(Play::PlayOrPause);
+    (0..6).for_each(|_| page.frame_after(1_500_000));
+    assert_eq!(page.text(".pg-state"), "Committed", "Play overrides it");
+}

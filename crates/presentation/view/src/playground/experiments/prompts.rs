@@ -35,6 +35,8 @@ pub struct ExperimentPrompt {
     pub button: Option<(&'static str, Vec<Action>)>,
     /// Whether the step has to be carried out at this moment, so that playback should wait.
     pub is_urgent: bool,
+    /// Whether the next step is urgent. It lasts for only one message delay, so the prompt needs frequent updates.
+    pub precedes_urgent: bool,
     /// Whether the cluster no longer suits the step, so that the student should start again.
     pub needs_restart: bool,
 }
@@ -78,6 +80,7 @@ impl Experiment {
         };
         ExperimentPrompt {
             step: index,
+            precedes_urgent: self.steps.get(index + 1).is_some_and(is_urgent),
             ..prompt
         }
     }
@@ -165,6 +168,10 @@ fn choose_client(
     Ok(client)
 }
 
+fn is_urgent(step: &Step) -> bool {
+    matches!(step.goal, Goal::LostWithLeader | Goal::SurvivedLeader)
+}
+
 fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPrompt {
     let session = progress.session;
     let down = progress.faults().down.len();
@@ -198,7 +205,7 @@ fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPro
         button: step
             .button
             .map(|it| (tr(it.label), (it.actions)(session.world()))),
-        is_urgent: matches!(step.goal, Goal::LostWithLeader | Goal::SurvivedLeader),
+        is_urgent: is_urgent(step),
         ..ExperimentPrompt::default()
     }
 }
