@@ -4,6 +4,7 @@ use super::layers::FaultId;
 use super::link::{Link, LinkChange, LinkOptions, LinkVerdict};
 use super::small_map::SmallMap;
 use super::time::SimTime;
+use quorum_base::SharedSort;
 use rand_pcg::Pcg32;
 use rustc_hash::FxHashMap;
 use serde::Serialize;
@@ -302,7 +303,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
                 flight.release(now);
             }
         }
-        released.sort();
+        released.shared_sort();
         released.into_iter().map(|(_, id)| id).collect()
     }
 

@@ -432,7 +432,7 @@ fn view_etcd_key_caption(key: &str, positions: &Positions) -> Html {
 fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let (members, replication) = (&props.frame.members, &props.replication_status);
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
-    let members = members.iter().zip(names::monograms(&names));
+    let members = members.iter().zip(names::ascii_monograms(&names));
     let members = members.map(|(member, short_name)| {
         let is_student = props.highlights.student_member == Some(member.id);
         let mut heartbeats = replication.heartbeat_links.iter();

@@ -1,6 +1,7 @@
 //! Partitions the key space into groups whose histories can be checked independently.
 
 use crate::spec::Span;
+use quorum_base::SharedSort;
 
 /// A map from disjoint key ranges to group numbers. Keys that one request accesses together share a group.
 #[derive(Clone, Debug, Default)]
@@ -32,7 +33,7 @@ impl KeyPartition {
             .flat_map(|span| self.spans[self.overlapping_spans(span)].iter())
             .map(|(_, group)| *group)
             .collect();
-        groups.sort_unstable();
+        groups.shared_sort();
         groups.dedup();
         let group = groups.first().copied().unwrap_or(new_group);
         for span in spans {

@@ -8,6 +8,7 @@ use super::problem::SearchProblem;
 use super::pruning::WritePruner;
 use super::search_state::SearchState;
 use super::visited::VisitedStates;
+use quorum_base::SharedSort;
 use rustc_hash::FxHashMap;
 
 /// A backtracking search for a linearization of a history.
@@ -165,7 +166,7 @@ impl<'a> Search<'a> {
                 Some((operation.reply.revision.filter(|_| called)?, index))
             });
         let mut by_revision: Vec<(u64, u32)> = with_revision.collect();
-        by_revision.sort_unstable();
+        by_revision.shared_sort();
         Search {
             problem,
             ops_by_revision: by_revision,
@@ -601,7 +602,7 @@ impl<'a> Search<'a> {
 fn find_earlier_duplicates(operations: &[Operation]) -> Vec<Option<u32>> {
     let mut duplicates = vec![None; operations.len()];
     let mut order: Vec<u32> = (0..).take(operations.len()).collect();
-    order.sort_by_key(|index| operations[*index as usize].called);
+    order.shared_sort_by_key(|index| operations[*index as usize].called);
     let mut last = FxHashMap::default();
     for index in order {
         let operation = &operations[index as usize];

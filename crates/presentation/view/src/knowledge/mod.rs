@@ -166,7 +166,7 @@ fn known_peers(
     let mut ids: BTreeSet<NodeId> = configured.chain(senders).copied().collect_by_insert();
     ids.insert(member.id());
     let labels: Vec<String> = ids.iter().map(|id| names.member(*id)).collect();
-    let signs = names::monograms(&labels.iter().map(String::as_str).collect::<Vec<&str>>());
+    let signs = names::ascii_monograms(&labels.iter().map(String::as_str).collect::<Vec<&str>>());
     let peer = |((id, name), sign): ((NodeId, String), String)| Peer {
         id,
         name,

@@ -15,18 +15,34 @@ use std::collections::BTreeSet;
 
 /// Abbreviates a member's name to the first number in it (at most three digits), or to its initial if it has no number.
 pub fn monogram(name: &str) -> String {
+    ascii_monogram(name).to_uppercase()
+}
+
+fn ascii_monogram(name: &str) -> String {
     let number = name
         .split(|c: char| !c.is_ascii_digit())
         .find(|digits| !digits.is_empty());
     match number {
         Some(number) => number.chars().take(3).collect(),
-        None => name.chars().take(1).flat_map(char::to_uppercase).collect(),
+        None => name
+            .chars()
+            .take(1)
+            .map(|it| it.to_ascii_uppercase())
+            .collect(),
     }
 }
 
 /// Abbreviates member names to the rightmost number that tells them all apart: `ip-10-0-1-12.ec2` and
 /// `ip-10-0-1-45.ec2` become `12` and `45`. If there is no such number, applies [`monogram`] to each name.
 pub fn monograms(names: &[&str]) -> Vec<String> {
+    ascii_monograms(names)
+        .iter()
+        .map(|it| it.to_uppercase())
+        .collect()
+}
+
+/// Like [`monograms`], but an initial outside ASCII keeps its case. That saves 5 kB of Unicode tables in the first download.
+pub fn ascii_monograms(names: &[&str]) -> Vec<String> {
     let numbers = |name: &&str| -> Vec<String> {
         let digits = name.split(|c: char| !c.is_ascii_digit());
         let numbers = digits.filter(|digits| !digits.is_empty());
@@ -43,7 +59,7 @@ pub fn monograms(names: &[&str]) -> Vec<String> {
     };
     let indexes = 0..numbers.first().map_or(0, Vec::len);
     let distinct = indexes.filter_map(column).rfind(are_distinct);
-    distinct.unwrap_or_else(|| names.iter().map(|name| monogram(name)).collect())
+    distinct.unwrap_or_else(|| names.iter().map(|name| ascii_monogram(name)).collect())
 }
 
 /// Returns the name that a member has unless it is launched with another, such as `infra1`.
@@ -147,6 +163,8 @@ mod tests {
 
     #[test]
     fn monogram_is_the_number_or_initial_of_the_name() {
+        assert_eq!(monograms(&["ágata", "bia"]), ["Á", "B"]);
+        assert_eq!(ascii_monograms(&["ágata", "bia"]), ["á", "B"]);
         let actual = ["infra3", "infra2-tokyo-b", "etcd-0", "newcomer", ""].map(monogram);
         assert_eq!(actual, ["3", "2", "0", "N", ""]);
     }
