@@ -78,10 +78,15 @@ impl PlaygroundRoute {
         }
     }
 
+    /// Brings the tools in line with each other after a message.
     pub(super) fn react(page: &mut Page) {
         let tools = &mut page.tools;
         if tools.playground.after_update(&mut page.player) {
             page.layout.close(ViewId::Why);
+            // On a phone, the card would cover the notice.
+            if tools.playground.notice.is_some() {
+                tools.cards.close(&mut page.player);
+            }
         }
         tools.cards.close_if_outdated(&mut page.player);
         if tools.share.replay_progress().is_none() {

@@ -289,7 +289,7 @@ impl Player {
             self.displayed_etcd_key.get()
         };
         let is_about_messages = self.highlights.has_messages()
-            || matches!(self.selection.target, CommandTarget::Message(_));
+            || !self.is_playground && matches!(self.selection.target, CommandTarget::Message(_));
         let labelling = ValueLabeller::new(key, is_about_messages);
         self.narration = narrate(session);
         let mut frame = labelling.build_narrated_frame(session, &self.narration);

@@ -6,7 +6,9 @@ use crate::ui::components::{on_click, on_input, selected_index, status_color_cla
 use crate::ui::player::{Permission, Player, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::RoleView;
-use crate::view::playground::{CLIENT_IDS, ClientCard, ClientCommand, RequestView, TourHighlight};
+use crate::view::playground::{
+    CLIENT_IDS, ClientCard, ClientCommand, KEY, RequestView, TourHighlight,
+};
 use crate::view::replication::{truncate, truncate_key};
 use crate::words::tr;
 use yew::prelude::*;
@@ -51,9 +53,15 @@ impl Memo for ClientCardProps {
             "second"
         };
         let (key, value) = (
-            truncate_key(&card.key, MAX_TEXT_WIDTH),
+            truncate_key(card.key.trim(), MAX_TEXT_WIDTH),
             truncate(&card.input, MAX_TEXT_WIDTH),
         );
+        // A small card has no key field, so its button names any other key.
+        let value = if key == KEY {
+            value
+        } else {
+            format!("{key}={value}")
+        };
         let serializable = self.highlight(TourHighlight::SerializableRead(id));
         let leads_to_menu =
             serializable.filter(|_| !self.is_menu_open && self.failed_read_key().is_none());

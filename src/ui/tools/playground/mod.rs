@@ -148,10 +148,10 @@ impl Tool for State {
             self.write_outcome_cache = (branch, WriteTracker::default());
         }
         let recent = self.write_outcome_cache.1.recent_requests(session);
+        self.client_settings.rewind_to(session);
         // While the past stands still, the user may choose another endpoint.
         if !session.is_live() && *self.requests != recent {
             self.client_settings.follow_pending_requests(&recent);
-            self.client_settings.rewind_to(session);
         }
         self.requests.set_if_changed(recent);
         self.client_settings.fail_over(session.world());

@@ -193,7 +193,7 @@ impl MemberProps {
             {
                 Some((
                     "applied-key",
-                    truncate_key(&value.key, (radius / 4.2) as usize),
+                    truncate_key(&value.key, 4.max((radius / 4.8) as usize)),
                 ))
             }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),

@@ -56,9 +56,15 @@ impl Memo for MessageProps {
             .selects_on_press
             .then(|| dispatcher().reform(move |_: PointerEvent| select));
         if flight.label.is_empty() {
+            let class = classes!(
+                "flight",
+                "dot",
+                is_button.then_some("paused"),
+                self.is_selected.then_some("selected")
+            );
             let dot = html! { <circle r={format_coord(2.0 + 2.0 * self.unlabelled_scale)} /> };
             return html! {
-                <div class={if is_button { "flight dot paused" } else { "flight dot" }} style={color_style(flight)} aria-hidden="true"
+                <div class={class} style={color_style(flight)} aria-hidden="true"
                     data-flight={flight.id.0.to_string()} {onclick} {onpointerdown}>
                     {view_animated("svg", "", MotionKind::Message(self.path), dot)}
                 </div>

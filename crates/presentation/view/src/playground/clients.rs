@@ -28,6 +28,8 @@ const SUGGESTED_VALUES: [[&str; 6]; 2] = [
 #[non_exhaustive]
 pub struct ClientSettings {
     endpoints: [NodeId; 2],
+    /// Each client's failovers since its endpoint was chosen, as `(simulation step, previous endpoint)`.
+    failovers: [Vec<(u64, NodeId)>; 2],
     keys: [String; 2],
     /// The text that the user has typed into each client's field since that client's last write.
     typed_values: [Option<String>; 2],
@@ -100,6 +102,7 @@ impl ClientSettings {
         ClientSettings {
             endpoints: via.map(NodeId),
             keys: [KEY, KEY].map(str::to_owned),
+            failovers: Default::default(),
             typed_values: [None, None],
             last_setup_op: OperationId(1),
         }
@@ -122,7 +125,10 @@ impl ClientSettings {
     }
 
     pub fn set_endpoint(&mut self, client: ClientId, member: NodeId) {
-        self.endpoints[client_index(client)] = member;
+        let index = client_index(client);
+        if std::mem::replace(&mut self.endpoints[index], member) != member {
+            self.failovers[index].clear();
+        }
     }
 
     pub fn set_value(&mut self, client: ClientId, text: String) {
@@ -153,10 +159,15 @@ impl ClientSettings {
         }
     }
 
-    /// Makes the cards show all requests after the playhead, which may be before the end of the setup.
+    /// Undoes the failovers after the playhead. If that is before the end of the setup, the cards show all later requests.
     pub fn rewind_to(&mut self, session: &Session) {
         let sent = OperationId(session.operations().len() as u64);
         self.last_setup_op = self.last_setup_op.min(sent);
+        for (endpoint, failovers) in self.endpoints.iter_mut().zip(&mut self.failovers) {
+            while let Some((_, from)) = failovers.pop_if(|it| it.0 > session.world().steps()) {
+                *endpoint = from;
+            }
+        }
     }
 
     /// Reconnects each client that is connected to a stopped member. Picks a running member on the same side of any
@@ -176,7 +187,10 @@ impl ClientSettings {
             let nearest = running
                 .filter(|id| is_running(world, *id))
                 .min_by_key(|id| (*id == self.endpoints[other], distance(id)));
-            self.endpoints[index] = nearest.unwrap_or(from);
+            if let Some(to) = nearest {
+                self.endpoints[index] = to;
+                self.failovers[index].push((world.steps(), from));
+            }
         }
     }
 

@@ -188,6 +188,7 @@ impl Tour {
         let offers_restart = restarts_all || matches!(button, CrashButton::Restart(_));
         let mut client = None;
         let (text, highlight): (Key, _) = match step {
+            TOUR_STEP_COUNT => (key!("tour.end"), None),
             _ if !can_commit && split => (key!("tour.heal-first"), network),
             _ if !can_commit => (key!("tour.restart-first"), crash),
             STEP_WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
@@ -222,8 +223,7 @@ impl Tour {
                 (text, write_with(client))
             }
             STEP_HEAL if split => (key!("tour.heal"), network),
-            STEP_HEAL => (key!("tour.healed"), None),
-            _ => (key!("tour.end"), None),
+            _ => (key!("tour.healed"), None),
         };
         let committed = writes.iter().find(|write| write.state.is_committed());
         let value = truncate(

@@ -50,6 +50,7 @@ fn members_show_the_last_used_key_and_count_the_others() {
     visit.click("read-a");
     visit.wait_for(".pg-response", "Read age: Key not found");
     visit.send(Play::SetValue(A, "9".into()));
+    assert_eq!(visit.dom.texts(".pg-value"), ["age=9", "bob"]);
     visit.click("write-a");
     visit.wait_for(STATUS_LINE, "5 of 5 members have age = 9");
     assert_eq!(

@@ -133,3 +133,13 @@ fn time_stops_for_the_crash_even_if_frames_are_far_apart() {
     (0..6).for_each(|_| page.frame_after(1_500_000));
     assert_eq!(page.text(".pg-state"), "Committed", "Play overrides it");
 }
+
+#[test]
+fn prompt_asks_for_a_restart_before_a_crash_would_cost_the_quorum() {
+    let mut page = embed(&[("experiment", "mid-write")]);
+    [1, 4]
+        .into_iter()
+        .for_each(|id| page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(id))));
+    assert_contains(&page.text(PROMPT), "Restart all members first");
+    assert_eq!(page.text(".suggested"), "Restart all");
+}

@@ -237,6 +237,8 @@ fn tour_takes_seven_clicks_and_every_status_stays_long_enough_to_read() {
             );
         }
         assert!(visit.page.tools.playground.has_finished_tour);
+        (1..=3).for_each(|id| visit.toggle_power(id));
+        visit.assert_shows(TOUR_TEXT, "keep exploring. Try an experiment");
     }
 }
 

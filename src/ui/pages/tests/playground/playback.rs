@@ -88,7 +88,9 @@ fn action_in_the_past_names_the_replaced_ones_and_undo_restores_them() {
     }
     let recording = visit.page.player.session.recording();
     visit.send(Play::Seek(before));
+    visit.send(Navigation::Select(CommandTarget::Member(NodeId(1)), false));
     visit.click("crash");
+    assert!(!visit.dom.has(".detail-card"), "it would cover the notice");
     visit.toggle_power(1);
     visit.assert_shows(".pg-notice", "replaced 2 later actions");
     visit.click("play");
@@ -105,4 +107,13 @@ fn action_in_the_past_names_the_replaced_ones_and_undo_restores_them() {
     visit.send(Play::Seek(recording.end.time));
     visit.click("crash");
     assert_eq!(visit.dom.text(".pg-notice"), "", "no action came later");
+}
+
+#[test]
+fn rewinding_past_a_crash_undoes_the_clients_failover() {
+    let mut visit = Harness::new();
+    visit.toggle_power(2);
+    visit.assert_shows(".second option[selected]", "via infra1");
+    visit.click("step-back");
+    visit.assert_shows(".second option[selected]", "via infra2");
 }

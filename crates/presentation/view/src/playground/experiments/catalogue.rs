@@ -4,7 +4,7 @@ use super::goals::Goal::{self, *};
 use super::network::Situation;
 use super::{CompoundButton, Experiment, Step};
 use crate::course;
-use crate::members::{leader_node, running_nodes};
+use crate::members::running_nodes;
 use crate::playground::KEY;
 use crate::playground::clients::CLIENT_IDS;
 use crate::playground::requests::ClientCommand::{Read, SerializableRead, Write};
@@ -53,7 +53,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
             step(key!("experiment.write-and-hold"), Forwarding),
             step(key!("experiment.crash-early"), LostWithLeader),
             step(key!("experiment.write-again"), OnMajority),
-            step(key!("experiment.crash-late"), SurvivedLeader).with_button(key!("playground.crash-leader"), crash_leader),
+            step(key!("experiment.crash-late"), SurvivedLeader),
         ],
         conclusion: key!("experiment.mid-write.end"),
         conclusion_if_equal: None,
@@ -144,10 +144,6 @@ fn split(first: u64, total: u64) -> Action {
     Action::Partition {
         groups: sides.into(),
     }
-}
-
-fn crash_leader(world: &World) -> Vec<Action> {
-    Vec::from_iter(leader_node(world).map(|it| Action::Crash { member: it.id() }))
 }
 
 fn crash_all(world: &World) -> Vec<Action> {

@@ -45,6 +45,8 @@ pub struct ExperimentPrompt {
 enum Obstacle {
     PendingRequest,
     Election,
+    /// The crash that follows would leave no quorum.
+    TooManyDown,
     /// No client is connected to a suitable member, such as this one.
     Endpoint(NodeId),
     /// The cluster has other faults than the step needs.
@@ -149,6 +151,11 @@ fn choose_client(
     if is_pending {
         return Err(Obstacle::PendingRequest);
     }
+    if matches!(goal, Goal::Forwarding | Goal::OnMajority)
+        && 2 * (faults.down.len() + 1) >= world.members().count()
+    {
+        return Err(Obstacle::TooManyDown);
+    }
     let is_writing = |client: &ClientId| {
         progress
             .pending_put()
@@ -176,15 +183,25 @@ fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPro
     let session = progress.session;
     let down = progress.faults().down.len();
     let crashes_leader = down < 2 && matches!(crash_button(session), CrashButton::Crash(_));
+    let mut button = step
+        .button
+        .map(|it| (tr(it.label), (it.actions)(session.world())));
+    // After a crash, the playground's own button offers a restart instead.
+    if is_urgent(step) && !crashes_leader {
+        button = leader_with_quorum(session.world()).map(|it| {
+            (
+                tr!("playground.crash-leader"),
+                vec![Action::Crash { member: it.id() }],
+            )
+        });
+    }
     let highlight = match step.goal {
         Goal::Split(_) => None,
-        _ if step.button.is_some() => None,
+        _ if button.is_some() => None,
         Goal::Paused | Goal::Raced => Some(TourHighlight::Play),
         Goal::Down(0) if down > 1 => Some(TourHighlight::Crash),
-        Goal::LostWithLeader | Goal::SurvivedLeader if crashes_leader => Some(TourHighlight::Crash),
-        Goal::Down(_) | Goal::PowerCut | Goal::LostWithLeader | Goal::SurvivedLeader => {
-            Some(TourHighlight::Power)
-        }
+        Goal::LostWithLeader | Goal::SurvivedLeader => Some(TourHighlight::Crash),
+        Goal::Down(_) | Goal::PowerCut => Some(TourHighlight::Power),
         Goal::Succeeds(ClientCommand::Read, _) | Goal::TimesOut(ClientCommand::Read, _) => {
             Some(TourHighlight::Read(client))
         }
@@ -202,9 +219,7 @@ fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPro
     ExperimentPrompt {
         text: tr_spans(step.prompt, &args),
         highlight,
-        button: step
-            .button
-            .map(|it| (tr(it.label), (it.actions)(session.world()))),
+        button,
         is_urgent: is_urgent(step),
         ..ExperimentPrompt::default()
     }
@@ -214,6 +229,7 @@ fn explain(obstacle: Obstacle, session: &Session, is_paused: bool) -> Experiment
     let mut args = Vec::new();
     let (text, highlight): (Key, _) = match obstacle {
         Obstacle::Faults => (key!("experiment.changed"), None),
+        Obstacle::TooManyDown => (key!("experiment.restart-first"), Some(TourHighlight::Crash)),
         Obstacle::Endpoint(id) => {
             args.push(("member", TextSpan::Member(id, term_of(session.world(), id))));
             (
