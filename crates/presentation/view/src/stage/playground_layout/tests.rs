@@ -46,7 +46,11 @@ fn random_size(random: &mut Xorshift) -> (f64, f64) {
         _ => (between(640, 2_560), between(360, 1_440)),
     };
     if width < 640.0 {
-        return (width, (height - 324.0).clamp(320.0, 1.2 * width));
+        // An experiment's prompt takes up to 64 pixels from the stage.
+        return (
+            width,
+            (height - between(324, 388)).clamp(276.0, 1.2 * width),
+        );
     }
     let (min_side, max_side) = if width < 1_200.0 {
         (260.0, 340.0)
