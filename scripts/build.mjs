@@ -26,7 +26,7 @@ async function compile() {
   await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
   // The relocations tell scripts/bindgen what each function reaches.
   const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
-  const cargo = ['cargo', 'rustc', '--target', target, '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
+  const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
   await commandStage('Compile the app', log('app'), cargo, { env });
 }
 

@@ -32,6 +32,21 @@ exists() {
     [[ -e $1 ]]
 }
 
+# Prints the folder for the parts of Rust that rustup could not install. They only work with one compiler.
+fallback_sysroot() {
+    echo "$QUORUM_TOOLS/$(rustc --version | tr -d '()' | tr -c 'A-Za-z0-9.\n' -)"
+}
+
+# has_wasm_target SYSROOT: checks for Rust's standard library for WebAssembly.
+has_wasm_target() {
+    exists "$1"/lib/rustlib/wasm32-unknown-unknown/lib/libtest-*.rlib
+}
+
+# has_rust_src SYSROOT: checks for the source of Rust's standard library.
+has_rust_src() {
+    [[ -e $1/lib/rustlib/src/rust/library/Cargo.lock && -e $1/lib/rustlib/src/rust/library/std/Cargo.toml ]]
+}
+
 # is_at_least VERSION MINIMUM: compares the major and minor numbers.
 is_at_least() {
     local major minor least_major least_minor rest

@@ -17,6 +17,8 @@ const [program, filter = ''] = process.argv.slice(2);
 const name = path.basename(program, '.wasm');
 const folder = path.join('target', 'run-wasm', name);
 await rm(folder, { recursive: true, force: true });
+// scripts/cargo-wasm may have set flags that only suit WebAssembly.
+delete process.env.CARGO_ENCODED_RUSTFLAGS;
 execFileSync('cargo', ['run', '--quiet', '--profile', 'tool', '--package', 'quorum-bindgen', program, folder]);
 await writeFile(path.join(folder, 'index.html'), '<!doctype html><title>Tests</title>');
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
@@ -11,7 +11,7 @@ import { sandbox, temporaryFolder, write } from './sandbox.mjs';
 
 /** The shell code that the two commands and CI run. The other scripts are for `make soak` or for maintainers, and may need Debian. */
 const portableFiles = [
-  'Makefile', '.ci/run', 'scripts/lib.sh', 'scripts/build', 'scripts/setup', 'scripts/test', 'scripts/chaos',
+  'Makefile', '.ci/run', 'scripts/lib.sh', 'scripts/build', 'scripts/setup', 'scripts/test', 'scripts/chaos', 'scripts/cargo-wasm',
   'scripts/rustc/cap-lints', 'scripts/rustc/clippy',
   'scripts/install/chromium', 'scripts/install/node-tools', 'scripts/install/rust-src', 'scripts/install/wasm-target',
 ];
@@ -72,16 +72,33 @@ test('rustup installs the WebAssembly target where there is no timeout program',
   assert.ok(existsSync(path.join(folder, lib)));
 });
 
-test('without rustup, the WebAssembly target is built in a workspace of its own', (t) => {
-  const deps = 'target/wasm32-unknown-unknown/release/deps';
-  const { folder, run } = sandbox(t, {
-    rustc: '[ "$1" = --version ] && echo rustc 1.95.0 || echo "$HOME/sysroot"',
-    cargo: `[ "$1" = build ] && grep -Fqx '[workspace]' Cargo.toml && mkdir -p ${deps} && touch ${deps}/libempty-0.rlib ${deps}/libtest-0.rlib`,
+for (const [condition, rustup, sourceFolder] of [['is missing', null, 'sysroot'], ['fails', 'exit 1', '.tools/rustc-1.95.0']]) {
+  test(`when rustup ${condition}, the WebAssembly target is built under .tools/, and cargo uses it`, (t) => {
+    const deps = 'target/wasm32-unknown-unknown/release/deps';
+    const { folder, run } = sandbox(t, {
+      rustup,
+      rustc: '[ "$1" = --version ] && echo rustc 1.95.0 || echo "$HOME/sysroot"',
+      cargo: `if [ "$1" = check ]; then printf %s "$CARGO_ENCODED_RUSTFLAGS"; exit; fi
+        [ -e "\${__CARGO_TESTS_ONLY_SRC_ROOT:-$HOME/sysroot/lib/rustlib/src/rust/library}/Cargo.lock" ] &&
+        grep -Fqx '[workspace]' Cargo.toml && mkdir -p ${deps} && touch ${deps}/libempty-0.rlib ${deps}/libtest-0.rlib`,
+    });
+    write(folder, 'sysroot/lib/rustlib/components', '');
+    for (const file of ['Cargo.lock', 'std/Cargo.toml']) write(folder, `${sourceFolder}/lib/rustlib/src/rust/library/${file}`, '');
+    const toolchain = () => readdirSync(path.join(folder, 'sysroot'), { recursive: true });
+    const before = toolchain();
+    assert.equal(run(['scripts/install/wasm-target']).status, 0);
+    assert.deepEqual(toolchain(), before);
+    const [sysroot, library] = [path.join(folder, '.tools/rustc-1.95.0'), 'lib/rustlib/wasm32-unknown-unknown/lib/libtest-0.rlib'];
+    assert.ok(existsSync(path.join(sysroot, library)));
+    assert.deepEqual(run(['scripts/install/wasm-target']), { status: 0, output: '' }, 'it is built once');
+
+    const flags = (env) => run(['scripts/cargo-wasm', 'check'], env).output.split('\u001F');
+    assert.deepEqual(flags(), [`--sysroot=${sysroot}`]);
+    assert.deepEqual(flags({ RUSTFLAGS: ' -C  debuginfo=1' }), ['-C', 'debuginfo=1', `--sysroot=${sysroot}`]);
+    write(folder, `sysroot/${library}`, '');
+    assert.deepEqual(flags(), [''], "the toolchain's own target wins");
   });
-  for (const file of ['Cargo.lock', 'std/Cargo.toml']) write(folder, `sysroot/lib/rustlib/src/rust/library/${file}`, '');
-  assert.equal(run(['scripts/install/wasm-target']).status, 0);
-  assert.ok(existsSync(path.join(folder, 'sysroot/lib/rustlib/wasm32-unknown-unknown/lib/libtest-0.rlib')));
-});
+}
 
 test('with_timeout ends a command that hangs, and passes on the status of one that does not', (t) => {
   const { run } = sandbox(t);
