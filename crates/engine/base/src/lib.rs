@@ -25,7 +25,7 @@ pub use behaviour::Behaviour;
 pub use phrase::{Localize, Phrase, Value};
 pub use quote::quote;
 pub use shared_vec::SharedVec;
-pub use sort::{CollectByInsert, SharedSort};
+pub use sort::{CollectByInsert, SharedSort, insertion_sort};
 pub use text::{NotText, decode_text, escape_markup, split_digits};
 
 pub use deprecated::*;

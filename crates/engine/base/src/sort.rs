@@ -55,6 +55,23 @@ fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Order
     order
 }
 
+/// Sorts a short slice, such as one with an item per member, without allocating. A long one falls back to
+/// [`SharedSort`].
+#[inline]
+pub fn insertion_sort<T: Ord + Copy>(items: &mut [T]) {
+    if items.len() > 64 {
+        return items.shared_sort();
+    }
+    for end in 1..items.len() {
+        let (item, mut index) = (items[end], end);
+        while index > 0 && items[index - 1] > item {
+            items[index] = items[index - 1];
+            index -= 1;
+        }
+        items[index] = item;
+    }
+}
+
 /// An iterator extension that builds a `BTreeMap` or `BTreeSet` with less compiled code than [`Iterator::collect`].
 pub trait CollectByInsert: Iterator + Sized {
     /// Collects into a `BTreeMap` or `BTreeSet` by inserting the items one by one.
@@ -86,7 +103,10 @@ mod tests {
             prop_assert_eq!(&shared, &standard, "equal keys keep their order");
             shared.shared_sort();
             standard.sort();
-            prop_assert_eq!(shared, standard);
+            prop_assert_eq!(&shared, &standard);
+            let mut inserted = items.clone();
+            insertion_sort(&mut inserted);
+            prop_assert_eq!(inserted, standard);
             let gathered: BTreeMap<u8, u8> = items.iter().copied().collect_by_insert();
             prop_assert_eq!(gathered, items.into_iter().collect());
         }

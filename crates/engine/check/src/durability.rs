@@ -107,7 +107,7 @@ fn observe_members_with_entry(
     has_entry: impl Fn(NodeId) -> bool,
 ) -> Observation {
     let mut members = [&conf.voters[..], &conf.voters_outgoing].concat();
-    members.sort();
+    quorum_base::insertion_sort(&mut members);
     members.dedup();
     members.retain(|id| has_entry(*id));
     Observation::DurableOn {

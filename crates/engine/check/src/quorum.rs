@@ -22,7 +22,7 @@ pub(super) fn quorums_overlap(one: &ConfState, other: &ConfState) -> bool {
         &other.voters_outgoing,
     ];
     let mut all_voters: Vec<NodeId> = lists.into_iter().flatten().copied().collect();
-    all_voters.sort();
+    quorum_base::insertion_sort(&mut all_voters);
     all_voters.dedup();
     let position = |id| all_voters.iter().position(|other| *other == id);
     (0..1_u64 << all_voters.len()).all(|subset| {

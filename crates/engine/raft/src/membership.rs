@@ -104,7 +104,7 @@ impl ConfState {
     pub fn members(&self) -> Vec<NodeId> {
         let lists = [&self.voters[..], &self.voters_outgoing, &self.learners];
         let mut all = lists.concat();
-        all.sort();
+        quorum_base::insertion_sort(&mut all);
         all.dedup();
         all
     }

@@ -97,7 +97,7 @@ impl<'a> JointConfig<'a> {
     /// Returns the new and old voters, sorted and without duplicates.
     pub fn voters(&self) -> Vec<NodeId> {
         let mut all: Vec<NodeId> = self.incoming.iter().chain(self.outgoing).copied().collect();
-        all.sort();
+        quorum_base::insertion_sort(&mut all);
         all.dedup();
         all
     }
@@ -138,7 +138,7 @@ impl<'a> JointConfig<'a> {
         let needed = (self.quorum_size_fn)(voters.len()).min(voters.len());
         // Leaders call this for every response, so typical cluster sizes are sorted without allocating.
         let mut values: SmallVec<[T; 9]> = voters.iter().map(|id| value(*id)).collect();
-        values.sort_unstable();
+        quorum_base::insertion_sort(&mut values);
         let position = voters.len().checked_sub(needed.max(1))?;
         Some(values[position])
     }

@@ -144,7 +144,7 @@ impl ConfState {
     /// Creates a configuration with the given voters and no learners.
     pub fn from_voters(ids: impl IntoIterator<Item = NodeId>) -> ConfState {
         let mut voters: Vec<NodeId> = ids.into_iter().collect();
-        voters.sort();
+        quorum_base::insertion_sort(&mut voters);
         voters.dedup();
         ConfState {
             voters,

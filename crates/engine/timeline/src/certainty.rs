@@ -197,7 +197,8 @@ impl Certainty {
             let replicas = replicas.filter(|replica| voters.contains(&replica.member));
             let mut persisted: Vec<Index> =
                 replicas.map(|replica| replica.persisted_index).collect();
-            persisted.sort_unstable_by(|a, b| b.cmp(a));
+            quorum_base::insertion_sort(&mut persisted);
+            persisted.reverse();
             // Two of four voters are enough, because the other two cannot elect a leader. During a configuration change
             // this need not hold for both the old and the new configuration, so require a majority: their majorities
             // still overlap.

@@ -164,7 +164,7 @@ mod tests {
                 .collect()
         };
         let mut left = timers(&members);
-        left.sort();
+        quorum_base::insertion_sort(&mut left);
         for (key, id) in left {
             assert_eq!(members.earliest_timer(), Some((id, key)));
             members.clear_timer(id);

@@ -38,7 +38,7 @@ impl Rules {
             return JointConfig::new(&conf.voters[..], outgoing, quorum_size);
         }
         let mut members = [&conf.voters[..], &conf.learners].concat();
-        members.sort();
+        quorum_base::insertion_sort(&mut members);
         JointConfig::new(members, outgoing, quorum_size)
     }
 }
