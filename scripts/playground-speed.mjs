@@ -90,7 +90,7 @@ function rateDuring(times, samples, motion) {
  * Measures the frame rate during a write and a failover, with the CPU throttled 4×.
  * @param {Page} page
  * @param {boolean} requestsFrames Counts `requestAnimationFrame` callbacks instead of the compositor's frames. The app requests
- *   none itself, so this adds work to the main thread.
+ *   them only for timers, so this adds work to the main thread.
  */
 async function frameRates(page, requestsFrames) {
   const cdp = await page.context().newCDPSession(page);

@@ -176,7 +176,7 @@ for (const [size, move] of [[laptop, drag], [phone, swipe]]) {
   });
 }
 
-exploreTest('reload, the workbench, a lesson and Back keep the run, and a new tab starts fresh', { main: true }, async (page) => {
+exploreTest('reload, the workbench, a lesson and Back keep the run, and a new tab starts fresh', {}, async (page) => {
   await button(page, 'write-a').click();
   await advanceUntil(page, '.pg-response', 'OK');
   const toWorkbench = async () => {
@@ -280,4 +280,31 @@ exploreTest('an embedded experiment at 700×500 has all abilities and stores no 
   await expect(find(frame, '.suggested')).toHaveText('Restart all');
   await expectAllAbilities(frame);
   expect(await frame.evaluate(() => sessionStorage.length)).toBe(0);
+});
+
+exploreTest('election timers move between two ticks of the app, and need no frames once a leader is elected', {}, async (page) => {
+  await page.evaluate(() => {
+    const request = requestAnimationFrame.bind(window);
+    window.requestedFrames = 0;
+    window.nextFrame = () => new Promise((done) => { request(() => request(done)); });
+    window.requestAnimationFrame = (callback) => ++window.requestedFrames && request(callback);
+  });
+  await button(page, 'crash').click();
+  await advanceUntil(page, '[data-speed="1×"]');
+  await advance(page, 300);
+  const arc = member(page, 1).locator('.timer .arc');
+  // The app ticks every 95 ms.
+  for (let frame = 0; frame < 8; frame++) {
+    await page.evaluate(() => window.nextFrame());
+    const before = await arc.getAttribute('d');
+    await advance(page, 16);
+    await expect(arc).not.toHaveAttribute('d', before);
+  }
+  await advanceUntil(page, '.member[data-role=leader]');
+  await advance(page, 10_000);
+  await expect.poll(() => page.evaluate(async () => {
+    window.requestedFrames = 0;
+    await window.nextFrame();
+    return window.requestedFrames;
+  })).toBe(0);
 });

@@ -45,6 +45,7 @@ pub use url::{
 };
 pub(crate) use url::{clear_query_and_fragment, reload};
 pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
+pub(crate) use web_animations::request_animation_frame;
 pub use web_animations::{LinearMotion, animate, with_view_transition};
 pub use worker_pool::{WorkerPool, run_worker};
 

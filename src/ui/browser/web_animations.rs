@@ -73,6 +73,12 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     animation
 }
 
+/// Calls `callback` before the browser paints its next frame.
+pub(crate) fn request_animation_frame(callback: impl FnOnce() + 'static) {
+    // Fails only if the argument isn't a function.
+    let _ = window().request_animation_frame(Closure::once_into_js(callback).unchecked_ref());
+}
+
 /// The time that a view transition gives Yew to re-render before the browser captures the new state.
 const RENDER_WAIT_MS: i32 = 40;
 

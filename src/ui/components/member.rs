@@ -17,8 +17,8 @@ pub fn leader_crown(radius: f64, scale: f64) -> Html {
 }
 
 /// Renders the election timer as an arc that starts at 12 o'clock, with a tick mark where the timer expires. `scale`
-/// multiplies the stroke width and the mark's length.
-pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
+/// multiplies the stroke width and the mark's length. A timer that `is_steady` is reset too often to draw its arc.
+pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64, is_steady: bool) -> Html {
     let fires = elapsed_fraction(timer.started.0, timer.fires.0, timer.scale_us);
     let angle = TAU * fires - FRAC_PI_2;
     let at = Point::on_unit_circle(angle);
@@ -26,7 +26,7 @@ pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
     html! {
         <g class="timer" stroke-width={format_coord(4.0 * scale)}>
             <circle class="track" r={format_coord(radius)} />
-            {view_animated("path", "arc", MotionKind::TimerArc(timer, radius), Html::default())}
+            if !is_steady { {view_animated("path", "arc", MotionKind::TimerArc(timer, radius), Html::default())} }
             <path class="tick" d={polyline(&[end(radius - 4.0 * scale), end(radius + 4.0 * scale)])} />
         </g>
     }

@@ -2,6 +2,7 @@
 //!
 //! The [`Animated`] component renders an element and registers it with the global [`Animator`]. The animator sets its
 //! position or text directly in the DOM on each clock tick, or starts a Web Animation if the movement is linear.
+//! An election timer that runs fast is also redrawn on each animation frame between the ticks.
 
 use crate::sim::SimTime;
 use crate::ui::browser::{self, LinearMotion};
@@ -11,6 +12,7 @@ use crate::view::stage::geometry::{Point, arc, elapsed_fraction, flight_fraction
 use crate::view::timeline::Window;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use web_sys::{Animation, Element};
 use yew::prelude::*;
 
@@ -78,6 +80,16 @@ struct Timing {
 }
 
 impl Timing {
+    /// Returns the timing at the wall-clock time `wall_ms`, assuming that playback has continued since the last tick.
+    fn extrapolated_to(self, wall_ms: f64) -> Timing {
+        let elapsed_ms =
+            (wall_ms - self.to_wall_ms(self.now.0 as f64)).clamp(0.0, MAX_EXTRAPOLATION_MS);
+        Timing {
+            now: self.now.after((elapsed_ms * self.rate) as u64),
+            ..self
+        }
+    }
+
     /// Converts a simulated time in microseconds to the wall-clock time at which playback reaches it.
     fn to_wall_ms(self, at: f64) -> f64 {
         let (wall, since) = self.wall_sim_anchor;
@@ -105,6 +117,17 @@ impl Timing {
 }
 
 impl MotionKind {
+    /// Returns whether the element would move in visible jumps if it were updated only on clock ticks.
+    fn needs_animation_frames(&self, timing: Timing) -> bool {
+        let MotionKind::TimerArc(timer, _) = self else {
+            return false;
+        };
+        let turn_ms = timer.scale_us as f64 / timing.rate;
+        SMOOTH_TIMER_TURN_MS.contains(&turn_ms)
+            && timing.now < timer.fires
+            && !timing.reduced_motion
+    }
+
     /// Returns the name of the animated attribute (`None` for the text content) and its current value.
     fn attribute_at(&self, timing: Timing) -> (Option<&'static str>, String) {
         let now = timing.now;
@@ -179,6 +202,13 @@ impl MotionKind {
     }
 }
 
+/// The wall-clock durations of a full circle for which a timer is redrawn on each animation frame. A slower timer moves
+/// only a few pixels per clock tick, and a faster one can't be followed.
+const SMOOTH_TIMER_TURN_MS: RangeInclusive<f64> = 250.0..=12_000.0;
+
+/// The wall-clock time for which timers keep moving after a clock tick, so that they stop if the simulation lags.
+const MAX_EXTRAPOLATION_MS: f64 = 800.0;
+
 /// The highest speed at which a chart scrolls smoothly between two clock ticks.
 const MAX_SCROLL_PX_PER_MS: f64 = 0.12;
 
@@ -246,6 +276,7 @@ pub struct Animator {
     last_id: u64,
     /// A counter that is incremented to restart all animations: after a pause, a speed change or too much drift.
     generation: u64,
+    is_frame_requested: bool,
 }
 
 /// The most that the Web Animations may run ahead of or behind the simulation before they are restarted.
@@ -286,6 +317,34 @@ impl Animator {
         for animated in self.elements.values_mut() {
             animated.update(self.timing, self.generation);
         }
+        if self
+            .elements
+            .values()
+            .any(|it| it.motion.needs_animation_frames(self.timing))
+        {
+            self.request_frame();
+        }
+    }
+
+    fn request_frame(&mut self) {
+        if !std::mem::replace(&mut self.is_frame_requested, true) {
+            browser::request_animation_frame(|| Animator::with(Animator::redraw_timers));
+        }
+    }
+
+    /// Moves the fast timers on, and requests the next animation frame if there are any.
+    fn redraw_timers(&mut self) {
+        self.is_frame_requested = false;
+        let (wall_ms, mut is_moving) = (browser::now_ms(), false);
+        for animated in self.elements.values_mut() {
+            if animated.motion.needs_animation_frames(self.timing) {
+                animated.update(self.timing.extrapolated_to(wall_ms), self.generation);
+                is_moving = true;
+            }
+        }
+        if is_moving {
+            self.request_frame();
+        }
     }
 
     pub fn set_reduced_motion(&mut self, reduced: bool) {
@@ -307,6 +366,9 @@ impl Animator {
             animation: running.map(|(_, animation)| (u64::MAX, animation)),
         };
         animated.update(self.timing, self.generation);
+        if animated.motion.needs_animation_frames(self.timing) {
+            self.request_frame();
+        }
         self.elements.insert(id, animated);
     }
 }
@@ -393,5 +455,53 @@ impl Component for Animated {
         if let Some((_, animation)) = removed.and_then(|removed| removed.animation) {
             animation.cancel();
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns a timing whose last tick was at 500 ms of wall-clock time and 1 s of simulated time.
+    fn at_rate(rate: f64) -> Timing {
+        let now = SimTime(1_000_000);
+        Timing {
+            now,
+            rate,
+            wall_sim_anchor: (500.0, now),
+            ..Timing::default()
+        }
+    }
+
+    #[test]
+    fn only_a_timer_that_visibly_runs_needs_animation_frames() {
+        let timer = TimerView {
+            started: SimTime(0),
+            fires: SimTime(1_500_000),
+            scale_us: 2_000_000,
+        };
+        let needs_frames =
+            |timing| MotionKind::TimerArc(timer, 40.0).needs_animation_frames(timing);
+        let real_time = at_rate(1_000.0);
+        assert!(needs_frames(real_time));
+        for rate in [0.0, 20.0, 100_000.0] {
+            assert!(!needs_frames(at_rate(rate)), "{rate}");
+        }
+        assert!(!needs_frames(Timing {
+            reduced_motion: true,
+            ..real_time
+        }));
+        assert!(!needs_frames(Timing {
+            now: timer.fires,
+            ..real_time
+        }));
+        assert!(!MotionKind::ClockText.needs_animation_frames(real_time));
+    }
+
+    #[test]
+    fn extrapolation_follows_the_wall_clock_for_a_limited_time() {
+        let times =
+            [400.0, 516.0, 60_000.0].map(|wall_ms| at_rate(1_000.0).extrapolated_to(wall_ms).now.0);
+        assert_eq!(times, [1_000_000, 1_016_000, 1_800_000]);
     }
 }

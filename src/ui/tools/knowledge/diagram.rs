@@ -94,7 +94,7 @@ fn view_self(known: &Knowledge, me: &Peer) -> Html {
                 aria-label={format!("{}, {}", me.name, names::role_and_term_text(known.role, known.term))}>
                 <circle class="spoken-ring" r="47" />
                 <g class="member" data-role={role}>
-                    if let Some(running) = known.timer { {election_timer_arc(running, TIMER_RADIUS, 1.0)} }
+                    if let Some(running) = known.timer { {election_timer_arc(running, TIMER_RADIUS, 1.0, false)} }
                     if known.role == RoleView::Leader { {leader_crown(MEMBER_RADIUS - 3.0, 1.0)} }
                     <circle class="disc" r={MEMBER_RADIUS.to_string()} />
                 </g>

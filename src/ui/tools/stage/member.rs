@@ -79,9 +79,9 @@ impl Memo for MemberProps {
                     if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
                     if self.is_selected { {view_selection_brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
-                        <g data-steady={self.has_fast_heartbeats.to_string()}>
+                        <g>
                             <title>{tr!("word.election-timer")}</title>
-                            {election_timer_arc(running, arc, (radius / 50.0).max(0.6 * scale))}
+                            {election_timer_arc(running, arc, (radius / 50.0).max(0.6 * scale), self.has_fast_heartbeats)}
                         </g>
                     }
                     if member.role == RoleView::Leader { {leader_crown(radius - 3.0 * decoration, decoration)} }
