@@ -48,14 +48,14 @@ export const bundleWithModule = (folder, options) => bundled({ alias: { 'quorum-
 
 /**
  * Replaces the output of wasm-bindgen in `folder` by the files that browsers load. Returns what start/ knows as PROGRAM: the
- * addresses of `script`, `worker` and `style`; the `files` of WebAssembly by their names, with `address` and `bytes`; and the files
+ * addresses of `script`, `worker`, `style` and `playgroundStyle`; the `files` of WebAssembly by their names, with `address` and `bytes`; and the files
  * of the `chunks`.
  */
 export async function writeProgram(folder, isRelease) {
   const generated = (await readdir(folder)).filter((name) => name !== 'index.html');
   // Only the build runs the prerenderer.
   const { prerender: _, ...chunks } = await chunksIn(folder);
-  const program = { files: {}, chunks, style: '', script: '', worker: '' };
+  const program = { files: {}, chunks, style: '', playgroundStyle: '', script: '', worker: '' };
   for (const name of new Set(['program', ...Object.values(chunks).flat()])) {
     const compiled = await readFile(`${folder}/${name === 'program' ? 'quorum-page_bg' : name}.wasm`);
     const wasm = isRelease ? withoutNames(compiled) : compiled;
@@ -64,6 +64,7 @@ export async function writeProgram(folder, isRelease) {
     program.files[name] = { address, bytes: wasm.length };
   }
   program.style = await writeHashed(folder, 'style', 'css', styled(await bundled({ entryPoints: ['styles/index.css'] })));
+  program.playgroundStyle = await writeHashed(folder, 'playground', 'css', styled(await bundled({ entryPoints: ['styles/playground/index.css'] })));
   for (const [name, format] of [['script', 'esm'], ['worker', 'iife']]) {
     const options = { entryPoints: [`start/${name === 'script' ? 'program' : name}.js`], format, define: { PROGRAM: JSON.stringify(program) } };
     program[name] = await writeHashed(folder, name, 'js', await bundleWithModule(folder, options));
@@ -81,4 +82,4 @@ export const ofLesson = ({ files, chunks, script, style }, language) => [
 ];
 
 /** The addresses of all files of the program. */
-export const addressesOf = ({ files, script, worker, style }) => [...Object.values(files).map(({ address }) => address), script, worker, style];
+export const addressesOf = ({ files, script, worker, style, playgroundStyle }) => [...Object.values(files).map(({ address }) => address), script, worker, style, playgroundStyle];

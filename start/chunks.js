@@ -2,7 +2,7 @@
 // later: see src/ui/pages/chunk_loading.rs. PROGRAM has the files of each chunk: scripts/program.mjs fills it in.
 
 /** What the workbench needs. */
-export const tools = ['lesson', 'workbench', 'console'];
+export const tools = ['lesson', 'workbench'];
 
 /** The names of the chunks for what the address asks for. */
 export function firstChunks() {
@@ -13,9 +13,9 @@ export function firstChunks() {
   let names = tools;
   if (document.documentElement.dataset.playground) names = wishes.has('experiment') ? ['playground', 'explore'] : ['playground'];
   else if (wishes.has('incident')) names = [...tools, 'incident'];
-  else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'workbench'] : ['workbench'];
+  else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'teacher'] : ['teacher'];
   else if (isLesson) names = ['lesson'];
-  else if (shown !== null) names = [shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
+  else if (shown !== null) names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
   return document.documentElement.lang === 'en' ? names : [...names, 'translations'];
 }
 

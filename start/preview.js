@@ -43,8 +43,10 @@ function placeRing(stage, { widths, heights, rings }) {
     const fraction = (size - samples[i]) / (samples[i + 1] - samples[i]);
     return [[i, 1 - fraction], [i + 1, fraction]];
   };
+  /** @type {(i: number, j: number, k: number) => number} The table holds differences. */
+  const valueAt = (i, j, k) => rings[i].slice(0, j + 1).reduce((sum, differences) => sum + differences[k], 0);
   ['center', 'axis-x', 'axis-y', 'radius'].forEach((name, k) => {
-    const terms = weigh(widths, stage.clientWidth).flatMap(([i, a]) => weigh(heights, stage.clientHeight).map(([j, b]) => a * b * rings[i][j][k]));
+    const terms = weigh(widths, stage.clientWidth).flatMap(([i, a]) => weigh(heights, stage.clientHeight).map(([j, b]) => a * b * valueAt(i, j, k)));
     stage.style.setProperty(`--${name}`, String(terms.reduce((sum, term) => sum + term)));
   });
 }

@@ -4,7 +4,7 @@
 import start, { begin } from 'quorum-page';
 
 import { filesOf, firstChunks } from './chunks.js';
-import { compiled, modules } from './modules.js';
+import { compiled, loadWithModules, modules } from './modules.js';
 
 const bar = document.querySelector('.loading progress');
 const script = document.querySelector('link[rel=worker]');
@@ -26,9 +26,10 @@ function load(chunks) {
   return Promise.all(names.map((name) => compiled(name, (bytes) => { bar.value += bytes; })));
 }
 
-/** Starts the program with these chunks. It shows what the address asks for. */
-export async function open(chunks) {
+/** Starts the program with these chunks. It shows what the address asks for. Later chunks also wait for `loadStyles`. */
+export async function open(chunks, loadStyles) {
   await load(chunks);
+  loadWithModules(loadStyles);
   await start({ module_or_path: modules.get('program') });
   // The language may have changed on the home page meanwhile.
   const isHome = document.documentElement.dataset.playground === 'home';

@@ -14,7 +14,7 @@ import { say } from './words.js';
 followHost();
 nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
 
-const { script, style } = PROGRAM;
+const { script, style, playgroundStyle } = PROGRAM;
 /** `home`, `alone`, or undefined for any other page: see index.html. */
 const { playground } = document.documentElement.dataset;
 const files = (chunks) => filesOf(chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
@@ -32,13 +32,22 @@ function load(rel, ...wanted) {
   ));
 }
 
-/** The style sheet of the program; the one of the welcome page is in index.html. */
-let sheet;
-const dress = () => sheet ??= new Promise((done, failed) => {
-  const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: style, crossOrigin: 'anonymous' });
+/** Adds a style sheet to those in index.html. Like `fetch`, it rejects with a TypeError. */
+const addSheet = (href) => new Promise((done, failed) => {
+  const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href, crossOrigin: 'anonymous' });
   link.onload = done;
-  link.onerror = () => failed(new Error(style));
+  link.onerror = () => {
+    link.remove();
+    failed(new TypeError(href));
+  };
   document.head.append(link);
+});
+
+/** Loads the whole style sheet of the program, once. After a failure, it tries again. */
+let sheet;
+const dress = () => sheet ??= addSheet(style).catch((error) => {
+  sheet = undefined;
+  throw error;
 });
 
 /** Calls `then` after the next frame is drawn. A hidden page draws none. */
@@ -74,9 +83,10 @@ const open = async () => {
     if (!isFar()) await shown;
     load('preload', ...needed(chunks));
     await shown;
-    const [program] = await Promise.all([import(script), dress()]);
+    const startsSmall = playground && !chunks.includes('explore') && PROGRAM.chunks.explore && !script.startsWith('data:');
+    const [program] = await Promise.all([import(script), startsSmall ? addSheet(playgroundStyle) : dress()]);
     const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(leavePreview()), { once: true }));
-    await Promise.all([program.open(chunks), takenOver]);
+    await Promise.all([program.open(chunks, dress), takenOver]);
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;

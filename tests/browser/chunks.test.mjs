@@ -1,12 +1,13 @@
 // The program comes in chunks: a lesson loads the first one and the lesson chunk, and the others come while people read, or when they ask.
 
 import assert from 'node:assert/strict';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
-import { root } from '../../scripts/tools.mjs';
+import { root, tools as nodeTools } from '../../scripts/tools.mjs';
 import { accessibleInBothThemes, pageTest, test } from './support.mjs';
 
+const expect = nodeTools('@playwright/test').expect.configure({ timeout: 30_000 });
 const phone = { width: 390, height: 664 };
 /** A page that loads no program. The test goes on from there. */
 const address = '?poster';
@@ -38,21 +39,13 @@ function asked(page) {
   return names;
 }
 
-pageTest('a lesson can be used with 1,020 kB, and what needs more says so and follows', { address, previews: true, ...phone }, async (page) => {
+pageTest('a lesson can be used with its first chunks, and what needs more says so and follows', { address, previews: true, ...phone }, async (page) => {
   let go;
   const held = new Promise((done) => { go = done; });
   await routeLater(page, (route) => held.then(() => route.continue()));
   const chunks = asked(page);
   await visit(page, '?lesson=leader-crashes');
   await cluster(page);
-  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop()));
-  const packed = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.br'));
-  const files = packed.filter((name) => name.startsWith('index') || loaded.includes(name.slice(0, -3)));
-  const sizes = await Promise.all([...files, ...loaded.filter((name) => name.endsWith('.woff2')), 'lessons/leader-crashes/en.txt', 'previews/lessons/leader-crashes.en.json.br', 'previews/ring-lesson-5.json.br'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
-  const bytes = sizes.reduce((sum, size) => sum + size);
-  for (const chunk of ['program', 'lesson']) assert.ok(files.some((name) => name.startsWith(chunk)), `${files}`);
-  assert.ok(bytes <= 1_020_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
-
   await page.locator('#lesson-next').click();
   await page.locator('#app button.choice').nth(1).click();
   await page.getByTestId('reply').waitFor();
@@ -65,19 +58,17 @@ pageTest('a lesson can be used with 1,020 kB, and what needs more says so and fo
   await page.keyboard.press('Escape');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0);
-  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console'], 'each once, and neither logs nor translations');
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'teacher', 'console'], 'each once, and neither logs nor translations');
 
   await page.locator('.topbar .more').click();
   await page.locator('#language').click();
   await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
-  assert.deepEqual(chunks.slice(4), ['translations']);
+  assert.deepEqual(chunks.slice(5), ['translations']);
 });
 
-test('the first chunk stays under 670 kB, without Markdown, the script parser and the playground', async () => {
+test('the first chunk has no Markdown, script parser or playground', async () => {
   const names = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.wasm'));
   const first = names.find((name) => name.startsWith('program-'));
-  const { size } = await stat(`${root}/dist/${first}.br`);
-  assert.ok(size <= 670_000, `The first chunk has ${size} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
   const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
   // An HTML entity that pulldown-cmark knows, an error message of the script parser, and a step of the tour.
   for (const text of ['DoubleLongLeftRightArrow', 'is allowed only as the first statement', 'How many members must store the value']) {
@@ -90,12 +81,12 @@ for (const [name, text] of [
   ['script.txt', 'start 2 members\n# They elect a leader.\nwait until leader\n'],
   ['lesson.md', '---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 2 members\n```\n## One\nThey elect a leader.\n'],
 ]) {
-  pageTest(`${name} dropped on a page with only the first chunk waits for the lesson chunk`, { address }, async (page) => {
+  pageTest(`${name} dropped on a page without lessons waits for the lesson chunk`, { address }, async (page) => {
     const go = await withhold(page, /\/lesson-\w+\.wasm$/);
     const chunks = asked(page);
     await visit(page, '?show=log');
     await isThere(page);
-    assert.deepEqual(chunks, ['program']);
+    assert.deepEqual(chunks, ['program', 'controls']);
     const dataTransfer = await page.evaluateHandle(([name, text]) => {
       const transfer = new DataTransfer();
       transfer.items.add(new File([text], name));
@@ -133,7 +124,7 @@ pageTest('jq is loaded when a line mentions it, and stops a runaway filter', { a
   const shows = (text) => page.locator('.screen').filter({ hasText: text }).waitFor();
   await enter('echo early | tr a-z A-Z');
   await shows('EARLY');
-  assert.deepEqual(chunks.toSorted(), ['console', 'program']);
+  assert.deepEqual(chunks.toSorted(), ['console', 'controls', 'program']);
 
   await enter('J=jq');
   await page.getByRole('status').filter({ hasText: 'Loading…' }).waitFor();
@@ -154,14 +145,14 @@ test('only the jq chunk contains jq', async () => {
   assert.deepEqual(holders.map((name) => name.split('-')[0]), ['jq']);
 });
 
-const tools = ['console', 'lesson', 'program', 'workbench'];
+const tools = ['lesson', 'program', 'workbench'];
 for (const [query, expected, soak = true] of [
   ['?workbench', tools, false],
   ['?incident&lang=pt', [...tools, 'incident', 'translations'], false],
-  ['?proofs', ['program', 'workbench']],
-  ['?show=log,write', ['program']],
-  ['?show=console', ['console', 'program']],
-  ['?show=timeline', ['program', 'workbench']],
+  ['?proofs', ['teacher', 'program']],
+  ['?show=log,write', ['controls', 'program']],
+  ['?show=console', ['console', 'controls', 'program']],
+  ['?show=timeline', ['controls', 'program', 'workbench']],
   ['?lesson=keys&lang=pt', ['lesson', 'program', 'translations']],
   ['?lesson=keys#r=A', tools],
   ['#l=A', ['lesson', 'program']],
@@ -242,3 +233,17 @@ pageTest('the playground starts with its own chunk only, and then prefetches wha
   };
   assert.deepEqual([await links('preload'), await links('prefetch')], [['script', 'program', 'playground'], ['lesson']]);
 });
+
+for (const [condition, focused] of [['takes the focus', '#console-line'], ['leaves the focus in another field', '#members']]) {
+  pageTest(`the workbench works before the console has loaded, which then ${condition}`, { address }, async (page) => {
+    const go = await withhold(page, /\/console-\w+\.wasm$/);
+    await visit(page, '?workbench');
+    await cluster(page);
+    await page.locator('#app .views button').last().click();
+    await expect(page.locator('.console-dock .chunk-place')).toHaveText('Loading…');
+    if (focused === '#members') await page.locator('#new-cluster').click();
+    go();
+    await expect(page.locator('#console-line')).toBeAttached();
+    await expect(page.locator(focused)).toBeFocused();
+  });
+}

@@ -5,7 +5,7 @@ use crate::lessons::{UiPart, is_script};
 use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
 use crate::ui::layout;
-use crate::ui::player::{Chunk, Navigation, ViewId};
+use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
 use crate::ui::tools::{Message, console, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
@@ -62,6 +62,8 @@ impl Page {
     /// Returns the Wasm chunks that must be loaded before `message` can be handled.
     fn chunks_for_message(&self, message: &Message) -> &'static [Chunk] {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
+            TargetRoute::Unavailable => &[][..],
+            _ if view == ViewId::Embed => &[Chunk::Workbench, Chunk::Teacher],
             TargetRoute::Workbench => Chunk::FOR_WORKBENCH,
             TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
             _ => &[],
@@ -98,6 +100,8 @@ impl Page {
             _ => match message.chunk() {
                 Chunk::Playground => &[Chunk::Playground],
                 Chunk::Explore => &[Chunk::Explore],
+                Chunk::Controls => &[Chunk::Controls],
+                Chunk::Teacher => &[Chunk::Teacher],
                 Chunk::Lesson => &[Chunk::Lesson],
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],
@@ -143,6 +147,8 @@ impl Page {
             (console, Chunk::Console),
             (workbench, Chunk::Workbench),
             (self.is_playground(), Chunk::Explore),
+            // The embed dialog is one click away.
+            (self.layout.is_open(ViewId::Share), Chunk::Teacher),
         ];
         all.into_iter()
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
@@ -160,7 +166,7 @@ impl Page {
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
         // An embed can't open the workbench, and compiling it would make the playground stutter.
         if wanted.is_empty() && self.route.name() != EmbedRoute.name() && !self.is_playground() {
-            wanted.extend(Chunk::FOR_WORKBENCH.iter().copied().find(is_due));
+            wanted.extend(Chunk::PREFETCHED.iter().copied().find(is_due));
         }
         wanted
     }
@@ -171,6 +177,12 @@ impl Page {
             return self.chunk_queue.failed_chunks.push(chunk);
         }
         self.refresh();
+        if chunk == Chunk::Console && self.layout.is_open(ViewId::Console) {
+            // The user opened the console while it showed a placeholder. Another field keeps the focus.
+            self.effects.push(Effect::Focus(
+                "input:focus, textarea:focus, select:focus, .workbench #console-line",
+            ));
+        }
         for message in std::mem::take(&mut self.chunk_queue.deferred_messages) {
             match filter_unloaded(self.chunks_for_message(&message)).next() {
                 Some(_) => self.chunk_queue.deferred_messages.push(message),

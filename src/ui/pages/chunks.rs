@@ -8,7 +8,7 @@
 //! `chunk_loading.rs`). Other callers check [`Chunk::is_loaded`] if they can do without the chunk.
 
 use super::{
-    IncidentRoute, LessonRoute, MemberRoute, Page, PlaygroundRoute, SubmissionsRoute,
+    EmbedRoute, IncidentRoute, LessonRoute, MemberRoute, Page, PlaygroundRoute, SubmissionsRoute,
     WorkbenchRoute,
 };
 use crate::cluster::{OperationId, WorldOptions};
@@ -84,6 +84,24 @@ pub(crate) fn keep_lesson_chunk_unsplit() {
     std::hint::black_box(lesson::CODE);
 }
 
+/// Keeps the playground's code in few files, as [`keep_lesson_chunk_unsplit`] does for lessons.
+pub(crate) fn keep_playground_chunk_unsplit() {
+    std::hint::black_box(playground::CODE);
+}
+
+/// References the views that every route uses, so that they stay in the core Wasm chunk. They would compress worse in
+/// a file of their own.
+pub(crate) fn keep_shared_views_in_core() {
+    std::hint::black_box::<fn(&Page) -> [Html; 4]>(|page| {
+        [
+            page.view_stage(),
+            tools::log::view(&page.player, tools::log::MatrixStyle::Standard),
+            tools::log::view_tooltip(&page.tools.log),
+            page.view_overlays(),
+        ]
+    });
+}
+
 const CORE_CHUNK_ID: u8 = Chunk::Core as u8;
 
 chunk! { playground with the tools of Chunk::Playground {
@@ -108,8 +126,12 @@ chunk! { explore with the tools of Chunk::Explore {
     }
     fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
     fn url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
-    /// Keeps the playground's code in few files, as `keep_lesson_chunk_unsplit` does for lessons. It is never called.
-    fn link_playground() { std::hint::black_box(playground::CODE); }
+    /// Makes the playground chunk reachable from this one. It is never called.
+    fn link_playground() { keep_playground_chunk_unsplit() }
+}}
+
+chunk! { controls with the tools of Chunk::Controls {
+    fn view_embed(page: &Page) -> Html { EmbedRoute::view(page) }
 }}
 
 chunk! { lesson with the tools of Chunk::Lesson {
@@ -123,12 +145,13 @@ chunk! { lesson with the tools of Chunk::Lesson {
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
     /// Runs one script statement. Returns the error message if it fails.
     fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
+    /// Marks the controls chunk as loaded. Referring to its code makes it part of this chunk.
+    fn link_controls() { controls::LOADED.set(Some(controls::CODE)) }
 }}
 
 chunk! { workbench with the tools of Chunk::Workbench {
     fn view(page: &Page) -> Html { WorkbenchRoute::view(page) }
     fn view_member_page(page: &Page) -> Html { MemberRoute::view(page) }
-    fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
     fn view_open_panel(page: &Page) -> Html { page.view_overlay_panel() }
     fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
     fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
@@ -143,10 +166,19 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
     fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write_certainty(&page.player) }
     fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
+    /// See [`lesson::link_controls`].
+    fn link_controls() { controls::LOADED.set(Some(controls::CODE)) }
     /// Makes the lesson chunk reachable from this one. It is never called.
     fn link_lesson() { keep_lesson_chunk_unsplit() }
     /// Runs the task encoded in `text` in a Web Worker, passing each reply to `emit`.
     fn run_worker_task(text: &str, emit: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, emit) }
+}}
+
+chunk! { teacher with the tools of Chunk::Teacher {
+    fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
+    fn view_embed_dialog(page: &Page) -> Html { tools::embed::view_dialog(&page.tools.embed) }
+    /// See [`workbench::link_lesson`].
+    fn link_lesson() { keep_lesson_chunk_unsplit() }
 }}
 
 chunk! { console with the tools of Chunk::Console {
@@ -179,6 +211,8 @@ impl Chunk {
             Chunk::Core => true,
             Chunk::Playground => playground::LOADED.get().is_some(),
             Chunk::Explore => explore::LOADED.get().is_some(),
+            Chunk::Controls => controls::LOADED.get().is_some(),
+            Chunk::Teacher => teacher::LOADED.get().is_some(),
             Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
             Chunk::Console => console::LOADED.get().is_some(),
@@ -194,17 +228,21 @@ impl Chunk {
             Chunk::Core => {}
             Chunk::Playground => playground::load().await,
             Chunk::Explore => explore::load().await,
+            Chunk::Controls => controls::load().await,
+            Chunk::Teacher => teacher::load().await,
             Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
             Chunk::Console => console::load().await,
-            Chunk::Jq => {
-                jq::load().await;
-                if self.is_loaded() {
-                    jq::link();
-                }
-            }
+            Chunk::Jq => jq::load().await,
             Chunk::Incident => incident::load().await,
             Chunk::Translations => translations::load().await,
+        }
+        match self {
+            _ if !self.is_loaded() => {}
+            Chunk::Lesson => lesson::link_controls(),
+            Chunk::Workbench => workbench::link_controls(),
+            Chunk::Jq => jq::link(),
+            _ => {}
         }
     }
 
@@ -213,6 +251,8 @@ impl Chunk {
     pub fn unload_all() {
         playground::LOADED.take();
         explore::LOADED.take();
+        controls::LOADED.take();
+        teacher::LOADED.take();
         lesson::LOADED.take();
         workbench::LOADED.take();
         console::LOADED.take();
@@ -229,6 +269,8 @@ impl Page {
         match message.chunk() {
             Chunk::Playground => playground::update(tools, message, player),
             Chunk::Explore => explore::update(tools, message, player),
+            Chunk::Controls => controls::update(tools, message, player),
+            Chunk::Teacher => teacher::update(tools, message, player),
             Chunk::Lesson => lesson::update(tools, message, player),
             Chunk::Workbench => workbench::update(tools, message, player),
             Chunk::Console => console::update(tools, message, player),
@@ -267,16 +309,18 @@ macro_rules! tool_hooks {
 
 /// The entry points of each Wasm chunk that contains tools (UI panels). Callers skip unloaded chunks: their tools are
 /// still in the initial state, so they need no lifecycle events.
-const TOOL_HOOKS: [ToolHooks; 7] = [
+const TOOL_HOOKS: [ToolHooks; 9] = [
     ToolHooks {
         chunk: Chunk::Core,
         apply_lifecycle: Tools::apply_lifecycle::<CORE_CHUNK_ID>,
         next_background_message: Tools::background_work::<CORE_CHUNK_ID>,
     },
+    tool_hooks!(Chunk::Controls, controls),
     tool_hooks!(Chunk::Playground, playground),
     tool_hooks!(Chunk::Explore, explore),
     tool_hooks!(Chunk::Lesson, lesson),
     tool_hooks!(Chunk::Workbench, workbench),
+    tool_hooks!(Chunk::Teacher, teacher),
     tool_hooks!(Chunk::Console, console),
     tool_hooks!(Chunk::Incident, incident),
 ];

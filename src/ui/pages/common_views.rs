@@ -7,7 +7,7 @@ use crate::ui::layout;
 use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::image_export::ImageSource;
 use crate::ui::tools::{
-    branches, embed, help, image_export, request_form, sequence, share, stage, status_line,
+    branches, help, image_export, request_form, sequence, share, stage, status_line,
 };
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -105,7 +105,7 @@ impl Page {
                 &tools.share,
                 image_export::view_export_buttons(player, self.exportable_image()),
             ),
-            Some(ViewId::Embed) => embed::view_dialog(&tools.embed),
+            Some(ViewId::Embed) => chunks::teacher::view_embed_dialog(self),
             Some(ViewId::Help) => {
                 let can_act = player.incident.is_none();
                 help::view_dialog(&help_entries(can_act), can_act, player.kubernetes.is_some())

@@ -10,16 +10,8 @@ use yew::prelude::*;
 
 pub struct EmbedRoute;
 
-impl Route for EmbedRoute {
-    fn name(&self) -> &'static str {
-        "embedded"
-    }
-
-    fn css_classes(&self, _: &Page) -> Classes {
-        classes!("embedded")
-    }
-
-    fn view(&self, page: &Page) -> Html {
+impl EmbedRoute {
+    pub(super) fn view(page: &Page) -> Html {
         let player = &page.player;
         let shows = |view| page.layout.embed_views.contains(&view);
         let parts = [
@@ -51,6 +43,24 @@ impl Route for EmbedRoute {
                 {page.view_overlays()}
             </>
         }
+    }
+}
+
+impl Route for EmbedRoute {
+    fn name(&self) -> &'static str {
+        "embedded"
+    }
+
+    fn css_classes(&self, _: &Page) -> Classes {
+        classes!("embedded")
+    }
+
+    fn view(&self, page: &Page) -> Html {
+        chunks::controls::view_embed(page)
+    }
+
+    fn required_chunks(&self) -> &'static [Chunk] {
+        &[Chunk::Controls]
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {

@@ -25,11 +25,11 @@ impl Route for SubmissionsRoute {
     }
 
     fn view(&self, page: &Page) -> Html {
-        chunks::workbench::view_submissions(page)
+        chunks::teacher::view_submissions(page)
     }
 
     fn required_chunks(&self) -> &'static [Chunk] {
-        &[Chunk::Workbench]
+        &[Chunk::Teacher]
     }
 
     fn route_for_view(&self, _: &Page, _: ViewId) -> TargetRoute {

@@ -3,16 +3,20 @@
 /// A lazily loaded part of the Wasm module. `pages/chunks.rs` lists the entry points of each.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// Always loaded: the engine, timeline state, cluster diagram, Raft log table, etcd write form and saved runs.
+    /// Always loaded: the engine, cluster diagram, Raft log table and saved runs.
     Core,
     /// The playground's controls, status line, list of requests and tour.
     Playground,
     /// Stepping, the member card, the message card and the experiments. It loads once the playground responds.
     Explore,
+    /// The request form, the timeline's state and the embed route. It is part of the lesson and workbench chunks.
+    Controls,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All routes and tools that are in no other chunk.
     Workbench,
+    /// The grading route, and the embed dialog with its SCORM export.
+    Teacher,
     /// The `etcdctl` console.
     Console,
     /// The console's `jq`.
@@ -24,20 +28,19 @@ pub enum Chunk {
 }
 
 impl Chunk {
-    pub const FOR_WORKBENCH: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Console];
+    pub const FOR_WORKBENCH: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench];
     /// The chunks that the log analysis route needs. They include the full simulator's, because the route links to it.
-    pub const FOR_INCIDENT: &[Chunk] = &[
-        Chunk::Lesson,
-        Chunk::Workbench,
-        Chunk::Console,
-        Chunk::Incident,
-    ];
+    pub const FOR_INCIDENT: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Incident];
+    /// The chunks that load in the background, in order.
+    pub const PREFETCHED: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Console];
 
     /// Parses a chunk name as used in `start/chunks.js`.
     pub fn from_name(name: &str) -> Option<Chunk> {
         Some(match name {
             "playground" => Chunk::Playground,
             "explore" => Chunk::Explore,
+            "controls" => Chunk::Controls,
+            "teacher" => Chunk::Teacher,
             "lesson" => Chunk::Lesson,
             "workbench" => Chunk::Workbench,
             "console" => Chunk::Console,

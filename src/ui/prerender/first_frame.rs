@@ -3,7 +3,7 @@
 use super::markup::{disable_controls, raw_html, remove_attributes, remove_between};
 use crate::ui::components::render_to_string;
 use crate::ui::pages::Page;
-use crate::ui::player::{Player, ViewId};
+use crate::ui::player::Player;
 use crate::ui::scheduler::FrozenAt;
 use crate::ui::tools::stage;
 use crate::words::tr;
@@ -16,7 +16,7 @@ const STAGE_SIZES: [(&str, (f64, f64)); 2] =
 /// Renders the playground's initial state as static HTML in the current language.
 pub(super) async fn render_first_frame() -> String {
     let mut page = Page::new_playground(false, false);
-    page.player.error = Some((ViewId::Stage, tr!("playground.loading").to_owned()));
+    page.player.narration.has_answer = false;
     page.player.frame.messages_in_flight = Default::default();
     let mut stages = String::new();
     for (class, size) in STAGE_SIZES {
@@ -26,7 +26,20 @@ pub(super) async fn render_first_frame() -> String {
     let html = render_to_string(html! { <div class="page playground">{playground}</div> }).await;
     // The Content Security Policy forbids `style` attributes, and ids would be duplicated.
     let html = remove_attributes(&html, &["style", "id", "data-testid", "tabindex"]);
-    disable_controls(&html).replace("role=\"alert\"", "role=\"status\"")
+    append_loading_note(&disable_controls(&html).replace(" role=\"alert\"", ""))
+}
+
+/// Appends "Loading the cluster…" to the status line. That line is the page's largest text, and is already true.
+fn append_loading_note(html: &str) -> String {
+    let start = html
+        .find("class=\"pg-status\"")
+        .expect("the playground should have a status line");
+    let (before, line) = html.split_at(start);
+    let note = format!(
+        r#"<span role="status" class="pg-loading">{}</span></p>"#,
+        tr!("playground.loading")
+    );
+    before.to_owned() + &line.replacen("</p>", &note, 1)
 }
 
 async fn render_static_stage(player: &Player, class: &str, (width, height): (f64, f64)) -> String {

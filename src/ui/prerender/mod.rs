@@ -64,6 +64,7 @@ pub async fn prerender(input: String) -> Result<String, String> {
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(prerender))]
 fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
     chunks::keep_lesson_chunk_unsplit();
+    chunks::keep_playground_chunk_unsplit();
     Box::pin(async move {
         let input = serde_json::from_str(&input).map_err(|error| error.to_string())?;
         serde_json::to_string(&render_site(input).await?).map_err(|error| error.to_string())
@@ -71,7 +72,12 @@ fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String
 }
 
 async fn render_site(Input { template, files }: Input) -> Result<Output, String> {
-    let needed = [Chunk::Playground, Chunk::Translations];
+    let needed = [
+        Chunk::Playground,
+        Chunk::Teacher,
+        Chunk::Console,
+        Chunk::Translations,
+    ];
     for chunk in needed.iter().chain(Chunk::FOR_INCIDENT) {
         chunk.load().await;
     }

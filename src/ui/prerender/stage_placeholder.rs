@@ -60,7 +60,8 @@ pub(super) fn draw_posters() -> Html {
 /// The actual size is known only in the browser, where `start/preview.js` interpolates between these samples.
 ///
 /// `rings[i][j]` is for a stage of `widths[i]` × `heights[j]`. It holds the y of the ellipse's centre, the two
-/// semi-axes and the radius of a member, in pixels.
+/// semi-axes and the radius of a member, in pixels. Each is stored as the difference from `rings[i][j - 1]`, which
+/// compresses much better.
 pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
     // Sample small sizes densely, because the layout changes in steps there. At large sizes it is nearly linear.
     let sizes = |min: u32| {
@@ -82,7 +83,12 @@ pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
     };
     let (widths, heights) = (sizes(200), sizes(120));
     let rings = widths.iter().map(|width| {
-        let row = heights.iter().map(|height| ring(*width, *height));
+        let mut previous = [0; 4];
+        let row = heights.iter().map(|height| {
+            let current = ring(*width, *height);
+            let before = std::mem::replace(&mut previous, current);
+            [0, 1, 2, 3].map(|k| current[k] - before[k])
+        });
         row.collect::<Vec<_>>()
     });
     json!({ "widths": widths, "heights": heights, "rings": rings.collect::<Vec<_>>() }).to_string()

@@ -16,9 +16,10 @@ fn cold_lesson(name: &str) -> Page {
     lesson_page(name)
 }
 
-/// Returns an embedded cluster that has elected a leader, with only the core chunk loaded.
-fn core_only_embed() -> Page {
+/// Returns an embedded cluster that has elected a leader, with only the chunks that it starts with.
+fn cold_embed() -> Page {
     Chunk::unload_all();
+    futures::executor::block_on(Chunk::Controls.load());
     let mut page = new_page(3);
     page.is_embedded = true;
     page.set_route(&EmbedRoute);
@@ -91,6 +92,8 @@ fn an_embedded_cluster_loads_only_what_it_shows() {
     Chunk::unload_all();
     let mut page = new_page(3);
     page.set_route(&EmbedRoute);
+    assert_eq!(page.chunks_to_load(), [Chunk::Controls]);
+    page.load_chunk(Chunk::Controls);
     assert_eq!(page.chunks_to_load(), []);
     page.layout.embed_views = vec![ViewId::Log, ViewId::Console];
     assert_eq!(page.chunks_to_load(), [Chunk::Console]);
@@ -104,7 +107,7 @@ fn tool_message_is_deferred_until_its_chunk_loads() {
     page.send(tools::console::Message::SetInput("etcdctl".into()));
     page.send(tools::planner::Message::SetMembers(7));
     assert_eq!(page.chunks_to_load(), [Chunk::Console, Chunk::Workbench]);
-    Chunk::FOR_WORKBENCH
+    Chunk::PREFETCHED
         .iter()
         .for_each(|chunk| page.load_chunk(*chunk));
     assert_eq!(page.tools.console.input, "etcdctl");
@@ -138,7 +141,7 @@ fn navigation_from_a_tool_is_deferred_until_its_chunk_loads() {
 }
 
 #[test]
-fn lesson_stays_until_all_workbench_chunks_load() {
+fn lesson_stays_until_the_workbench_loads_which_does_not_wait_for_the_console() {
     let messages: [Message; 2] = [
         layout::Message::SetLessonOnly(false).into(),
         Navigation::OpenView(ViewId::Sequence).into(),
@@ -146,12 +149,24 @@ fn lesson_stays_until_all_workbench_chunks_load() {
     for message in messages {
         let mut page = cold_lesson("leader-crashes");
         page.send(message);
-        assert_eq!(page.chunks_to_load(), [Chunk::Workbench, Chunk::Console]);
-        page.load_chunk(Chunk::Workbench);
+        assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
         assert_eq!(page.route.name(), "lesson");
-        page.load_chunk(Chunk::Console);
+        page.load_chunk(Chunk::Workbench);
         assert!(page.dom().has("#new-cluster"));
+        assert_eq!(page.chunks_to_load(), [Chunk::Console]);
     }
+}
+
+#[test]
+fn embed_dialog_waits_for_the_chunk_that_the_share_panel_prefetches() {
+    let mut page = cold_lesson("leader-crashes");
+    page.load_chunk(Chunk::Workbench);
+    page.send(toggle(ViewId::Share));
+    assert_eq!(page.chunks_to_load(), [Chunk::Teacher]);
+    page.send(toggle(ViewId::Embed));
+    assert_eq!(page.loading_note(), LOADING_NOTE);
+    page.load_chunk(Chunk::Teacher);
+    assert!(page.layout.is_open(ViewId::Embed) && page.dom().has("dialog"));
 }
 
 #[test]
@@ -208,7 +223,7 @@ fn chunk_needed_by_a_step_loads_first_behind_a_placeholder() {
 
 #[test]
 fn console_input_waits_in_order_once_it_mentions_jq() {
-    let mut page = core_only_embed();
+    let mut page = cold_embed();
     page.load_chunk(Chunk::Console);
     page.send(console::Message::Paste("echo early\n".to_owned()));
     assert_eq!(page.chunks_to_load(), []);
@@ -265,7 +280,7 @@ fn run_opened_early_is_shown_once_the_workbench_loads() {
 
 #[test]
 fn a_cluster_plays_prints_and_changes_language_without_the_lesson_chunk() {
-    let mut page = core_only_embed();
+    let mut page = cold_embed();
     page.layout.embed_views = vec![ViewId::Log, ViewId::Write];
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     page.frame_after(100_000);
@@ -289,7 +304,7 @@ fn a_dropped_lesson_or_script_waits_for_the_lesson_chunk() {
         lesson::Message::FileLoaded(Ok(text)).into(),
     ];
     for file in files {
-        let mut page = core_only_embed();
+        let mut page = cold_embed();
         page.send(file);
         assert_eq!(page.loading_note(), LOADING_NOTE);
         assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
@@ -301,7 +316,7 @@ fn a_dropped_lesson_or_script_waits_for_the_lesson_chunk() {
 #[test]
 fn a_saved_run_opens_without_the_lesson_chunk() {
     let link = new_page(5).player.share_fragment().unwrap();
-    let mut page = core_only_embed();
+    let mut page = cold_embed();
     page.send(share::Message::FileRead(Ok(link.clone())));
     assert_eq!(page.player.frame.members.len(), 5);
     page.call_from_host("load", &link);
@@ -311,7 +326,7 @@ fn a_saved_run_opens_without_the_lesson_chunk() {
 
 #[test]
 fn act_and_later_calls_wait_for_the_lesson_chunk() {
-    let mut page = core_only_embed();
+    let mut page = cold_embed();
     page.call_from_host("act", "crash leader");
     page.call_from_host("seek", "soon");
     assert_eq!(page.take_call_errors(), []);
@@ -323,7 +338,7 @@ fn act_and_later_calls_wait_for_the_lesson_chunk() {
 
 #[test]
 fn load_is_answered_after_the_lesson_chunk_and_the_lesson_have_arrived() {
-    let mut page = core_only_embed();
+    let mut page = cold_embed();
     page.call_from_host("load", "leader-crashes");
     assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
     page.load_chunk(Chunk::Lesson);
@@ -335,7 +350,7 @@ fn load_is_answered_after_the_lesson_chunk_and_the_lesson_have_arrived() {
 
 #[test]
 fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
-    let mut page = core_only_embed();
+    let mut page = cold_embed();
     page.call_from_host("act", "crash leader");
     page.call_from_host("pause", "");
     page.on_chunk_settled(Chunk::Lesson);
@@ -351,5 +366,5 @@ fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
 #[test]
 #[should_panic(expected = "workbench::view was called before its chunk was loaded")]
 fn call_into_a_missing_chunk_panics() {
-    _ = crate::ui::pages::chunks::workbench::view(&core_only_embed());
+    _ = crate::ui::pages::chunks::workbench::view(&cold_embed());
 }

@@ -57,7 +57,7 @@ impl Default for State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Core;
+    const CHUNK: Chunk = Chunk::Controls;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {

@@ -68,7 +68,7 @@ struct CacheKey {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Core;
+    const CHUNK: Chunk = Chunk::Controls;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         if message.needs_time_permission() && !player.permits(Permission::ControlPlayback) {
