@@ -6,10 +6,11 @@
 help: ## list the commands
 	@sed -n 's/^\([a-z]*\):[^#]*## /  make \1 — /p' Makefile
 
-run: build ## install what is missing, build the page and serve it (PORT=… chooses the port)
+run: ## install what is missing, build the page and serve it (PORT=… chooses the port)
+	@scripts/build --local
 	@node scripts/serve.mjs
 
-build: ## install what is missing and build the page into dist/ (SITE=https://… adds previews of its links)
+build: ## install what is missing and build the page into dist/, optimised for publishing (SITE=https://… adds previews of its links)
 	@scripts/build
 
 setup: ## install what building the page needs

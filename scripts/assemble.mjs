@@ -14,6 +14,8 @@ import { writeAssets } from './site/document.mjs';
 import { address } from './site/head.mjs';
 import { describePage, writePages } from './site/pages.mjs';
 
+const LOCAL_BROTLI_QUALITY = 5;
+
 /** @typedef {Awaited<ReturnType<typeof writeProgram>>} Program */
 
 /**
@@ -59,9 +61,10 @@ async function copyFiles(into) {
  * Builds the site in place.
  * @param {string} folder Contains index.html and the output of wasm-bindgen, and nothing else.
  * @param {boolean} isRelease Whether to compress the files, and to add the single file and the Content Security Policy.
+ * @param {boolean} [isPublished] Whether to use Brotli's best quality, which takes half a minute.
  * @returns {Promise<Program>}
  */
-export async function assemble(folder, isRelease) {
+export async function assemble(folder, isRelease, isPublished = isRelease) {
   const site = address(process.env.SITE);
   const [template, content] = [await readFile(`${folder}/index.html`, 'utf8'), await readContent()];
   const [title, description, icon] = [/<title>Quorum: (.+?)<\/title>/, /<meta name="description" content="([^"]+)"[^>]*>/, /<link rel="icon"[^>]*>/]
@@ -72,7 +75,7 @@ export async function assemble(folder, isRelease) {
   const assets = await writeAssets(folder);
   const hashed = [...new Set(Object.values(assets.kinds).map(({ script }) => script)), ...addressesOf(program)];
   /** @type {(paths: string[], quality?: number) => Promise<unknown>} */
-  const compress = (paths, quality) => Promise.all(isRelease ? paths.map((path) => pack(`${folder}/${path}`, quality)) : []);
+  const compress = (paths, quality) => Promise.all(isRelease ? paths.map((path) => pack(`${folder}/${path}`, isPublished ? quality : LOCAL_BROTLI_QUALITY)) : []);
   // Other threads compress while this one prerenders.
   const [, { home, homePicture, pages, previews }] = await Promise.all([compress(hashed), prerender(template, content)]);
   const lessons = Object.keys(content).filter((path) => path.endsWith('.md'));

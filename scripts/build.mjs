@@ -1,6 +1,8 @@
 // Builds the page into dist/: cargo compiles the program, scripts/bindgen cuts it into chunks and writes the JavaScript that calls it,
-// and assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
-// seconds, but is large and slow, and has no chunks.
+// and assemble.mjs puts the page together. Only what has changed is compiled again.
+//
+//   --local  optimises and compresses less, since the download size does not matter on localhost
+//   --dev    compiles an edit in seconds, but the program is large and slow, and has no chunks
 
 import { cp, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -10,12 +12,17 @@ import { sources, unlessUpToDate } from './fingerprint.mjs';
 import { address } from './site/head.mjs';
 import { commandStage, Stage } from './stages.mjs';
 import { steps } from './steps.mjs';
+import { optimizeModules } from './wasm-opt.mjs';
 
 const isRelease = !process.argv.includes('--dev');
+const isPublished = isRelease && !process.argv.includes('--local');
 const target = 'wasm32-unknown-unknown';
 /** The profile of Cargo.toml, and the folder that cargo makes for it. */
 const [profile, folder] = isRelease ? ['page', 'page'] : ['dev', 'debug'];
 const program = `target/wasm-bindgen/${folder}`;
+const optimized = 'target/wasm-opt';
+/** The modules and bindings from which dist/ is assembled. */
+const modules = isPublished ? optimized : program;
 const [wasm, bindgen] = [`target/${target}/${folder}/quorum-page.wasm`, 'target/tool/quorum-bindgen'];
 const env = { RUSTC_WORKSPACE_WRAPPER: resolve('scripts/rustc/cap-lints') };
 
@@ -26,12 +33,15 @@ async function compile() {
   await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
   // The relocations tell scripts/bindgen what each function reaches.
   const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
+  // This halves the time of link-time optimisation. The libraries are the same as for publishing.
+  if (isRelease && !isPublished) kind.push('-C', 'opt-level=1');
   const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
   await commandStage('Compile the app', log('app'), cargo, { env });
 }
 
 async function installTools() {
   await commandStage('Install the npm packages', log('npm'), ['scripts/install/node-tools'], { isOptional: true });
+  if (isPublished) await commandStage('Install wasm-opt', log('binaryen'), ['scripts/install/node-tools', 'binaryen'], { isOptional: true });
   if (process.env.SITE) await commandStage('Install the preview tools', log('cards'), ['scripts/install/node-tools', 'cards'], { isOptional: true });
   // The program needs both processors at first, and only one in its last minute.
   const cargo = ['nice', '-n', '19', 'cargo', 'build', '--profile', 'tool', '--package', 'quorum-bindgen'];
@@ -39,7 +49,7 @@ async function installTools() {
 }
 
 /** Lists what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
-async function weigh({ files, chunks, script, style }) {
+async function weigh({ files, chunks, script, style, playgroundStyle }) {
   const kB = async (addresses) => {
     const sizes = await Promise.all(addresses.map(async (address) => (await stat(`dist/${address}.br`)).size));
     return String(Math.ceil(sizes.reduce((sum, size) => sum + size) / 1_000)).padStart(6);
@@ -49,14 +59,14 @@ async function weigh({ files, chunks, script, style }) {
   const afterLesson = (name) => of(name).filter((address) => !of('lesson').includes(address));
   let table = '';
   for (const [addresses, what] of [
-    [[...core, ...of('playground')], 'the playground'],
-    [of('explore').filter((address) => !of('playground').includes(address)), 'more with its cards and experiments'],
+    [[...core.with(1, playgroundStyle), ...of('playground')], 'the playground'],
+    [[style, ...of('explore').filter((address) => !of('playground').includes(address))], 'more with its cards and experiments'],
     [[...core, ...of('lesson')], 'a lesson, without its text'],
     [afterLesson('translations'), 'more in another language'],
     [afterLesson('console'), 'more with the console'],
     [of('jq').filter((address) => !of('lesson', 'console').includes(address)), 'more with jq'],
-    [[...core, ...of('lesson', 'workbench', 'console')], 'the workbench'],
-    [[...core, ...of('lesson', 'workbench', 'console', 'incident')], 'the logs of a real cluster'],
+    [[...core, ...of('lesson', 'workbench')], 'the workbench'],
+    [[...core, ...of('lesson', 'workbench', 'incident')], 'the logs of a real cluster'],
   ]) table += `${await kB(addresses)} kB  ${what}\n`;
   return table;
 }
@@ -69,13 +79,13 @@ async function generateBindings() {
 async function assembleDist() {
   const assembling = new Stage('Assemble dist/', log('sizes'));
   await rm('dist.new', { recursive: true, force: true });
-  await cp(program, 'dist.new', { recursive: true });
+  await cp(modules, 'dist.new', { recursive: true });
   await cp('index.html', 'dist.new/index.html');
-  const written = await assemble('dist.new', isRelease);
+  const written = await assemble('dist.new', isRelease, isPublished);
   await rm('dist', { recursive: true, force: true });
   await rename('dist.new', 'dist');
-  if (isRelease) await writeFile(assembling.log, await weigh(written));
-  assembling.end('ok');
+  if (isPublished) await writeFile(assembling.log, await weigh(written));
+  assembling.end('ok', isPublished ? '' : 'for local use: `make build` makes it smaller for publishing');
 }
 
 await steps(async () => {
@@ -84,5 +94,9 @@ await steps(async () => {
   // Most of the time, cargo uses only one processor.
   await Promise.all([compile(), installTools()]);
   await unlessUpToDate({ inputs: [wasm, bindgen], output: program, stamp: `${program}.stamp` }, generateBindings);
-  await unlessUpToDate({ inputs: [...sources('.'), program], options: process.env.SITE, output: 'dist', stamp: 'target/dist.stamp' }, assembleDist);
+  if (isPublished) {
+    const inputs = [program, 'scripts/wasm-opt.mjs', 'scripts/function-order.mjs', 'scripts/binaryen'];
+    await unlessUpToDate({ inputs, output: optimized, stamp: `${optimized}.stamp` }, () => optimizeModules(program, optimized, log('wasm-opt')));
+  }
+  await unlessUpToDate({ inputs: [...sources('.'), modules], options: process.env.SITE, output: 'dist', stamp: 'target/dist.stamp' }, assembleDist);
 });

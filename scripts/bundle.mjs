@@ -50,22 +50,24 @@ export function policy(page) {
   ].join('; ');
 }
 
-/** The content, packed by brotli. That is slow, so the file `earlier` is taken if it has the same content. */
-async function packed(content, earlier, quality) {
+/** The content, packed by brotli. That is slow, so the file `cached` keeps the result for the next build. */
+async function packed(content, cached, quality) {
   try {
-    const known = readFileSync(earlier);
+    const known = readFileSync(cached);
     if (content.equals(brotliDecompressSync(known))) return known;
   } catch {
     // This is the first build, or the file is new.
   }
-  return promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+  const result = await promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
+  await writeInto('.', cached, result);
+  return result;
 }
 
 /** Writes compressed versions beside a file, which a server can send instead of it. */
 export async function pack(file, quality = constants.BROTLI_MAX_QUALITY) {
   const content = readFileSync(file);
-  const inLastBuild = `${file.replace(/^dist\.new\//, 'dist/')}.br`;
-  const [brotli, gzipped] = await Promise.all([packed(content, inLastBuild, quality), promisify(gzip)(content, { level: 9 })]);
+  const cached = `target/brotli/${quality}/${hash(file)}`;
+  const [brotli, gzipped] = await Promise.all([packed(content, cached, quality), promisify(gzip)(content, { level: 9 })]);
   await Promise.all([writeFile(`${file}.br`, brotli), writeFile(`${file}.gz`, gzipped)]);
 }
 

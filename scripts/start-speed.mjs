@@ -67,10 +67,12 @@ const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.le
 
 /**
  * Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with.
- * `isBrief` skips the workbench without a network, and compares only the playground and the lesson in English.
+ * `isBrief` skips the workbench without a network, and compares only the English pages on slow 4G.
  */
 export async function measureStart(browser, url, other, print, isBrief = false) {
   const before = other && await serve(other);
+  const gzipOnly = await serve();
+  gzipOnly.server.prependListener('request', ({ headers }) => { headers['accept-encoding'] = 'gzip'; });
   const visits = [
     ['an empty page', 'data:text/html,<p class="disc">nothing', laptop],
     ['first picture', '', laptop],
@@ -82,10 +84,13 @@ export async function measureStart(browser, url, other, print, isBrief = false) 
       [`a lesson in Portuguese on ${network}`, '?lesson=leader-crashes&lang=pt', phone, network],
       [`the workbench on ${network}`, '?workbench', laptop, network],
     ]),
+    ['with gzip, the playground on slow 4G', gzipOnly.url, phone, 'slow 4G', playgroundMarks],
+    ['with gzip, a lesson on slow 4G', `${gzipOnly.url}?lesson=leader-crashes`, phone, 'slow 4G'],
+    ['with gzip, the workbench on slow 4G', `${gzipOnly.url}?workbench`, laptop, 'slow 4G'],
   ];
   for (const [name, address, ...how] of visits) {
     const [own, others] = [[], []];
-    const compares = before && (!isBrief || /^(the playground|a lesson on)/.test(name));
+    const compares = before && !address.startsWith(gzipOnly.url) && (!isBrief || /^(the playground|a lesson|the workbench) on slow/.test(name));
     for (let turn = 0; turn < TURNS; turn++) {
       own.push(await visit(browser, new URL(address, url).href, ...how));
       if (compares) others.push(await visit(browser, new URL(address, before.url).href, ...how));
@@ -100,5 +105,6 @@ export async function measureStart(browser, url, other, print, isBrief = false) 
     const ratio = compares && Math.round((100 * sum(own).ms) / sum(others).ms) / 100;
     print(`${name}, 4× throttled`, { ...sum(own), ...compares && { other: sum(others), ratio } });
   }
+  gzipOnly.server.close();
   before?.server.close();
 }

@@ -35,11 +35,14 @@ fn split(program: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
     Ok(first)
 }
 
-/// Encodes a chunk again, as wasm-bindgen does with the first one.
+/// Encodes a small chunk again, as wasm-bindgen does with the first one, and `scripts/wasm-opt.mjs` with large ones.
 ///
 /// The linker pads every relocatable index and address to five bytes, and wasm-split keeps the padding. It also copies all
 /// function types of the program into each chunk.
 fn reencode(file: &Path) -> anyhow::Result<()> {
+    if fs::metadata(file)?.len() > 100_000 {
+        return Ok(());
+    }
     let mut module = walrus::ModuleConfig::new()
         .generate_producers_section(false)
         .parse_file(file)?;

@@ -1,0 +1,45 @@
+// Download budgets for the published build. Each is about 40 kB above the figure in docs/performance.md.
+
+import { existsSync, statSync } from 'node:fs';
+
+import { root, tools } from '../../scripts/tools.mjs';
+import { pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
+
+/** In the page: notes the time at which the app first renders. It asks for further chunks only after that. */
+function noteFirstRender() {
+  const { insertBefore } = Node.prototype;
+  Node.prototype.insertBefore = function insert(...nodes) {
+    if (this.id === 'app') window.firstRenderAt ??= performance.now();
+    return insertBefore.apply(this, nodes);
+  };
+}
+
+/** In the page: lists the files that were requested until then. A font is requested when it is first drawn. */
+const firstFiles = () => performance.getEntriesByType('resource')
+  .filter(({ name, startTime }) => startTime < window.firstRenderAt || /\.(woff2|txt|json)/.test(name))
+  .map(({ name }) => new URL(name).pathname);
+
+function kilobytes(files, extension) {
+  const sent = files.map((file) => [extension, ''].map((end) => `${root}dist${file}${end}`).find(existsSync));
+  return Math.round(sent.reduce((sum, file) => sum + statSync(file).size, 0) / 1_000);
+}
+
+for (const [name, query, chunk, brotli, gzip] of [
+  ['the playground', '', 'playground', 748, 887],
+  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_004, 1_191],
+  ['the workbench', '?workbench', 'workbench', 1_374, 1_631],
+]) {
+  const options = { address: '?poster', previews: true, look: () => {} };
+  pageTest(`${name} starts with at most ${brotli} kB of Brotli, or ${gzip} kB of gzip`, options, async (page) => {
+    await page.addInitScript(noteFirstRender);
+    await page.goto(new URL(`./${query}`, page.url()).href);
+    await expect(page.locator('html[data-settled] #app .member').first()).toBeVisible({ timeout: 60_000 });
+    const files = [...new Set(['/index.html', ...await page.evaluate(firstFiles)])];
+    for (const part of ['program', chunk, 'script', 'inter']) expect(files.join()).toContain(`/${part}-`);
+    const advice = 'Test the result of `make build`. If that is too large, move code into another chunk: see src/ui/pages/chunks.rs.';
+    expect.soft(kilobytes(files, '.br'), advice).toBeLessThanOrEqual(brotli);
+    expect.soft(kilobytes(files, '.gz'), advice).toBeLessThanOrEqual(gzip);
+  });
+}
