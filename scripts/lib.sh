@@ -7,7 +7,6 @@
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 export QUORUM_TOOLS=${QUORUM_TOOLS:-$root/.tools}
 export PATH="$QUORUM_TOOLS/bin:$QUORUM_TOOLS/node/node_modules/.bin:$PATH"
-
 # Announces a step. Within a stage of scripts/stages.mjs, this becomes its progress text.
 step() {
     printf '==> %s\n' "$*"

@@ -3,7 +3,7 @@
 
 import { commandStage, print, Stage } from '../stages.mjs';
 import { Failure, steps } from '../steps.mjs';
-import { suites } from './suites.mjs';
+import { isFull, suites } from './suites.mjs';
 
 /** @import { Outcome } from './outcome.mjs' */
 /** @import { Suite } from './suites.mjs' */
@@ -49,6 +49,7 @@ function printSummary() {
     failed += outcome.failed;
     if (outcome.failed > 0) print(`\n── ${name} failed. The whole output is in ${logs}/${name}.log\n\n${outcome.details}`);
   }
+  if (!isFull) print('\nThis was a quick run. .ci/run adds clippy and the slow tests.');
   print(`\n${passed} passed, ${failed} failed in ${Math.round(process.uptime())} s`);
   if (failed > 0) process.exitCode = 1;
 }

@@ -1,7 +1,7 @@
 // The table of all test suites.
 
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { hasRustWarnings } from '../stages.mjs';
@@ -27,8 +27,12 @@ const isTestedRust = Boolean(rust?.startsWith(`${testedRust}.`));
 const deniesLints = QUORUM_LINTS === 'deny';
 const deniesRustLints = deniesLints && isTestedRust;
 
+/** A quick run leaves clippy, the slow tests and the optimisation of the site to CI. */
+export const isFull = process.env.QUORUM_TESTS !== 'quick';
+const slowTests = readFileSync(new URL('slow-tests.txt', import.meta.url), 'utf8').split('\n').filter((line) => /^[^#]/.test(line));
+const testFilter = isFull ? [] : ['--', '--exact', ...slowTests.map((name) => `--skip=${name}`)];
+
 const HUNG_TEST_SECONDS = 120;
-const wasm = ['--target', 'wasm32-unknown-unknown', '--no-default-features'];
 const hasClippy = spawnSync('clippy-driver', ['--version']).status === 0;
 
 /** The environment of all native builds, so that they share their artifacts. */
@@ -37,7 +41,7 @@ const env = {
   CARGO_INCREMENTAL: '0',
   // A panic names its line without debug info too.
   CARGO_PROFILE_DEV_DEBUG: 'false',
-  RUSTC_WORKSPACE_WRAPPER: path.resolve('scripts/rustc', hasClippy ? 'clippy' : 'cap-lints'),
+  RUSTC_WORKSPACE_WRAPPER: path.resolve('scripts/rustc', isFull && hasClippy ? 'full-tests' : 'quick-tests'),
 };
 const compileTests = ['cargo', 'test', '--tests', '--no-run'];
 
@@ -64,10 +68,10 @@ function countTests(pattern) {
 const check = (...command) => async (stage) => ofCheck(await stage.run(command, { env }));
 
 /**
- * @param {string[]} args
+ * @param {string[]} command
  * @returns {Suite['run']}
  */
-const cargoTest = (...args) => async (stage) => ofCargo(await stage.run(['cargo', 'test', ...args], { env, progress: countTests(/^test .* \.\.\. /) }));
+const rustTests = (...command) => async (stage) => ofCargo(await stage.run(command, { env, progress: countTests(/^test .* \.\.\. /) }));
 
 /**
  * @param {string[]} filter
@@ -103,13 +107,13 @@ export const suites = [
 
   { name: 'compile', lane: 'rust', isDefault: true, run: check(...compileTests) },
   // Cargo repeats the warnings of crates that are up to date.
-  { name: 'clippy', lane: 'rust', isDefault: true, needs: 'compile', run: rustLints(compileTests) },
+  { name: 'clippy', lane: 'rust', isDefault: isFull, needs: 'compile', run: rustLints(compileTests) },
   {
     name: 'native', lane: 'rust', isDefault: true, needs: 'compile',
-    run: cargoTest('--tests', '--no-fail-fast', runner('scripts/testing/watchdog.mjs', String(HUNG_TEST_SECONDS))),
+    run: rustTests('cargo', 'test', '--tests', '--no-fail-fast', runner('scripts/testing/watchdog.mjs', String(HUNG_TEST_SECONDS)), ...testFilter),
   },
-  { name: 'doc-tests', lane: 'rust', isDefault: true, needs: 'compile', run: cargoTest('--doc') },
-  { name: 'chaos', lane: 'rust', isDefault: true, needs: 'compile', run: check('scripts/chaos', 'some') },
+  { name: 'doc-tests', lane: 'rust', isDefault: true, needs: 'compile', run: rustTests('cargo', 'test', '--doc') },
+  { name: 'chaos', lane: 'rust', isDefault: isFull, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
 
   {
@@ -125,7 +129,7 @@ export const suites = [
       return ofNodeTest(await stage.run(['node', '--test', '--test-reporter=spec', `--test-timeout=${HUNG_TEST_SECONDS * 1_000}`, ...files]));
     },
   },
-  { name: 'page', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await stage.run(['scripts/build'])) },
+  { name: 'page', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await stage.run(['scripts/build', ...isFull ? [] : ['--local']])) },
   { name: 'browser', lane: 'web', isDefault: true, needs: 'page', run: browserTests('--grep-invert', '@ci|@soak') },
   // It uses one core, so it runs beside the chaos runs.
   { name: 'narrator-soak', lane: 'web', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'oracle_accepts') },
@@ -134,8 +138,8 @@ export const suites = [
   { name: 'browser-soak', lane: 'last', needs: 'page', run: browserTests('--grep', '@soak') },
   { name: 'documentation', lane: 'last', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
   // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
-  { name: 'clippy-wasm', lane: 'last', run: rustLints(['cargo', 'check', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed', ...wasm]) },
-  { name: 'wasm', lane: 'last', run: cargoTest('--test', 'wasm', ...wasm, runner('scripts/run-wasm.mjs')) },
+  { name: 'clippy-wasm', lane: 'last', run: rustLints(['scripts/cargo-wasm', 'check', '--no-default-features', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
+  { name: 'wasm', lane: 'last', run: rustTests('scripts/cargo-wasm', 'test', '--no-default-features', '--test', 'wasm', runner('scripts/run-wasm.mjs')) },
   { name: 'released', lane: 'last', needs: 'compile', run: check('scripts/released') },
   {
     name: 'public-api', lane: 'last',
@@ -146,4 +150,8 @@ export const suites = [
   { name: 'puzzles', lane: 'last', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--quiet', '--search', '2000', 'lessons') },
   { name: 'real-etcd', lane: 'last', run: check('scripts/real-etcd') },
   { name: 'other-browsers', lane: 'last', needs: 'page', run: check('sh', '-c', 'scripts/install/other-browsers && node tests/other-browsers/main.mjs') },
+  {
+    name: 'readme', lane: 'last',
+    run: async (stage) => ofNodeTest(await stage.run(['node', '--test-reporter=spec', 'tests/readme/commands.test.mjs'], { env })),
+  },
 ];

@@ -34,7 +34,7 @@ pageTest('the button that was pressed becomes its opposite, and keeps the focus'
   }
 });
 
-pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing makes all logs equal', { main: true }, async (page) => {
+pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing makes all logs equal', {}, async (page) => {
   await setSpeed(page, speeds.fastest);
   await newCluster(page, 5);
   const leader = await untilLeader(page);
@@ -73,7 +73,7 @@ pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing mak
   assert.equal((await answers(page))[0].outcome, 'unknown', 'what the first client was told stays');
 });
 
-pageTest('a stroke across the ring cuts, a click on the wall heals', { main: true, paused: true }, async (page) => {
+pageTest('a stroke across the ring cuts, a click on the wall heals', { paused: true }, async (page) => {
   const [one, two, four, five] = [await middle(page, 1), await middle(page, 2), await middle(page, 4), await middle(page, 5)];
   const between = (a, b) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
   const from = between(one, five);

@@ -8,7 +8,7 @@ import { accessibleInBothThemes, pageTest } from './support.mjs';
 const PHONE = { width: 390, height: 664, hasTouch: true, isMobile: true };
 const term = (page, text) => page.locator('#app .inline-term').filter({ hasText: text }).first();
 
-pageTest('the home page links to the glossary, and an entry to the step that introduces it', { main: true, address: '' }, async (page) => {
+pageTest('the home page links to the glossary, and an entry to the step that introduces it', { address: '' }, async (page) => {
   await page.locator('#welcome-bar').getByRole('link', { name: 'Glossary' }).click();
   await page.getByRole('heading', { name: 'Glossary' }).waitFor();
   await accessibleInBothThemes(page);

@@ -168,7 +168,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), 'dark');
 });
 
-pageTest('Tab goes through the page in reading order and comes out of it again', { main: true }, async (page) => {
+pageTest('Tab goes through the page in reading order and comes out of it again', {}, async (page) => {
   await page.keyboard.press('Tab');
   const places = [];
   for (let i = 0; i < 150; i++) {

@@ -35,7 +35,7 @@ pageTest('a browser of another language gets English', { locale: 'de-DE' }, asyn
   await page.getByRole('button', { name: 'New cluster', exact: true }).waitFor();
 });
 
-pageTest('a click changes the language at once, the run goes on where it was, and the next visit remembers', { main: true }, async (page) => {
+pageTest('a click changes the language at once, the run goes on where it was, and the next visit remembers', {}, async (page) => {
   await untilLeader(page);
   await pause(page);
   const before = [await steps(page), await page.getByTestId('clock').textContent(), await page.locator('.member').count()];

@@ -227,7 +227,7 @@ pageTest('a lesson of one\'s own is played as it is written, with its mistakes n
   await heading(page, 'One member leads').waitFor();
 });
 
-pageTest('whoever has done a task has a proof of it, and a teacher sees that it is one', { main: true, address }, async (page) => {
+pageTest('whoever has done a task has a proof of it, and a teacher sees that it is one', { address }, async (page) => {
   await page.getByRole('button', { name: /^Step 3/ }).click();
   await page.getByRole('button', { name: 'Put' }).click();
   await page.locator('.goal[data-reached=true]').first().waitFor();

@@ -64,7 +64,7 @@ const boxes = (page, container) => page.locator(container).evaluate(async (withi
   });
 });
 
-pageTest('Next, pressed twice before the app has loaded, shows that it is loading and acts once', { main: true, ...start, ...phone }, async (page) => {
+pageTest('Next, pressed twice before the app has loaded, shows that it is loading and acts once', { ...start, ...phone }, async (page) => {
   const load = await preview(page, 'lesson=leader-crashes');
   assert.equal(await showsLoading(page), false);
   await page.getByRole('progressbar', { name: 'Loading Quorum…', exact: true }).waitFor();

@@ -17,7 +17,7 @@ const keepsAtOnce = (page) => page.addInitScript(() => {
 
 const heading = (page) => page.locator('#app .lesson-text h1').textContent();
 
-pageTest('after one visit the page works without a network', { main: true, alone: true, previews: true, look: () => {} }, async (page) => {
+pageTest('after one visit the page works without a network', { alone: true, previews: true, look: () => {} }, async (page) => {
   const site = await serve();
   site.server.unref();
   await keepsAtOnce(page);

@@ -69,7 +69,7 @@ pageTest('one file has the questions, too, as lessons', { soak: true }, async (p
   await page.getByRole('heading', { name: 'Dois caíram' }).waitFor();
 });
 
-pageTest('one file leads to no page that is not there', { main: true }, async (page) => {
+pageTest('one file leads to no page that is not there', {}, async (page) => {
   await openAlone(page, '');
   const hrefs = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
   assert.ok(hrefs.includes('?lesson=leader-crashes'));

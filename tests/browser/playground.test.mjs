@@ -196,7 +196,7 @@ playgroundTest('a finished tour stays hidden after a reload, and its button rest
 // Before the module has loaded
 
 for (const size of [laptop, phone]) {
-  loadTest(`the first frame says that it is loading, and the live stage takes its place at ${size.width}×${size.height}`, { main: true, ...size, soak: size === phone }, async (page) => {
+  loadTest(`the first frame says that it is loading, and the live stage takes its place at ${size.width}×${size.height}`, { ...size, soak: size === phone }, async (page) => {
     const release = await visitWithoutWasm(page);
     await page.locator('#first-frame').getByRole('status').filter({ hasText: 'Loading the cluster…' }).waitFor();
     assert.equal(await page.locator('#first-frame .disc:visible').count(), 5);
@@ -341,7 +341,7 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   assert.deepEqual(await roles(page), savedRoles);
 });
 
-playgroundTest('the #r= fragment of a shared run alone opens the workbench, and Escape closes the Share panel', { main: true }, async (page) => {
+playgroundTest('the #r= fragment of a shared run alone opens the workbench, and Escape closes the Share panel', {}, async (page) => {
   await button(page, 'crash').click();
   await page.locator('#share').click();
   const link = await page.locator('#share-link').inputValue();
@@ -378,7 +378,7 @@ for (const size of [laptop, phone]) {
 
 // Pointer, touch and keys
 
-playgroundTest('a click on a power button crashes its member, and another one restarts it; Enter does the same', { main: true }, async (page) => {
+playgroundTest('a click on a power button crashes its member, and another one restarts it; Enter does the same', {}, async (page) => {
   for (const toggle of [() => power(page, 1).click(), () => power(page, 1).press('Enter')]) {
     await toggle();
     assert.deepEqual(await roles(page), ['crashed', 'follower', 'leader', 'follower', 'follower']);
@@ -402,7 +402,7 @@ async function assertSplitTwoToThree(page) {
   assert.equal(await button(page, 'network').textContent(), 'Heal the network');
 }
 
-playgroundTest('dragging a line across the stage partitions the network', { main: true }, async (page) => {
+playgroundTest('dragging a line across the stage partitions the network', {}, async (page) => {
   const [from, to] = await lineAboveLowestMembers(page);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();

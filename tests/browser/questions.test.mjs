@@ -132,7 +132,7 @@ pageTest('a scene opens as a lesson', { address: 'questions/two-of-three-down/' 
   await lesson.close();
 });
 
-pageTest('a pasted error finds its question, and other words say that there is none', { main: true, address: 'questions/' }, async (page) => {
+pageTest('a pasted error finds its question, and other words say that there is none', { address: 'questions/' }, async (page) => {
   const field = page.getByRole('searchbox');
   await field.fill('Error from server: etcdserver: mvcc: database space exceeded');
   await page.locator('#found li').first().getByText('What does "database space exceeded" mean?').waitFor();

@@ -126,7 +126,7 @@ pageTest('a damaged, a foreign and an empty link are refused with a reason, and 
   }
 });
 
-pageTest('a file is saved, and opens again with all branches', { main: true }, async (page) => {
+pageTest('a file is saved, and opens again with all branches', {}, async (page) => {
   await something(page);
   await page.keyboard.press('Home');
   await page.keyboard.press('1');

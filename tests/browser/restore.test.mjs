@@ -26,7 +26,7 @@ async function replaceLast(page, text, replacement) {
   await page.keyboard.type(replacement);
 }
 
-pageTest('the manifest is edited with the keyboard, and Escape loses no change', { address, main: true }, async (page) => {
+pageTest('the manifest is edited with the keyboard, and Escape loses no change', { address }, async (page) => {
   await openEditor(page);
   assert.equal(await page.locator('.editor h2').innerText(), MANIFEST);
   await page.keyboard.press('Escape');

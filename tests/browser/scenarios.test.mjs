@@ -30,7 +30,7 @@ const toTheEnd = async (page) => {
 };
 
 for (const [width, height] of sizes) {
-  pageTest(`a scenario is opened with one click and played at ${width}x${height}`, { main: true, soak: width !== 390, width, height }, async (page) => {
+  pageTest(`a scenario is opened with one click and played at ${width}x${height}`, { soak: width !== 390, width, height }, async (page) => {
     await open(page);
     assert.equal(await page.locator('.scenario').count(), 9);
     await scenario(page, 'removed-member');

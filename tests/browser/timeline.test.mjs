@@ -107,7 +107,7 @@ pageTest('the browser moves the playhead to where the clock is, whatever the spe
 });
 
 for (const size of sizes) {
-  pageTest(`the timeline is there at ${size.width}×${size.height}: drag to seek`, { main: true, soak: size.width !== 390, ...size, look: accessibleInBothThemes }, async (page) => {
+  pageTest(`the timeline is there at ${size.width}×${size.height}: drag to seek`, { soak: size.width !== 390, ...size, look: accessibleInBothThemes }, async (page) => {
     await runUntil(page, 2);
     const end = await clock(page);
     const box = await area(page);

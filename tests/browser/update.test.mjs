@@ -29,7 +29,7 @@ pageTest('a reload after an update shows the new lesson text, although the old o
   await page.getByRole('heading', { name: NEW_HEADING }).waitFor();
 });
 
-pageTest('an offline reload works during and after an update, with one whole release', { ...options, main: true }, async (page) => {
+pageTest('an offline reload works during and after an update, with one whole release', options, async (page) => {
   const host = await pagesHost();
   await page.goto(`${host.url}?lesson=keys`);
   await isThere(page);

@@ -28,7 +28,7 @@ for (const [width, height] of [[1440, 900], [1024, 768], [390, 844]]) {
   });
 }
 
-pageTest('the button starts the first lesson, and Back leads to the welcome page', { main: true, address }, async (page) => {
+pageTest('the button starts the first lesson, and Back leads to the welcome page', { address }, async (page) => {
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await page.getByRole('heading', { name: 'Where Kubernetes keeps its state' }).waitFor();
   assert.match(page.url(), /\?lesson=keys$/);

@@ -41,7 +41,7 @@ async function stuck(page) {
   return { leader, near, far };
 }
 
-pageTest('an entry under the pointer shows its whole life', { main: true }, async (page) => {
+pageTest('an entry under the pointer shows its whole life', {}, async (page) => {
   const leader = await written(page);
   await cell(page, leader, 2).hover();
   const card = page.getByTestId('life-card');

@@ -12,7 +12,7 @@ import { sandbox, temporaryFolder, write } from './sandbox.mjs';
 /** The shell code that the two commands and CI run. The other scripts are for `make soak` or for maintainers, and may need Debian. */
 const portableFiles = [
   'Makefile', '.ci/run', 'scripts/lib.sh', 'scripts/build', 'scripts/setup', 'scripts/test', 'scripts/chaos', 'scripts/cargo-wasm',
-  'scripts/rustc/cap-lints', 'scripts/rustc/clippy',
+  'scripts/rustc/cap-lints', 'scripts/rustc/quick-tests', 'scripts/rustc/full-tests',
   'scripts/install/chromium', 'scripts/install/node-tools', 'scripts/install/rust-src', 'scripts/install/wasm-target',
 ];
 
@@ -121,7 +121,7 @@ test("a deny-by-default lint does not stop the build's compiler", (t) => {
   const compile = ([program, ...args]) => spawnSync(program, args, { cwd: folder, encoding: 'utf8' });
   assert.equal(compile(rustc).status, 1);
   const hasClippy = compile(['clippy-driver', '--version']).status === 0;
-  for (const wrapper of hasClippy ? ['cap-lints', 'clippy'] : ['cap-lints']) {
+  for (const wrapper of ['cap-lints', 'quick-tests', ...hasClippy ? ['full-tests'] : []]) {
     const { status, stderr } = compile([path.join(root, 'scripts/rustc', wrapper), ...rustc]);
     assert.equal(status, 0, stderr);
     assert.match(stderr, /overflowing_literals/);

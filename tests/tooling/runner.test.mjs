@@ -1,11 +1,13 @@
 // scripts/test with a stub of cargo: its output, its counts, and when a lint fails the run.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
 import { ofPlaywright } from '../../scripts/testing/outcome.mjs';
+import { root } from '../../scripts/tools.mjs';
 import { sandbox, write } from './sandbox.mjs';
 
 function runSuites(t, suites, stubs, env) {
@@ -78,6 +80,30 @@ test("cargo's own warnings are not lints", (t) => {
 test('a toolchain without clippy fails only in CI', (t) => {
   assert.match(runSuites(t, ['clippy'], { 'clippy-driver': null }).output, /warn {2}clippy.*rustup component add clippy[^]* 0 failed/);
   assert.equal(runSuites(t, ['clippy'], { 'clippy-driver': null }, { QUORUM_LINTS: 'deny' }).status, 1);
+});
+
+test('a quick run skips the slow tests, clippy and wasm-opt, and says so; CI skips nothing', (t) => {
+  const cargo = 'echo "$* with $RUSTC_WORKSPACE_WRAPPER" >> commands; echo "test result: ok. 1 passed; 0 failed"';
+  const { folder, run } = sandbox(t, { cargo, 'clippy-driver': '', make: 'exec scripts/test' });
+  for (const name of ['setup', 'build', 'chaos']) write(folder, `scripts/${name}`, `#!/bin/sh\necho ${name} "$@" >> commands\n`);
+  write(folder, 'scripts/testing/javascript.mjs', "export const lintJavaScript = () => ({ ok: true, output: '' }), typeCheckJavaScript = lintJavaScript;");
+  write(folder, 'scripts/testing/slow-tests.txt', '# A comment\nslow::test\n');
+  write(folder, 'tests/tooling/empty.test.mjs', '');
+  write(folder, '.ci/run', readFileSync(path.join(root, '.ci/run')));
+  const [quick, full] = ['scripts/test', '.ci/run'].map((script) => {
+    const commands = write(folder, 'commands', '');
+    return run([script]).output + readFileSync(commands, 'utf8');
+  });
+  for (const pattern of [/-- --exact --skip=slow::test with/, /build --local/, /a quick run/]) assert.deepEqual([pattern.test(quick), pattern.test(full)], [true, false], `${pattern}`);
+  for (const pattern of [/full-tests/, /ok {2}clippy/, /chaos some/]) assert.deepEqual([pattern.test(quick), pattern.test(full)], [false, true], `${pattern}`);
+  assert.match(run(['scripts/test'], { QUORUM_TESTS: 'all' }).output, /Set it to quick or full/);
+});
+
+test('every suite runs in a workflow, unless it needs Debian', () => {
+  const weekly = readFileSync(path.join(root, '.github/workflows/weekly.yml'), 'utf8').match(/(?<=^ {10}- ).+/gm).flatMap((line) => line.split(' '));
+  const list = "import('./scripts/testing/suites.mjs').then(({ suites }) => console.log(suites.filter((one) => !one.isDefault).map((one) => one.name).join()))";
+  const others = execFileSync(process.execPath, ['-e', list], { cwd: root, env: { QUORUM_TESTS: 'full' }, encoding: 'utf8' }).trim().split(',');
+  assert.deepEqual(others.toSorted(), ['browser-ci', ...weekly, 'real-etcd', 'other-browsers', 'readme'].toSorted());
 });
 
 test('an unknown suite is an error that lists the known ones', (t) => {
