@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 
+import { isThere } from '../../scripts/browser.mjs';
 import {
   clock, frames, leftOpen, member, newCluster, pause, play, roles, setSpeed, speeds, steps, untilLeader,
 } from './quorum.mjs';
@@ -265,9 +266,10 @@ pageTest('while the program is loaded, its progress is shown; and that it could 
     }).observe(document, { subtree: true, childList: true, attributes: true });
   });
   await page.reload();
-  await page.locator('.member').first().waitFor();
+  await isThere(page);
+  // The console has loaded by now too, in the background.
   const length = await page.evaluate(() => performance.getEntriesByType('resource')
-    .filter(({ name }) => name.endsWith('.wasm')).reduce((sum, { decodedBodySize }) => sum + decodedBodySize, 0));
+    .filter(({ name, initiatorType }) => name.endsWith('.wasm') && initiatorType === 'link').reduce((sum, { decodedBodySize }) => sum + decodedBodySize, 0));
   assert.ok(texts.length > 0 && texts.every((text) => new RegExp(`^\\d+ of ${length}$`).test(text)), `${texts} of ${length}`);
   await page.route('**/*.wasm', (route) => route.abort());
   await page.reload();
