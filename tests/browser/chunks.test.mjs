@@ -247,3 +247,17 @@ for (const [condition, focused] of [['takes the focus', '#console-line'], ['leav
     await expect(page.locator(focused)).toBeFocused();
   });
 }
+
+pageTest('keys typed into a console that is still loading are not shortcuts', { address }, async (page) => {
+  await withhold(page, /\/console-\w+\.wasm$/);
+  await visit(page, '?workbench');
+  await cluster(page);
+  await page.keyboard.press('/');
+  await expect(page.locator('.console-dock .chunk-place')).toHaveText('Loading…');
+  await page.keyboard.type('cat');
+  await expect(page.locator('.member[data-role=crashed]')).toHaveCount(0);
+  await page.locator('#app .views button').first().click();
+  await page.locator(':focus').blur();
+  await page.keyboard.press('c');
+  await expect(page.locator('.member[data-role=crashed]')).toHaveCount(1);
+});

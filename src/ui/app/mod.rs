@@ -459,7 +459,9 @@ impl App {
         let key = pages::key_combo(&event.key(), event.shift_key(), command);
         let focus = FocusKind::from_event(event);
         let message = pages::shortcut_message(&key, focus, self.page.player.selected_member);
-        let message = message.filter(|_| self.page.route.has_shortcuts() || key == "Escape");
+        // Keys that are meant for the console must not crash a member.
+        let has_shortcuts = self.page.route.has_shortcuts() && !self.page.is_console_loading();
+        let message = message.filter(|_| has_shortcuts || key == "Escape");
         // A slide deck that embeds the app uses these keys to navigate.
         let is_slide_key = ["PageUp", "PageDown", "Escape"].contains(&&key[..]);
         if let Some(host) = &self.host

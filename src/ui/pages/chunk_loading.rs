@@ -206,6 +206,13 @@ impl Page {
         deferred.any(|it| matches!(it, Message::Navigate(Navigation::ExplainStatusLine)))
     }
 
+    /// Returns whether the console is open, but its Wasm chunk is still on its way.
+    pub fn is_console_loading(&self) -> bool {
+        self.layout.is_open(ViewId::Console)
+            && !Chunk::Console.is_loaded()
+            && !self.has_chunk_failed(Chunk::Console)
+    }
+
     /// Discards the deferred messages. Returns whether there were any.
     pub(super) fn drop_deferred_messages(&mut self) -> bool {
         !std::mem::take(&mut self.chunk_queue.deferred_messages).is_empty()
