@@ -33,8 +33,8 @@ async function compile() {
   await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
   // The relocations tell scripts/bindgen what each function reaches.
   const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
-  // This halves the time of link-time optimisation. The libraries are the same as for publishing.
-  if (isRelease && !isPublished) kind.push('-C', 'opt-level=1');
+  // This only skips the optimisation at link time. The libraries are the same as for publishing.
+  if (isRelease && !isPublished) kind.push('-C', 'opt-level=0');
   const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
   await commandStage('Compile the app', log('app'), cargo, { env });
 }

@@ -49,7 +49,7 @@ function printSummary() {
     failed += outcome.failed;
     if (outcome.failed > 0) print(`\n── ${name} failed. The whole output is in ${logs}/${name}.log\n\n${outcome.details}`);
   }
-  if (!isFull) print('\nThis was a quick run. .ci/run adds clippy and the slow tests.');
+  if (!isFull) print('\nThis was a quick run. .ci/run adds clippy, the doctests and the slow tests.');
   print(`\n${passed} passed, ${failed} failed in ${Math.round(process.uptime())} s`);
   if (failed > 0) process.exitCode = 1;
 }

@@ -27,7 +27,7 @@ const isTestedRust = Boolean(rust?.startsWith(`${testedRust}.`));
 const deniesLints = QUORUM_LINTS === 'deny';
 const deniesRustLints = deniesLints && isTestedRust;
 
-/** A quick run leaves clippy, the slow tests and the optimisation of the site to CI. */
+/** A quick run leaves clippy, the doctests, the slow tests and the optimisation of the site to CI. */
 export const isFull = process.env.QUORUM_TESTS !== 'quick';
 const slowTests = readFileSync(new URL('slow-tests.txt', import.meta.url), 'utf8').split('\n').filter((line) => /^[^#]/.test(line));
 const testFilter = isFull ? [] : ['--', '--exact', ...slowTests.map((name) => `--skip=${name}`)];
@@ -112,7 +112,7 @@ export const suites = [
     name: 'native', lane: 'rust', isDefault: true, needs: 'compile',
     run: rustTests('cargo', 'test', '--tests', '--no-fail-fast', runner('scripts/testing/watchdog.mjs', String(HUNG_TEST_SECONDS)), ...testFilter),
   },
-  { name: 'doc-tests', lane: 'rust', isDefault: true, needs: 'compile', run: rustTests('cargo', 'test', '--doc') },
+  { name: 'doc-tests', lane: 'rust', isDefault: isFull, needs: 'compile', run: rustTests('cargo', 'test', '--doc') },
   { name: 'chaos', lane: 'rust', isDefault: isFull, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
 

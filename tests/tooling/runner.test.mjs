@@ -95,7 +95,7 @@ test('a quick run skips the slow tests, clippy and wasm-opt, and says so; CI ski
     return run([script]).output + readFileSync(commands, 'utf8');
   });
   for (const pattern of [/-- --exact --skip=slow::test with/, /build --local/, /a quick run/]) assert.deepEqual([pattern.test(quick), pattern.test(full)], [true, false], `${pattern}`);
-  for (const pattern of [/full-tests/, /ok {2}clippy/, /chaos some/]) assert.deepEqual([pattern.test(quick), pattern.test(full)], [false, true], `${pattern}`);
+  for (const pattern of [/full-tests/, /ok {2}clippy/, /test --doc/, /chaos some/]) assert.deepEqual([pattern.test(quick), pattern.test(full)], [false, true], `${pattern}`);
   assert.match(run(['scripts/test'], { QUORUM_TESTS: 'all' }).output, /Set it to quick or full/);
 });
 
