@@ -3,6 +3,8 @@
 //
 //   node tests/other-browsers/main.mjs [BROWSER [MINUTES [FOLDER]]]   repeats the tour in one browser, with the site in FOLDER
 
+import { setTimeout as wait } from 'node:timers/promises';
+
 import { serve } from '../../scripts/static-server.mjs';
 import { root, tools } from '../../scripts/tools.mjs';
 import { tour } from './tour.mjs';
@@ -17,6 +19,16 @@ async function firefox() {
     evaluate: (expression) => page.evaluate(expression),
     close: () => browser.close(),
   };
+}
+
+/** Tells a crashed app from a browser that no longer runs timers or draws frames. */
+async function describePage({ evaluate }) {
+  await evaluate('setTimeout(() => { window.runsTimers = true; }), requestAnimationFrame(() => { window.drawsFrames = true; })');
+  await wait(5_000);
+  return evaluate(`JSON.stringify({
+    url: location.href, visibility: document.visibilityState, runsTimers: !!window.runsTimers, drawsFrames: !!window.drawsFrames,
+    hasCrashed: document.getElementById('broken')?.open, hasPreview: !!document.getElementById('preview'), ...document.documentElement.dataset,
+  })`);
 }
 
 const [only, minutes = '0', folder = `${root}dist`] = process.argv.slice(2);
@@ -36,7 +48,8 @@ do {
       console.log(`${start.name}: all works, in ${Math.round((Date.now() - begun) / 1_000)} s`);
     } catch (error) {
       failed = true;
-      console.error(`${start.name}: ${error.message}\n${browser.diagnose?.() ?? ''}`);
+      const state = await describePage(browser).catch(() => 'The page does not respond.');
+      console.error(`${start.name}: ${error.message}\n${state}\n${browser.diagnose?.() ?? ''}`);
     } finally {
       await browser.close();
     }
