@@ -1,4 +1,4 @@
-// Download budgets for the published build. Each is about 40 kB above the figure in docs/performance.md.
+// Download budgets for the published build. Each is 40 kB above the figure in docs/performance.md.
 
 import { existsSync, statSync } from 'node:fs';
 
@@ -27,9 +27,9 @@ function kilobytes(files, extension) {
 }
 
 for (const [name, query, chunk, brotli, gzip] of [
-  ['the playground', '', 'playground', 748, 887],
-  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_004, 1_191],
-  ['the workbench', '?workbench', 'workbench', 1_374, 1_631],
+  ['the playground', '', 'playground', 743, 882],
+  ['a lesson', '?lesson=leader-crashes', 'lesson', 987, 1_174],
+  ['the workbench', '?workbench', 'workbench', 1_364, 1_621],
 ]) {
   const options = { address: '?poster', previews: true, look: () => {} };
   pageTest(`${name} starts with at most ${brotli} kB of Brotli, or ${gzip} kB of gzip`, options, async (page) => {
