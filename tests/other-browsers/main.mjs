@@ -3,10 +3,9 @@
 //
 //   node tests/other-browsers/main.mjs [BROWSER [MINUTES [FOLDER]]]   repeats the tour in one browser, with the site in FOLDER
 
-import { setTimeout as wait } from 'node:timers/promises';
-
 import { serve } from '../../scripts/static-server.mjs';
 import { root, tools } from '../../scripts/tools.mjs';
+import { describePage, recordErrors } from './diagnostics.mjs';
 import { tour } from './tour.mjs';
 import { webkit } from './webkit.mjs';
 
@@ -21,16 +20,6 @@ async function firefox() {
   };
 }
 
-/** Tells a crashed app from a browser that no longer runs timers or draws frames. */
-async function describePage({ evaluate }) {
-  await evaluate('setTimeout(() => { window.runsTimers = true; }), requestAnimationFrame(() => { window.drawsFrames = true; })');
-  await wait(5_000);
-  return evaluate(`JSON.stringify({
-    url: location.href, visibility: document.visibilityState, runsTimers: !!window.runsTimers, drawsFrames: !!window.drawsFrames,
-    hasCrashed: document.getElementById('broken')?.open, hasPreview: !!document.getElementById('preview'), ...document.documentElement.dataset,
-  })`);
-}
-
 const [only, minutes = '0', folder = `${root}dist`] = process.argv.slice(2);
 const browsers = [firefox, webkit].filter(({ name }) => !only || name === only);
 if (browsers.length === 0 || !(minutes >= 0)) {
@@ -38,6 +27,7 @@ if (browsers.length === 0 || !(minutes >= 0)) {
   process.exit(2);
 }
 const site = await serve(folder);
+recordErrors(site.server, folder);
 let failed = false;
 do {
   for (const start of browsers) {
