@@ -33,10 +33,7 @@ export async function open(chunks, loadStyles) {
   await start({ module_or_path: modules.get('program') });
   // The language may have changed on the home page meanwhile.
   const isHome = document.documentElement.dataset.playground === 'home';
-  const focused = document.activeElement?.closest('#first-frame [data-press]')?.dataset.press;
   if (!await begin(isHome ? firstChunks() : chunks)) throw new Error(chunks.join(', '));
   // The program has read the course from the home page. Going back to that page loads it again.
-  for (const id of isHome ? ['first-frame'] : ['first-frame', 'welcome-bar', 'welcome-page']) document.getElementById(id)?.remove();
-  // The focused button is gone with the first frame. Its live copy exists once the app has rendered, in a microtask.
-  if (focused) setTimeout(() => document.querySelector(`#app [data-press="${focused}"]`)?.focus({ preventScroll: true }));
+  if (!isHome) for (const id of ['welcome-bar', 'welcome-page']) document.getElementById(id)?.remove();
 }

@@ -4,6 +4,7 @@
 import { filesOf, firstChunks } from './chunks.js';
 import { handleStaticButtons } from './early-press.js';
 import { failed } from './failed.js';
+import { leaveFirstFrame } from './first-frame.js';
 import { followHost } from './follow.js';
 import { nameFiles } from './links.js';
 import { showPoster } from './poster.js';
@@ -87,6 +88,7 @@ const open = async () => {
     const [program] = await Promise.all([import(script), startsSmall ? addSheet(playgroundStyle) : dress()]);
     const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(leavePreview()), { once: true }));
     await Promise.all([program.open(chunks, dress), takenOver]);
+    await leaveFirstFrame();
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;

@@ -81,3 +81,24 @@ for (const size of sizes) {
     await expect(page.getByTestId('status')).toHaveText(text);
   });
 }
+
+/** In the page: makes Yew yield whenever it may, as on a slow device, and records the visible members after each change of the DOM. */
+function recordVisibleMembers() {
+  let now = Date.now();
+  Date.now = () => now += document.getElementById('loading') ? 20 : 0;
+  window.visibleMembers = new Set();
+  new MutationObserver(() => {
+    if (!document.querySelector('#app > *')) return;
+    window.visibleMembers.add([...document.querySelectorAll('.member')].filter((one) => one.checkVisibility({ opacityProperty: true })).length);
+  }).observe(document, { childList: true, subtree: true });
+}
+
+for (const [query, size] of [['', sizes[0]], ['', sizes[1]], ['?playground', sizes[0]]]) {
+  pageTest(`the cluster of /${query} stays visible while the app replaces the first frame, ${size.width} px wide`, { ...options, ...size }, async (page) => {
+    await page.addInitScript(recordVisibleMembers);
+    await installClock(page);
+    await start(page, query);
+    await expect(page.locator('#first-frame')).toHaveCount(0);
+    expect(await page.evaluate(() => [...window.visibleMembers])).toEqual([5]);
+  });
+}
