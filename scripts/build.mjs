@@ -17,9 +17,10 @@ import { optimizeModules } from './wasm-opt.mjs';
 const isRelease = !process.argv.includes('--dev');
 const isPublished = isRelease && !process.argv.includes('--local');
 const target = 'wasm32-unknown-unknown';
+const releaseProfile = isPublished ? 'page' : 'local';
 /** The profile of Cargo.toml, and the folder that cargo makes for it. */
-const [profile, folder] = isRelease ? ['page', 'page'] : ['dev', 'debug'];
-const program = `target/wasm-bindgen/${folder}`;
+const [profile, folder] = isRelease ? [releaseProfile, releaseProfile] : ['dev', 'debug'];
+const program = `target/wasm-bindgen/${isRelease ? 'page' : 'debug'}`;
 const optimized = 'target/wasm-opt';
 /** The modules and bindings from which dist/ is assembled. */
 const modules = isPublished ? optimized : program;
@@ -33,8 +34,6 @@ async function compile() {
   await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
   // The relocations tell scripts/bindgen what each function reaches.
   const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
-  // This only skips the optimisation at link time. The libraries are the same as for publishing.
-  if (isRelease && !isPublished) kind.push('-C', 'opt-level=0');
   const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
   await commandStage('Compile the app', log('app'), cargo, { env });
 }
