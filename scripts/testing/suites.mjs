@@ -149,7 +149,11 @@ export const suites = [
   // Searches for a solution that is shorter than the puzzle's own.
   { name: 'puzzles', lane: 'last', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--quiet', '--search', '2000', 'lessons') },
   { name: 'real-etcd', lane: 'last', run: check('scripts/real-etcd') },
-  { name: 'other-browsers', lane: 'last', needs: 'page', run: check('sh', '-c', 'scripts/install/other-browsers && node tests/other-browsers/main.mjs') },
+  {
+    name: 'other-browsers', lane: 'last', needs: 'page',
+    run: check('sh', '-ec', `scripts/install/other-browsers; scripts/install/node-tools binaryen
+      node tests/other-browsers/webkit-stack-bug.mjs; node tests/other-browsers/main.mjs`),
+  },
   {
     name: 'readme', lane: 'last',
     run: async (stage) => ofNodeTest(await stage.run(['node', '--test-reporter=spec', 'tests/readme/commands.test.mjs'], { env })),

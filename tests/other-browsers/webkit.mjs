@@ -6,6 +6,8 @@ import { createServer } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 
 const COMMAND_TIMEOUT_MS = 60_000;
+/** Turns off the threads that send signals to running Wasm code, which corrupts its stack on x86-64: see README.md. */
+const WITHOUT_SIGNALS = { JSC_useConcurrentJIT: 'false', JSC_useConcurrentGC: 'false' };
 
 async function freePort() {
   const server = createServer().listen(0, '127.0.0.1');
@@ -24,9 +26,10 @@ function describeProcesses(sessionId) {
   return table + (stacks.join('\n') || 'The web process is gone.');
 }
 
-export async function webkit() {
+export async function webkit({ env = WITHOUT_SIGNALS } = {}) {
   const port = await freePort();
-  const driver = spawn('xvfb-run', ['--auto-servernum', 'WebKitWebDriver', `--port=${port}`], { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  const options = { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true };
+  const driver = spawn('xvfb-run', ['--auto-servernum', 'WebKitWebDriver', `--port=${port}`], options);
   let output = '';
   for (const stream of [driver.stdout, driver.stderr]) stream.on('data', (text) => { output += text; });
   const errors = new Set();
