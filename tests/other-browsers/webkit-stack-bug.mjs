@@ -50,5 +50,6 @@ async function countWrongSums(label, options) {
   }
 }
 
-await countWrongSums('WebKit with its defaults', { env: {} });
+// The corruption can also crash the web process.
+await countWrongSums('WebKit with its defaults', { env: {} }).catch(({ message }) => console.log(`WebKit with its defaults: ${message}`));
 assert.equal(await countWrongSums('WebKit as the tour runs it'), 0);
