@@ -73,7 +73,7 @@ async function record(page) {
   await press('write-a');
   await playUntil('.pg-response[data-tone=good]');
   await press('network');
-  await playUntil('.pg-state:has-text("Discarded")');
+  await playUntil('.request-state:has-text("Discarded")');
   while (frames.length < FRAMES) await capture();
   return frames;
 }

@@ -213,7 +213,7 @@ try {
   await lesson.locator('button.choice').first().click();
   // It has stopped where the answer is to be seen: an election, which goes on for some seconds more than this.
   await lesson.locator('.stopped').waitFor();
-  await lesson.locator('.small-controls .play').click();
+  await lesson.locator('.play-button').click();
   print('a lesson while it plays, 4× throttled', await watch(lesson, await session(lesson), 4, false, 3));
   await lesson.context().close();
   await hide(page, false);

@@ -11,7 +11,7 @@ const browser = await launch();
 
 /** Milliseconds from a press of Pause until the button says Play and the browser has drawn it. */
 const press = (page) => page.evaluate(() => new Promise((done) => {
-  const button = () => document.querySelector('footer .play');
+  const button = () => document.querySelector('.play-button');
   const { outerHTML } = button();
   const began = performance.now();
   // As a task of its own, like a real press: it waits for whatever the page does.

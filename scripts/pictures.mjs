@@ -127,8 +127,8 @@ const pictures = [
       await page.keyboard.press('Escape');
       await page.mouse.move(0, 0);
       await annotate(page, [
-        ['.stage', 0.02, 0.2], ['#cut', 0.5, 1.5], ['.say', 0.03, 0.5], ['.vitals', -0.07, 0.5], ['.logs', 0.94, 0.55],
-        ['.write', 0.94, 0.6], ['.speed', 0.94, 0.5], ['.tl-area', 0.3, 0.2], ['#new-cluster', 1.25, 0.5],
+        ['.stage', 0.02, 0.2], ['[data-press=network]', 0.5, -0.35], ['.say', 0.03, 0.5], ['.vitals', -0.07, 0.5], ['.logs', 0.94, 0.55],
+        ['.write', 0.94, 0.6], ['.speed-menu', 0.5, 1.4], ['.tl-area', 0.3, 0.2], ['#new-cluster', 1.25, 0.5],
       ]);
     },
   },
@@ -210,7 +210,7 @@ const pictures = [
       await stepUntil(page, async () => await page.locator('.logrow [data-state=committed]').count() === 5);
       await send(page, 'put', 'name', 'joe', Number((await vital(page, 'leader')).replace('infra', '')));
       await untilAnswered(page);
-      await page.getByTestId('answer').getByRole('button', { name: 'Why?' }).click();
+      await page.locator('.requests li').getByRole('button', { name: 'Why?' }).click();
       await page.getByRole('button', { name: 'Details' }).click();
       await page.getByTestId('certainty').evaluate((chart) => chart.scrollIntoView());
     },
@@ -247,19 +247,16 @@ const pictures = [
     },
   },
   {
-    // What one side sends to the other is lost by chance, in one direction.
+    // What one side sends to the other is lost, in one direction.
     file: 'pictures/links.png', width: 1440, height: 800, parts: [], of: ['.bench'],
     async go(page) {
       await pause(page);
       await stepUntil(page, async () => (await vital(page, 'leader')).startsWith('infra'));
       await step(page, 0.35);
       await page.keyboard.press('Escape');
-      await page.locator('#cut').click();
-      const panel = page.locator('.cut-panel');
-      await panel.getByRole('button', { name: 'X →' }).click();
-      await panel.getByRole('button', { name: 'Drop', exact: true }).click();
-      await page.locator('#cut').click();
-      await panel.getByRole('button', { name: 'X →' }).click();
+      for (const key of ['x', '1', '2']) await page.keyboard.press(key);
+      await page.locator('.sides-card select').selectOption({ index: 1 });
+      await page.locator('.sides-card .primary').click();
     },
   },
   {

@@ -121,6 +121,6 @@ export async function leavePreview() {
   const scrolled = preview.querySelector('.lesson-text')?.scrollTop;
   if (scrolled) document.querySelector('#app .lesson-text')?.scrollTo(0, scrolled);
   const focused = document.activeElement?.closest('#preview [data-press]')?.getAttribute('data-press');
-  const selector = focused ? `#app [data-press="${focused}"]` : parameters.has('poster') && '#lesson-next, #app .play';
+  const selector = focused ? `#app [data-press="${focused}"]` : parameters.has('poster') && '#lesson-next, #app [data-press=play]';
   if (selector) /** @type {HTMLElement | null} */ (document.querySelector(selector))?.focus({ preventScroll: true });
 }

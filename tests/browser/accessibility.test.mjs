@@ -123,10 +123,10 @@ for (const size of sizes) {
       // The stage has room, and nothing lies over a member; the sentence and the button that plays are in sight.
       const { height } = await page.locator('.stage > svg').boundingBox();
       assert.ok(height > 150, `the stage has ${height} pixels`);
-      const covered = await page.locator('.member .disc, [data-testid=sentence], .play').evaluateAll((all) => all.filter((one) => {
+      const covered = await page.locator('.member .disc, [data-testid=sentence], .play-button').evaluateAll((all) => all.filter((one) => {
         const { left, right, top, bottom } = one.getClientRects()[0];
         const there = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-        return !there?.closest('.member, .member-text, .flights, .say, .play');
+        return !there?.closest('.member, .member-text, .flights, .say, .play-button');
       }).map((one) => one.parentElement.textContent));
       assert.deepEqual(covered, []);
     });
@@ -168,11 +168,11 @@ pageTest('on a phone the actions leave the stage free', { width: 390, height: 84
   await member(page, 3).tap();
   // The sheet, which would cover the stage, opens by its own button.
   assert.equal(await page.locator('#sheet-member').isVisible(), false);
-  const bar = await page.locator('.action-bar').boundingBox();
+  const bar = await page.locator('.detail-card').boundingBox();
   const stage = await page.locator('.stage > svg').boundingBox();
   assert.ok(bar.y >= stage.y + stage.height - 1, 'it is below the stage');
   assert.ok(bar.x >= 0 && bar.x + bar.width <= 390);
-  await page.locator('.action-bar').getByRole('button', { name: 'Crash' }).tap();
+  await page.locator('.detail-card').getByRole('button', { name: 'Crash' }).tap();
   assert.equal(await member(page, 3).getAttribute('data-role'), 'crashed');
 });
 

@@ -41,7 +41,7 @@ pageTest('one steps to a violation and back, and reads what contradicts what', {
   await page.getByLabel('Step by').selectOption('violation');
   await page.keyboard.press('Home');
   assert.doesNotMatch(await violated(), /violated/);
-  await page.getByRole('button', { name: 'Next event' }).click();
+  await page.getByRole('button', { name: 'Step', exact: true }).click();
   assert.match(await violated(), /violated/);
   assert.match(await sentence.textContent(), /is violated: client \w: put name ann → OK, but client \w: get name → name joe/);
   const there = await steps(page);

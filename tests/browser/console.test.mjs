@@ -91,9 +91,9 @@ pageTest('the form is one click away, and the letters of a command are no keys o
   await console_(page);
   await enter(page, 'echo cpitxw');
   await holds(page, 'cpitxw');
-  assert.equal(await page.locator('.cut-panel').count(), 0);
-  await page.getByRole('button', { name: 'Form', exact: true }).click();
-  await page.locator('#value').waitFor();
+  assert.equal(await page.locator('.sides-card').count(), 0);
+  await page.getByRole('button', { name: 'Client', exact: true }).click();
+  await page.locator('[name=value]').waitFor();
   await pause(page);
 });
 

@@ -114,6 +114,7 @@ pageTest('the pages that need no program have the words of a decision, and not i
 pageTest('in the workbench one button shows what a member knew when it voted', { paused: true, width: 1280, height: 720, parts: false }, async (page) => {
   await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() === 1);
   await page.locator('.member[data-role=follower]').first().click();
+  await page.getByRole('button', { name: 'More…' }).click();
   await page.getByRole('button', { name: 'View as this member' }).click();
   await page.getByRole('button', { name: 'Jump to your vote' }).click();
   await page.getByTestId('mail').getByText('Vote for me').waitFor();

@@ -19,12 +19,12 @@ for (const [width, height] of [[800, 500], [640, 400], [320, 320]]) {
     await page.getByText('é o líder').first().waitFor();
     assert.equal(await page.locator('.topbar').count(), 0);
     assert.equal(await page.locator('.logrow[data-member]').count(), 5);
-    assert.equal(await page.locator('#cut').isVisible(), false);
+    assert.equal(await page.locator('[data-press=network]').isVisible(), false);
     const stage = await page.locator('.stage > svg').boundingBox();
     assert.ok(stage.height >= 100 && stage.y + stage.height <= height, `the stage is ${stage.height} px high`);
     // In a small frame a message may lie over it.
     await page.keyboard.press('2');
-    assert.deepEqual(await page.locator('.action-bar .btn:visible:not(#close-bar)').allTextContents(), ['Derrubar']);
+    assert.deepEqual(await page.locator('.card-actions .btn').allTextContents(), ['Derrubar']);
     // Keyboard shortcuts do not get around the permissions.
     for (const key of ['i', 'ArrowLeft', 's', 'l']) await page.keyboard.press(key);
     assert.equal(await page.getByTestId('wall').count(), 0);
@@ -36,9 +36,9 @@ for (const [width, height] of [[800, 500], [640, 400], [320, 320]]) {
 }
 
 pageTest('in a narrow frame, too, whoever may change the time can step and change the speed', { address: '?show=log&allow=time&at=0&play=no', width: 361, height: 500 }, async (page) => {
-  const buttons = page.locator('.small-controls button');
-  assert.equal(await buttons.count(), 5);
-  const edges = await page.locator('.transport button').evaluateAll((all) => all.map((one) => one.getBoundingClientRect()).map(({ left, right }) => [left, right]));
+  const buttons = page.locator('.playback-buttons button, .speed-menu select');
+  assert.equal(await buttons.count(), 4);
+  const edges = await page.locator('.transport :is(button, select)').evaluateAll((all) => all.map((one) => one.getBoundingClientRect()).map(({ left, right }) => [left, right]));
   for (const [i, [left, right]] of edges.entries()) assert.ok(right > left && left >= (edges[i - 1]?.[1] ?? 0) && right <= 361, JSON.stringify(edges));
   const [name, empty] = await page.locator('.logs .head > :visible').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
   assert.ok(empty.left >= name.right && empty.width > 100, 'the beginning of the sentence is there');
@@ -224,10 +224,10 @@ pageTest('in a frame of 800 by 500 all is seen that a task needs', { width: 800,
   }));
   await page.goto(`${quorum}host.html`);
   const frame = page.frameLocator('iframe');
-  await frame.getByRole('button', { name: 'Put', exact: true }).click();
-  await frame.getByTestId('answer').waitFor();
+  await frame.getByRole('button', { name: 'Write', exact: true }).click();
+  await frame.locator('.requests li').waitFor();
   const { y: end } = await frame.locator('.transport').boundingBox();
-  for (const part of [frame.getByRole('button', { name: 'Put', exact: true }), frame.locator('.logrow').last()]) {
+  for (const part of [frame.getByRole('button', { name: 'Write', exact: true }), frame.locator('.logrow').last()]) {
     const { y, height } = await part.boundingBox();
     assert.ok(y + height <= end, `${y} + ${height} is below ${end}`);
   }

@@ -55,15 +55,15 @@ const TASKS = {
   },
   async 'race two writes'(page, press) {
     for (const name of ['play', 'write-a', 'write-b']) await press(button(page, name));
-    await expect(find(page, '.pg-state')).toHaveText(['Sending', 'Sending', 'Committed']);
-    await press(find(page, '.pg-play.suggested'));
+    await expect(find(page, '.request-state')).toHaveText(['Sending', 'Sending', 'Committed']);
+    await press(find(page, '.play-button.suggested'));
     for (const value of ['ann', 'bob']) await advanceUntil(page, '.pg-response', `${value}: ✓ OK`);
   },
   async 'lose a write and keep one'(page, press) {
     for (const name of ['play', 'write-a', 'crash', 'play']) await press(button(page, name));
-    await advanceUntil(page, '.pg-state', 'Lost');
+    await advanceUntil(page, '.request-state', 'Lost');
     for (const name of ['play', 'reset', 'write-a', 'step-forward', 'crash', 'play']) await press(button(page, name));
-    await advanceUntil(page, '.pg-write', 'ann Committed');
+    await advanceUntil(page, '.request-row', 'ann Committed');
   },
   async 'split six members 3|3 and 4|2'(page, press) {
     for (const name of ['more', 'network']) await press(button(page, name));
@@ -117,7 +117,7 @@ exploreTest('after a click, Space pauses and the arrow keys step, except in a fi
   await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });
   await field.dispatchEvent('keydown', { key: 'Enter', keyCode: 229 });
   await expect(page.getByTestId('status')).toContainText('sends ann');
-  await expect(find(page, '.pg-write')).toHaveCount(2);
+  await expect(find(page, '.request-row')).toHaveCount(2);
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
@@ -191,13 +191,13 @@ exploreTest('reload, the workbench, a lesson and Back keep the run, and a new ta
     () => visit(page, '?lesson=keys').then(() => page.goBack()),
   ]) {
     await leaveAndReturn();
-    await expect(find(page, '.pg-write').first()).toContainText('name = ann Committed');
+    await expect(find(page, '.request-row').first()).toContainText('name = ann Committed');
     await expect(find(page, '.pg-tour')).toHaveAttribute('data-step', '1');
     await isThere(page);
   }
   const tab = await page.context().newPage();
   await tab.goto(page.url());
-  await expect(find(tab, '.pg-put')).toHaveText(['name = joe']);
+  await expect(find(tab, '.request-command')).toHaveText(['name = joe']);
   await tab.close();
 });
 
@@ -244,7 +244,7 @@ exploreTest('an experiment opens from its URL, survives a reload and is remember
   }
   await advanceUntil(page, '.pg-experiment', 'Both writes committed');
   await visit(page);
-  await expect(find(page, '.pg-put')).toHaveText(['name = joe']);
+  await expect(find(page, '.request-command')).toHaveText(['name = joe']);
   await named(page, 'Experiments').click();
   await expect(find(page, '.pg-experiments')).toContainText('1 of 7 done');
 });

@@ -57,9 +57,9 @@ pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing mak
 
   await until(page, (ids) => ids.some((id) => document.querySelector(`.member[data-member="${id}"]`).dataset.role === 'leader'), majority);
   await send(page, 'put', 'name', 'jane', majority[0]);
-  assert.deepEqual(await untilAnswered(page), { member: majority[0], outcome: 'done', text: 'OK' });
+  assert.deepEqual(await untilAnswered(page), { member: majority[0], outcome: 'done', text: 'Committed' });
 
-  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await page.getByRole('button', { name: 'Heal the network', exact: true }).click();
   await until(page, () => {
     const rows = [...document.querySelectorAll('.logrow[data-member]')];
     const logs = rows.map((row) => [...row.querySelectorAll('.cell')].map((cell) => `${cell.dataset.term}${cell.dataset.state}${cell.ariaLabel}`).join());
@@ -69,7 +69,7 @@ pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing mak
     assert.ok(!(await log(page, id)).some((cell) => cell.label.includes('john')), `john is gone from infra${id}`);
   }
   await send(page, 'get', 'name', undefined, leader);
-  assert.equal((await untilAnswered(page)).text, 'name\njane');
+  assert.equal((await untilAnswered(page)).text, 'jane');
   assert.equal((await answers(page))[0].outcome, 'unknown', 'what the first client was told stays');
 });
 
@@ -104,7 +104,7 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
     await page.keyboard.press('Escape');
     await drag(page, from, { x: two.x + 90, y: two.y + 80 }, left);
     assert.match(await stageName(page), /partitioned into/);
-    await page.getByRole('button', { name: 'Heal', exact: true }).click();
+    await page.getByRole('button', { name: 'Heal the network', exact: true }).click();
     await member(page, 1).click();
   }
 });
@@ -135,7 +135,7 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
   await pause(page);
   const follower = leader % 3 + 1;
   await member(page, follower).click();
-  await act(page, 'Pause');
+  await act(page, 'Pause process');
   assert.equal(await member(page, follower).getAttribute('data-paused'), 'true');
   assert.equal(await member(page, follower).locator('.hatching').count(), 1);
   const timeOut = page.locator('.inspector').getByRole('button', { name: 'Force election timeout' });
@@ -143,7 +143,7 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
   assert.match(await timeOut.getAttribute('title'), /is paused/);
   await timeOut.click({ force: true });
   assert.match(await page.locator('#member-error').textContent(), /is paused; resume it first/);
-  await act(page, 'Resume');
+  await act(page, 'Resume process');
 
   await act(page, 'Isolate');
   assert.match(await stageName(page), new RegExp(`infra${follower}$`));
@@ -181,14 +181,14 @@ for (const [how, options] of [['a click', {}], ['a tap', { width: 390, height: 8
     const at = part(await middle(page, 2), await middle(page, 3), 0.65); // clear of the names
     if (options.hasTouch) await page.touchscreen.tap(at.x, at.y);
     else await page.mouse.click(at.x, at.y);
-    const bar = page.locator(options.hasTouch ? '.action-bar' : '.inspector .actions');
+    const bar = page.locator(options.hasTouch ? '.detail-card' : '.inspector .actions');
     await bar.getByRole('button', { name: '2 → 3' }).click();
     await bar.getByRole('button', { name: 'Cut', exact: true }).click();
     const drawn = (from, to) => page.locator(`.trouble[data-link="infra${from}-infra${to}"]`);
     assert.equal(await drawn(2, 3).locator('.cross').count(), 1);
     assert.equal(await drawn(3, 2).count(), 0);
     assert.equal(await page.getByTestId('wall').count(), 0, 'one way is no wall');
-    if (options.hasTouch) await bar.getByRole('button', { name: 'More…' }).click();
+    if (options.hasTouch) await page.locator('.drawer-button').tap();
     await openFaults(page);
     const form = page.locator('.inspector .fault-form');
     await form.getByRole('button', { name: 'Delay' }).click();
@@ -276,7 +276,7 @@ pageTest('a wall is dragged elsewhere; further strokes make further groups; each
   assert.ok(walls >= 2, `${walls} walls`);
   await page.getByTestId('wall').first().press('Enter');
   assert.ok(await page.getByTestId('wall').count() < walls);
-  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await page.getByRole('button', { name: 'Heal the network', exact: true }).click();
   assert.equal(await page.getByTestId('wall').count(), 0);
 });
 

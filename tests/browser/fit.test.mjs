@@ -50,12 +50,12 @@ for (const [width, height] of sizes) {
     await page.locator('#set-26').fill('100');
     await fits(page);
     await page.getByRole('button', { name: 'Cancel' }).click();
-    for (const button of ['#share', '#branches', '#cut']) {
+    for (const button of ['#share', '#branches', '[data-press=network]']) {
       await page.locator(button).click();
       await fits(page);
       await page.keyboard.press('Escape');
     }
-    for (const sheet of ['Log', 'Write', 'Member']) {
+    for (const sheet of ['Log', 'Client', 'Member']) {
       const open = page.locator('.sheets').getByRole('button', { name: sheet });
       if (!(await open.isVisible())) continue;
       await open.click();

@@ -14,24 +14,24 @@ pageTest('everything can be done with the keyboard alone', {}, async (page) => {
   await press('ArrowRight');
   assert.notEqual(await clock(page), before);
   for (let i = 0; i < 12; i++) await press(']');
-  assert.equal(await page.getByTestId('speed').textContent(), '10×');
+  assert.equal(await page.locator('.speed-menu :checked').textContent(), '10× faster');
   await press(' ');
   const leader = await untilLeader(page);
   await press('w');
-  await until(page, () => document.activeElement.id === 'key');
+  await until(page, () => document.activeElement.name === 'key');
   await page.keyboard.type('boat'); // What is in the field is selected, as when it is reached with Tab.
   await press('Enter');
-  assert.deepEqual(await untilAnswered(page), { member: 1, outcome: 'done', text: 'OK' });
-  assert.match(await page.getByTestId('answer').textContent(), /put boat joe/);
+  assert.deepEqual(await untilAnswered(page), { member: 1, outcome: 'done', text: 'Committed' });
+  assert.match(await page.locator('.requests li').textContent(), /boat = joe/);
   await press('Escape');
-  await page.locator('#key').blur();
+  await page.locator('[name=key]').blur();
   const victim = leader % 5 + 1;
   await press(String(victim), 'c');
   await page.locator(`.member[data-member="${victim}"][data-role=crashed]`).waitFor();
   await press('c', 'x');
-  await until(page, () => document.activeElement?.classList.contains('chip'));
-  await press(' ', 'Tab', 'Tab', 'Tab', 'Tab', 'Tab', 'Enter');
-  await page.getByTestId('wall').first().waitFor({ state: 'attached' });
+  await until(page, () => document.activeElement?.classList.contains('sides-card'));
+  await press('1', 'Tab', 'Tab', 'Tab', 'Tab', 'Enter');
+  await page.locator('.wall[role=button]').first().waitFor({ state: 'attached' });
   await press('?');
   await page.getByRole('dialog').waitFor();
   await press('Escape');
@@ -55,7 +55,7 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
     order.push(at);
   }
   const place = (text) => order.findIndex((one) => one.startsWith(text));
-  const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'cut', 'Replicated log', 'key', 'value', 'through', 'Put', 'Crash', 'Undo', 'Play', 'Step by', 'Speed', 'Playhead', 'branches'];
+  const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'Crash infra5', 'network', 'Replicated log', 'via', 'key', 'value', 'Write', 'Isolate', 'Partition', 'Play', 'Speed', 'Undo', 'Step by', 'Playhead', 'branches'];
   const places = wanted.map(place);
   assert.ok(places.every((at) => at >= 0), `missing: ${wanted.filter((_, i) => places[i] < 0)} in ${order.join(' / ')}`);
   assert.deepEqual(places, [...places].sort((a, b) => a - b));
@@ -81,9 +81,9 @@ pageTest('the theme follows the system until somebody chooses, and is remembered
 
 pageTest('on a phone the rest of the page is shown one panel at a time', { paused: true, width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
   assert.equal(await page.locator('#sheet-log').isVisible(), true);
-  await page.getByRole('button', { name: 'Write', exact: true }).tap();
+  await page.getByRole('button', { name: 'Client', exact: true }).tap();
   assert.equal(await page.locator('#sheet-log').isVisible(), false);
-  await page.getByRole('button', { name: 'Put', exact: true }).tap();
+  await page.getByRole('button', { name: 'Write', exact: true }).tap();
   assert.equal((await answers(page)).length, 1);
   await page.getByRole('button', { name: 'Log', exact: true }).tap();
   assert.equal(await page.locator('#sheet-write').isVisible(), false);
@@ -97,7 +97,7 @@ pageTest('on a phone the rest of the page is shown one panel at a time', { pause
 pageTest('at 1024 pixels the inspector is a drawer', { paused: true, width: 1024, height: 768 }, async (page) => {
   assert.equal(await page.locator('#sheet-member').isVisible(), false);
   await member(page, 2).click();
-  await page.locator('.action-bar').getByRole('button', { name: 'More…' }).click();
+  await page.locator('.detail-card').getByRole('button', { name: 'More…' }).click();
   assert.equal(await page.locator('#sheet-member').isVisible(), true);
   const [drawer, stage] = [await page.locator('#sheet-member').boundingBox(), await page.locator('.stage').boundingBox()];
   assert.ok(stage.x + stage.width <= drawer.x, 'it covers nothing of the stage');

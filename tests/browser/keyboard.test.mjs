@@ -87,10 +87,10 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   await press(page, 'Tab');
   await type(page, 'plum');
   await press(page, 'Enter');
-  await until(page, () => document.querySelector('[data-testid=answer]'));
+  await until(page, () => document.querySelector('.requests li'));
   await tabTo(page, 'Step', 'footer');
   for (let i = 0; i < 60; i++) await page.keyboard.press('ArrowRight');
-  await until(page, () => document.querySelector('[data-testid=answer]').dataset.outcome === 'done');
+  await until(page, () => document.querySelector('.requests li').dataset.outcome === 'done');
   // Crash the leader, and start it again.
   await press(page, String(leader));
   await press(page, 'c');
@@ -99,9 +99,8 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   assert.notEqual(await page.locator(`.member[data-member="${leader}"]`).getAttribute('data-role'), 'crashed');
   // Cut the network, and heal it.
   await press(page, 'x');
-  await press(page, ' ');
-  await press(page, ' ');
-  await tabTo(page, /^Partition \d/);
+  await press(page, '1');
+  await tabTo(page, /^Apply \d/);
   await press(page, 'Enter');
   await page.getByTestId('wall').waitFor({ state: 'attached' });
   await tabTo(page, /^Heal/);

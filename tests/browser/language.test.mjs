@@ -94,7 +94,7 @@ function texts(page) {
 /** What is the same in both languages: names, terms that the field uses in English everywhere, commands, numbers. */
 const same = new RegExp(`^(${[
   'Quorum', 'OK', '\\? Error: .*', // What etcd says.
-  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'Put', 'Get', 'Delete', 'etcdctl', 'match · next',
+  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'etcdctl', 'match · next',
   'T\\d+', '[\\d.,]+ (s|ms)', '[\\d/]+×', 'link', 'put .*', 'get .*', 'del .*', '127\\.0.*', 'Ctrl-C', 'ctrl [ZY]', 'esc', 'space',
   'home', 'end', 'page (up|down)', 'shift.*', 'infra.*↔.*', 'sync.*', 'Snapshots', 'name', 'joe', 'append.*', 'commit \\d+', 'I am .*',
   '[a-z]+(-[a-z]+)+', // The names of rules.
@@ -108,7 +108,7 @@ const states = {
     await page.evaluate(() => document.querySelectorAll('.settings details').forEach((one) => { one.open = true; }));
   },
   'the help': async (page) => page.locator('#help').click(),
-  'the cut': async (page) => page.locator('#cut').click(),
+  'the cut': async (page) => page.locator('[data-press=network]').press('x'),
   'a member with all faults': async (page) => {
     await page.locator('.member').first().click();
     await page.evaluate(() => document.querySelectorAll('.fault-form details').forEach((one) => { one.open = true; }));

@@ -27,7 +27,7 @@ function cutOff(page) {
       const style = getComputedStyle(element);
       if (box.width < 2 || style.visibility === 'hidden' || element.closest('.visually-hidden, .share-text')) continue;
       const name = `${element.tagName} ${element.id || element.className || ''} “${element.textContent.trim().slice(0, 40)}”`;
-      const scrolls = element.closest('.scroller, .action-bar, .inspector, .left, .drawer, .panel, dialog, .screen, .answers, .sheet');
+      const scrolls = element.closest('.scroller, .detail-card, .inspector, .left, .drawer, .panel, dialog, .screen, .requests, .sheet');
       if (!scrolls && (box.left < -1 || box.right > innerWidth + 1 || box.top < -1 || box.bottom > innerHeight + 1)) {
         found.push(`${name} leaves the window`);
       }
@@ -56,13 +56,10 @@ for (const size of sizes) {
       // The numbers of the vitals stand in a line, and so do their names.
       const numbers = await boxes(page, '.vital > b[data-vital]');
       assert.ok(Math.max(...numbers.map((box) => box.bottom)) - Math.min(...numbers.map((box) => box.bottom)) < 2, JSON.stringify(numbers));
-      // A cut brings a third button.
-      await page.keyboard.press('x');
-      await page.locator('.cut-panel .btn.primary').click();
-      await page.keyboard.press('Escape');
+      await page.locator('[data-press=network]').click();
       const controls = [...await boxes(page, '.stagebar .btn'), ...await boxes(page, '.stagewrap > .switch .btn')];
       // A narrow stage shows only the view that it can switch to.
-      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 4 : 5);
+      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 2 : 3);
       const members = await boxes(page, '.member .disc');
       const cards = await boxes(page, '.client rect');
       for (const [i, one] of controls.entries()) {
@@ -95,16 +92,12 @@ pageTest('on a phone the sheets are whole: their heads, the first log, the newes
   const leader = await untilLeader(page);
   await pause(page);
   const top = await page.locator('main').evaluate((one) => one.getBoundingClientRect().top);
-  const sheets = [['Scenarios', '#left'], ['Member', '#sheet-member'], ['Write', '#sheet-write'], ['Log', '#sheet-log']];
+  const sheets = [['Scenarios', '#left'], ['Member', '#sheet-member'], ['Client', '#sheet-write'], ['Log', '#sheet-log']];
   for (const [name, sheet] of sheets) {
     await page.locator('.sheets').getByRole('button', { name }).click();
     const [box] = await boxes(page, sheet);
     assert.ok(box.top >= top, `${name}: ${box.top} is above ${top}`);
-    if (name === 'Write') {
-      // Each name stands beside its field.
-      const [key, field] = [await boxes(page, 'label[for=key]'), await boxes(page, '#key')].flat();
-      assert.ok(field.left - key.right < 20, JSON.stringify([key, field]));
-    }
+    if (name === 'Client') assert.deepEqual(await cutOff(page), []);
     if (name !== 'Log') await page.keyboard.press('Escape');
   }
   const [head] = await boxes(page, '.logrow.head .index');
@@ -124,7 +117,7 @@ pageTest('the labels of the sides lie over no member and no control', { soak: tr
     assert.equal(labels.length, 2);
     const others = [...await boxes(page, '.member .disc'), ...await boxes(page, '.stagebar .btn'), ...await boxes(page, '.switch .btn')];
     for (const other of others) assert.ok(!labels.some((label) => overlap(label, other)), `${side}: a label lies over ${other.name}`);
-    await page.getByRole('button', { name: 'Heal', exact: true }).first().click();
+    await page.getByRole('button', { name: 'Heal the network', exact: true }).first().click();
     await page.keyboard.press('Escape');
   }
 });

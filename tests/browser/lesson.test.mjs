@@ -29,10 +29,10 @@ for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, has
     await accessible(page);
     await forward(page).click();
     await heading(page, 'Your turn').waitFor();
-    await page.getByRole('button', { name: 'Put' }).click();
+    await page.getByRole('button', { name: 'Write', exact: true }).click();
     await page.locator('.goal[data-reached=true]').first().waitFor();
     await page.locator('.member[data-member="3"]').click();
-    await page.getByRole('button', { name: 'Restart' }).click();
+    await page.getByRole('button', { name: 'Restart', exact: true }).click();
     await page.locator('.goal[data-reached=true]').nth(1).waitFor();
     await forward(page).click();
     await page.getByText('Failover is automatic').first().waitFor();
@@ -59,12 +59,12 @@ pageTest('Enter alone leads through a lesson, and skips no question', { soak: tr
   await page.keyboard.press('Enter');
   await heading(page, 'Your turn').waitFor();
   // Whoever does the task with the keys keeps their place when it is done.
-  await page.getByRole('button', { name: 'Put' }).press('Enter');
+  await page.getByRole('button', { name: 'Write', exact: true }).press('Enter');
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.locator('.member[data-member="3"]').press('Enter');
-  await page.getByRole('button', { name: 'Restart' }).press('Enter');
+  await page.getByRole('button', { name: 'Restart', exact: true }).press('Enter');
   await page.locator('.seen').waitFor();
-  await page.locator('.action-bar .btn:focus').waitFor();
+  await page.locator('.member[data-member="3"]:focus').waitFor();
 });
 
 pageTest('whoever acts on their own is told, and led back', { address }, async (page) => {
@@ -91,7 +91,7 @@ pageTest('after a reload, and in another language, a lesson goes on at the same 
   await heading(page, 'One member is the leader').waitFor();
   await page.getByRole('button', { name: /^Step 3/ }).click();
   await heading(page, 'Your turn').waitFor();
-  await page.getByRole('button', { name: 'Put' }).click();
+  await page.getByRole('button', { name: 'Write', exact: true }).click();
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.reload();
   await heading(page, 'Your turn').waitFor();
@@ -141,32 +141,31 @@ async function goTo(page, step) {
 pageTest('the form has what the task asks for, and who presses the wrong button gets a hint at once', { address: '?lesson=choosing-a-leader&step=4' }, async (page) => {
   await heading(page, 'Your turn').waitFor();
   // This stops time, and not infra5.
-  await page.locator('.small-controls .play').click();
+  await page.locator('.play-button').click();
   await page.getByTestId('hint').getByText('Select infra5').waitFor();
   await page.goto(new URL('?lesson=majority-commit&step=4', page.url()).href);
   await isThere(page);
   await heading(page, 'Your turn').waitFor();
-  assert.deepEqual(await page.locator('#key, #value').evaluateAll((fields) => fields.map((field) => field.value)), ['colour', 'red']);
+  assert.deepEqual(await page.locator('[name=key], [name=value]').evaluateAll((fields) => fields.map((field) => field.value)), ['colour', 'red']);
 });
 
 pageTest('on a phone a cut and a write are made below the picture', { address: '?lesson=split-network', width: 390, height: 664, hasTouch: true, isMobile: true }, async (page) => {
   await page.getByTestId('lesson-step').waitFor();
   await goTo(page, 4);
-  assert.deepEqual(await outOfSight(page, '#cut, .member .disc, #lesson-next'), []);
+  assert.deepEqual(await outOfSight(page, '[data-press=network], .member .disc, #lesson-next'), []);
   const { width, height } = await page.locator('.member').first().boundingBox();
   assert.ok(Math.min(width, height) >= 30, `a finger hits a member of ${width} x ${height}`);
-  await page.locator('#cut').tap();
-  assert.deepEqual(await outOfSight(page, '.member .disc'), [], 'the panel covers no member');
-  await page.locator('.cut-panel').getByRole('button', { name: /^Partition/ }).last().tap();
+  await page.locator('[data-press=network]').tap();
   await page.locator('.goal[data-reached=true]').first().waitFor();
-  await page.getByRole('button', { name: 'Put', exact: true }).tap();
+  await page.getByRole('button', { name: 'Write', exact: true }).tap();
   assert.deepEqual(await outOfSight(page, '.member .disc'), []);
 });
 
 for (const size of [{ width: 1366, height: 680 }, { width: 390, height: 664, hasTouch: true, isMobile: true }]) {
   pageTest(`a puzzle shows why an attempt fails without scrolling, ${size.width} px wide`, { address: '?lesson=one-rule-less', ...size }, async (page) => {
-    const put = page.getByRole('button', { name: 'Put', exact: true });
+    const put = page.getByRole('button', { name: 'Write', exact: true });
     const place = await put.boundingBox();
+    await page.locator('[data-press=menu-a]').click();
     assert.equal(await page.getByRole('button', { name: 'Delete' }).count(), 0, 'deleting the key is no solution');
     await put.click();
     await page.locator('.goal[data-reached=true]').waitFor();
@@ -229,10 +228,10 @@ pageTest('a lesson of one\'s own is played as it is written, with its mistakes n
 
 pageTest('whoever has done a task has a proof of it, and a teacher sees that it is one', { address }, async (page) => {
   await page.getByRole('button', { name: /^Step 3/ }).click();
-  await page.getByRole('button', { name: 'Put' }).click();
+  await page.getByRole('button', { name: 'Write', exact: true }).click();
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.locator('.member[data-member="3"]').click();
-  await page.getByRole('button', { name: 'Restart' }).click();
+  await page.getByRole('button', { name: 'Restart', exact: true }).click();
   await page.locator('.goal[data-reached=true]').nth(1).waitFor();
   await page.getByText('rejoined as a follower and caught up').waitFor();
   await forward(page).click();

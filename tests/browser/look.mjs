@@ -26,8 +26,10 @@ export async function look(stands) {
     }
     const there = document.elementFromPoint(x, y);
     if (!there) return 'outside of the window';
+    // A card on the stage covers part of it until it is closed.
+    if (one.closest('.stage > svg') && there.closest('.card-place')) return null;
     // Parts of the same thing may cover each other.
-    const thing = one.closest('.member, .worker, .api-server, .shop-card') ?? one;
+    const thing = one.closest('.member, .worker, .api-server, .shop-card, .speed-menu') ?? one;
     const isOwnText = thing.matches('.member') && thing.nextElementSibling.contains(there);
     return thing.contains(there) || there.contains(one) || isOwnText ? null : `below ${there.className?.baseVal ?? there.className} “${told(there)}”`;
   }
@@ -58,7 +60,7 @@ export async function look(stands) {
   for (let text = texts.nextNode(); text; text = texts.nextNode()) {
     const one = text.parentElement;
     // The picture names only what there is room for, and *Why?* tells what a line of the form leaves out.
-    if (!text.data.trim() || one.closest('svg, .flights, .cell, .answers, select, textarea') || !isDrawn(one)) continue;
+    if (!text.data.trim() || one.closest('svg, .flights, .cell, .requests, select, textarea') || !isDrawn(one)) continue;
     const range = document.createRange();
     range.selectNodeContents(text);
     const lines = () => [...range.getClientRects()].filter(({ width, height }) => width > 1 && height > 1);
@@ -176,7 +178,7 @@ export function outOfView() {
     }
     if (hidden > 2) faults.push(`${Math.round(hidden)} px of ${one.id || one.className || one.tagName} “${one.textContent.trim().slice(0, 30)}” are out of view`);
   };
-  for (const one of all('button.choice, .goal, .write :is(input, select, .btn, .answers, .screen)')) check(one);
+  for (const one of all('button.choice, .goal, .write :is(input, select, .btn, .requests, .screen)')) check(one);
   const twoLines = 40;
   for (const one of all('.choice-reply, .seen, .goes-on, .known')) check(one, twoLines);
   for (const one of all('[data-testid=hint] > p:last-of-type')) check(one, 1.5 * twoLines);

@@ -21,13 +21,13 @@ const panels = {
   planner: (page) => page.keyboard.press('q'),
   inspector: (page) => page.locator('#open-inspector:visible, .drawer-button:visible').click(),
   console: (page) => page.keyboard.press('/'),
-  cut: (page) => page.locator('#cut').click(),
+  cut: (page) => page.keyboard.press('x'),
 };
 
 for (const name of ['scenarios', 'planner', 'inspector', 'cut']) {
   pageTest(`the cluster has 40 % of a 1440×900 window beside the ${name}`, { address: elected, paused: true, main: name === 'inspector' }, async (page) => {
     await panels[name](page);
-    await page.locator('#left, .inspector:visible, .cut-panel').waitFor();
+    await page.locator('#left, .inspector:visible, .sides-card').waitFor();
     const { width, height } = await page.locator('.stage').boundingBox();
     assert.ok(width * height >= 0.4 * 1440 * 900, `${width}×${height}`);
   });
@@ -42,12 +42,12 @@ for (const size of [{ width: 1320, height: 588 }, { width: 667, height: 375, ...
       const { width, height } = await page.locator('.stage').boundingBox();
       assert.ok(width >= 280 && height >= 150, `${name}: ${width}×${height}`);
     }
-    assert.deepEqual(await hidden(page, '.cut-panel .btn.primary'), []);
-    assert.match(await page.locator('.chip').nth(2).textContent(), /infra3 leader/);
-    await page.locator('.cut-panel .btn.primary').click();
+    assert.deepEqual(await hidden(page, '.sides-card .btn.primary'), []);
+    await member(page, 1).click();
+    await page.locator('.sides-card .btn.primary').click();
     if (!size.hasTouch) return;
     await member(page, 3).tap();
-    assert.deepEqual(await hidden(page, '.member .disc, [data-testid=sentence], .action-bar .actions .btn:first-child'), []);
+    assert.deepEqual(await hidden(page, '.member .disc, [data-testid=sentence], .card-actions .btn:first-child'), []);
   });
 }
 
@@ -55,12 +55,12 @@ pageTest('the logs of 25 members leave room for a request and its response', { w
   await newCluster(page, 25);
   await pause(page);
   await send(page, 'put', 'name', 'joe', 1);
-  await page.getByTestId('answer').waitFor();
-  assert.deepEqual(await hidden(page, '[data-testid=answer], .verbs .btn'), []);
+  await page.locator('.requests li').waitFor();
+  assert.deepEqual(await hidden(page, '.requests li, .client-send .btn'), []);
 });
 
 pageTest('the speed menu follows the shortcuts, and returns to automatic speed', { address: elected, paused: true }, async (page) => {
-  const menu = page.locator('#speed');
+  const menu = page.locator('.speed-menu select');
   assert.equal(await menu.inputValue(), 'auto');
   await menu.selectOption('10');
   await menu.selectOption('9');
@@ -70,7 +70,7 @@ pageTest('the speed menu follows the shortcuts, and returns to automatic speed',
   await menu.selectOption('9');
   await menu.blur();
   await page.keyboard.press(']');
-  assert.deepEqual([await menu.inputValue(), await page.getByTestId('speed').textContent()], ['10', '2×']);
+  assert.deepEqual([await menu.inputValue(), await menu.locator(':checked').textContent()], ['10', '2× faster']);
   await page.keyboard.press('[');
   assert.equal(await menu.inputValue(), '9');
 });
@@ -111,12 +111,12 @@ for (const size of [{ width: 800 }, { width: 375, ...touch }]) {
   pageTest(`an embed with log and form plays after its poster, and fits an iframe of ${size.width}×500`, { address: elected, paused: true }, async (page) => {
     await cut(page, [1, 2]);
     const frame = await paste(page, size, 'Selected panels');
-    await frame.getByRole('button', { name: 'Put', exact: true }).click();
-    await advanceUntil(frame, '.answers .outcome', 'OK');
-    assert.deepEqual(await hidden(frame, '.member .disc, .write-form .primary, .answers .outcome, .logrow[data-member] .rowname'), []);
+    await frame.getByRole('button', { name: 'Write', exact: true }).click();
+    await advanceUntil(frame, '.request-source', 'OK');
+    assert.deepEqual(await hidden(frame, '.member .disc, .client-form .primary, .request-source, .logrow[data-member] .rowname'), []);
     assert.deepEqual(await scrolls(frame), []);
-    await frame.locator('#cut').click();
-    assert.deepEqual(await hidden(frame, '.member .disc, .cut-panel .btn.primary'), []);
+    await frame.locator('[data-press=network]').press('x');
+    assert.deepEqual(await hidden(frame, '.member .disc, .sides-card .btn.primary'), []);
     await frame.page().context().close();
   });
 }
@@ -142,11 +142,11 @@ for (const height of [443, 500, 640]) {
       const [upper, lower] = await Promise.all([above, '.words'].map((part) => frame.locator(part).boundingBox()));
       return Math.round(lower.y - upper.y - upper.height);
     };
-    assert.equal(await gap('.lesson-picture'), 0);
+    assert.equal(await gap('.transport'), 0);
     await member(frame, 1).tap();
-    await frame.locator('.action-bar').waitFor();
-    assert.equal(await gap('.lesson-tools'), 0);
-    assert.deepEqual(await hidden(frame, '.stage .member .disc, .goal, .verbs .btn:visible'), []);
+    await frame.locator('.detail-card').waitFor();
+    assert.equal(await gap('.transport'), 0);
+    assert.deepEqual(await hidden(frame, '.stage .member .disc, .goal, .card-actions .btn'), []);
   });
 }
 
@@ -197,7 +197,7 @@ pageTest('the playback controls and the embed preview are whole at 360×830', { 
     const [part, whole] = await Promise.all([inner, outer].map((selector) => page.locator(selector).boundingBox()));
     return Math.max(0, Math.round(part.x + part.width - whole.x - whole.width) - 2);
   };
-  const menu = await clipped('.transport .buttons select', '.transport .buttons');
+  const menu = await clipped('.history-controls select', '.transport');
   await page.locator('#share').click();
   await page.getByRole('button', { name: 'Embed in your page' }).click();
   assert.deepEqual({ menu, preview: await clipped('.embed-view iframe', '.embed-view') }, { menu: 0, preview: 0 });

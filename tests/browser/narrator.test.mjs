@@ -63,7 +63,7 @@ pageTest('a write that is repeated through another member is told apart from the
   await app.getByLabel('Endpoint for client A').selectOption('via infra1');
   await expect(app.locator('.pg-response').first()).toHaveText('ann: Sent to infra5');
   await app.locator('[data-press=write-a]').click();
-  await expect(app.locator('.pg-put')).toHaveText(['name = ann (attempt 2)', 'name = ann (attempt 1)', 'name = joe']);
+  await expect(app.locator('.request-command')).toHaveText(['name = ann (attempt 2)', 'name = ann (attempt 1)', 'name = joe']);
 });
 
 pageTest('Why? scrolls the log to the entry that it explains, until it is closed', { address: '?poster' }, async (page) => {

@@ -39,7 +39,7 @@ const milliseconds = async (page) => Math.round(await clock(page) * 1_000);
 async function pauseAfter(page, ms) {
   await page.evaluate((ms) => {
     window.later(ms);
-    document.querySelector('footer .play').click();
+    document.querySelector('.play-button').click();
   }, ms);
   await page.locator('footer').getByRole('button', { name: 'Play', exact: true }).waitFor();
 }

@@ -69,7 +69,7 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
     await arrived(page);
     await cut(page, [1]);
     await member(page, 5).click();
-    await page.locator('.action-bar').getByRole('button', { name: 'Pause' }).click();
+    await page.locator('.detail-card').getByRole('button', { name: 'Pause' }).click();
     await page.keyboard.press('Escape');
     await send(page, 'put', 'name', 'joe', 3);
     await stepUntil(page, async () => await page.getByTestId('loss').count() > 0 && await page.locator('.flight').count() > 0);
@@ -97,7 +97,7 @@ pageTest('messages over time are saved as they are seen, too', { soak: true, add
 pageTest('a strip tells the stretch that is marked on the timeline, in the words that one gives it', { address }, async (page) => {
   await arrived(page);
   await member(page, 3).click();
-  await page.locator('.action-bar').getByRole('button', { name: 'Crash' }).click();
+  await page.locator('.detail-card').getByRole('button', { name: 'Crash' }).click();
   await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() > 0);
   await step(page, 0.2);
   await button(page, 'Share').click();

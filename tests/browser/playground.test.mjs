@@ -62,7 +62,7 @@ const button = (page, name) => page.locator(`#app [data-press=${name}]`);
 const staticButton = (page, name) => page.locator(`#first-frame [data-press=${name}]:visible`);
 const workbenchLink = (page) => page.locator('#welcome-bar').getByRole('link', { name: 'Workbench' });
 const values = (page) => page.locator('#app .member-text .applied').allTextContents();
-const writes = (page) => page.locator('#app .pg-write code').allTextContents();
+const writes = (page) => page.locator('#app .request-row code').allTextContents();
 const stored = (page, key) => page.evaluate((key) => [localStorage.getItem(key), sessionStorage.getItem(key)], key);
 const scrollTop = (page) => page.evaluate(() => scrollY);
 const power = (page, id) => page.locator(`#app .power[data-power="${id}"]`);
@@ -102,7 +102,7 @@ pageTest('one click writes a value: the client gets OK and all members apply it'
   await page.getByRole('group', { name: 'Client A' }).getByText('✓ OK').waitFor();
   await until(page, () => [...document.querySelectorAll('#app .applied')].every((one) => one.textContent === 'ann'));
   assert.deepEqual(await values(page), inAllMembers('ann'));
-  assert.match(await page.locator('#app .pg-write').first().textContent(), /name = ann Committed/);
+  assert.match(await page.locator('#app .request-row').first().textContent(), /name = ann Committed/);
 });
 
 playgroundTest('Enter in the field of a client writes the typed value as text', { soak: true }, async (page) => {
@@ -482,7 +482,7 @@ playgroundTest('a click on a write replays it without sending it again', {}, asy
 
 playgroundTest("via chooses a client's member, and shows the fail-over when that member crashes", {}, async (page) => {
   const via = page.getByRole('combobox', { name: 'Endpoint for client A' });
-  const source = () => page.locator('#app .pg-source').first().textContent();
+  const source = () => page.locator('#app .request-source').first().textContent();
   assert.equal(await via.inputValue(), `via infra${VIA_A}`);
   await via.selectOption('via infra1');
   await writeAnn(page);

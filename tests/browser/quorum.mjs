@@ -55,7 +55,7 @@ export async function newCluster(page, members, seed = 7, version = '') {
 
 /** Chooses a step of the speed menu, or 'auto'. */
 export async function setSpeed(page, step) {
-  const menu = page.locator('#speed');
+  const menu = page.locator('.speed-menu select');
   await menu.selectOption(String(step));
   await menu.blur(); // A menu keeps the arrow keys for itself.
 }
@@ -137,7 +137,7 @@ export function member(page, id) {
 /** Presses a button of the inspector for the selected thing, by its name. */
 export async function act(page, name) {
   const inspector = page.locator('.inspector');
-  if (!(await inspector.isVisible())) await page.locator('.action-bar').getByRole('button', { name: 'More…' }).click();
+  if (!(await inspector.isVisible())) await page.locator('.detail-card').getByRole('button', { name: 'More…' }).click();
   const button = inspector.getByRole('button', { name, exact: true });
   if (!(await button.isVisible())) await openFaults(page);
   await button.click();
@@ -167,7 +167,7 @@ export async function roles(page) {
 export async function untilLeader(page) {
   const leads = () => /^(infra|controlplane|cp)/.test(document.querySelector('.vitals')?.dataset.leader);
   if (!(await page.evaluate(leads))) {
-    const usual = await page.locator('#speed').inputValue();
+    const usual = await page.locator('.speed-menu select').inputValue();
     await setSpeed(page, speeds.fastest);
     await page.waitForFunction(leads);
     await setSpeed(page, usual);
@@ -206,39 +206,33 @@ export async function log(page, id) {
 export async function send(page, verb, key, value, through, { local = false } = {}) {
   await page.getByLabel('key', { exact: true }).fill(key);
   if (value !== undefined) await page.getByLabel('value', { exact: true }).fill(value);
-  await page.getByLabel('via', { exact: true }).selectOption(`infra${through}`);
-  await page.getByLabel('serializable read').setChecked(local);
-  const name = { put: 'Put', get: 'Get', delete: 'Delete' }[verb];
-  await page.getByRole('button', { name, exact: true }).click();
+  await page.getByLabel('via', { exact: true }).selectOption(String(through));
+  const name = local ? 'serializable' : { put: 'write', get: 'read', delete: 'delete' }[verb];
+  if (local || verb === 'delete') await page.locator('[data-press=menu-a]').click();
+  await page.locator(`[data-press=${name}-a]`).click();
 }
 
-/** The operations in the console, oldest first: `{ member, outcome, text }`. */
+/** The listed requests, oldest first: `{ member, outcome, text }`. The text is etcdctl's output, or else the request's state. */
 export async function answers(page) {
-  return page.getByTestId('answer').evaluateAll((all) =>
-    all.map((one) => ({
-      member: Number(one.dataset.member),
+  return page.locator('.requests li').evaluateAll((all) =>
+    all.reverse().map((one) => ({
+      member: Number(one.dataset.via),
       outcome: one.dataset.outcome,
-      text: one.querySelector('.outcome').innerText,
+      text: (one.querySelector('.request-output') ?? one.querySelector('.request-state')).textContent,
     })));
 }
 
 /** Waits until the latest operation has ended, and returns it. */
 export async function untilAnswered(page) {
-  await until(page, () => {
-    const last = [...document.querySelectorAll('[data-testid=answer]')].at(-1);
-    return last && last.dataset.outcome !== 'pending';
-  });
+  await until(page, () => document.querySelector('.requests li:first-child:not([data-outcome=pending])'));
   return (await answers(page)).at(-1);
 }
 
-/** Cuts the network with the panel: these members on side Y, all others on side X. */
+/** Partitions a healed network by choosing the sides: these members on side Y, all others on side X. */
 export async function cut(page, sideY) {
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
-  const chips = page.locator('.cut-panel .chip');
-  for (let i = 0; i < await chips.count(); i++) {
-    const wanted = sideY.includes(i + 1) ? 'Y' : 'X';
-    if (await chips.nth(i).getAttribute('data-side') !== wanted) await chips.nth(i).click();
-  }
-  await page.getByRole('button', { name: /^Partition \d/ }).click();
-  await page.getByTestId('wall').first().waitFor({ state: 'attached' });
+  await page.evaluate(() => document.activeElement.blur());
+  await page.keyboard.press('x');
+  for (const id of sideY) await member(page, id).press('Enter');
+  await page.locator('.sides-card .primary').click();
+  await page.locator('.sides-card').waitFor({ state: 'detached' });
 }

@@ -48,7 +48,7 @@ for (const [name, size, locale] of [['a phone', phone, 'pt-BR'], ['a laptop', { 
     await goOn(page, 5);
     await page.getByTestId('sentence').getByText('worker3').waitFor();
     await member(page, 2).click();
-    await page.locator('.action-bar button').first().click();
+    await page.locator('.card-actions button').first().click();
     await page.locator('.goal[data-reached=true]').nth(1).waitFor({ state: 'attached' });
     await shows(page, 6, 0);
     await page.locator('#console-line').fill('kubectl get pods -o wide');
@@ -71,11 +71,9 @@ pageTest('the puzzle is solved in two moves by keyboard', { soak: true, address:
   await page.keyboard.press('c');
   await shows(page, 4, 2);
   await pause(page);
-  await page.locator('#cut').press('Enter');
-  await page.getByRole('button', { name: '+ group' }).press('Enter');
-  await page.locator('.chip').nth(0).press('Enter');
-  await page.locator('.chip').nth(1).press('Enter');
-  await page.locator('.cut-panel').getByRole('button', { name: '1 | 1 | 1' }).press('Enter');
+  await page.locator('[data-press=network]').press('Enter');
+  for (const id of [1, 2, 2]) await member(page, id).press('Enter');
+  await page.locator('.sides-card').getByRole('button', { name: '1 | 1 | 1' }).press('Enter');
   await play(page);
   await page.getByTestId('moves').getByText('Your moves: 2. You found the shortest solution.').waitFor();
 });
@@ -95,10 +93,8 @@ pageTest('in the workbench, the ring below a shop is cut by a stroke, and a work
   await page.mouse.up();
   await member(page, 2).and(page.getByRole('button', { name: /side Y/ })).waitFor();
   await worker(page, 1).click();
-  const bar = await page.locator('.action-bar').boundingBox();
-  const own = await worker(page, 1).boundingBox();
-  assert.ok(Math.abs(bar.y - own.y - own.height) < 8 && Math.abs(bar.x + bar.width / 2 - own.x - own.width / 2) < 20, 'its buttons are right below it');
-  await page.locator('.action-bar').getByRole('button', { name: 'Crash' }).click();
+  assert.equal(await page.locator('.detail-card h2').textContent(), 'worker1');
+  await page.locator('.detail-card').getByRole('button', { name: 'Crash' }).click();
   await shows(page, 4, 2);
   await page.getByRole('button', { name: 'worker1 has crashed. Customers waiting for a response: 2.' }).waitFor();
 });

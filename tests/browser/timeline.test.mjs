@@ -270,8 +270,7 @@ pageTest('crashes, cuts and restarts are drawn, and a long run keeps the picture
   }
   assert.ok(await page.locator('.tl-crash').count());
   assert.ok(await page.locator('.tl-restart').count());
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
-  await page.getByRole('button', { name: /^Partition \d/ }).click();
+  await page.getByRole('button', { name: 'Partition the network' }).click();
   await runUntil(page, (await clock(page)) + 0.5);
   assert.ok(await page.locator('.tl-cut').count());
   const elements = await page.locator('.timeline *').count();

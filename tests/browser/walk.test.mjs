@@ -137,12 +137,14 @@ async function take(page, lesson) {
       await walk.see(`step ${step}, after answer ${choice + 1}`, true);
     } else if (await page.locator('.goal').count()) {
       await page.locator('.stage .member').first().evaluate((member) => member.dispatchEvent(new MouseEvent('click', { bubbles: true })));
-      await page.locator('.action-bar').waitFor();
+      await page.locator('.detail-card').waitFor();
       await walk.see(`step ${step}, with a member selected`);
-      if (await page.locator('#cut').count()) {
-        await walk.press('#cut');
-        await walk.see(`step ${step}, with the panel that cuts`);
-        await walk.press('#close-cut');
+      await walk.press('#close-card');
+      if (await page.locator('.moves').count() && await page.locator('[data-press=network]').count()) {
+        await page.keyboard.press('x');
+        await page.locator('.sides-card').waitFor();
+        await walk.see(`step ${step}, while choosing sides`);
+        await walk.press('#close-card');
       }
       await walk.showMe();
       await walk.see(`step ${step}, when it is done`);

@@ -13,7 +13,7 @@ const opener = (page, name) => page.locator('.parts').getByRole('button', { name
 const explanation = (page) => page.locator('.definition:not([hidden])');
 
 pageTest('the workbench begins with ring, sentence, log, form and timeline; the rest comes when asked for, and stays', small, async (page) => {
-  for (const place of ['.stage', '[data-testid=sentence]', '.logs', '.write-form', '.tl-area']) {
+  for (const place of ['.stage', '[data-testid=sentence]', '.logs', '.client-form', '.tl-area']) {
     assert.ok(await page.locator(place).isVisible(), place);
   }
   for (const [name, place] of Object.entries(parts).filter(([name]) => name !== 'Log')) {
@@ -39,7 +39,7 @@ pageTest('a new cluster has the timers of etcd, and the timeline says how long n
   await setSpeed(page, speeds.fastest);
   const leader = await untilLeader(page);
   await member(page, leader).click();
-  await page.locator('.action-bar').getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.locator('.detail-card').getByRole('button', { name: 'Crash', exact: true }).click();
   await until(page, (old) => {
     const now = (document.querySelector('.vitals').dataset.leader ?? '');
     return now.startsWith('infra') && now !== old;
@@ -69,17 +69,17 @@ pageTest('while time stands still the console says so, and offers to play', {}, 
 
 pageTest('a selected member has its buttons beside it, or in the inspector, not twice', { paused: true }, async (page) => {
   await member(page, 2).click();
-  assert.ok(await page.locator('.action-bar').isVisible());
-  await page.locator('.action-bar').getByRole('button', { name: 'More…' }).click();
+  assert.ok(await page.locator('.detail-card').isVisible());
+  await page.locator('.detail-card').getByRole('button', { name: 'More…' }).click();
   assert.ok(await page.locator('.inspector').getByRole('button', { name: 'Crash', exact: true }).isVisible());
-  assert.equal(await page.locator('.action-bar').isVisible(), false);
+  assert.equal(await page.locator('.detail-card').isVisible(), false);
 });
 
 pageTest('signs explain themselves when they are pointed at, and when they have the focus', { paused: true }, async (page) => {
   await page.locator('#branches').click();
   await page.mouse.move(300, 300);
   await page.locator('#branches').blur();
-  for (const place of ['#branches', '[data-testid=steps] button', '[data-testid=seed] button', '.buttons select']) {
+  for (const place of ['#branches', '[data-testid=steps] button', '[data-testid=seed] button', '.history-controls select']) {
     await page.locator(place).hover();
     const said = await explanation(page).textContent();
     assert.ok(said.length > 30, place);

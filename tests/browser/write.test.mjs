@@ -17,15 +17,15 @@ pageTest('name=joe is written through a follower, read from every member, and de
   const leader = await untilLeader(page);
   const follower = leader === 1 ? 2 : 1;
   await send(page, 'put', 'name', 'joe', follower);
-  assert.deepEqual(await untilAnswered(page), { member: follower, outcome: 'done', text: 'OK' });
+  assert.deepEqual(await untilAnswered(page), { member: follower, outcome: 'done', text: 'Committed' });
   for (const member of [1, 2, 3]) {
     await send(page, 'get', 'name', undefined, member);
-    assert.deepEqual(await untilAnswered(page), { member, outcome: 'done', text: 'name\njoe' });
+    assert.deepEqual(await untilAnswered(page), { member, outcome: 'done', text: 'joe' });
   }
   await send(page, 'delete', 'name', undefined, 3);
   assert.deepEqual(await untilAnswered(page), { member: 3, outcome: 'done', text: '1' });
   await send(page, 'get', 'name', undefined, leader);
-  assert.equal((await untilAnswered(page)).text, 'key not found');
+  assert.equal((await untilAnswered(page)).text, 'Key not found');
 });
 
 // On a phone the cluster stays in view, which leaves room for one response.
@@ -33,14 +33,14 @@ for (const [width, height, verbs] of [[1440, 900, ['put', 'get', 'delete', 'get'
   pageTest(`what was read is in sight after ${verbs.join(', ')}, at ${width}x${height}`, { soak: width !== 390, width, height, parts: [] }, async (page) => {
     await setSpeed(page, speeds.fastest);
     await untilLeader(page);
-    if (width < 600) await page.getByRole('button', { name: 'Write', exact: true }).click();
+    if (width < 600) await page.getByRole('button', { name: 'Client', exact: true }).click();
     for (const verb of verbs) {
       await send(page, verb, 'name', verb === 'put' ? 'joe' : undefined, 1);
       await untilAnswered(page);
     }
     const [list, read] = await page.evaluate(() =>
-      ['.answers', '.answers li:nth-child(2)'].map((one) => document.querySelector(one).getBoundingClientRect().top));
-    assert.ok(read >= list - 1, `${read} is above ${list}`);
+      ['.requests', '.requests li:nth-last-child(2)'].map((one) => document.querySelector(one).getBoundingClientRect().bottom));
+    assert.ok(read <= list + 1, `${read} is below ${list}`);
   });
 }
 
@@ -52,10 +52,10 @@ pageTest('on a phone the whole of an error is in sight', { width: 390, height: 6
     await page.keyboard.press('Escape');
   }
   await setSpeed(page, speeds.fastest);
-  await page.getByRole('button', { name: 'Write', exact: true }).click();
+  await page.getByRole('button', { name: 'Client', exact: true }).click();
   await send(page, 'put', 'name', 'joe', 1);
-  await page.locator('.answers .unknown').waitFor();
-  const isWhole = await page.locator('.answers').evaluate((list) => list.scrollHeight <= list.clientHeight + 4);
+  await page.locator('.requests [data-outcome=unknown]').waitFor();
+  const isWhole = await page.locator('.requests ol').evaluate((list) => list.scrollHeight <= list.clientHeight + 4);
   assert.ok(isWhole);
 });
 
@@ -66,7 +66,7 @@ pageTest('the question of a long answer stays in sight', {}, async (page) => {
   await untilAnswered(page);
   await send(page, 'get', 'name', undefined, leader);
   await untilAnswered(page);
-  const question = page.getByTestId('answer').last().locator('.command');
+  const question = page.locator('.requests li').first().locator('code');
   const there = await question.evaluate((one) => {
     const { left, top, width, height } = one.getBoundingClientRect();
     return document.elementFromPoint(left + width / 2, top + height / 2) === one;
@@ -76,8 +76,8 @@ pageTest('the question of a long answer stays in sight', {}, async (page) => {
 
 /** Fails unless the last two answers are wholly in sight. */
 async function twoAreInSight(page) {
-  const [list, last] = await page.evaluate(() => ['.answers', '.answers li:nth-last-child(2)'].map((one) => document.querySelector(one).getBoundingClientRect().top));
-  assert.ok(last >= list - 1, `${last} is above ${list}`);
+  const [list, last] = await page.evaluate(() => ['.requests', '.requests li:nth-child(2)'].map((one) => document.querySelector(one).getBoundingClientRect().bottom));
+  assert.ok(last <= list + 1, `${last} is below ${list}`);
 }
 
 pageTest('pending operations of several clients wait side by side', { width: 1280, height: 720 }, async (page) => {
@@ -108,7 +108,7 @@ pageTest('a write through a crashed member waits, says until when, and goes thro
   await member(page, other).click();
   await act(page, 'Crash');
   await send(page, 'put', 'name', 'joe', other);
-  await page.getByTestId('answer').getByRole('button', { name: 'Why?' }).click();
+  await page.locator('.requests li').getByRole('button', { name: 'Why?' }).click();
   await stepUntil(page, async () => /retries via infra\d at/.test(await page.locator('.inspector').textContent()));
   assert.equal((await answers(page))[0].outcome, 'pending');
   await member(page, other).click();
@@ -135,5 +135,5 @@ pageTest('under a load the latest answers are there while the run plays, all of 
   assert.equal((await left())[0], 300);
   // So slow that each answer can be read, all of them stay.
   await setSpeed(page, speeds.slowest);
-  await until(page, () => document.querySelectorAll('.answers [data-outcome]').length === 60);
+  await until(page, () => document.querySelectorAll('.requests [data-outcome]').length === 60);
 });

@@ -48,19 +48,18 @@ export async function tour(browser, home) {
   await press(button('Crash'), 'the button that crashes');
   await until(browser, one('.member[data-role=crashed]'), 'the crash');
   await until(browser, one('.member[data-role=leader]'), 'the next leader');
-  await press(one('#cut'), 'the button that cuts');
-  await press(one('.cut-panel .btn.primary'), 'the panel that cuts');
+  await press(one('[data-press=network]'), 'the button that cuts');
   await until(browser, one('[data-testid=wall]'), 'the cut');
-  await press(button('Heal', '.stagebar'), 'the button that heals');
+  await press(one('[data-press=network]'), 'the button that heals');
   await until(browser, `!${one('[data-testid=wall]')}`, 'the end of the cut');
   // The form still writes through the member that has crashed.
   await browser.evaluate(`(() => {
-    const [field, { dataset }] = [${one('#through')}, ${one('.member[data-role=leader]')}];
+    const [field, { dataset }] = [${one('.client-form select')}, ${one('.member[data-role=leader]')}];
     field.selectedIndex = [...field.options].findIndex((option) => option.textContent.includes('infra' + dataset.member));
     field.dispatchEvent(new Event('change', { bubbles: true }));
   })(), 0`);
-  await press(button('Put'), 'the form');
-  await until(browser, one('[data-testid=answer][data-outcome=done]'), 'the answer to the write');
+  await press(button('Write'), 'the form');
+  await until(browser, one('.requests li[data-outcome=done]'), 'the answer to the write');
   await press(one('#share'), 'the button that shares');
   await until(browser, `${one('#share-link')}?.value`, 'the link');
   const link = await browser.evaluate(`${one('#share-link')}.value`);

@@ -1,4 +1,4 @@
-//! The action bar: command buttons for the selected member, link, message, client or network.
+//! The inspector's action bar: command buttons for the selected member, link, message, client or network.
 
 use super::{on_click, segment_button};
 use crate::cluster::Address;
@@ -56,7 +56,8 @@ pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> 
     }
 }
 
-fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
+/// Renders the choice of the direction in which commands affect a link.
+pub fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
     let arrow = |from: Address, to: Address| {
         format!(
             "{} → {}",

@@ -1,12 +1,8 @@
-//! Buttons that dispatch a message when clicked: text, icon, tab, segment, play and pause.
+//! Buttons that dispatch a message when clicked: text, icon, tab and segment.
 
 use crate::ui::player::{Dispatch, Navigation, PlayerMessage, ViewId, dispatcher};
-use crate::words::{Key, key, tr};
+use crate::words::{Key, tr};
 use yew::prelude::*;
-
-/// The SVG path of the step-back icon.
-pub const STEP_BACK_ICON_PATH: &str = "M12 1 5 7l7 6zM1.6 1H4v12H1.6z";
-pub const STEP_FORWARD_ICON_PATH: &str = "M2 1l7 6-7 6zM10 1h2.4v12H10z";
 
 /// Returns a click handler that dispatches `request`.
 pub fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
@@ -88,14 +84,4 @@ pub fn svg_icon_button<R: Dispatch + Clone>(
 /// Renders a *Play* button styled as a link, for use beside an etcd request that can't complete while paused.
 pub fn resume_button() -> Html {
     button("why-more", tr!("play.play"), PlayerMessage::Play)
-}
-
-/// Renders the play/pause toggle.
-pub fn play_button<R: Dispatch + Clone>(is_playing: bool, request: R) -> Html {
-    let (name, path) = if is_playing {
-        (key!("play.pause"), "M3 1h3.5v12H3zM8.5 1H12v12H8.5z")
-    } else {
-        (key!("play.play"), "M3 1l10 6-10 6z")
-    };
-    svg_icon_button("btn play", name, path, request)
 }

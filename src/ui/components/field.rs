@@ -26,12 +26,14 @@ pub fn selected_index(event: &Event) -> usize {
 /// Renders a `<select>` from `(label, is_selected)` pairs. `name` is its accessible name.
 pub fn dropdown<R: Dispatch>(
     name: impl Into<AttrValue>,
-    choices: impl IntoIterator<Item = (&'static str, bool)>,
+    choices: impl IntoIterator<Item = (impl Into<Html>, bool)>,
     request: impl Fn(usize) -> R + 'static,
 ) -> Html {
     let onchange = dispatcher().reform(move |event: Event| request(selected_index(&event)));
-    let option = |(text, selected): (&str, bool)| html! { <option {selected}>{text}</option> };
-    let options = choices.into_iter().map(option);
+    let options = choices.into_iter().map(|(text, selected)| {
+        let text: Html = text.into();
+        html! { <option {selected}>{text}</option> }
+    });
     html! { <select aria-label={name.into()} {onchange}>{for options}</select> }
 }
 

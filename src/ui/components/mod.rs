@@ -3,6 +3,7 @@
 mod action_bar;
 mod button;
 pub mod chart;
+mod client_form;
 mod copy_field;
 mod dialog;
 mod entry_history;
@@ -12,7 +13,9 @@ mod legend;
 mod log_cell_text;
 mod member;
 mod member_select;
+mod playback_bar;
 mod pod;
+mod request_list;
 mod server_render;
 mod sheet;
 mod shell_command;
@@ -23,12 +26,15 @@ mod timeline_viewport;
 mod violation;
 mod write_progress;
 
-pub use action_bar::{command_button, is_action_bar_command, target_name, view_action_bar};
-pub use button::{
-    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, button, close_button, icon_button,
-    on_activation_key, on_click, play_button, resume_button, segment_button, svg_icon_button,
-    tab_button,
+pub use action_bar::{
+    command_button, direction_picker, is_action_bar_command, target_name, view_action_bar,
 };
+pub use button::{
+    button, close_button, icon_button, on_activation_key, on_click, resume_button, segment_button,
+    svg_icon_button, tab_button,
+};
+pub(crate) use client_form::ClientForm;
+pub use client_form::ClientInput;
 pub use copy_field::{AutoCopyField, copy_status_text};
 pub use dialog::{Dialog, DialogProps};
 pub use entry_history::entry_history_table;
@@ -44,7 +50,9 @@ pub use legend::{LegendSymbol, legend_button, view_legend, view_symbols};
 pub use log_cell_text::{cell_aria_label, cell_state_attribute, cell_text};
 pub use member::{election_timer_arc, leader_crown, member_view_button, role_attribute};
 pub use member_select::{endpoint_select, member_select};
+pub(crate) use playback_bar::PlaybackBar;
 pub use pod::{customer_icon, pod_icon};
+pub(crate) use request_list::view_request_list;
 pub(crate) use server_render::render_to_string;
 pub use sheet::sheet_header;
 pub use shell_command::CopyableCommand;

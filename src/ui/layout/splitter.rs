@@ -126,8 +126,10 @@ pub fn view_splitter(splitter: Splitter) -> Html {
         event.stop_propagation();
         resize_pane(splitter, next, &handle);
     };
+    // A double click resizes without dragging: it restores the default size, or enlarges a pane that has it.
     let on_reset = move |event: MouseEvent| {
-        resize_pane(splitter, None, &event.target_unchecked_into::<Element>());
+        let size = splitter.saved_size().is_none().then_some(i32::MAX);
+        resize_pane(splitter, size, &event.target_unchecked_into::<Element>());
     };
     let (class, label, orientation) = match splitter {
         Splitter::Dock => ("split split-dock", tr!("split.dock"), "horizontal"),

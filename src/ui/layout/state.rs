@@ -130,7 +130,6 @@ impl Layout {
     /// Returns the area to show when only one fits, as on a phone.
     pub fn active_phone_area(&self) -> PageArea {
         match self.sheet_area {
-            _ if self.is_open(ViewId::Cut) => PageArea::Overlay,
             Some(sheet) => sheet,
             None if self.sidebar_open => PageArea::Sidebar,
             None => PageArea::Log,
@@ -152,7 +151,6 @@ impl Layout {
 
     pub fn toggle_sheet(&mut self, area: PageArea) {
         self.close_storyboard_for(area);
-        self.overlay.take_if(|panel| *panel == ViewId::Cut);
         self.log_open |= area == PageArea::Log;
         self.sheet_area = Some(area).filter(|area| self.sheet_area != Some(*area));
     }

@@ -12,13 +12,8 @@ use yew::prelude::*;
 
 /// The UI panels that can open without waiting for a lazily loaded Wasm chunk. The console does need a chunk, but shows
 /// its own placeholder while that loads.
-pub(super) const CORE_VIEWS: [ViewId; 5] = [
-    ViewId::Stage,
-    ViewId::Cut,
-    ViewId::Log,
-    ViewId::Write,
-    ViewId::Console,
-];
+pub(super) const CORE_VIEWS: [ViewId; 4] =
+    [ViewId::Stage, ViewId::Log, ViewId::Write, ViewId::Console];
 
 /// The messages that are waiting for a Wasm chunk, and the chunks that failed to load.
 #[derive(Default)]
@@ -82,7 +77,7 @@ impl Page {
             }
             Message::Navigate(Navigation::StepSentence(_)) => &[Chunk::Explore],
             Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
-            Message::Navigate(Navigation::ToggleMemberView) if self.can_open_member_view() => {
+            Message::Navigate(Navigation::ToggleMemberView) if self.is_workbench() => {
                 Chunk::FOR_WORKBENCH
             }
             Message::Layout(layout::Message::ToggleSidebar) => for_view(self.layout.sidebar_tab),
@@ -100,6 +95,7 @@ impl Page {
             _ => match message.chunk() {
                 Chunk::Playground => &[Chunk::Playground],
                 Chunk::Explore => &[Chunk::Explore],
+                Chunk::Controls if self.is_playground() => &[Chunk::Explore],
                 Chunk::Controls => &[Chunk::Controls],
                 Chunk::Teacher => &[Chunk::Teacher],
                 Chunk::Lesson => &[Chunk::Lesson],

@@ -14,6 +14,7 @@ use super::{
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
+use crate::ui::components::{PlaybackBar, view_request_list};
 use crate::ui::player::{Chunk, Lifecycle, Player, ViewId};
 use crate::ui::tools::playground::SavedState;
 use crate::ui::tools::{self, Message, Tools};
@@ -92,9 +93,11 @@ pub(crate) fn keep_playground_chunk_unsplit() {
 /// References the views that every route uses, so that they stay in the core Wasm chunk. They would compress worse in
 /// a file of their own.
 pub(crate) fn keep_shared_views_in_core() {
-    std::hint::black_box::<fn(&Page) -> [Html; 4]>(|page| {
+    std::hint::black_box::<fn(&Page) -> [Html; 6]>(|page| {
         [
-            page.view_stage(),
+            page.view_stage(tools::stage::PageKind::Workbench),
+            PlaybackBar::default().view(&page.player),
+            view_request_list(std::hint::black_box(&mut std::iter::empty()), &page.player),
             tools::log::view(&page.player, tools::log::MatrixStyle::Standard),
             tools::log::view_tooltip(&page.tools.log),
             page.view_overlays(),
@@ -117,7 +120,6 @@ chunk! { playground with the tools of Chunk::Playground {
 }}
 
 chunk! { explore with the tools of Chunk::Explore {
-    fn view_card(page: &Page) -> Html { tools::cards::view(&page.tools.cards, &page.player) }
     fn view_experiments(page: &Page) -> Html {
         tools::experiments::view(&page.tools.experiments, &page.player, page.is_embedded)
     }
@@ -126,11 +128,14 @@ chunk! { explore with the tools of Chunk::Explore {
     }
     fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
     fn url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
+    /// See [`lesson::link_controls`].
+    fn link_controls() { controls::LOADED.set(Some(controls::CODE)) }
     /// Makes the playground chunk reachable from this one. It is never called.
     fn link_playground() { keep_playground_chunk_unsplit() }
 }}
 
 chunk! { controls with the tools of Chunk::Controls {
+    fn view_card(page: &Page) -> Option<Html> { page.view_card() }
     fn view_embed(page: &Page) -> Html { EmbedRoute::view(page) }
 }}
 
@@ -139,7 +144,7 @@ chunk! { lesson with the tools of Chunk::Lesson {
     /// Advances the open lesson by `wall_us` of real time. Returns whether its state changed.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.tick(wall_us, &mut page.player) }
     fn on_step_changed(page: &mut Page) { page.tools.lesson.enter_phase(&mut page.player) }
-    fn check_user_action(page: &mut Page) { page.tools.lesson.hint_if_off_track(&page.player) }
+    fn check_user_action(page: &mut Page) { page.tools.lesson.after_user_input(&mut page.player) }
     fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
     fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
@@ -239,6 +244,7 @@ impl Chunk {
         }
         match self {
             _ if !self.is_loaded() => {}
+            Chunk::Explore => explore::link_controls(),
             Chunk::Lesson => lesson::link_controls(),
             Chunk::Workbench => workbench::link_controls(),
             Chunk::Jq => jq::link(),

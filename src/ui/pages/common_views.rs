@@ -6,6 +6,7 @@ use crate::ui::components::{DefinitionTooltip, button, close_button};
 use crate::ui::layout;
 use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::image_export::ImageSource;
+use crate::ui::tools::stage::PageKind;
 use crate::ui::tools::{
     branches, help, image_export, request_form, sequence, share, stage, status_line,
 };
@@ -29,24 +30,18 @@ impl Page {
         }
     }
 
-    pub(super) fn view_stage(&self) -> Html {
-        stage::view(&self.tools.stage, &self.player, self.can_open_member_view())
+    pub(super) fn view_stage(&self, page: PageKind) -> Html {
+        stage::view(&self.player, page, self.card_for_stage(), false)
     }
 
     /// Renders the cluster with its status line, and the `panels` beside or below it. `styles/bench.css` arranges them.
     pub(super) fn view_stage_grid(&self, stage: Html, classes: Classes, panels: Html) -> Html {
-        let (player, state) = (&self.player, &self.tools.stage);
-        let class = classes!(
-            "bench-grid",
-            classes,
-            self.layout.is_open(ViewId::Cut).then_some("has-cut"),
-            stage::is_action_bar_visible(state, player).then_some("has-bar"),
-        );
+        let card = self.view_docked_card();
         html! {
             <div class="bench">
-                <div {class}>
-                    <div class="stagecol">{stage}{status_line::view(player, &self.announcement)}</div>
-                    <div class="desk">{stage::view_partition_panel(state, player)}{panels}</div>
+                <div class={classes!("bench-grid", classes, card.as_ref().map(|_| "has-card"))}>
+                    <div class="stagecol">{stage}{status_line::view(&self.player, &self.announcement)}</div>
+                    <div class="desk">{card}{panels}</div>
                 </div>
             </div>
         }
@@ -56,13 +51,19 @@ impl Page {
         self.view_when_loaded(Chunk::Console, chunks::console::view)
     }
 
-    pub(super) fn view_write_form(&self) -> Html {
+    /// Renders the client and its requests. `has_question` hides details that would give away a quiz answer.
+    pub(super) fn view_client(&self, offers_delete: bool, has_question: bool) -> Html {
         let playback = &self.player.playback;
         // The rate is higher while idle time is skipped, but then there is nothing to read.
         let rate = playback.rate().min(playback.speed.us_per_ms());
         let is_readable = self.frame_schedule.can_user_follow_events(rate);
         let form = &self.tools.request_form;
-        request_form::view(form, &self.player, is_readable, !self.route.is_lesson())
+        html! {
+            <>
+                {request_form::view_form(form, &self.player, offers_delete)}
+                {request_form::view_list(form, &self.player, is_readable, has_question)}
+            </>
+        }
     }
 
     /// Renders the explanation that a *Why?* button opens, as an inline section. It is for lessons and the home page,
@@ -119,7 +120,7 @@ impl Page {
     pub(super) fn view_overlays(&self) -> Html {
         html! {
             <>
-                if self.layout.overlay.is_some_and(|panel| panel != ViewId::Cut) {
+                if self.layout.overlay.is_some() {
                     {self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_open_panel)}
                 }
                 if !self.url_errors.is_empty() { {view_url_errors(&self.url_errors)} }

@@ -1,10 +1,10 @@
 //! The route for iframes: the cluster diagram, the status line, and the UI panels that the host page requests.
 
 use super::{Page, Route, TargetRoute, chunks};
-use crate::ui::components::button;
+use crate::ui::components::{PlaybackBar, button};
 use crate::ui::layout;
 use crate::ui::player::{Chunk, ViewId};
-use crate::ui::tools::{log, stage, timeline};
+use crate::ui::tools::{log, stage};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -24,20 +24,24 @@ impl EmbedRoute {
         let panels = html! {
             <>
                 if shows(ViewId::Log) { {log::view(player, log::MatrixStyle::Standard)} }
-                if shows(ViewId::Write) { <div class="write">{page.view_write_form()}</div> }
+                if shows(ViewId::Write) { <div class="write">{page.view_client(true, false)}</div> }
                 if shows(ViewId::Console) { <div class="write console-dock">{page.view_console()}</div> }
             </>
         };
+        let end = button(
+            "btn ghost",
+            tr!("embed.full"),
+            layout::Message::OpenInNewTab,
+        );
         html! {
             <>
                 <main>
                     <h1 class="visually-hidden">{tr!("top.brand")}</h1>
-                    {page.view_stage_grid(html! { <div class="stagewrap">{stage::view_for_embed(&page.tools.stage, player)}</div> }, classes.collect(), panels)}
+                    {page.view_stage_grid(html! { <div class="stagewrap">{page.view_stage(stage::PageKind::Embed)}</div> }, classes.collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }
-                    {timeline::view_lesson_controls(player)}
-                    {button("btn ghost", tr!("embed.full"), layout::Message::OpenInNewTab)}
+                    {PlaybackBar { end, ..PlaybackBar::default() }.view(player)}
                 </footer>
                 {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
@@ -64,8 +68,7 @@ impl Route for EmbedRoute {
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
-        let shown = [ViewId::Stage, ViewId::Cut];
-        if shown.contains(&view) || page.layout.embed_views.contains(&view) {
+        if view == ViewId::Stage || page.layout.embed_views.contains(&view) {
             TargetRoute::ThisRoute
         } else {
             TargetRoute::Unavailable

@@ -3,7 +3,7 @@
 use crate::raft::NodeId;
 use crate::timeline::Position;
 use crate::ui::layout::Layout;
-use crate::ui::player::{CachedTool, Playback, Player, Selection, Tool as _, ViewId};
+use crate::ui::player::{CachedTool, PauseReason, Playback, Player, Selection, Tool as _, ViewId};
 use crate::ui::scheduler::Shared;
 use crate::ui::tools::{Tools, sequence, timeline};
 use crate::view::incident::IncidentPlayback;
@@ -22,7 +22,6 @@ pub struct HiddenScene {
     why_topic: Option<Topic>,
     error: Option<(ViewId, String)>,
     status: Option<String>,
-    is_action_bar_open: bool,
     /// The view shown in the stage area, such as the cluster diagram or the sequence diagram.
     stage_view: ViewId,
     timeline: CachedTool<timeline::State>,
@@ -40,7 +39,6 @@ impl Default for HiddenScene {
             why_topic: None,
             error: None,
             status: None,
-            is_action_bar_open: false,
             stage_view: ViewId::Stage,
             timeline: CachedTool::default(),
             sequence_diagram: CachedTool::default(),
@@ -51,7 +49,9 @@ impl Default for HiddenScene {
 impl HiddenScene {
     /// Swaps the off-screen playback and view state in `self` with the on-screen state in the arguments.
     pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
-        player.playback.is_scrubbing = false;
+        player
+            .playback
+            .set_paused_for(PauseReason::Scrubbing, false);
         tools.timeline.viewport.release_pointers();
         tools.sequence.viewport.release_pointers();
         swap(&mut self.incident, &mut player.incident);
@@ -62,10 +62,6 @@ impl HiddenScene {
         swap(&mut self.why_topic, &mut player.why_topic);
         swap(&mut self.error, &mut player.error);
         swap(&mut self.status, &mut player.status);
-        swap(
-            &mut self.is_action_bar_open,
-            &mut tools.stage.is_action_bar_open,
-        );
         swap(&mut self.stage_view, &mut layout.stage_view);
         swap(&mut self.timeline, &mut tools.timeline);
         swap(&mut self.sequence_diagram, &mut tools.sequence);

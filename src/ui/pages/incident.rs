@@ -2,6 +2,7 @@
 //! diagram and on the timeline.
 
 use super::{Page, Route, TargetRoute, chunks};
+use crate::ui::components::PlaybackBar;
 use crate::ui::layout::view_plain_topbar;
 use crate::ui::player::{Chunk, PageArea, ViewId};
 use crate::ui::tools::{incident, status_line, timeline};
@@ -68,7 +69,7 @@ fn view_incident_replay(page: &Page) -> Html {
             {page.view_stage_area()}
             {status_line::view(player, &page.announcement)}
             <footer class="incident-time" aria-label={tr!("play.title")}>
-                {timeline::view_lesson_controls(player)}
+                {PlaybackBar::default().view(player)}
                 <time class="mono" data-testid="incident-clock">{scene.clock(scene.position().time)}</time>
                 {timeline::view(&page.tools.timeline, player)}
             </footer>

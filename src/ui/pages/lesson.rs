@@ -5,19 +5,18 @@ use crate::kv::Request;
 use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
 use crate::ui::browser::{close_menu, focus, query_selector};
-use crate::ui::components::legend_button;
+use crate::ui::components::{PlaybackBar, legend_button};
 use crate::ui::layout::{
     view_brand, view_language_button, view_lesson_workbench_toggle, view_theme_button,
 };
 use crate::ui::player::{Chunk, Navigation, Player, ViewId};
-use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line, timeline};
+use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// The views that are available in every lesson step.
-const ALWAYS_AVAILABLE_VIEWS: [ViewId; 6] = [
+const ALWAYS_AVAILABLE_VIEWS: [ViewId; 5] = [
     ViewId::Stage,
-    ViewId::Cut,
     ViewId::Help,
     ViewId::Share,
     ViewId::Embed,
@@ -31,7 +30,7 @@ pub struct LessonRoute;
 
 impl LessonRoute {
     pub(super) fn view(page: &Page) -> Html {
-        let (player, state) = (&page.player, &page.tools.lesson);
+        let state = &page.tools.lesson;
         let is_why_open = page.layout.is_open(ViewId::Why);
         // The DOM order is the reading order and the tab order.
         html! {
@@ -43,10 +42,9 @@ impl LessonRoute {
                 </header>
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
-                        {lesson::view_text_pane(state, page.view_input_panel(UiPart::Write, Page::view_write_form))}
+                        {lesson::view_text_pane(state, page.view_input_panel(UiPart::Write, Page::view_lesson_client))}
                         if is_why_open { {page.view_inline_explanation()} }
-                        {stage::view_partition_panel(&page.tools.stage, player)}
-                        {stage::view_error(player)}
+                        {page.view_docked_card()}
                         {lesson::view_exploring_notice(state)}
                     </section>
                     {lesson::view_footer(state)}
@@ -85,9 +83,6 @@ impl Route for LessonRoute {
         // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
         let is_about_console =
             has_console && page.player.kubernetes.is_none() && !shows(UiPart::Write);
-        let reads = state.has_request_matching(|request| matches!(request, Request::Range(_)));
-        let deletes =
-            state.has_request_matching(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
             "lesson",
             state.step_css_kind(),
@@ -102,10 +97,8 @@ impl Route for LessonRoute {
             shows(UiPart::WriteMilestones).then_some("with-milestones"),
             has_console.then_some("has-console"),
             is_about_console.then_some("about-console"),
-            reads.then_some("reads"),
-            deletes.then_some("deletes"),
             page.player.kubernetes.is_some().then_some("with-shop"),
-            page.layout.is_open(ViewId::Cut).then_some("with-cut"),
+            page.has_docked_card().then_some("with-card"),
             state.shows_rules_table().then_some("with-morals"),
         )
     }
@@ -154,6 +147,7 @@ impl Route for LessonRoute {
             Message::Navigate(_)
             | Message::Player(_)
             | Message::Timeline(_)
+            | Message::Cards(_)
             | Message::Stage(_) => false,
             _ => true,
         };
@@ -164,6 +158,7 @@ impl Route for LessonRoute {
         page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
         if page.tools.lesson.is_active() {
             chunks::lesson::check_user_action(page);
+            page.apply_effects();
         }
     }
 
@@ -209,8 +204,12 @@ impl Page {
     fn view_lesson_simulation(&self) -> Html {
         let (player, state) = (&self.player, &self.tools.lesson);
         let is_playing = state.phase().is_some_and(StepPhase::is_playing);
-        let tools =
-            stage::view_lesson_toolbar(&self.tools.stage, player, state.may_need_partition());
+        let bar = PlaybackBar {
+            track: lesson::view_timeline(state),
+            hides_network_button: player.frame.member_ids.len() < 2,
+            has_lesson: true,
+            ..PlaybackBar::default()
+        };
         html! {
             <>
                 <div class="lesson-picture">
@@ -218,7 +217,7 @@ impl Page {
                         {lesson::view_rules_table(state)}
                     } else {
                         <div class="stagewrap">
-                            if state.guide().is_some() { {stage::view_for_lesson(&self.tools.stage, player, state.is_asking(player))} }
+                            if state.guide().is_some() { {stage::view(player, stage::PageKind::Lesson, self.card_for_stage(), state.is_asking(player))} }
                             {lesson::view_reveal_animation(state)}
                         </div>
                     }
@@ -228,7 +227,6 @@ impl Page {
                     {self.view_table_if_shown(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
                     {self.view_input_panel(UiPart::Console, Page::view_console)}
                 </div>
-                <div class="lesson-tools" data-used={tools.is_some().to_string()}>{legend_button(player.kubernetes.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={is_playing.to_string()}>
                     // The status line would give away the answer to an open quiz question.
                     if state.is_asking(player) {
@@ -238,11 +236,9 @@ impl Page {
                     } else {
                         {status_line::view(player, &self.announcement)}{lesson::view_stopped_notice(state)}
                     }
+                    {legend_button(player.kubernetes.is_some())}
                 </div>
-                <footer class="transport" aria-label={tr!("play.title")}>
-                    {timeline::view_lesson_controls(player)}
-                    {lesson::view_timeline(state)}
-                </footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{bar.view(player)}</footer>
             </>
         }
     }
@@ -257,8 +253,7 @@ impl Page {
                     {knowledge::view_diagram(known)}
                     <div class="lesson-table" data-named="true">{knowledge::view_own_state(known, false)}</div>
                 </div>
-                <div class="lesson-tools" data-used="false">{legend_button(false)}</div>
-                <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}</div>
+                <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}{legend_button(false)}</div>
                 <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}</footer>
             </>
         }
@@ -276,6 +271,13 @@ impl Page {
         // The log table has its own scroll container.
         let tabindex = matches!(part, UiPart::Keys | UiPart::WriteMilestones).then_some("0");
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{render()}</div> }
+    }
+
+    fn view_lesson_client(&self) -> Html {
+        let state = &self.tools.lesson;
+        // Deleting a key would look like a solution in some puzzles.
+        let deletes = state.has_request_matching(|it| matches!(it, Request::DeleteRange(_)));
+        self.view_client(deletes, state.is_asking(&self.player))
     }
 
     fn shows_input_panel(&self, part: UiPart) -> bool {

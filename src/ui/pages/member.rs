@@ -2,7 +2,7 @@
 
 use super::{Page, Route, TargetRoute, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
-use crate::ui::components::{on_click, play_button};
+use crate::ui::components::{PlaybackBar, on_click};
 use crate::ui::layout::{self, view_brand, view_language_button, view_theme_button};
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
 use crate::ui::tools::{Message, knowledge, timeline};
@@ -14,7 +14,12 @@ pub struct MemberRoute;
 impl MemberRoute {
     pub(super) fn view(page: &Page) -> Html {
         let (player, state) = (&page.player, &page.tools.knowledge);
-        let play = play_button(player.playback.is_playing, timeline::Message::TogglePlay);
+        let bar = PlaybackBar {
+            track: knowledge::view_time_slider(player),
+            hides_network_button: true,
+            has_lesson: page.tools.lesson.is_active(),
+            ..PlaybackBar::default()
+        };
         html! {
             <>
                 <header class="topbar">
@@ -29,7 +34,7 @@ impl MemberRoute {
                     {knowledge::view_own_state(state, true)}
                     {knowledge::view_status_line(state, player)}
                 </main>
-                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_playback_controls(player, play)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{bar.view(player)}</footer>
                 {page.view_overlays()}
             </>
         }
@@ -66,11 +71,11 @@ impl Route for MemberRoute {
 
     /// Makes the step controls jump between the viewed member's events, and makes Escape leave this route.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
-        use timeline::Message::{Step, StepWithCurrentFilter};
+        use timeline::Message::{Step, StepSentence, StepWithCurrentFilter};
         Some(match message {
-            Message::Timeline(Step(_, forward) | StepWithCurrentFilter(forward)) => {
-                knowledge::Message::StepToMemberEvent(forward).into()
-            }
+            Message::Timeline(
+                Step(_, forward) | StepSentence(forward) | StepWithCurrentFilter(forward),
+            ) => knowledge::Message::StepToMemberEvent(forward).into(),
             Message::Layout(layout::Message::Escape) if page.layout.overlay.is_none() => {
                 Navigation::ToggleMemberView.into()
             }
@@ -80,20 +85,15 @@ impl Route for MemberRoute {
 }
 
 impl Page {
-    /// Returns whether the user can switch to the view of one member's knowledge. Only the full simulator offers it.
-    pub(super) fn can_open_member_view(&self) -> bool {
-        self.route.name() == WorkbenchRoute.name()
-    }
-
     /// Switches between the full simulator and the view of one member's knowledge. Does nothing on other routes.
     pub(super) fn toggle_member_view(&mut self) {
-        if self.can_open_member_view() {
+        if self.is_workbench() {
             self.set_route(&MemberRoute);
             self.effects.push(Effect::Focus("#know-leave"));
         } else if self.route.name() == MemberRoute.name() {
             self.set_route(&WorkbenchRoute);
             self.effects
-                .push(Effect::Focus(".action-bar .be, .member[aria-pressed=true]"));
+                .push(Effect::Focus(".inspector .be, .member[aria-pressed=true]"));
         }
     }
 }

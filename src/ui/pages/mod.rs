@@ -4,6 +4,7 @@
 mod chunk_loading;
 pub mod chunks;
 mod common_views;
+mod controls;
 mod embedded;
 mod hidden_scene;
 mod host_api;

@@ -11,9 +11,11 @@ use crate::lessons::is_script;
 use crate::raft::Term;
 use crate::timeline::Session;
 use crate::ui::components::chart::Gesture;
-use crate::ui::components::{close_glossary_tooltip, is_action_bar_command};
+use crate::ui::components::close_glossary_tooltip;
 use crate::ui::layout::{self, Layout, PageArea};
-use crate::ui::player::{Chunk, Effect, Lifecycle, Navigation, Player, Tool as _, ViewId};
+use crate::ui::player::{
+    Chunk, Effect, Lifecycle, Navigation, PauseReason, Player, Tool as _, ViewId,
+};
 use crate::ui::scheduler::{FrameSchedule, RenderSlots};
 use crate::ui::tools::inspector::why::topic_for_log_index;
 use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
@@ -56,8 +58,6 @@ pub struct Page {
     /// Whether the page must re-render because of a change during playback, such as an automatic pause or progress in
     /// the lesson.
     pub(super) needs_render: bool,
-    /// Whether a *Why?* explanation is open in a lesson or on the home page. Playback is suspended while it is open.
-    is_explanation_open: bool,
     /// The saved playhead position, while a simulation run is being restored from browser storage; otherwise `None`.
     /// The flag is `true` if the position belongs to the run being restored, rather than to a different run.
     pub(super) pending_position: Option<(SavedPosition, bool)>,
@@ -85,7 +85,6 @@ impl Page {
             printout: None,
             announcement: AttrValue::default(),
             needs_render: false,
-            is_explanation_open: false,
             pending_position: None,
         };
         page.refresh();
@@ -95,6 +94,7 @@ impl Page {
     /// Handles a message, applies the resulting effects, and refreshes the affected view models.
     pub fn update(&mut self, message: Message) {
         let (before, route) = (self.player.change_token(), self.route.name());
+        let message = self.resolve_control(message);
         let message = self.route.intercept_message(self, message);
         let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
             // The sentence must not change while its answer is downloading.
@@ -114,6 +114,7 @@ impl Page {
         }
         self.apply_effects();
         self.route.after_update(self);
+        self.tools.cards.close_if_outdated(&mut self.player);
         let views = std::mem::replace(&mut self.player.open_views, self.layout.mounted_views());
         if views != self.player.open_views || route != self.route.name() {
             // A cell that is removed under the pointer gets no `mouseleave`.
@@ -161,9 +162,9 @@ impl Page {
 
     /// Suspends playback when the *Why?* explanation opens, and resumes it when the explanation closes.
     pub(super) fn pause_for_explanation(&mut self, is_open: bool) {
-        if std::mem::replace(&mut self.is_explanation_open, is_open) != is_open {
-            self.player.playback.is_scrubbing = is_open;
-        }
+        self.player
+            .playback
+            .set_paused_for(PauseReason::Explanation, is_open);
     }
 
     /// Applies the effects that tools have emitted, and queues those that need the browser in `self.effects`.
@@ -204,7 +205,11 @@ impl Page {
                     self.open_view(ViewId::Console);
                 }
                 Effect::PrefillWriteForm(key, value) => self.tools.request_form.prefill(key, value),
-                Effect::CloseActionBar => _ = self.tools.stage.close_action_bar(),
+                Effect::CloseCard => self.tools.cards.target = None,
+                Effect::OpenCard(target) => {
+                    self.tools.cards.target = None;
+                    self.update(Navigation::Select(target, true).into());
+                }
                 Effect::SetStatus(text) => self.player.status = Some(text),
                 Effect::ShowOpenError(text) => self.tools.share.set_error(text),
                 Effect::Focus(_)
@@ -240,6 +245,8 @@ impl Page {
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
             Navigation::StepSentence(forward) => chunks::explore::step(self, forward),
+            // `Page::resolve_control` has replaced these, unless the route has no use for them.
+            Navigation::Press(_) | Navigation::ChooseSides => {}
             Navigation::Seek(position) => self.player.seek_position(position),
             Navigation::Explain(_) | Navigation::ExplainStatusLine
                 if self.route.route_for_view(self, ViewId::Why) == TargetRoute::Unavailable => {}
@@ -266,15 +273,23 @@ impl Page {
     fn open_view(&mut self, view: ViewId) -> bool {
         match self.route.route_for_view(self, view) {
             TargetRoute::ThisRoute => {}
+            TargetRoute::Workbench if view == ViewId::Selected && self.route.is_lesson() => {
+                self.set_lesson_only(false)
+            }
             TargetRoute::Workbench => self.set_route(&WorkbenchRoute),
             TargetRoute::Unavailable => return false,
         }
         let focus = self.layout.open(view);
         self.focus(focus);
-        match view {
-            ViewId::Cut => self.tools.stage.init_partition_draft(&self.player),
-            _ if CORE_VIEWS.contains(&view) => {}
-            _ => chunks::workbench::prepare_view(self, view),
+        // A card may have the panel's place, and the inspector replaces it.
+        if !matches!(view.info().area, PageArea::Overlay | PageArea::Stage) {
+            self.tools.cards.close(&mut self.player);
+        }
+        if view == ViewId::Selected {
+            self.focus(Some(":focus, .inspector-body .btn"));
+        }
+        if !CORE_VIEWS.contains(&view) {
+            chunks::workbench::prepare_view(self, view);
         }
         true
     }
@@ -287,7 +302,7 @@ impl Page {
             ViewId::Storyboard => {
                 let window = tools.timeline.window(player);
                 tools.image_export.on_open(player, window);
-                tools.stage.close_action_bar();
+                tools.cards.target = None;
                 self.layout.close_overlays();
             }
             ViewId::Settings => tools.settings.load_from_run(player),
@@ -348,8 +363,8 @@ impl Page {
         match message {
             layout::Message::ToggleSidebar => self.toggle_view(self.layout.sidebar_tab),
             layout::Message::ToggleSheet(area) => {
-                // On a phone, the action bar would take space from the sheet.
-                self.tools.stage.close_action_bar();
+                // On a phone, the card has the place of the sheet.
+                self.tools.cards.target = None;
                 self.layout.toggle_sheet(area);
             }
             layout::Message::SetLessonOnly(standalone) => self.set_lesson_only(standalone),
@@ -403,35 +418,26 @@ impl Page {
         self.focus(Some("#language"));
     }
 
+    /// Selects a target that gets no card.
     fn select(&mut self, target: CommandTarget, by_keyboard: bool) {
-        if !self.player.select(target) {
+        self.tools.cards.target = None;
+        if !self.player.select(target) || !self.is_workbench() {
             return;
         }
-        if self.player.incident.is_none() {
-            self.tools.stage.on_select(target);
+        self.show_in_inspector(target);
+        self.focus(by_keyboard.then_some(".inspector-body .btn"));
+        // On a phone, the inspector would displace another panel.
+        if by_keyboard || !self.layout.is_phone {
+            self.layout.open(self.layout.inspector_tab);
         }
-        if by_keyboard {
-            self.focus(Some(".action-bar .btn, .inspector-body .btn"));
-        }
-        if self.route.route_for_view(self, ViewId::Selected) == TargetRoute::Unavailable {
-            return;
-        }
-        // If the inspector shows a member's keys, keep that tab for the newly selected member.
+    }
+
+    /// Switches the workbench's inspector to the selection, unless it lists the keys of the selected member.
+    pub(super) fn show_in_inspector(&mut self, target: CommandTarget) {
         let shows_keys =
             self.layout.inspector_tab == ViewId::Keys && matches!(target, CommandTarget::Member(_));
-        if !shows_keys {
+        if self.is_workbench() && !shows_keys {
             self.layout.inspector_tab = ViewId::Selected;
-        }
-        // If the action bar offers commands, the inspector need not open. On a phone it would also displace another panel.
-        let has_bar = self.tools.stage.is_action_bar_open
-            && self
-                .player
-                .selection
-                .commands
-                .iter()
-                .any(is_action_bar_command);
-        if !has_bar && (by_keyboard || !self.layout.is_phone) {
-            self.layout.open(self.layout.inspector_tab);
         }
     }
 
@@ -481,13 +487,9 @@ impl Page {
         if self.player.error.take().is_some() {
             return;
         }
-        // The action bar and the sheet both belong to the selection, so they close together.
-        let closed_bar = self.tools.stage.close_action_bar();
-        if closed_bar {
-            self.focus(Some(".member[aria-pressed=true]"));
-        }
-        if self.layout.sheet_area.take().is_some() || closed_bar {
-            return;
+        if let Some(area) = self.layout.sheet_area.take() {
+            return self
+                .focus((area == PageArea::Inspector).then_some(".member[aria-pressed=true]"));
         }
         if self.layout.stage_view == ViewId::Storyboard {
             return self.close_view(ViewId::Storyboard);

@@ -2,17 +2,14 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::cluster::EtcdVersion;
-use crate::ui::browser::media_matches;
+use crate::ui::components::view_request_list;
 use crate::ui::layout;
-use crate::ui::player::{Chunk, Navigation, PlaybackHold, ViewId};
-use crate::ui::tools::{Message, cards, experiments, log, playground, share, stage};
-use crate::view::commands::CommandTarget;
+use crate::ui::player::{Chunk, PlaybackHold, ViewId};
+use crate::ui::tools::{Message, experiments, log, playground, share, stage};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version};
+use crate::view::request_form::RequestRow;
 use crate::words::tr;
 use yew::prelude::*;
-
-/// Media query for windows whose stage has no room for a card, which then takes the log's place.
-const DOCKED_CARD_QUERY: &str = "(width < 75em), (height < 36em)";
 
 #[non_exhaustive]
 pub struct PlaygroundRoute;
@@ -25,46 +22,23 @@ impl PlaygroundRoute {
             member: card.via,
             is_waiting: card.is_waiting() && card.pending_at.is_none(),
         });
-        let mut card = page.tools.cards.target.map(|target| stage::OpenCard {
-            target,
-            content: Some(chunks::explore::view_card(page)),
-        });
-        let docked = card
-            .as_mut()
-            .filter(|_| media_matches(DOCKED_CARD_QUERY))
-            .and_then(|it| it.content.take());
         html! {
             <>
-                {page.view_playground(stage::view_for_playground(&page.player, links.collect(), card, None), docked)}
+                {page.view_playground(stage::view_for_playground(&page.player, links.collect(), page.card_for_stage(), None), page.view_docked_card())}
                 {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
         }
     }
 
-    /// Turns selections into cards, and lets Escape or a click on the background close what is open.
+    /// Lets Escape close the list of experiments, and *Reset* restart an embedded experiment.
     pub(super) fn redirect(page: &Page, message: Message) -> Option<Message> {
         let tools = &page.tools;
-        let close = || {
-            let menu = tools
-                .playground
-                .open_menu
-                .map(|it| playground::Message::ToggleMenu(it).into());
-            menu.or(tools.cards.target.map(|_| cards::Message::Close.into()))
-        };
         match message {
-            Message::Navigate(Navigation::Select(
-                target @ (CommandTarget::Member(_) | CommandTarget::Message(_)),
-                by_keyboard,
-            )) => Some(cards::Message::Toggle(target, by_keyboard).into()),
-            Message::Navigate(Navigation::Select(..))
-            | Message::Stage(stage::Message::CloseActionBar) => close(),
-            Message::Layout(layout::Message::Escape) if page.layout.overlay.is_none() => {
-                let list = tools
-                    .experiments
-                    .is_list_open
-                    .then(|| experiments::Message::ToggleList.into());
-                close().or(list).or(Some(message))
+            Message::Layout(layout::Message::Escape)
+                if page.layout.overlay.is_none() && tools.experiments.is_list_open =>
+            {
+                Some(experiments::Message::ToggleList.into())
             }
             Message::Playground(playground::Message::Reset) => {
                 match tools.experiments.active_name(&page.player) {
@@ -88,7 +62,6 @@ impl PlaygroundRoute {
                 tools.cards.close(&mut page.player);
             }
         }
-        tools.cards.close_if_outdated(&mut page.player);
         if tools.share.replay_progress().is_none() {
             // The run failed to open, or the user cancelled.
             tools.playground.pending_state = None;
@@ -136,7 +109,6 @@ impl Route for PlaygroundRoute {
     fn on_leave(&self, page: &mut Page) {
         page.player.playback.hold = PlaybackHold::None;
         (page.player.is_playground, page.player.error) = (false, None);
-        page.tools.cards.target = None;
     }
 }
 
@@ -186,10 +158,7 @@ impl Page {
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 <div class="pg-stage">{playground::view_client_cards(state, player, suggested)}{stage}</div>
                 {playground::view_status_line(player, &self.announcement)}
-                <div class="pg-dock">
-                    {playground::view_fault_and_play_buttons(state, player, suggested)}
-                    {playground::view_rewind_bar(state, player, share.unwrap_or_default())}
-                </div>
+                {playground::view_playback_bar(state, player, suggested, share.unwrap_or_default())}
                 <div class="pg-side">
                     if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
                     if experiment.is_list_open || experiment.active_name(player).is_some() {
@@ -200,7 +169,7 @@ impl Page {
                     if let Some(card) = card { {card} }
                     {playground::view_notice(state)}
                     {log::view_with_values(player)}
-                    {playground::view_requests(state, player)}
+                    {view_request_list(&mut state.requests.iter().map(|it| (RequestRow::from_request(it), Html::default())), player)}
                     if !self.is_embedded {
                         <div class="pg-guides">
                             {experiments::view_list_button("btn ghost", tr!("experiment.title"))}

@@ -12,6 +12,7 @@ impl Page {
     pub fn set_route(&mut self, route: &'static dyn Route) {
         if self.route.name() != route.name() {
             self.route.on_leave(self);
+            self.tools.cards.target = None;
         }
         self.route = route;
         self.pause_for_explanation(false);

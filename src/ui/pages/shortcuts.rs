@@ -3,7 +3,7 @@
 use crate::raft::NodeId;
 use crate::timeline::StepFilter;
 use crate::ui::layout;
-use crate::ui::player::{Navigation, PlayerMessage, ViewId};
+use crate::ui::player::{Control, Navigation, PlayerMessage, ViewId};
 use crate::ui::tools::help::Shortcut;
 use crate::ui::tools::{Message, stage, timeline};
 use crate::view::commands::{Command, CommandTarget};
@@ -76,7 +76,7 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         return None;
     }
     Some(match key {
-        " " => timeline::Message::TogglePlay.into(),
+        " " => Navigation::Press(Control::PlayOrPause).into(),
         "ArrowRight" => timeline::Message::Step(StepFilter::Step, true).into(),
         "ArrowLeft" => timeline::Message::Step(StepFilter::Step, false).into(),
         "shift+ArrowRight" => timeline::Message::Step(StepFilter::Commit, true).into(),
@@ -108,7 +108,7 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         "t" => PlayerMessage::ToggleFault(Command::TimeOut, selected).into(),
         "n" => stage::Message::SelectNextMessage.into(),
         "N" => stage::Message::SelectNextLink.into(),
-        "x" => toggle_view_message(ViewId::Cut),
+        "x" => Navigation::ChooseSides.into(),
         "w" => open_view_message(ViewId::Write),
         "/" => open_view_message(ViewId::Console),
         "?" => toggle_view_message(ViewId::Help),

@@ -2,7 +2,7 @@
 
 use super::Page;
 use crate::ui::layout;
-use crate::ui::player::{Navigation, ViewId};
+use crate::ui::player::{Control, Navigation, ViewId};
 use crate::ui::tools::{Message, experiments, lesson, playground};
 use crate::view::playground::{CLIENT_IDS, ClientCommand};
 use crate::words::Language;
@@ -13,16 +13,17 @@ pub fn button_message(name: &str) -> Option<Message> {
     use playground::Message::*;
     let (name, argument) = name.split_once(':').unwrap_or((name, ""));
     let client = CLIENT_IDS[usize::from(name.ends_with("-b"))];
+    let press = |control| Navigation::Press(control).into();
     Some(match name {
-        "write-a" | "write-b" => Send(client, ClientCommand::Write).into(),
-        "read-a" | "read-b" => Send(client, ClientCommand::Read).into(),
-        "menu-a" | "menu-b" => ToggleMenu(client).into(),
-        "step-back" => Navigation::StepSentence(false).into(),
-        "step-forward" => Navigation::StepSentence(true).into(),
+        "write-a" | "write-b" => press(Control::Send(client, ClientCommand::Write)),
+        "read-a" | "read-b" => press(Control::Send(client, ClientCommand::Read)),
+        "menu-a" | "menu-b" => press(Control::ToggleClientMenu(client)),
+        "step-back" => press(Control::Step(false)),
+        "step-forward" => press(Control::Step(true)),
         "experiments" => experiments::Message::ToggleList.into(),
         "crash" => CrashOrRestart.into(),
-        "network" => PartitionOrHeal.into(),
-        "play" => PlayOrPause.into(),
+        "network" => press(Control::PartitionOrHeal),
+        "play" => press(Control::PlayOrPause),
         "fewer" => GrowOrShrinkCluster(false).into(),
         "more" => GrowOrShrinkCluster(true).into(),
         "share" => Navigation::ToggleView(ViewId::Share).into(),

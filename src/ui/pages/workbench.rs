@@ -1,7 +1,7 @@
 //! The workbench route: the full simulator, with the stage (cluster diagram), timeline and all tools.
 
 use super::{Page, Route, TargetRoute, chunks};
-use crate::ui::components::{close_button, icon_button, on_click, tab_button};
+use crate::ui::components::{PlaybackBar, close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{
     self, Splitter, view_brand, view_language_button, view_lesson_workbench_toggle, view_splitter,
     view_theme_button,
@@ -44,7 +44,11 @@ impl WorkbenchRoute {
                     {log::view_tooltip(&tools.log)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
-                    {timeline::view_playback_controls(&tools.timeline, player, page.view_sheet_buttons(), tools.lesson.is_active())}
+                    <div class="controls">
+                        {PlaybackBar { has_lesson: tools.lesson.is_active(), ..PlaybackBar::default() }.view(player)}
+                        {timeline::view_history_controls(&tools.timeline)}
+                        {page.view_sheet_buttons()}
+                    </div>
                     {page.render_slots.render_or_cached(Slot::Timeline, || page.view_timeline())}
                     {page.render_slots.render_or_cached(Slot::Clock, || timeline::view_clock(player, layout.is_open(ViewId::Branches)))}
                 </footer>
@@ -68,9 +72,8 @@ impl Route for WorkbenchRoute {
             match layout.active_phone_area() {
                 PageArea::Dock => "single-dock",
                 PageArea::Inspector => "single-inspector",
-                PageArea::Sidebar => "single-sidebar",
-                PageArea::Overlay => "single-cut",
-                PageArea::Log | PageArea::Stage => "single-log",
+                PageArea::Sidebar if !page.has_docked_card() => "single-sidebar",
+                _ => "single-log",
             },
             layout.sidebar_open.then_some("with-left"),
             (layout.sheet_area == Some(PageArea::Inspector)).then_some("with-member"),
@@ -110,7 +113,7 @@ impl Page {
                 {match shown {
                     ViewId::Sequence => sequence::view(&self.tools.sequence, &self.player),
                     ViewId::SideBySide => self.view_compared_stages(),
-                    _ => self.view_stage(),
+                    _ => self.view_stage(stage::PageKind::Workbench),
                 }}
                 if shown == ViewId::Stage {
                     <button type="button" class="btn ghost ask-marks"
@@ -187,11 +190,11 @@ impl Page {
 
     /// Renders two cluster diagrams side by side: the current simulation run, and a rerun with different settings.
     fn view_compared_stages(&self) -> Html {
-        let current = self.view_stage();
+        let current = self.view_stage(stage::PageKind::Workbench);
         let Some(other) = self.tools.what_if.variant_player() else {
             return current;
         };
-        let variant = stage::view(&stage::State::default(), other, false);
+        let variant = stage::view(other, stage::PageKind::Workbench, None, false);
         what_if::view_side_by_side(current, variant, other)
     }
 
@@ -206,7 +209,7 @@ impl Page {
                 <div class="views" role="group" aria-label={tr!("console.views")}>{for views}</div>
                 {match layout.dock_view {
                     ViewId::Console => self.view_console(),
-                    _ => self.view_write_form(),
+                    _ => self.view_client(true, false),
                 }}
             </section>
         }

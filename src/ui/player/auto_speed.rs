@@ -18,7 +18,7 @@ impl Player {
         should_yield: &dyn Fn() -> bool,
     ) -> u64 {
         let mut left_us = wall_us.min(MAX_WALL_US_PER_FRAME);
-        while left_us > 0 && self.playback.appears_playing() && !self.playback.is_scrubbing {
+        while left_us > 0 && self.playback.appears_playing() && !self.playback.is_suspended() {
             if let PlaybackHold::Timed(hold_us) = self.playback.hold {
                 self.playback.count_down_hold(left_us);
                 self.reading_timer.elapse(left_us.min(hold_us));
@@ -77,7 +77,7 @@ impl Player {
     fn hold_for_reading(&mut self, speed: SpeedLevel) {
         // A user who waits for a command is reading the console, and one who skips ahead is not reading.
         if !self.playback.is_playing
-            || self.playback.is_scrubbing
+            || self.playback.is_suspended()
             || self.is_console_waiting
             || self.fast_forward.is_some()
         {

@@ -7,9 +7,10 @@ pub enum Chunk {
     Core,
     /// The playground's controls, status line, list of requests and tour.
     Playground,
-    /// Stepping, the member card, the message card and the experiments. It loads once the playground responds.
+    /// The playground's experiments and stepping. It loads once the playground responds.
     Explore,
-    /// The request form, the timeline's state and the embed route. It is part of the lesson and workbench chunks.
+    /// The cards, the request form, the timeline's state and the embed route. It is part of the explore, lesson and
+    /// workbench chunks.
     Controls,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,

@@ -1,10 +1,11 @@
 //! The global dispatcher: any component can send a message to the root component, without a callback in its props.
 
 use super::ViewId;
-use crate::cluster::OperationId;
+use crate::cluster::{ClientId, OperationId};
 use crate::timeline::Position;
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
+use crate::view::playground::ClientCommand;
 use yew::Callback;
 
 /// A message type that any component can send to the root component through [`dispatcher`].
@@ -34,12 +35,28 @@ pub enum Navigation {
     ExplainStatusLine,
     /// Toggles between the whole cluster's state and only what the selected member knows.
     ToggleMemberView,
+    /// Opens or closes the card that prepares a partition.
+    ChooseSides,
+    /// Presses a button that every screen has.
+    Press(Control),
     /// Moves the playhead.
     Seek(Position),
     /// Pauses the playground at the next sentence of the status line (`true`), or at the previous one.
     StepSentence(bool),
     /// Opens the panel that lists client operations, and selects the given operation.
     ShowOperation(OperationId),
+}
+
+/// A button that every screen has. `pages/controls.rs` passes it to the tool that handles it on the current route.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Control {
+    PlayOrPause,
+    /// Steps forward (`true`) or back.
+    Step(bool),
+    PartitionOrHeal,
+    Send(ClientId, ClientCommand),
+    ToggleClientMenu(ClientId),
 }
 
 /// Implements `From` and [`Dispatch`] for child message types, by wrapping each in a variant of the parent message: a

@@ -4,6 +4,7 @@
 use super::{Dispatch, Navigation, dispatcher};
 use crate::cluster::WorldOptions;
 use crate::timeline::Session;
+use crate::view::commands::CommandTarget;
 use crate::view::incident::IncidentPlayback;
 use serde_json::Value;
 use yew::Callback;
@@ -32,8 +33,10 @@ pub enum Effect {
     PrefillConsole(String),
     /// Fills in the form for etcd writes: `(key, value)`.
     PrefillWriteForm(String, String),
-    /// Closes the action bar: the command buttons beside the selected item in the cluster diagram.
-    CloseActionBar,
+    /// Closes the open card, such as a member's.
+    CloseCard,
+    /// Selects a target as a click on the stage does, and moves the focus to its buttons.
+    OpenCard(CommandTarget),
     /// Fetches a URL relative to the page, and emits the text or an error to the callback.
     Fetch(String, Callback<Result<String, String>>),
     /// Pushes a browser history entry with the given query string.

@@ -78,6 +78,13 @@ impl Speed {
         self.us_per_ms() / Speed::default().us_per_ms()
     }
 
+    /// Returns [`Self::relative_to_default`] as text, such as `0.5×`. Formatting a float would enlarge every page.
+    pub fn relative_label(self) -> String {
+        let hundredths = (self.relative_to_default() * 100.0).round() as u32;
+        let text = format!("{}.{:02}", hundredths / 100, hundredths % 100);
+        format!("{}×", text.trim_end_matches('0').trim_end_matches('.'))
+    }
+
     /// Returns the speed as a factor, such as `1/20×`.
     pub fn label(self) -> String {
         format_ratio(SPEED_RATIOS[self.0])
@@ -86,18 +93,6 @@ impl Speed {
     /// Returns the speed in words, such as `20× slower`.
     pub fn long_label(self) -> String {
         describe_ratio(SPEED_RATIOS[self.0])
-    }
-
-    /// Returns the speed for screen readers, such as `1/20 of real time`.
-    pub fn aria_label(self) -> String {
-        match SPEED_RATIOS[self.0] {
-            (1, 1) => tr!("speed.real").to_owned(),
-            (numerator, 1) => tr!("speed.times", n = numerator),
-            (numerator, denominator) => {
-                let part = format!("{numerator}/{denominator}");
-                tr!("speed.part", part = part)
-            }
-        }
     }
 }
 
@@ -148,14 +143,26 @@ pub enum PlaybackHold {
     ForUser,
 }
 
+/// A reason to suspend playback, which resumes by itself once no reason is left.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum PauseReason {
+    /// The user is dragging the playhead.
+    Scrubbing,
+    /// The answer to *Why?* is open or loading.
+    Explanation,
+}
+
 /// The playback state. It converts wall-clock time to simulated time without losing fractions of a microsecond.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Playback {
-    /// Whether playback is on. Simulated time still stands still while scrubbing or during a [`PlaybackHold`].
+    /// Whether playback is on. Simulated time still stands still for a [`PauseReason`] or a [`PlaybackHold`].
     pub is_playing: bool,
     pub speed: Speed,
-    /// Whether the user is dragging the playhead.
-    pub is_scrubbing: bool,
+    /// Whether `speed` comes from the speed menu, so that a lesson leaves it alone.
+    pub is_speed_pinned: bool,
+    /// Whether each [`PauseReason`] applies.
+    pause_reasons: [bool; 2],
     pub hold: PlaybackHold,
     /// The state of automatic speed, in which cluster activity sets the pace. `None` at a fixed [`Playback::speed`].
     auto_speed: Option<AutoSpeedState>,
@@ -183,16 +190,29 @@ impl Playback {
     /// Returns the simulated microseconds per wall-clock millisecond, or 0 while time stands still.
     pub fn rate(&self) -> f64 {
         let (numerator, denominator) = self.speed_ratio();
-        if self.is_playing && !self.is_scrubbing && self.hold == PlaybackHold::None {
+        if self.is_playing && !self.is_suspended() && self.hold == PlaybackHold::None {
             1_000.0 * f64::from(numerator) / f64::from(denominator)
         } else {
             0.0
         }
     }
 
+    pub fn set_paused_for(&mut self, reason: PauseReason, is_paused: bool) {
+        self.pause_reasons[reason as usize] = is_paused;
+    }
+
+    pub fn is_paused_for(&self, reason: PauseReason) -> bool {
+        self.pause_reasons[reason as usize]
+    }
+
+    /// Returns whether any [`PauseReason`] applies.
+    pub fn is_suspended(&self) -> bool {
+        self.pause_reasons.contains(&true)
+    }
+
     /// Returns whether playback is on, but on hold because of a [`PlaybackHold`].
     pub fn is_on_hold(&self) -> bool {
-        self.is_playing && !self.is_scrubbing && self.hold != PlaybackHold::None
+        self.is_playing && !self.is_suspended() && self.hold != PlaybackHold::None
     }
 
     /// Returns whether the UI should show playback as on. That includes timed holds, but not waiting for the user.
@@ -240,15 +260,15 @@ impl Playback {
         }
     }
 
-    /// Returns the label of the chosen speed, or of the achieved speed if the machine can't keep up.
+    /// Returns [`Self::long_speed_label`], or the achieved speed if the machine can't keep up.
     pub fn actual_speed_label(&self) -> String {
         let (numerator, denominator) = SPEED_RATIOS[self.speed.0];
         match self.achieved_basis_points {
-            Some(reached) if self.is_playing => {
+            Some(reached) if self.is_playing && !self.is_auto_speed() => {
                 let hundredths = u64::from(numerator) * reached / u64::from(denominator) / 100;
                 format!("{}.{:02}×", hundredths / 100, hundredths % 100)
             }
-            _ => self.speed.label(),
+            _ => self.long_speed_label(),
         }
     }
 
@@ -405,7 +425,7 @@ mod tests {
         assert_eq!(Speed::from_index(0).slower(), Speed::from_index(0));
         assert_eq!(Speed::from_index(99).label(), "10×");
         assert_eq!(Speed::from_index(99).faster(), Speed::from_index(99));
-        assert_eq!(Speed::from_index(9).aria_label(), "real time");
+        assert_eq!(Speed::from_index(9).long_label(), "real time");
     }
 
     #[test]
@@ -447,14 +467,18 @@ mod tests {
             playback.record_wall_time(passed_us, lost_us);
             playback.actual_speed_label()
         };
-        assert_eq!(label(1_000_000, 0), "10×");
-        assert_eq!(label(30_000, 570_000), "10×", "too short to tell");
+        assert_eq!(label(1_000_000, 0), "10× faster");
+        assert_eq!(label(30_000, 570_000), "10× faster", "too short to tell");
         assert_eq!(label(20_000, 380_000), "0.50×");
-        assert_eq!(label(950_000, 50_000), "10×", "a small lag is ignored");
+        assert_eq!(
+            label(950_000, 50_000),
+            "10× faster",
+            "a small lag is ignored"
+        );
         playback.record_wall_time(250_000, 750_000);
         assert_eq!(playback.actual_speed_label(), "2.50×");
         playback.set_speed(Speed::from_index(REAL_TIME_INDEX));
-        assert_eq!(playback.actual_speed_label(), "1×");
+        assert_eq!(playback.actual_speed_label(), "real time");
     }
 
     #[test]

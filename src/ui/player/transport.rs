@@ -1,12 +1,12 @@
 //! The player's transport controls (play, pause, seek, advance), for both the simulation and an incident replay.
 
-use super::Player;
+use super::{PlaybackHold, Player};
 use crate::cluster::ClientId;
 use crate::sim::SimTime;
 use crate::timeline::Position;
 use crate::ui::scheduler::NextChanges;
+use crate::view::narrator::{step_to_next_sentence, step_to_previous_sentence};
 use crate::view::{Scene, kubernetes};
-use crate::words::tr;
 
 /// The number of steps to simulate before checking whether to yield to the browser: about 1 ms with 25 members.
 const BATCH_STEPS: u64 = 50;
@@ -37,19 +37,14 @@ impl Player {
         self.playback.toggle();
     }
 
-    /// Returns the playback speed as `(short label, description)`. A replay of real etcd logs has no constant speed, so
-    /// its label is a multiple of the default speed, such as `2×`.
-    pub fn speed_label_and_description(&self) -> (String, String) {
-        let speed = self.playback.speed;
-        if self.incident.is_some() {
-            let times = format!("{}×", speed.relative_to_default());
-            let description = tr!("incident.pace", times = times);
-            (times, description)
-        } else if self.playback.is_auto_speed() {
-            let description = tr!("speed.automatic").to_owned();
-            (self.playback.long_speed_label(), description)
+    /// Pauses at the next or the previous sentence of the status line. Returns `false` if there is none.
+    pub fn step_sentence(&mut self, forward: bool) -> bool {
+        (self.playback.is_playing, self.playback.hold, self.error) =
+            (false, PlaybackHold::None, None);
+        if forward {
+            step_to_next_sentence(&mut self.session)
         } else {
-            (speed.long_label(), speed.aria_label())
+            step_to_previous_sentence(&mut self.session)
         }
     }
 

@@ -101,7 +101,7 @@ register_tools! {
         Storyboard Stage     "picture.title"    ""             "#stretch-from"    "#share"
         Log        Log       "play.sheet-log"   ""             ""                 "#open-log"
         /// The form that sends put, get and delete requests.
-        Write      Dock      "console.form"     ""             "#key"             ""
+        Write      Dock      "console.form"     ""             "[name=key]"       ""
         /// The etcdctl console.
         Console    Dock      "console.title"    ""             "#console-line"    ""
         /// The inspector tab with details of the selected member, client, link or message.
@@ -114,8 +114,6 @@ register_tools! {
         Operations Inspector "tab.clients"      "tab-clients"  ""                 INSPECTOR_OPENER_SELECTOR
         /// The inspector tab that lists the checked safety properties.
         Checks     Inspector "tab.checks"       "tab-checks"   ""                 INSPECTOR_OPENER_SELECTOR
-        /// The panel for setting up a network partition.
-        Cut        Overlay   "stage.cut"        ""             ".cut-panel .chip" "#cut"
         /// The settings for starting a new cluster.
         Settings   Overlay   "top.new-cluster"  ""             "#members"         "#new-cluster"
         Branches   Overlay   "time.branches"    ""             ""                 "#branches"

@@ -67,8 +67,8 @@ fn lesson_plays_the_same_without_other_chunks() {
         page.play_to_phase(StepPhase::Doing);
         page.send(Navigation::Select(CommandTarget::Member(NodeId(1)), false));
         page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
-        page.send(toggle(ViewId::Cut));
-        assert!(page.dom().has(".cut-panel") && page.dom().has(".write form"));
+        page.send(Navigation::ChooseSides);
+        assert!(page.dom().has(".sides-card") && page.dom().has(".client-form"));
         let hash = page.player.session.trace_hash();
         (hash, page.text(".page"), page.loading_note())
     };

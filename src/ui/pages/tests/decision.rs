@@ -230,9 +230,9 @@ fn changing_the_step_resets_the_tools() {
     page.decide(false);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     let generation = page.player.run_generation;
-    assert!(page.tools.stage.is_action_bar_open && page.dom().has(".dead-end"));
+    assert!(page.tools.cards.target.is_some() && page.dom().has(".dead-end"));
     page.send(lesson::Message::GoToStep(1));
-    assert!(page.player.run_generation > generation && !page.tools.stage.is_action_bar_open);
+    assert!(page.player.run_generation > generation && page.tools.cards.target.is_none());
     assert!(!page.dom().has(".dead-end"));
 }
 

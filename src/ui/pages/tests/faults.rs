@@ -88,47 +88,10 @@ fn member_name_matches_member_list_everywhere() {
 fn member_that_joins_while_a_partition_is_drafted_gets_a_group() {
     let mut page = adding_member();
     page.advance(1_000_000);
-    page.send(Navigation::ToggleView(ViewId::Cut));
-    assert_eq!(page.tools.stage.partition_draft.voter_counts(), [2, 1]);
+    page.send(Navigation::ChooseSides);
     page.send(stage::Message::StartMember(NodeId(4)));
-    assert_eq!(page.tools.stage.partition_draft.voter_counts(), [3, 1]);
-    page.send(stage::Message::CycleMemberGroup(NodeId(4)));
-    assert_eq!(page.tools.stage.partition_draft.voter_counts(), [2, 2]);
-}
-
-#[test]
-fn partition_panel_closes_on_apply_and_reopens_with_current_groups() {
-    let mut page = new_page(5);
-    page.send(Navigation::ToggleView(ViewId::Cut));
-    assert!(page.layout.is_open(ViewId::Cut));
-    page.send(stage::Message::SetGroupCount(3));
-    for _ in 0..2 {
-        page.send(stage::Message::CycleMemberGroup(NodeId(5)));
-    }
-    let sides = page.tools.stage.partition_draft.sides();
-    page.send(stage::Message::ApplyPartition);
-    assert_eq!(page.layout.overlay, None);
-    assert_eq!(page.focus_selector(), Some("#cut"));
-    page.send(Navigation::ToggleView(ViewId::Cut));
-    assert_eq!(page.player.frame.partition_groups.len(), 3);
-    let reopened = page.tools.stage.partition_draft.sides();
-    assert_eq!(reopened, sides, "the groups keep their letters");
-    page.send(stage::Message::Heal(ViewId::Cut));
-    assert_eq!(page.layout.overlay, None);
-    assert_eq!(page.player.frame.partition_groups.len(), 1);
-}
-
-#[test]
-fn invalid_partition_is_reported_only_in_the_panel() {
-    let mut page = new_page(3);
-    page.send(Navigation::ToggleView(ViewId::Cut));
-    page.send(stage::Message::CycleMemberGroup(NodeId(1)));
-    page.send(stage::Message::ApplyPartition);
-    assert!(page.player.error_for_view(ViewId::Cut).is_some());
-    assert_eq!(page.player.error_for_view(ViewId::Stage), None);
-    assert!(page.layout.is_open(ViewId::Cut));
-    page.send(Navigation::ToggleView(ViewId::Cut));
-    assert_eq!(page.player.error, None);
+    page.click_members(&[4]);
+    assert_eq!(page.text(".sides-card .primary"), "Apply 3 | 1");
 }
 
 #[test]
@@ -138,7 +101,12 @@ fn scheduled_fault_starts_on_time_and_ends_after_its_duration() {
     page.send(inspector::Message::SetFaultDuration("0.5".to_owned()));
     page.send(inspector::Message::SetFaultStartTime("0.1".to_owned()));
     page.send(Navigation::OpenView(ViewId::Selected));
-    assert!(!page.dom().buttons_named("Pause for 0.5 s").is_empty());
+    assert!(
+        !page
+            .dom()
+            .buttons_named("Pause process for 0.5 s")
+            .is_empty()
+    );
     page.send(inspector_command(Command::Pause));
     assert_eq!(page.player.error, None);
     let paused = |page: &Page| page.player.frame.member(NodeId(3)).unwrap().machine.paused;
@@ -158,9 +126,9 @@ fn link_latency_is_validated_applied_and_reset() {
         (NodeId(2), NodeId(3))
     );
     page.send(Navigation::Select(link_target(2, 3), true));
-    let buttons = ".action-bar .btn, .inspector-body .btn";
+    let buttons = ".detail-card, .inspector-body .btn";
     assert_eq!(page.focus_selector(), Some(buttons));
-    assert!(page.tools.stage.is_action_bar_open);
+    assert!(page.tools.cards.target.is_some());
 
     let steps = page.player.session.steps();
     let latency =
@@ -216,7 +184,7 @@ fn message_in_flight_can_be_selected_held_and_delivered() {
         page.send(Time::Step(StepFilter::Step, true));
     }
     page.send(stage::Message::SelectNextMessage);
-    assert!(page.tools.stage.is_action_bar_open && page.player.selected_message.is_some());
+    assert!(page.tools.cards.target.is_some() && page.player.selected_message.is_some());
     assert!(!page.dom().has(".flight.held"));
     let hold = PlayerMessage::RunCommand(Command::HoldMessage, ViewId::Stage);
     page.send(hold);
@@ -295,24 +263,24 @@ fn a_removed_member_leaves_the_stage_the_form_and_the_partition_panel() {
     page.advance(8_000_000);
     page.press_keys(&[&removed.to_string(), "c"]);
     page.send(PlayerMessage::SetEndpoint(NodeId(leader)));
-    let endpoints = |page: &Page| page.dom().texts(".write-form option");
-    assert!(endpoints(&page).contains(&format!("infra{removed}")));
+    let endpoints = |page: &Page| page.dom().texts(".client-form option");
+    assert!(endpoints(&page).contains(&format!("via infra{removed}")));
     page.run_command(&format!(
         "etcdctl member remove $(etcdctl member list | grep infra{removed} | cut -d, -f1)"
     ));
     page.run_until(|page| page.member_roles().len() == 4);
     assert!(!page.dom().has(&format!(".member[data-member='{removed}']")));
-    assert!(!endpoints(&page).contains(&format!("infra{removed}")));
-    page.send(toggle(ViewId::Cut));
-    assert_eq!(page.dom().count(".cut-panel .chip"), 4);
-    assert_eq!(page.text(".cut-panel .primary"), "Partition 3 | 1");
+    assert!(!endpoints(&page).contains(&format!("via infra{removed}")));
+    page.send(Navigation::ChooseSides);
+    page.click_members(&[leader]);
+    assert_eq!(page.text(".sides-card .primary"), "Apply 3 | 1");
 }
 
 #[test]
 fn the_client_chart_shows_a_pending_write_beside_a_partition_and_a_crash() {
     let (mut page, leader) = page_after_put(3);
-    page.send(stage::Message::Isolate(vec![NodeId(leader)]));
-    page.send_request(Verb::Put, "a", "1", leader);
+    page.cut_off(vec![NodeId(leader)]);
+    page.send_request(ClientCommand::Write, "a", "1", leader);
     page.press_keys(&[&(leader % 3 + 1).to_string(), "c"]);
     page.advance(200_000);
     page.send(Navigation::OpenView(ViewId::Operations));
@@ -325,5 +293,5 @@ fn the_client_chart_shows_a_pending_write_beside_a_partition_and_a_crash() {
         let count = dom.count(&format!("[data-testid=clients] .sq-{mark}"));
         assert_eq!(count, 1, "{mark}");
     }
-    assert!(dom.has("[data-testid=answer][data-outcome=pending]"));
+    assert!(dom.has(".requests li[data-outcome=pending]"));
 }

@@ -13,7 +13,7 @@ use crate::timeline::BranchId;
 use crate::ui::layout::PageArea;
 use crate::ui::player::Chunk;
 use crate::ui::tools::inspector::{keys, operations, topology, why};
-use crate::ui::tools::{branches, lesson, log, scenarios, search, share, what_if};
+use crate::ui::tools::{branches, cards, lesson, log, scenarios, search, share, what_if};
 use crate::view::commands::{Direction, Parameter};
 use crate::view::inspector::keys::Filter;
 use crate::view::settings::{Field, FieldInput, Preset, Section};
@@ -256,28 +256,26 @@ impl Fuzzer {
         }
     }
 
-    fn stage_message(&mut self) -> stage::Message {
-        match self.between(8, 18) {
+    fn stage_message(&mut self) -> Message {
+        let message = match self.between(8, 18) {
             8 => stage::Message::SelectNextMessage,
             9 => stage::Message::SelectNextLink,
-            10 => stage::Message::Isolate(self.members()),
+            10 => stage::Message::Split(self.members(), self.members()),
             11 => stage::Message::MovePartitionLine {
                 from_members: self.members(),
                 to_members: self.members(),
             },
-            12 => stage::Message::CycleMemberGroup(self.member()),
-            13 => stage::Message::SetGroupCount(self.index(9)),
-            14 if self.flip() => stage::Message::ApplyPartition,
-            14 if self.flip() => stage::Message::SetCutDirection(self.pick(&DIRECTIONS)),
-            14 => stage::Message::ApplyGroupFault(self.pick(&[
-                stage::GroupLinkFault::Cut,
-                stage::GroupLinkFault::Slow,
-                stage::GroupLinkFault::Lossy,
-            ])),
-            15 => stage::Message::Heal(self.pick(&[ViewId::Stage, ViewId::Cut])),
+            12 => stage::Message::MoveMember {
+                member: self.member(),
+                peer: self.member(),
+            },
+            13 => return Navigation::ChooseSides.into(),
+            14 => return cards::Message::SetFault(self.index(7)).into(),
+            15 => return Navigation::Press(Control::PartitionOrHeal).into(),
             16 => stage::Message::StartMember(self.member()),
-            _ => stage::Message::CloseActionBar,
-        }
+            _ => stage::Message::ClickBackground,
+        };
+        message.into()
     }
 
     fn log_message(&mut self) -> log::Message {
@@ -293,8 +291,13 @@ impl Fuzzer {
         match self.below(9) {
             0 => request_form::Message::SetKey(self.text()),
             1 => request_form::Message::SetValue(self.text()),
-            2 => request_form::Message::ToggleSerializable,
-            _ => request_form::Message::Send(self.pick(&[Verb::Put, Verb::Get, Verb::Delete])),
+            2 => request_form::Message::ToggleMenu,
+            _ => request_form::Message::Send(self.pick(&[
+                ClientCommand::Write,
+                ClientCommand::Read,
+                ClientCommand::SerializableRead,
+                ClientCommand::Delete,
+            ])),
         }
     }
 
@@ -313,12 +316,12 @@ impl Fuzzer {
     fn timeline_message(&mut self) -> Time {
         match self.below(23) {
             0 => Time::TogglePlay,
-            1 => Time::SetSpeed(self.index(15)),
+            1 => Time::StepSentence(self.flip()),
             2 => Time::Slower,
             3 => Time::Faster,
             4 => Time::Step(self.pick(&StepFilter::ALL), self.flip()),
             5 => Time::StepWithCurrentFilter(self.flip()),
-            6 => Time::SetStepFilter(self.pick(&StepFilter::ALL)),
+            6 => Time::SetStepFilter(self.flip().then_some(self.pick(&StepFilter::ALL))),
             7 => Time::SeekToStart,
             8 => Time::SeekToEnd,
             9 => Time::SeekByTenthOfWindow(self.flip()),
@@ -521,7 +524,7 @@ impl Fuzzer {
 
     fn any_message(&mut self, page: &Page) -> Message {
         match self.below(48) {
-            0..4 => self.stage_message().into(),
+            0..4 => self.stage_message(),
             4..9 => self.control_message().into(),
             9..15 => self.timeline_message().into(),
             15 => self.branches_message().into(),
@@ -539,7 +542,8 @@ impl Fuzzer {
             43 => self.export_message().into(),
             44 => self.settings_message().into(),
             45 => self.share_message(page).into(),
-            46 => Time::EnableAutoSpeed.into(),
+            46 if self.flip() => fixed_speed(self.index(15)).into(),
+            46 => PlayerMessage::SetSpeed(None).into(),
             _ => layout::Message::Escape.into(),
         }
     }
@@ -607,7 +611,7 @@ proptest! {
             }
             if page.route.is_lesson() && page.tools.lesson.pending_decision(&page.player).is_some() {
                 let dom = page.dom();
-                prop_assert!(dom.has(".knows .me") && !dom.has(".stage, .logs, .lesson-why, .cut-panel"));
+                prop_assert!(dom.has(".knows .me") && !dom.has(".stage, .logs, .lesson-why, .sides-card"));
                 // Two of the lesson's scripts need a leader that appends no no-op entry.
                 let mut off = page.player.session.options().raft.rules.switched_off();
                 prop_assert!(off.all(|rule| rule.info().name == "noop-at-start"));

@@ -32,7 +32,7 @@ fn play_until(page: &mut Page, selector: &str) {
 
 fn isolate_the_leader(page: &mut Page) {
     page.send(lesson::Message::GoToStep(1));
-    page.send(stage::Message::Isolate(vec![page.leader_id()]));
+    page.cut_off(vec![page.leader_id()]);
     play_until(page, ".goal[data-reached=true]");
 }
 
@@ -72,7 +72,7 @@ fn isolating_the_leader_at_any_time_yields_two_leaders() {
         let mut page = student_page();
         page.send(lesson::Message::GoToStep(1));
         page.player.session.advance(delay_ms * 1_000);
-        page.send(stage::Message::Isolate(vec![page.leader_id()]));
+        page.cut_off(vec![page.leader_id()]);
         page.player.session.advance(20_000_000);
         page.refresh();
         let leaders = page.dom().count(".stage .member[data-role=leader]");

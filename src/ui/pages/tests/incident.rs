@@ -92,7 +92,7 @@ fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     page.send(Time::Step(StepFilter::Message, true));
     assert!(playhead(&page) > dragged && !page.player.playback.is_playing);
     page.send(Time::Faster);
-    assert_eq!(page.player.speed_label_and_description().0, "2.5×");
+    assert_eq!(page.text("[data-testid=speed]"), "2.5×");
 }
 
 #[test]
@@ -148,11 +148,11 @@ fn viewing_an_incident_does_not_change_the_run() {
     page.advance(2_000_000);
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.send(Time::Undo);
-    page.send(Time::SetSpeed(Speed::MAX_INDEX));
+    page.send(fixed_speed(Speed::MAX_INDEX));
     page.send(Time::ZoomBySteps(4));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::OpenView(ViewId::Sequence));
-    page.send(Navigation::OpenView(ViewId::Cut));
+    page.send(Navigation::ChooseSides);
     let ui_state = |page: &Page| {
         let player = &page.player;
         let zoom = page.tools.timeline.window(player);
@@ -199,7 +199,7 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.send(Time::Undo);
     page.send(Time::Gesture(Gesture::PointerDown(1, Point::default())));
-    assert!(page.player.playback.is_scrubbing);
+    assert!(page.player.playback.is_suspended());
     let stop = Some(page.player.session.end());
     page.player.auto_pause_at = stop;
     load_logs(&mut page, &["infra1"]);
@@ -209,7 +209,7 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
     assert_eq!(page.player.auto_pause_at, stop);
     let status = page.player.status.clone();
     page.send(Time::Gesture(Gesture::PointerMove(1, Point::default())));
-    assert!(!page.player.playback.is_scrubbing, "the drag has ended");
+    assert!(!page.player.playback.is_suspended(), "the drag has ended");
     page.send(layout::Message::SetLanguage(Language::English));
     assert_eq!((page.route.name(), status), ("embedded", None));
 }
@@ -233,7 +233,7 @@ fn incident_help_lists_only_applicable_shortcuts() {
     let mut page = page_with_incident();
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(layout::Message::Escape);
-    assert_eq!(page.focus_selector(), None, "no action bar to close");
+    assert_eq!(page.focus_selector(), None, "no card to close");
     page.send(Navigation::OpenView(ViewId::Help));
     let help = page.dom().text(".help dl");
     assert!(help.contains("select a member"), "{help}");
@@ -276,7 +276,7 @@ fn run_plays_after_returning_to_an_open_explanation() {
     page.send(Navigation::OpenView(ViewId::Why));
     load_logs(&mut page, &["infra1"]);
     page.return_to_run();
-    page.send(Time::TogglePlay);
+    page.send(Navigation::Press(Control::PlayOrPause));
     let before = page.player.session.now();
     page.frame_after(100_000);
     assert!(page.player.session.now() > before);

@@ -164,6 +164,7 @@ fn crash_permission_also_covers_worker_nodes() {
         page.send(Navigation::Select(WORKER3, false));
         let commands = &page.player.selection.commands;
         assert_eq!(commands.len(), offered, "{permission:?}");
+        page.send(layout::Message::Escape);
     }
 }
 

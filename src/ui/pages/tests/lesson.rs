@@ -246,7 +246,7 @@ fn console_task_shows_the_console_and_hides_the_write_form() {
         page.send(lesson::Message::GoToStep(step));
         let dom = page.dom();
         assert!(dom.has(".about-console .lesson-picture .console"), "{name}");
-        assert!(!dom.has(".write-form"), "{name}");
+        assert!(!dom.has(".client-form"), "{name}");
     }
 }
 
@@ -323,12 +323,12 @@ fn two_writes_are_concurrent_however_slow_the_student_is() {
     let mut page = lesson_page("two-writers");
     page.send(lesson::Message::GoToStep(2));
     let before = page.player.session.now();
-    page.send_request(Verb::Put, "shape", "round", 3);
+    page.send_request(ClientCommand::Write, "shape", "round", 3);
     for _ in 0..100 {
         page.frame_after(100_000);
     }
     assert_eq!(page.player.session.now(), before);
-    page.send_request(Verb::Put, "shape", "square", 2);
+    page.send_request(ClientCommand::Write, "shape", "square", 2);
     page.play_to_phase(StepPhase::Done { by_learner: true });
     let value = |page: &Page| {
         let leader = page.player.session.world().leader().unwrap();
@@ -347,15 +347,20 @@ fn write_form_is_prefilled_from_the_task() {
     let form = |page: &Page| {
         let dom = page.dom();
         let value = |selector: &str| dom.attribute(selector, "value").to_owned();
-        let endpoint = value("#through option[selected]");
-        let local = dom.has("#local[checked]");
-        (value("#key"), value("#value"), endpoint, local)
+        let endpoint = value(".client-form option[selected]");
+        let has_menu = dom.has(".client-menu");
+        (
+            value("[name=key]"),
+            value("[name=value]"),
+            endpoint,
+            has_menu,
+        )
     };
     let expected = |value: &str| ("name".to_owned(), value.to_owned(), "1".to_owned(), false);
     assert_eq!(form(&page), expected("ann"));
     let change = |page: &mut Page| {
         page.send(request_form::Message::SetValue("eve".to_owned()));
-        page.send(request_form::Message::ToggleSerializable);
+        page.send(request_form::Message::ToggleMenu);
         page.send(PlayerMessage::SetEndpoint(NodeId(3)));
     };
     change(&mut page);
@@ -373,7 +378,7 @@ fn write_form_is_prefilled_from_the_task() {
 fn lesson_resumes_after_a_reload() {
     let mut previous = lesson_page("leader-crashes");
     previous.send(lesson::Message::GoToStep(2));
-    previous.send(request_form::Message::Send(Verb::Put));
+    previous.send(request_form::Message::Send(ClientCommand::Write));
     previous.advance(300_000);
     let page = reloaded_lesson(&previous, "leader-crashes");
     assert_eq!(page.phase(), Some(StepPhase::Doing));

@@ -10,7 +10,7 @@ use crate::ui::tools::share;
 use crate::view::playground::ClientCommand;
 
 const METER_CAPTION: &str = ".meter[data-shown=true] .meter-caption";
-const WRITE_STATE: &str = ".write-state b";
+const WRITE_STATE: &str = ".request-state";
 
 impl Page {
     /// Plays until an element that matches `selector` contains `text`. Returns the wall-clock seconds that this took.
@@ -47,7 +47,7 @@ impl Page {
     }
 
     fn lesson_stage_html(&self, has_question: bool) -> String {
-        let html = stage::view_for_lesson(&self.tools.stage, &self.player, has_question);
+        let html = stage::view(&self.player, stage::PageKind::Lesson, None, has_question);
         dom::render(html)
     }
 }
@@ -80,12 +80,12 @@ fn set_load(per_second: u64) -> Action {
 fn write_and_failover_are_counted_within_the_playgrounds_waiting_times() {
     let mut page = workbench();
     assert!(page.dom().has(".logs .cell"));
-    page.send_request(Verb::Put, "name", "joe", 1);
+    page.send_request(ClientCommand::Write, "name", "joe", 1);
     let mut seconds = page.play_until(METER_CAPTION, "1 of 5 · needs 3");
     seconds += page.play_until(METER_CAPTION, "Committed at 3 of 5");
     assert_eq!(page.applied_values(), ["–", "–", "joe", "–", "–"]);
     assert_eq!(page.dom().texts(".unapplied text"), ["+joe"; 4]);
-    seconds += page.play_until(".answers .outcome", "OK");
+    seconds += page.play_until(".requests li", "OK");
     assert!((3.0..5.5).contains(&seconds), "{seconds}");
 
     page.advance(500_000);
@@ -105,16 +105,16 @@ fn writes_on_both_sides_of_a_partition_are_explained() {
     page.apply_action(partition([2, 3]));
     let titles = page.dom().texts(".side-title");
     assert_eq!(titles, ["Majority: 3 of 5", "Minority: 2 of 5"]);
-    page.send_request(Verb::Put, "name", "ann", 3);
-    page.send_request(Verb::Put, "name", "bob", 5);
+    page.send_request(ClientCommand::Write, "name", "ann", 3);
+    page.send_request(ClientCommand::Write, "name", "bob", 5);
     // Each of the two writes first gets time for its own sentence.
     assert!(page.play_until(METER_CAPTION, "2 of 5 · needs 3") < 5.0);
-    assert!(page.play_until(".write-state", "is reachable now. Send the request again.") < 13.0);
+    assert!(page.play_until(".requests li", "is reachable now. Send the request again.") < 13.0);
     let states = page.dom().texts(WRITE_STATE);
-    assert_eq!(states, ["No majority", "Dropped: leader was unreachable"]);
-    page.send_request(Verb::Put, "name", "eve", 5);
+    assert_eq!(states, ["Dropped: leader was unreachable", "No majority"]);
+    page.send_request(ClientCommand::Write, "name", "eve", 5);
     page.play_until(".stale", "stale");
-    assert!(!page.text(".answers").contains("Send the request again"));
+    assert!(!page.text(".requests").contains("Send the request again"));
     page.apply_action(Action::Heal);
     page.play_until(WRITE_STATE, "Discarded");
     page.advance(500_000);
@@ -127,8 +127,8 @@ fn cluster_without_a_quorum_says_so_and_fails_a_write_within_seconds() {
     for member in [3, 4, 5].map(NodeId) {
         page.apply_action(Action::Crash { member });
     }
-    page.send_request(Verb::Put, "name", "joe", 1);
-    assert!(page.play_until(".answers .outcome", "deadline exceeded") < 12.0);
+    page.send_request(ClientCommand::Write, "name", "joe", 1);
+    assert!(page.play_until(".requests li", "deadline exceeded") < 12.0);
     for _ in 0..100 {
         page.advance(13_000);
         let status = page.player.status_line_text();
@@ -144,7 +144,7 @@ fn cluster_without_a_quorum_says_so_and_fails_a_write_within_seconds() {
 #[test]
 fn members_show_the_key_that_was_last_written_or_selected() {
     let (mut page, leader) = page_after_put(3);
-    page.send_request(Verb::Put, "city", "oslo", leader);
+    page.send_request(ClientCommand::Write, "city", "oslo", leader);
     page.advance(200_000);
     assert_eq!(page.applied_values(), ["oslo"; 3]);
     page.send(Navigation::OpenView(ViewId::Keys));
@@ -155,7 +155,7 @@ fn members_show_the_key_that_was_last_written_or_selected() {
     page.advance(5_000_000);
     // A workload does not replace the user's choice.
     assert_eq!(page.applied_values(), ["joe"; 3]);
-    page.send_request(Verb::Delete, "city", "", leader);
+    page.send_request(ClientCommand::Delete, "city", "", leader);
     page.advance(200_000);
     page.apply_action(Action::Crash { member: NodeId(1) });
     assert_eq!(page.player.key_replication.key, "city");
@@ -176,7 +176,7 @@ fn members_follow_a_workload_until_the_user_writes() {
 #[test]
 fn meter_counts_a_request_that_is_no_put() {
     let mut page = workbench();
-    page.send_request(Verb::Delete, "name", "", 3);
+    page.send_request(ClientCommand::Delete, "name", "", 3);
     page.play_until(METER_CAPTION, "Committed at 3 of 5");
     assert_eq!(page.text(".meter-title"), "Entry 2 acknowledged by:");
 }
@@ -185,7 +185,7 @@ fn meter_counts_a_request_that_is_no_put() {
 fn outage_under_load_and_slow_links_do_not_play_in_slow_motion() {
     let mut page = workbench();
     page.apply_action(set_load(20));
-    assert_eq!(page.text("[data-testid=speed]"), "1/70×");
+    assert_eq!(page.text("[data-testid=speed]"), "70× slower");
     page.apply_action(Action::Crash { member: NodeId(3) });
     assert!(page.play_until(".vitals[data-leader]", "") < 8.0);
 
@@ -193,8 +193,8 @@ fn outage_under_load_and_slow_links_do_not_play_in_slow_motion() {
     options.network.latency_us = 150_000;
     page.replace_session(Session::new(options, 7).unwrap(), true);
     page.advance(10_000_000);
-    page.send_request(Verb::Put, "name", "joe", 1);
-    assert!((4.0..13.0).contains(&page.play_until(".answers .outcome", "OK")));
+    page.send_request(ClientCommand::Write, "name", "joe", 1);
+    assert!((4.0..13.0).contains(&page.play_until(".requests li", "OK")));
 }
 
 #[test]
@@ -233,7 +233,7 @@ fn lesson_shows_a_finished_meter_only_with_several_members_and_no_open_question(
         let mut page = Page::default_workbench();
         page.player.session = Session::new(WorldOptions::with_members(members), 7).unwrap();
         page.advance(3_000_000);
-        page.send_request(Verb::Put, "name", "ann", 1);
+        page.send_request(ClientCommand::Write, "name", "ann", 1);
         page.advance(80_000);
         let html = page.lesson_stage_html(has_question);
         assert!(html.contains(">ann<"));
@@ -246,7 +246,7 @@ fn lesson_shows_a_finished_meter_only_with_several_members_and_no_open_question(
 fn open_question_hides_counts_and_the_verdicts_on_the_sides() {
     let mut page = workbench();
     page.apply_action(partition([2, 3]));
-    page.send_request(Verb::Put, "name", "ann", 3);
+    page.send_request(ClientCommand::Write, "name", "ann", 3);
     page.advance(200_000);
     for has_question in [false, true] {
         let html = page.lesson_stage_html(has_question);
@@ -297,6 +297,6 @@ fn recording_that_the_playground_cannot_continue_opens_with_log_and_form() {
         let mut page = Page::new_playground(true, false);
         page.open_url("playground", teacher.player.share_fragment().unwrap());
         assert_eq!(page.route.name(), "embedded");
-        assert!(page.dom().has(".logs") && page.dom().has(".write-form"));
+        assert!(page.dom().has(".logs") && page.dom().has(".client-form"));
     }
 }

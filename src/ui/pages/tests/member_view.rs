@@ -10,7 +10,8 @@ fn follower_view() -> (Page, u64, u64) {
     let (mut page, leader) = page_after_put(5);
     let me = leader % 5 + 1;
     page.press_keys(&[" ", &me.to_string()]);
-    assert_eq!(page.text(".action-bar .be"), "View as this member");
+    page.send(Navigation::OpenView(ViewId::Selected));
+    assert_eq!(page.text(".inspector .be"), "View as this member");
     page.send(Navigation::ToggleMemberView);
     (page, me, leader)
 }
@@ -81,7 +82,7 @@ fn embed_has_no_member_view_button() {
     let (mut page, _) = page_after_put(3);
     page.set_route(&EmbedRoute);
     page.press_keys(&["1", "b"]);
-    assert!(page.dom().has(".action-bar") && !page.dom().has(".be, .knows"));
+    assert!(page.dom().has(".detail-card") && !page.dom().has(".be, .knows"));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 mod chunks;
 mod compare;
+mod controls;
 mod decision;
 mod dom;
 mod faults;
@@ -33,10 +34,9 @@ use crate::raft::NodeId;
 use crate::timeline::{Position, Session, StepFilter};
 use crate::ui::components::chart::Gesture;
 use crate::ui::layout;
-use crate::ui::player::{Effect, Navigation, PlayerMessage, Speed, ViewId, dispatcher};
+use crate::ui::player::{Control, Effect, Navigation, PlayerMessage, Speed, ViewId, dispatcher};
 use crate::ui::scheduler::FrameSchedule;
 use crate::ui::tools::inspector::keys;
-use crate::ui::tools::request_form::Verb;
 use crate::ui::tools::timeline::Message as Time;
 use crate::ui::tools::{
     self, Message, cluster_export, console, inspector, planner, request_form, settings, stage,
@@ -44,6 +44,7 @@ use crate::ui::tools::{
 use crate::view::cluster_export::ExportTarget;
 use crate::view::commands::{Command, CommandTarget};
 use crate::view::inspector::why::Topic;
+use crate::view::playground::ClientCommand;
 use crate::words::Language;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -109,11 +110,32 @@ impl Page {
         })
     }
 
+    /// Draws a line around `members`.
+    fn cut_off(&mut self, members: Vec<NodeId>) {
+        let mut rest = self.player.frame.member_ids.to_vec();
+        rest.retain(|id| !members.contains(id));
+        self.send(stage::Message::Split(rest, members));
+    }
+
+    /// Clicks each of the members `ids` on the stage.
+    fn click_members(&mut self, ids: &[u64]) {
+        for id in ids {
+            self.send(Navigation::Select(
+                CommandTarget::Member(NodeId(*id)),
+                false,
+            ));
+        }
+    }
+
     /// Types `line` into the console and presses Enter.
     fn run_command(&mut self, line: &str) {
         self.send(console::Message::SetInput(line.to_owned()));
         self.send(console::Message::Submit);
     }
+}
+
+fn fixed_speed(index: usize) -> PlayerMessage {
+    PlayerMessage::SetSpeed(Some(Speed::from_index(index)))
 }
 
 fn toggle(view: ViewId) -> Navigation {
@@ -147,8 +169,8 @@ fn a_step_back_undoes_a_step_and_an_action() {
         page.send(Time::Step(StepFilter::Step, true));
     }
     let (before, shown) = (page.player.session.steps(), page.player.frame.event_count);
-    page.send(request_form::Message::Send(Verb::Put));
-    let answers = |page: &Page| page.tools.request_form.responses.iter().count();
+    page.send(request_form::Message::Send(ClientCommand::Write));
+    let answers = |page: &Page| page.tools.request_form.rows.len();
     assert_eq!(answers(&page), 1);
     page.send(Time::Step(StepFilter::Step, true));
     for _ in 0..2 {
@@ -163,8 +185,8 @@ fn a_step_back_undoes_a_step_and_an_action() {
 #[test]
 fn new_cluster_keeps_preferences_and_resets_other_state() {
     let mut page = new_page(5);
-    page.send(Time::SetSpeed(12));
-    page.send(Time::SetStepFilter(StepFilter::Election));
+    page.send(fixed_speed(12));
+    page.send(Time::SetStepFilter(Some(StepFilter::Election)));
     page.send(request_form::Message::SetKey("colour".to_owned()));
     page.send(PlayerMessage::SetEndpoint(NodeId(4)));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
@@ -174,17 +196,17 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     page.send(settings::Message::SetSeed("42".to_owned()));
     page.send(settings::Message::Start);
     assert_eq!((page.layout.overlay, page.layout.sheet_area), (None, None));
-    assert_eq!(page.focus_selector(), Some(".play"));
+    assert_eq!(page.focus_selector(), Some("[data-press=play]"));
     assert_eq!(page.player.session.seed(), 42);
     assert_eq!(page.player.frame.members.len(), 3);
     assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
     assert!(page.player.playback.is_playing);
     assert_eq!(page.player.selected_member, NodeId(1));
     assert_eq!(page.player.endpoint, NodeId(1));
-    assert!(!page.tools.stage.is_action_bar_open);
+    assert!(page.tools.cards.target.is_none());
 
     assert_eq!(page.player.playback.speed, Speed::from_index(12));
-    assert_eq!(page.tools.timeline.step_filter, StepFilter::Election);
+    assert_eq!(page.tools.timeline.step_filter, Some(StepFilter::Election));
     assert_eq!(page.tools.request_form.key, "colour");
     assert_eq!(page.layout.inspector_tab, ViewId::Checks);
 }
@@ -197,9 +219,9 @@ fn escape_closes_one_thing_at_a_time() {
     page.send(layout::Message::Escape);
     assert_eq!(page.layout.overlay, None);
     assert_eq!(page.focus_selector(), Some("#help"));
-    assert!(page.tools.stage.is_action_bar_open);
+    assert!(page.tools.cards.target.is_some());
     page.send(layout::Message::Escape);
-    assert!(!page.tools.stage.is_action_bar_open);
+    assert!(page.tools.cards.target.is_none());
 }
 
 #[test]
@@ -273,7 +295,7 @@ fn console_responds_immediately_while_paused() {
 fn evidence_and_why_links_open_their_inspector_tabs() {
     let mut page = new_page(3);
     page.advance(1_000_000);
-    page.send(request_form::Message::Send(Verb::Put));
+    page.send(request_form::Message::Send(ClientCommand::Write));
     page.advance(500_000);
     page.send(Navigation::OpenView(ViewId::Checks));
     page.send(Navigation::ShowOperation(OperationId(1)));
@@ -288,7 +310,7 @@ fn evidence_and_why_links_open_their_inspector_tabs() {
 fn keys_tab_stays_open_when_another_member_is_selected() {
     let mut page = new_page(3);
     page.advance(1_000_000);
-    page.send(request_form::Message::Send(Verb::Put));
+    page.send(request_form::Message::Send(ClientCommand::Write));
     page.advance(500_000);
     page.send(Navigation::OpenView(ViewId::Keys));
     assert_eq!(page.tools.inspector.key_count(), 1);
@@ -356,5 +378,5 @@ fn page_renders_without_a_browser() {
     let roles = dom.member_roles();
     assert_eq!(roles.iter().filter(|role| **role == "leader").count(), 1);
     assert_eq!(dom.count(".logrow[data-member]"), 5);
-    assert_eq!(dom.buttons_named("Put").len(), 1);
+    assert_eq!(dom.buttons_named("Write").len(), 1);
 }

@@ -48,7 +48,7 @@ fn reload_restores_the_run_and_its_playback_state() {
     page.advance(1_000_000);
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.advance(500_000);
-    page.send(Time::SetSpeed(9));
+    page.send(fixed_speed(9));
     for playing in [true, false] {
         let restored = reloaded(&page);
         assert_eq!(restored.position(), page.position());

@@ -41,15 +41,21 @@ impl Page {
     }
 
     /// Fills in and submits the request form. `endpoint` is the ID of the member that receives the request.
-    pub(super) fn send_request(&mut self, verb: Verb, key: &str, value: &str, endpoint: u64) {
+    pub(super) fn send_request(
+        &mut self,
+        command: ClientCommand,
+        key: &str,
+        value: &str,
+        endpoint: u64,
+    ) {
         self.send(request_form::Message::SetKey(key.to_owned()));
         self.send(request_form::Message::SetValue(value.to_owned()));
         self.send(PlayerMessage::SetEndpoint(NodeId(endpoint)));
-        self.send(request_form::Message::Send(verb));
+        self.send(request_form::Message::Send(command));
     }
 
     pub(super) fn await_response(&mut self) {
-        self.run_until(|page| !page.has("[data-testid=answer][data-outcome=pending]"));
+        self.run_until(|page| !page.has(".requests li[data-outcome=pending]"));
     }
 
     /// Opens the *Why?* explanation of `topic`.
@@ -67,7 +73,7 @@ impl Page {
 pub(super) fn page_after_put(members: usize) -> (Page, u64) {
     let mut page = new_page(members);
     let leader = page.await_leader();
-    page.send_request(Verb::Put, "name", "joe", leader);
+    page.send_request(ClientCommand::Write, "name", "joe", leader);
     page.await_response();
     page.advance(100_000);
     (page, leader)
@@ -96,14 +102,14 @@ fn entry_is_persisted_member_by_member_and_committed_by_a_majority() {
     let mut page = new_page(5);
     let leader = page.await_leader();
     page.advance(500_000);
-    page.send_request(Verb::Put, "name", "joe", leader);
+    page.send_request(ClientCommand::Write, "name", "joe", leader);
     let mut seen = Vec::new();
     page.run_until(|page| {
         let states = page.attributes(".logrow .cell[data-index='2']", "data-state");
         let committed = states.iter().filter(|state| **state == "committed").count();
         let stored = states.iter().filter(|state| **state == "stored").count() + committed;
         assert!(committed == 0 || stored >= 3, "{states:?}");
-        let done = page.has("[data-testid=answer][data-outcome=done]");
+        let done = page.has(".requests li[data-outcome=done]");
         assert!(committed > 0 || !done, "answered before the commit");
         seen.push((stored, committed));
         committed == 5
@@ -119,18 +125,18 @@ fn stale_read_page() -> Page {
     options.raft.check_quorum = false;
     let mut page = Page::new(Session::new(options, 7).unwrap());
     let old = page.await_leader();
-    page.send_request(Verb::Put, "name", "joe", old);
+    page.send_request(ClientCommand::Write, "name", "joe", old);
     page.await_response();
-    page.send(stage::Message::Isolate(vec![NodeId(old)]));
+    page.cut_off(vec![NodeId(old)]);
     page.press_keys(&[&(old % 3 + 1).to_string(), "t"]);
     page.run_until(|dom| {
         let roles = dom.member_roles();
         roles.iter().filter(|role| **role == "leader").count() == 2
     });
     let new = page.await_leader();
-    page.send_request(Verb::Put, "name", "ann", new);
+    page.send_request(ClientCommand::Write, "name", "ann", new);
     page.await_response();
-    page.send_request(Verb::Get, "name", "", old);
+    page.send_request(ClientCommand::Read, "name", "", old);
     page.await_response();
     page
 }
@@ -193,7 +199,7 @@ fn a_member_that_lags_is_named_beside_the_key() {
     let (mut page, leader) = page_after_put(3);
     let lagging = leader % 3 + 1;
     page.press_keys(&[&lagging.to_string(), "p"]);
-    page.send_request(Verb::Put, "name", "ann", leader);
+    page.send_request(ClientCommand::Write, "name", "ann", leader);
     page.await_response();
     page.press_keys(&[&leader.to_string()]);
     page.send(Navigation::OpenView(ViewId::Keys));
@@ -219,11 +225,11 @@ fn header_shows_no_term_or_revision_while_all_members_are_down() {
 #[test]
 fn get_of_a_missing_key_shows_key_not_found() {
     let (mut page, leader) = page_after_put(3);
-    let answers = |page: &Page| page.dom().texts("[data-testid=answer]").join("\n");
-    assert!(!answers(&page).contains("key not found"));
-    page.send_request(Verb::Get, "nobody", "", leader);
+    let answers = |page: &Page| page.dom().texts(".requests li").join("\n");
+    assert!(!answers(&page).contains("Key not found"));
+    page.send_request(ClientCommand::Read, "nobody", "", leader);
     page.await_response();
-    assert!(answers(&page).contains("key not found"));
+    assert!(answers(&page).contains("Key not found"));
 }
 
 #[test]
@@ -257,9 +263,9 @@ fn sidebar_has_no_tabs_for_unused_tools() {
 #[test]
 fn the_lanes_of_both_charts_are_members_clients_and_keys() {
     let (mut page, leader) = page_after_put(3);
-    page.send_request(Verb::Get, "name", "", leader);
+    page.send_request(ClientCommand::Read, "name", "", leader);
     page.await_response();
-    page.send_request(Verb::Put, "name", "ann", leader);
+    page.send_request(ClientCommand::Write, "name", "ann", leader);
     page.await_response();
     page.press_keys(&["s"]);
     page.send(Gesture::Resize(900.0, 400.0));

@@ -23,7 +23,7 @@ const MAX_FRAME_DELAY_MS: u32 = 295;
 fn time_passes_at_the_chosen_speed_while_the_run_plays() {
     let mut page = new_page(3);
     let now = |page: &Page| page.player.session.now().0;
-    page.send(Time::SetSpeed(10));
+    page.send(fixed_speed(10));
     page.frame_after(20_000);
     assert_eq!(now(&page), 40_000);
     page.send(Time::Slower);
@@ -38,7 +38,7 @@ fn time_passes_at_the_chosen_speed_while_the_run_plays() {
 fn no_time_is_lost_after_idle_periods_at_real_time_or_faster() {
     for (step, times) in [(9, 1), (10, 2), (12, 10)] {
         let mut page = new_page(5);
-        page.send(Time::SetSpeed(step));
+        page.send(fixed_speed(step));
         // The first election, and many heartbeats.
         for frames in 1..=60 {
             page.frame_after(60_000);
@@ -51,7 +51,7 @@ fn no_time_is_lost_after_idle_periods_at_real_time_or_faster() {
 fn side_panels_are_throttled_under_steady_load() {
     let mut page = new_page(3);
     page.frame_schedule = FrameSchedule::with_empty_budget(false);
-    page.send(Time::SetSpeed(9));
+    page.send(fixed_speed(9));
     let lags =
         |page: &Page| page.player.side_panel_frame.event_count < page.player.frame.event_count;
     let mut lagged = false;
@@ -85,7 +85,7 @@ fn side_panels_are_throttled_under_steady_load() {
 fn side_panels_catch_up_once_the_run_is_idle() {
     let mut page = new_page(3);
     page.frame_schedule = FrameSchedule::with_empty_budget(false);
-    page.send(Time::SetSpeed(9));
+    page.send(fixed_speed(9));
     while page.player.side_panel_frame.event_count == page.player.frame.event_count {
         page.frame_after(20_000);
     }
@@ -108,7 +108,7 @@ fn inspector_is_throttled_while_playing_and_current_when_paused() {
         let mut page = new_page(3);
         page.frame_schedule = FrameSchedule::new_throttled(false);
         page.advance(1_000_000);
-        page.send(Time::SetSpeed(9));
+        page.send(fixed_speed(9));
         page.send(Navigation::OpenView(view));
         let refreshed = |page: &Page| page.tools.inspector.computed_at(view);
         let playhead = |page: &Page| Some(page.position());
@@ -138,7 +138,7 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
         page.player.session.act(Action::Crash { member }).unwrap();
     }
     let crashed = page.player.session.now();
-    page.send(Time::SetSpeed(9));
+    page.send(fixed_speed(9));
     for _ in 0..60 {
         page.frame_after(50_000);
     }
@@ -175,7 +175,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
     assert!(upcoming(&page).is_none());
     page.send(Time::TogglePlay);
     assert!(upcoming(&page).is_some());
-    page.send(Time::SetSpeed(9));
+    page.send(fixed_speed(9));
     page.frame_after(20_000);
     let left: Option<_> = upcoming(&page);
     let id = |flight: &FlightView| flight.id;
@@ -200,7 +200,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
             next_frame(&mut page);
         }
         let before = last(&page);
-        page.send(request_form::Message::Send(Verb::Put));
+        page.send(request_form::Message::Send(ClientCommand::Write));
         let mut early = 0;
         for _ in 0..15 {
             early += usize::from(next_frame(&mut page) < MAX_FRAME_DELAY_MS);
@@ -213,7 +213,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
         assert!(early >= 3, "{early}");
     }
     page.frame_schedule = FrameSchedule::with_empty_budget(false);
-    page.send(request_form::Message::Send(Verb::Put));
+    page.send(request_form::Message::Send(ClientCommand::Write));
     let delay_ms = next_frame(&mut page);
     assert_eq!(delay_ms, MAX_FRAME_DELAY_MS, "no early frame under load");
 }
@@ -269,7 +269,7 @@ fn overloaded_page() -> Page {
     };
     page.player.session.act(load).unwrap();
     page.refresh();
-    page.send(Time::SetSpeed(Speed::MAX_INDEX));
+    page.send(fixed_speed(Speed::MAX_INDEX));
     page
 }
 

@@ -94,10 +94,10 @@ fn scenario_list_is_short_and_links_to_the_faq() {
 }
 
 #[test]
-fn keyboard_selection_in_an_embed_focuses_the_action_bar() {
+fn keyboard_selection_in_an_embed_focuses_the_card() {
     let mut page = new_page(3);
     page.set_route(&EmbedRoute);
     page.send(stage::Message::SelectNextLink);
-    assert!(page.tools.stage.is_action_bar_open);
-    assert!(page.focus_selector().unwrap().contains(".action-bar"));
+    assert!(page.tools.cards.target.is_some());
+    assert!(page.focus_selector().unwrap().contains(".detail-card"));
 }

@@ -31,8 +31,8 @@ fn pending_entry_and_request_are_explained_by_the_partition() {
     let leader = page.await_leader();
     let near = if leader == 1 { 2 } else { 1 };
     page.advance(500_000);
-    page.send(stage::Message::Isolate(vec![NodeId(leader), NodeId(near)]));
-    page.send_request(Verb::Put, "name", "joe", leader);
+    page.cut_off(vec![NodeId(leader), NodeId(near)]);
+    page.send_request(ClientCommand::Write, "name", "joe", leader);
     let persisted =
         format!(".logrow[data-member='{near}'] .cell[data-index='2'][data-state=stored]");
     page.run_until(|dom| dom.has(&persisted));
@@ -84,7 +84,7 @@ fn entry_explanation_starts_with_the_query_and_describes_a_no_op() {
 #[test]
 fn certain_entry_explains_why_it_is_not_committed() {
     let (mut page, leader) = page_after_put(3);
-    page.send_request(Verb::Put, "name", "ann", leader);
+    page.send_request(ClientCommand::Write, "name", "ann", leader);
     page.run_until(|dom| dom.count("[data-certain=true]") == 3);
     page.explain(Topic::Entry(Index(3), Term(1)));
     page.send(DETAILS);
@@ -102,7 +102,7 @@ fn shortcuts_step_between_request_markers_from_the_playhead() {
     page.press_keys(&["M"]);
     assert_eq!(page.player.why_topic, None, "a first write has no marker");
     for _ in 2..=12 {
-        page.send_request(Verb::Put, "name", "ann", leader);
+        page.send_request(ClientCommand::Write, "name", "ann", leader);
         page.advance(200_000);
     }
     let selects = |page: &mut Page, key: &str, id: u64| {

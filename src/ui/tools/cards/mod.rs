@@ -1,71 +1,106 @@
-//! The card of the selected member or message, with its state and a few actions. A route decides where the card goes.
+//! The card of the selected member, message, link or client, with its state and a few actions. The network's card
+//! prepares a partition. A route decides where the card goes.
 
+mod partition;
 mod view;
 
 pub use view::view;
 
 use crate::cluster::Action;
-use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
-use crate::view::commands::CommandTarget;
+use crate::raft::NodeId;
+use crate::ui::player::{
+    Chunk, Effect, Permission, Player, PlayerMessage, RefreshFrequency, Tool, ViewId,
+};
+use crate::view::commands::{Command, CommandTarget};
 use crate::view::inspector::cards::{MemberCard, MessageCard};
+use crate::view::playground::ClientSettings;
+use partition::PartitionDraft;
 
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub enum Message {
-    /// Opens the card of a member or a message, or closes it if it is open. The flag moves the focus into the card.
+    /// Opens a card, or closes it if it is open. The flag moves the focus into the card.
     Toggle(CommandTarget, bool),
     Close,
     /// Takes an action and closes the card, which would hide the result.
     Act(Box<Action>),
+    /// Runs a command on the selection and closes the card.
+    Run(Command),
+    /// Applies the partition that is being prepared. Without one, partitions or heals the network at once.
+    PartitionOrHeal,
+    /// Moves a member of the prepared partition to the side of a peer, or else to the next side.
+    MoveMember(NodeId, Option<NodeId>),
+    SetSides(Vec<Vec<NodeId>>),
+    /// Chooses the fault between the sides, by its position in the menu.
+    SetFault(usize),
 }
 
 #[derive(Default)]
 #[non_exhaustive]
 pub struct State {
-    /// The member or message whose card is open.
+    /// The subject of the open card.
     pub target: Option<CommandTarget>,
     member: Option<MemberCard>,
     message: Option<MessageCard>,
+    draft: PartitionDraft,
 }
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Explore;
+    const CHUNK: Chunk = Chunk::Controls;
     const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Toggle(target, by_keyboard) if self.target != Some(target) => {
-                self.target = player.select(target).then_some(target);
-                player.playback.is_playing &= !matches!(target, CommandTarget::Message(_));
-                if by_keyboard {
-                    player.emit(Effect::Focus(".detail-card"));
-                }
-                return;
+                return self.open(target, by_keyboard, player);
             }
-            Message::Act(action) => _ = player.try_action(*action, ViewId::Stage),
-            Message::Toggle(..) | Message::Close => {}
+            Message::MoveMember(..) | Message::SetSides(_) | Message::SetFault(_) => {
+                player.error = None;
+                return self.draft.edit(message);
+            }
+            Message::PartitionOrHeal if self.is_choosing_sides() => {
+                if !self.draft.apply(player) {
+                    return;
+                }
+            }
+            Message::PartitionOrHeal => {
+                player.partition_or_heal(&mut ClientSettings::from_session(&player.session))
+            }
+            Message::Act(action) => player.act_keeping_cut_links(*action),
+            Message::Run(command) => {
+                player.handle_message(PlayerMessage::RunCommand(command, ViewId::Stage))
+            }
+            Message::Toggle(..) | Message::Close => player.error = None,
         }
         // After a click, the focus is not in the card and stays where it is.
         player.emit(Effect::Focus(match self.target {
-            Some(CommandTarget::Member(_)) => ":focus, .member[data-last-selected]",
-            _ => ":focus, [data-press=play]",
+            Some(CommandTarget::Network) | None => ":focus, [data-press=network]",
+            Some(CommandTarget::Message(_)) => ":focus, [data-press=play]",
+            _ => ":focus, .worker[aria-pressed=true], .member[data-last-selected]",
         }));
         self.close(player);
     }
 
     fn refresh(&mut self, player: &Player) {
-        (self.member, self.message) = match self.target {
-            Some(CommandTarget::Member(id)) => (
-                player
+        (self.member, self.message) = (None, None);
+        match self.target {
+            Some(CommandTarget::Member(id)) => {
+                self.member = player
                     .frame
                     .member(id)
-                    .map(|it| MemberCard::new(&player.session, it)),
-                None,
-            ),
-            Some(CommandTarget::Message(id)) => (None, MessageCard::new(&player.session, id)),
-            _ => (None, None),
-        };
+                    .map(|it| MemberCard::new(&player.session, it))
+            }
+            Some(CommandTarget::Message(id)) => {
+                self.message = MessageCard::new(&player.session, id)
+            }
+            Some(CommandTarget::Network)
+                if !self.draft.sides.has_same_members(&player.frame.member_ids) =>
+            {
+                self.draft = PartitionDraft::new(player)
+            }
+            _ => {}
+        }
     }
 
     fn reset(&mut self) {
@@ -74,8 +109,33 @@ impl Tool for State {
 }
 
 impl State {
+    /// Returns whether the network's card is open, so that a click on a member moves it to another side.
+    pub fn is_choosing_sides(&self) -> bool {
+        self.target == Some(CommandTarget::Network)
+    }
+
+    /// Returns the sides of the partition that is being prepared, if any.
+    pub fn draft_sides(&self) -> Option<Vec<Vec<NodeId>>> {
+        self.is_choosing_sides().then(|| self.draft.sides.sides())
+    }
+
+    fn open(&mut self, target: CommandTarget, by_keyboard: bool, player: &mut Player) {
+        let is_valid = if target == CommandTarget::Network {
+            self.draft = PartitionDraft::new(player);
+            player.permits(Permission::Partition) && player.frame.member_ids.len() > 1
+        } else {
+            player.select(target)
+        };
+        self.target = is_valid.then_some(target);
+        player.playback.is_playing &= !matches!(target, CommandTarget::Message(_));
+        if by_keyboard {
+            player.emit(Effect::Focus(".detail-card, .inspector-body .btn"));
+        }
+    }
+
     pub fn close(&mut self, player: &mut Player) {
-        if let Some(CommandTarget::Message(_)) = self.target.take() {
+        // Elsewhere the message stays selected, so that the inspector can show what became of it.
+        if matches!(self.target.take(), Some(CommandTarget::Message(_))) && player.is_playground {
             let member = CommandTarget::Member(player.selected_member);
             player.modify_selection(|selection| selection.target = member);
         }

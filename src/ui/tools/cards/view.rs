@@ -1,9 +1,12 @@
-//! Renders the member card and the message card.
+//! Renders the open card.
 
 use super::{Message, State};
-use crate::ui::components::{button, close_button};
+use crate::ui::components::{
+    button, close_button, direction_picker, is_action_bar_command, target_name,
+};
 use crate::ui::player::Player;
 use crate::view::RoleView;
+use crate::view::commands::{Command, CommandTarget};
 use crate::view::inspector::cards::{CardAction, MemberCard, MessageCard};
 use crate::view::replication::truncate;
 use crate::words::tr;
@@ -12,17 +15,83 @@ use yew::prelude::*;
 /// The maximum width of a key, a value or a field, in monospace columns.
 const MAX_TEXT_WIDTH: usize = 60;
 
-/// Renders the open card, if any.
-pub fn view(state: &State, player: &Player) -> Html {
-    let member = state.member.as_ref().map(|it| view_member(it, player));
-    let message = || state.message.as_ref().map(|it| view_message(it, player));
-    member.or_else(message).unwrap_or_default()
+/// Renders the open card, if any. `more` has the screen's own buttons.
+pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
+    let (target, names) = (state.target?, &player.frame.names);
+    let mut title = target_name(target, names);
+    let (note, body, actions) = match target {
+        CommandTarget::Member(_) => {
+            let card = state.member.as_ref()?;
+            (
+                card.member.note,
+                Some(view_member(card, player)),
+                &card.actions[..],
+            )
+        }
+        CommandTarget::Message(_) => {
+            let card = state.message.as_ref()?;
+            title = card.message.kind.to_owned();
+            ("", Some(view_message(card)), &card.actions[..])
+        }
+        CommandTarget::Network => {
+            title = tr!("cut.title").to_owned();
+            ("", Some(html! { <p>{tr!("cut.hint")}</p> }), &[][..])
+        }
+        CommandTarget::Link(from, to) => (
+            "",
+            Some(direction_picker(player.selection.direction, from, to)),
+            &[][..],
+        ),
+        CommandTarget::Client(_) => ("", None, &[][..]),
+    };
+    Some(html! {
+        <section class={classes!("detail-card", state.is_choosing_sides().then_some("sides-card"))} tabindex="-1" aria-label={title.clone()}>
+            <div class="card-head"><h2>{title}</h2><span>{note}</span>{close_button("close-card", Message::Close)}</div>
+            // It scrolls if there are many keys.
+            if let Some(body) = body { <div class="card-body" tabindex="0">{body}</div> }
+            <div class="card-actions">
+                if state.is_choosing_sides() { {state.draft.view_actions(player)} } else { {view_actions(actions, player)}{more} }
+            </div>
+        </section>
+    })
+}
+
+/// Renders a card's own `actions`, and the selection's other main commands, which the playground doesn't support.
+fn view_actions(actions: &[CardAction], player: &Player) -> Html {
+    use Command::{Crash, Drop, Isolate, Rejoin, Restart, TimeOut};
+    let permitted = actions
+        .iter()
+        .filter(|it| player.permissions.permits_action(&it.action));
+    let own = permitted.map(|it| {
+        button(
+            "btn",
+            it.label.clone(),
+            Message::Act(Box::new(it.action.clone())),
+        )
+    });
+    let selection = &player.selection;
+    let others = selection.commands.iter().filter(|it| {
+        let is_own = !actions.is_empty()
+            && matches!(
+                it.command,
+                Crash | Restart | Isolate | Rejoin | TimeOut | Drop
+            );
+        is_action_bar_command(it) && it.refused.is_none() && !is_own && !player.is_playground
+    });
+    let others = others.map(|it| {
+        button(
+            "btn",
+            selection.command_button_label(it),
+            Message::Run(it.command),
+        )
+    });
+    own.chain(others).collect()
 }
 
 fn view_member(card: &MemberCard, player: &Player) -> Html {
     let member = &card.member;
     let vote = member.voted_for.map(|id| player.frame.names.member(id));
-    let body = html! {
+    html! {
         <>
             <dl>
                 {view_row(tr!("vital.term"), member.term.to_string())}
@@ -39,48 +108,19 @@ fn view_member(card: &MemberCard, player: &Player) -> Html {
                 if card.more_keys > 0 { <p>{tr!("keys.more", n = card.more_keys)}</p> }
             </div>
         </>
-    };
-    view_card(&member.name, member.note, body, &card.actions, player)
+    }
 }
 
-fn view_message(card: &MessageCard, player: &Player) -> Html {
+fn view_message(card: &MessageCard) -> Html {
     let fields = card
         .message
         .fields
         .iter()
         .map(|(name, value)| view_row(name, value.clone()));
-    let body = html! { <><p>{card.sentence.clone()}</p><dl>{for fields}</dl></> };
-    view_card(card.message.kind, "", body, &card.actions, player)
+    html! { <><p>{card.sentence.clone()}</p><dl>{for fields}</dl></> }
 }
 
 fn view_row(name: &str, value: String) -> Html {
     let [name, short] = [name, &value].map(|text| truncate(text, MAX_TEXT_WIDTH));
     html! { <div><dt>{name}</dt><dd title={(short != value).then_some(value)}>{short.clone()}</dd></div> }
-}
-
-fn view_card(
-    title: &str,
-    note: &'static str,
-    body: Html,
-    actions: &[CardAction],
-    player: &Player,
-) -> Html {
-    let permitted = actions
-        .iter()
-        .filter(|it| player.permissions.permits_action(&it.action));
-    let buttons = permitted.map(|it| {
-        button(
-            "btn",
-            it.label.clone(),
-            Message::Act(Box::new(it.action.clone())),
-        )
-    });
-    html! {
-        <section class="detail-card" tabindex="-1" aria-label={title.to_owned()}>
-            <div class="card-head"><h2>{title.to_owned()}</h2><span>{note}</span>{close_button("close-card", Message::Close)}</div>
-            // It scrolls if there are many keys.
-            <div class="card-body" tabindex="0">{body}</div>
-            <div class="card-actions">{for buttons}</div>
-        </section>
-    }
 }

@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 /// The CSS selector for the elements left out of exported images: controls, their hints, and selection and focus marks.
 const EXCLUDED_SELECTOR: &str =
-    "button, .brackets, .focus-ring, .stroke, .wall-text, .flight.selected .frame";
+    "button, .power, .brackets, .focus-ring, .stroke, .wall-text, .flight.selected .frame";
 
 /// A user action in the storyboard editor.
 #[derive(Clone, PartialEq, Debug)]

@@ -35,6 +35,7 @@ pub fn view(topology: &topology::State, player: &Player) -> Html {
                 {error_alert("network-error", player.error_for_view(ViewId::Selected))}
                 {view_form(player)}
                 <div class="row choose">
+                    {button("btn", tr!("cut.open"), Navigation::ChooseSides)}
                     {button("btn", tr!("client.new"), Message::SelectUnusedClient)}
                 </div>
             </div>

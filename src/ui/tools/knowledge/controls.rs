@@ -1,18 +1,15 @@
-//! The controls of the single-member view: member picker, status line, step buttons and time slider.
+//! The controls of the single-member view: member picker, status line and time slider.
 
 use super::{Message, State};
 use crate::base::CollectByInsert;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{MemberStatus, StatusInterval};
-use crate::ui::components::{
-    STEP_BACK_ICON_PATH, STEP_FORWARD_ICON_PATH, on_input, selected_index, svg_icon_button,
-    term_style,
-};
+use crate::ui::components::{on_input, selected_index, term_style};
 use crate::ui::player::{Navigation, Player, dispatcher};
 use crate::ui::scheduler::{MotionKind, view_animated};
 use crate::view::commands::CommandTarget;
-use crate::words::{key, tr};
+use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
@@ -47,9 +44,8 @@ pub fn view_status_line(state: &State, player: &Player) -> Html {
     html! { <div class="say"><p data-testid="deed" aria-live={live}>{text}</p></div> }
 }
 
-/// Renders the step buttons, a time slider that shows the member's roles over time, and the clock. `play` is the play
-/// button, placed between the step buttons.
-pub fn view_playback_controls(player: &Player, play: Html) -> Html {
+/// Renders a time slider that shows the member's roles over time, and the clock.
+pub fn view_time_slider(player: &Player) -> Html {
     let session = &player.session;
     let end = session.end().time.0.max(1);
     let mut lanes = session.summary().member_timelines().iter();
@@ -71,11 +67,6 @@ pub fn view_playback_controls(player: &Player, play: Html) -> Html {
     let oninput = on_input(|us| Message::Seek(SimTime(us.parse::<f64>().unwrap_or(0.0) as u64)));
     html! {
         <>
-            <div class="small-controls">
-                {svg_icon_button("btn ghost icon", key!("know.before"), STEP_BACK_ICON_PATH, Message::StepToMemberEvent(false))}
-                {play}
-                {svg_icon_button("btn ghost icon", key!("know.next"), STEP_FORWARD_ICON_PATH, Message::StepToMemberEvent(true))}
-            </div>
             <div class="own-time">
                 <div aria-hidden="true">{for bars}</div>
                 <input type="range" min="0" max={end.to_string()} step="any" value={session.now().0.to_string()}

@@ -6,7 +6,7 @@ mod controls;
 mod diagram;
 mod state_table;
 
-pub use controls::{view_member_picker, view_playback_controls, view_status_line};
+pub use controls::{view_member_picker, view_status_line, view_time_slider};
 pub use diagram::view_diagram;
 pub use state_table::view_own_state;
 

@@ -431,15 +431,9 @@ impl State {
         })
     }
 
-    /// Returns whether to offer the partition button for the current task. True if the lesson's script partitions the
-    /// network anywhere. Also true for every puzzle, since a missing button would be a clue to the solution.
-    pub fn may_need_partition(&self) -> bool {
-        let Some(guide) = self.guide().filter(|guide| guide.task().is_some()) else {
-            return false;
-        };
-        let actions = guide.played().steps.iter().flat_map(|step| &step.actions);
-        let mut cuts = actions.filter(|item| matches!(item.action, Action::Partition { .. }));
-        guide.is_puzzle() || cuts.next().is_some()
+    /// Returns whether the student is solving a puzzle.
+    pub fn is_solving_puzzle(&self) -> bool {
+        self.puzzle.is_some() && self.phase() == Some(StepPhase::Doing)
     }
 
     /// Handles the lesson's navigation messages, such as `Next`, `Back`, `GoToStep` and `Answer`.

@@ -88,8 +88,14 @@ impl Pacer {
         let seen = std::mem::replace(&mut self.last_action_count, actions.len());
         let was_paused = std::mem::replace(&mut self.was_paused, is_paused);
         let script = &guide.played_step().actions;
+        let cuts = |it: &Action| matches!(it, Action::Partition { .. } | Action::CutLinks { .. });
+        let heals = |it: &Action| matches!(it, Action::Heal | Action::MendLinks { .. });
         let needs = |action: &Action| {
-            let is_same_kind = |needed| discriminant(needed) == discriminant(action);
+            let is_same_kind = |needed| {
+                discriminant(needed) == discriminant(action)
+                    || cuts(needed) && cuts(action)
+                    || heals(needed) && heals(action)
+            };
             // Scripts don't edit manifests. They stop and start etcd, as the kubelet does after an edit.
             is_client_action(action)
                 || matches!(action, Action::SetKubelet { .. })
@@ -178,6 +184,10 @@ impl Pacer {
 
     /// Sets the playback speed for the current point in the lesson, keeping any offset that the user has applied.
     pub fn update_speed(&mut self, guide: &Guide, player: &mut Player) {
+        if player.playback.is_speed_pinned {
+            (self.last_speed, self.speed_offset) = (None, 0);
+            return;
+        }
         let chosen = player.playback.speed;
         if let Some(set) = self.last_speed.filter(|set| *set != chosen) {
             self.speed_offset += chosen.index() as isize - set.index() as isize;

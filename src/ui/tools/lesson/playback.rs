@@ -39,8 +39,15 @@ impl State {
         has_new_hint || has_new_events
     }
 
-    /// Reveals the first hint immediately if the student's latest action does not lead toward the task's goal.
-    pub fn hint_if_off_track(&mut self, player: &Player) {
+    /// Checks the task's goals after a step, and reveals the first hint if the student's action doesn't lead to them.
+    pub fn after_user_input(&mut self, player: &mut Player) {
+        if let Some(OpenLesson { guide, .. }) = &mut self.open_lesson
+            && guide.phase() == StepPhase::Doing
+            && !player.playback.is_playing
+            && let Some(event) = guide.poll(&mut player.session)
+        {
+            self.handle_guide_event(event, player);
+        }
         if let Some(OpenLesson { guide, .. }) = &mut self.open_lesson
             && self.pacer.is_off_track(guide, player)
             && guide.revealed_hints().is_empty()
@@ -80,7 +87,7 @@ impl State {
         self.enter_phase(player);
         player.emit(Navigation::CloseView(ViewId::Why));
         // The selection belongs to the previous phase.
-        player.emit(Effect::CloseActionBar);
+        player.emit(Effect::CloseCard);
         player.emit(Effect::Focus(match self.phase() {
             Some(StepPhase::Asking) => "#lesson-question",
             Some(StepPhase::Doing) => "#lesson-words",

@@ -1,7 +1,6 @@
 //! Space and the arrow keys. They control playback only while the playground has the focus, and otherwise scroll the page.
 
-use super::Message;
-use crate::ui::player::{Navigation, Permission, Player, dispatcher};
+use crate::ui::player::{Control, Navigation, Permission, Player, dispatcher};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
@@ -27,7 +26,7 @@ pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
         }
         match &event.key()[..] {
             " " if closest(&event, "button, summary").is_none() => {
-                dispatcher().emit(Message::PlayOrPause)
+                dispatcher().emit(Navigation::Press(Control::PlayOrPause))
             }
             key @ ("ArrowLeft" | "ArrowRight") if may_step => {
                 dispatcher().emit(Navigation::StepSentence(key == "ArrowRight"))
@@ -40,7 +39,7 @@ pub fn on_key_down(player: &Player) -> Callback<KeyboardEvent> {
 
 /// Moves the focus from a clicked button to the playground, so that Space pauses instead of pressing the button again.
 pub fn on_mouse_up(event: MouseEvent) {
-    const ROOT: &str = ".pg:has(:focus:is(.btn, .pg-link, .pg-write, .stage [role=button]))";
+    const ROOT: &str = ".pg:has(:focus:is(.btn, .pg-link, .request-row, .stage [role=button]))";
     if let Some(root) = closest(&event, ROOT) {
         let options = FocusOptions::new();
         options.set_prevent_scroll(true);

@@ -1,21 +1,19 @@
-//! The playground's controls and panels: client cards, fault buttons, playback controls, status line, request list and
-//! guided tour. Their view models are in [`crate::view::playground`].
+//! The playground's controls and panels: client cards, *Crash the leader*, rewind slider, status line and guided tour.
+//! Their view models are in [`crate::view::playground`].
 
 mod clients;
 mod controls;
 mod keyboard;
 mod notice;
-mod request_list;
 mod saved_state;
 mod status;
 mod tour;
 mod update;
 
 pub use clients::view_client_cards;
-pub use controls::{view_cluster_size, view_fault_and_play_buttons, view_rewind_bar};
+pub use controls::{view_cluster_size, view_playback_bar};
 pub use keyboard::{on_key_down, on_mouse_up};
 pub use notice::{Notice, view_notice};
-pub use request_list::view_requests;
 pub use saved_state::SavedState;
 pub use status::view_status_line;
 pub use tour::{view_restart_tour_button, view_tour};
@@ -24,7 +22,7 @@ use crate::cluster::ClientId;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Session};
-use crate::ui::player::{Chunk, Player, RefreshFrequency, Speed, Tool, ViewId};
+use crate::ui::player::{Chunk, Player, RefreshFrequency, Tool, ViewId};
 use crate::ui::scheduler::Shared;
 use crate::view::playground::{
     self, CLIENT_IDS, ClientCard, ClientCommand, ClientSettings, CrashButton, EventTrack, Prompt,
@@ -61,10 +59,6 @@ pub enum Message {
     PlayOrPause,
     /// Moves the playhead and pauses.
     Seek(SimTime),
-    /// Moves the playhead and starts playback.
-    PlayFrom(SimTime),
-    /// Sets a fixed playback speed, or automatic speed for `None`.
-    SetSpeed(Option<Speed>),
     /// Takes back an action in the past, and restores the actions that it replaced.
     Undo,
     DismissNotice,

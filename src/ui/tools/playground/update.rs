@@ -3,7 +3,6 @@
 use super::{Message, Notice, State};
 use crate::cluster::{Action, ClientId, EtcdVersion};
 use crate::ui::player::{Effect, PlaybackHold, Player, ViewId};
-use crate::view::narrator::{step_to_next_sentence, step_to_previous_sentence};
 use crate::view::playground::{self, CLUSTER_SIZES, ClientCommand, CrashButton, TOUR_CLUSTER_SIZE};
 use crate::words::tr;
 
@@ -34,6 +33,8 @@ impl State {
             self.has_shown_partition_hint |= self.notice == Some(Notice::PartitionHint);
         }
         self.awaits_play &= !playback.is_playing;
+        self.notice
+            .take_if(|it| it.is_about_step() && playback.is_playing);
         before.is_some()
     }
 
@@ -58,7 +59,7 @@ impl State {
             }
             Message::ToggleMenu(client) => self.open_menu = Some(client),
             Message::CrashOrRestart => crash_or_restart(player)?,
-            Message::PartitionOrHeal => self.partition_or_heal(player)?,
+            Message::PartitionOrHeal => player.partition_or_heal(&mut self.client_settings),
             Message::Reset => {
                 let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
                 self.start_new_cluster(members, with_tour, player);
@@ -79,13 +80,10 @@ impl State {
                 player.emit(Effect::Focus("[data-press=write-a]"));
             }
             Message::PlayOrPause => player.toggle_playback(),
-            Message::Seek(time) | Message::PlayFrom(time) => {
+            Message::Seek(time) => {
                 player.seek_time(time);
                 player.playback.hold = PlaybackHold::None;
-                player.playback.is_playing = message == Message::PlayFrom(time);
             }
-            Message::SetSpeed(Some(speed)) => player.playback.set_speed(speed),
-            Message::SetSpeed(None) => player.playback.enable_auto_speed(),
             Message::Undo => self.undo(player),
             Message::DismissNotice => self.notice = None,
         }
@@ -110,35 +108,15 @@ impl State {
         Ok(())
     }
 
-    fn partition_or_heal(&mut self, player: &mut Player) -> Result<(), String> {
-        let world = player.session.world();
-        let action = if playground::is_partitioned(world) {
-            Action::Heal
-        } else {
-            playground::partition_action(world, &mut self.client_settings)
-                .ok_or(tr!("playground.no-network"))?
-        };
-        player.try_action(action, ViewId::Stage);
-        Ok(())
-    }
-
     /// Pauses at the next or the previous sentence. It has no message of this tool, so that its code can load later.
     pub fn step(&mut self, forward: bool, player: &mut Player) {
-        player.error = None;
         self.notice.take_if(|it| it.is_about_step());
-        (player.playback.is_playing, player.playback.hold) = (false, PlaybackHold::None);
-        let (has_moved, notice) = if forward {
-            (
-                step_to_next_sentence(&mut player.session),
-                Notice::NoNextStep,
-            )
+        let notice = if forward {
+            Notice::NoNextStep
         } else {
-            (
-                step_to_previous_sentence(&mut player.session),
-                Notice::NoPreviousStep,
-            )
+            Notice::NoPreviousStep
         };
-        if !has_moved && !matches!(self.notice, Some(Notice::Replaced { .. })) {
+        if !player.step_sentence(forward) && !matches!(self.notice, Some(Notice::Replaced { .. })) {
             self.notice = Some(notice);
         }
     }

@@ -259,7 +259,7 @@ impl State {
             player.emit(Navigation::Select(CommandTarget::Network, false));
         }
         // Focus the play button, so that the space bar pauses instead of reopening the settings.
-        player.emit(Effect::Focus(".play"));
+        player.emit(Effect::Focus("[data-press=play]"));
     }
 
     fn build_session(&self, options: WorldOptions, seed: u64) -> Result<Session, String> {

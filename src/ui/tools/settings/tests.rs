@@ -45,7 +45,7 @@ impl Fixture {
 fn a_preset_starts_with_its_options() {
     let mut page = Fixture::open(5);
     page.send(Message::SetPreset(Preset::Continents));
-    assert_eq!(page.send(Message::Start), Some(".play"));
+    assert_eq!(page.send(Message::Start), Some("[data-press=play]"));
     assert_eq!(page.options(), &Preset::Continents.options());
     assert_eq!(page.state.preset, Preset::Continents, "loaded from the run");
 }

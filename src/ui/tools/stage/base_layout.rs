@@ -9,28 +9,22 @@ use crate::view::stage::{partition_lines, playground_layout};
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
 
+/// The stage's zoom from which `styles/projector.css` enlarges the client cards, and the factor by which it does.
+const ENLARGED_CARDS: (f64, f64) = (1.2, 1.3);
+
 /// The kind of page that hosts the stage (cluster diagram). Pages differ in which controls cover the diagram's corners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum PageKind {
     Lesson,
-    /// The main simulator page. The view switcher and the network buttons cover the diagram's upper corners.
+    /// The main simulator page. The view switcher and the network button cover the diagram's upper corners.
     Workbench,
-    /// A cluster embedded in another site. The partition buttons cover the diagram's upper right corner.
+    /// A cluster embedded in another site.
     Embed,
     /// The playground page. A card for one client covers each upper corner of the diagram.
     Playground,
 }
 
 impl PageKind {
-    fn from_props(props: &StageProps) -> PageKind {
-        match (&props.playground_links, props.hides_controls) {
-            (Some(_), _) => PageKind::Playground,
-            (None, true) => PageKind::Lesson,
-            (None, false) if props.is_embedded => PageKind::Embed,
-            (None, false) => PageKind::Workbench,
-        }
-    }
-
     fn place_members(self, ids: &[NodeId], size: (f64, f64), corners: &[Rect]) -> StageLayout {
         if self == PageKind::Playground {
             playground_layout::layout_members(ids, size, corners)
@@ -43,14 +37,18 @@ impl PageKind {
     /// `zoom` is the diagram's scale factor. The hard-coded sizes must match the style sheets.
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
-            PageKind::Lesson => return Vec::new(),
+            PageKind::Lesson | PageKind::Embed => return Vec::new(),
             PageKind::Playground => {
+                let (min_zoom, factor) = ENLARGED_CARDS;
+                let zoom = if zoom >= min_zoom {
+                    zoom / factor
+                } else {
+                    zoom
+                };
                 return playground_layout::client_card_areas(size, zoom).to_vec();
             }
-            PageKind::Embed if size.0 < NARROW_WIDTH_PX => (4.0, [(0.0, 0.0), (108.0, 44.0)]),
-            PageKind::Embed => (8.0, [(0.0, 0.0), (144.0, 50.0)]),
-            PageKind::Workbench if size.0 < NARROW_WIDTH_PX => (4.0, [(92.0, 46.0), (132.0, 88.0)]),
-            PageKind::Workbench => (8.0, [(160.0, 70.0), (272.0, 50.0)]),
+            PageKind::Workbench if size.0 < NARROW_WIDTH_PX => (4.0, [(92.0, 46.0), (92.0, 46.0)]),
+            PageKind::Workbench => (8.0, [(160.0, 70.0), (100.0, 50.0)]),
         };
         let area = |start: f64, (width, height): (f64, f64)| Rect {
             left: start,
@@ -100,12 +98,20 @@ impl LayoutInputs {
         if !props.replication_status.partition_sides.is_empty() {
             sides = frame.partition_groups.to_vec();
         }
+        if let Some(draft) = props.draft_sides() {
+            sides = draft.clone();
+            // The first side is the one without a line around it.
+            let largest = (0..sides.len())
+                .rev()
+                .max_by_key(|index| sides[*index].len());
+            sides.swap(0, largest.unwrap_or(0));
+        }
         let client_links = props.playground_links.iter().flatten();
         LayoutInputs {
             size,
             zoom,
             member_ids: frame.member_ids.to_vec(),
-            page: PageKind::from_props(props),
+            page: props.page,
             worker_node_count: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
             partition_sides: sides,
             client_endpoints: client_links.map(|link| link.member).collect(),

@@ -2,7 +2,7 @@
 //! layers.
 
 use super::base_layout::LayoutInputs;
-use super::controls::{view_corner_buttons, view_open_card, view_selection_bar};
+use super::controls::{view_corner_buttons, view_open_card};
 use super::gesture::{Gesture, hit_radius, prevent_scroll_during_drag};
 use super::label_schedule::LabelSchedule;
 use super::member::MemberProps;
@@ -11,7 +11,7 @@ use super::messages::{LostMessageProps, MessageProps};
 use super::network::{LinksProps, member_side_letter, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
 use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
-use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
+use super::{PageKind, StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
 use crate::cluster::Address;
 use crate::ui::browser::{Listener, SizeObserver, initial_element_size, media_matches};
 use crate::ui::components::error_alert;
@@ -105,6 +105,9 @@ impl Component for StageDiagram {
         match event {
             DiagramMessage::Resized(width, height) => {
                 self.size = (width, height);
+                if ctx.props().open_card.is_some() {
+                    dispatcher().emit(super::Message::Resized);
+                }
                 self.update_layout(ctx.props());
             }
             DiagramMessage::PointerDown(event) => {
@@ -156,7 +159,7 @@ impl Component for StageDiagram {
         });
         html! {
             // Cancel `selectstart`, or drawing a line in Safari would select the members' names.
-            <div class={classes!("stage", props.is_action_bar_open.then_some("with-bar"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref} data-alone={props.highlights.dims_others.to_string()}
+            <div class={classes!("stage", props.draft_sides().map(|_| "choosing-sides"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref} data-alone={props.highlights.dims_others.to_string()}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
                     aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.partition_sides)}>
@@ -166,8 +169,10 @@ impl Component for StageDiagram {
                     if let Some(positions) = &self.positions { {self.view_messages(props, positions)} }
                 </div>
                 if let Some(positions) = &self.positions { {view_open_card(props, positions, zoom)} }
-                if !props.hides_controls {
-                    if let Some(positions) = &self.positions { {view_selection_bar(props, positions, zoom)} }
+                <p class="visually-hidden" role="status" data-testid="sides">
+                    {props.frame.names.partition_announcement(props.draft_sides().unwrap_or(&props.frame.partition_sides))}
+                </p>
+                if props.page != PageKind::Playground && props.fixed_size.is_none() {
                     {view_corner_buttons(props)}
                     <div class="stage-notice">{error_alert("stage-error", props.error.clone())}</div>
                 }
@@ -202,7 +207,9 @@ impl StageDiagram {
         let is_split_vote =
             matches!(&props.replication_status.quorum_meters[..], [meter] if meter.is_split_vote());
         if props.hides_spoilers && !is_split_vote
-            || props.hides_controls && props.frame.member_ids.len() == 1
+            || props.draft_sides().is_some()
+            || matches!(props.page, PageKind::Lesson | PageKind::Playground)
+                && props.frame.member_ids.len() == 1
         {
             self.quorum_meters = MetersByPartitionSide::default();
         } else {
@@ -271,7 +278,7 @@ impl StageDiagram {
         let heartbeat_links = props.replication_status.heartbeat_links.clone();
         let links = LinksProps {
             positions: positions.clone(),
-            selected: props.is_action_bar_open.then_some(props.selection.target),
+            selected: Some(props.selection.target).filter(|it| props.marks(*it)),
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hovered: self.hovered_link.filter(|_| self.gesture.is_none()),
@@ -288,7 +295,7 @@ impl StageDiagram {
                 {memo(links)}
                 // A client's card may have to overlap a partition line, and must not hide it.
                 <g>{view_clients(props, positions)}</g>
-                {view_partition_lines(positions, &props.frame.names, props.can_cut.then_some(&grab))}
+                {view_partition_lines(positions, &props.frame.names, (props.can_cut && props.draft_sides().is_none()).then_some(&grab))}
                 {partition_sides::view_labels(positions, sides)}
                 {view_etcd_key_caption(&props.replication_status.key, positions)}
                 <g>{for self.meter_props(props, positions).map(|(region, card)| keyed_memo(region as u64, card))}</g>
@@ -361,8 +368,16 @@ impl StageDiagram {
         let is_request = |flight: &Shared<FlightView>| flight.shape == MessageShape::Request;
         let flights = props.frame.messages_in_flight.iter().filter(is_drawn);
         let messages = flights.filter_map(|flight| {
-            let is_selected = props.selection.target == CommandTarget::Message(flight.id);
-            let path = positions.message_path(flight)?;
+            let is_selected = props.marks(CommandTarget::Message(flight.id));
+            // A lesson that highlights messages means the requests, not the replies.
+            let highlight = props.highlights.message_highlight(flight.from, flight.to);
+            let highlight = highlight.filter(|is_self| !is_self || is_request(flight));
+            let is_subject = highlight == Some(true);
+            let path = if is_subject {
+                positions.path_for_card(flight, true)?
+            } else {
+                positions.message_path(flight)?
+            };
             // A label may pass over a quorum meter, but must not cover it during a pause.
             let rests_on_meter = |now| {
                 flight.stopped.is_none()
@@ -370,27 +385,21 @@ impl StageDiagram {
                         .label_schedule
                         .label_overlaps_areas(flight.id, now, &meters)
             };
-            let label_path = if is_selected || positions.is_playground {
+            let label_path = if is_selected || is_subject || positions.is_playground {
                 Some(path)
             } else if props.paused_at.is_some_and(rests_on_meter) {
                 None
             } else {
                 self.label_schedule.label_path(flight.id, &path)
             };
-            let highlighted = props.highlights.message_highlight(flight.from, flight.to);
             let message = MessageProps {
                 path,
                 message: flight.clone(),
                 is_selected,
-                // A lesson that highlights messages means the requests, not the replies.
-                is_highlight_direct: highlighted.filter(|is_self| !is_self || is_request(flight)),
+                is_highlight_direct: highlight,
                 label_path,
-                button_ends: (positions.is_playground && props.is_paused).then(|| {
-                    [flight.from, flight.to]
-                        .map(|end| props.frame.names.address_name(end))
-                        .join(" → ")
-                }),
-                selects_on_press: positions.is_playground,
+                names: props.frame.names.clone(),
+                is_button: props.is_paused,
                 size_metrics: positions.member_layout.member_metrics(),
                 unlabelled_scale: positions.member_layout.decoration_scale(),
             };
@@ -402,7 +411,7 @@ impl StageDiagram {
 
 /// Returns the partition sides to tint by whether they have a quorum. Empty if the tint would reveal a quiz answer.
 fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
-    if props.hides_spoilers {
+    if props.hides_spoilers || props.draft_sides().is_some() {
         &[]
     } else {
         &props.replication_status.partition_sides
@@ -437,21 +446,24 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
         let is_student = props.highlights.student_member == Some(member.id);
         let mut heartbeats = replication.heartbeat_links.iter();
         let is_last_selected = props.last_selected_member == member.id;
-        let card = props.open_card.as_ref().map(|it| it.target);
         let member_props = MemberProps {
             member: member.clone(),
             short_name,
             positions: positions.clone(),
-            is_selected: if positions.is_playground {
-                card == Some(CommandTarget::Member(member.id))
-            } else {
+            // The workbench's shortcuts act on the member that was selected last.
+            is_selected: if props.page == PageKind::Workbench {
                 is_last_selected && !props.selection.target.is_worker_node()
+            } else {
+                props.marks(CommandTarget::Member(member.id))
             },
             is_last_selected,
-            has_power_button: props.has_power_buttons,
+            has_power_button: props.has_power_buttons && props.draft_sides().is_none(),
             is_highlighted: is_student || props.highlights.has_member(member.id),
             is_played_by_student: is_student,
-            side_letter: member_side_letter(&props.frame.partition_sides, member.id),
+            side_letter: member_side_letter(
+                props.draft_sides().unwrap_or(&props.frame.partition_sides),
+                member.id,
+            ),
             side_has_quorum: { tinted_sides(props).iter() }
                 .find(|side| side.members.contains(&member.id))
                 .filter(|side| !side.awaits_leader())

@@ -27,7 +27,7 @@ pub fn view_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
         <>
             {view_disk_badge(machine, at(1.0, 1.0))}
             {view_clock_badge(machine, at(-1.0, 1.0))}
-            {view_backlog_badge(machine, at(-1.0, -1.0))}
+            {view_backlog_badge(machine, at(-1.3, 0.1))}
             if machine.expired {
                 {view_expired_cert_badge(transform(offset + if machine.failure.is_some() { 22.0 } else { 0.0 }, -offset))}
             }

@@ -54,7 +54,7 @@ pub fn prevent_scroll_during_drag(event: Event) {
 impl Gesture {
     /// Returns the gesture that starts at `at`, other than on a partition line.
     pub fn new(positions: &Positions, at: Point) -> Gesture {
-        let can_move = positions.is_playground && !positions.partition_lines().is_empty();
+        let can_move = !positions.partition_lines().is_empty();
         match positions.member_layout.member_at(at).filter(|_| can_move) {
             Some(member) => Gesture::DragMember(member, at, at),
             None => Gesture::DrawLine(vec![at]),
@@ -131,17 +131,13 @@ impl Gesture {
             Gesture::DrawLine(stroke) => {
                 let (first, last) = (*stroke.first()?, *stroke.last()?);
                 if let Some((rest, cut_off)) = split_members(positions, stroke) {
-                    return Some(if positions.is_playground {
-                        Message::Split(rest, cut_off)
-                    } else {
-                        Message::Isolate(cut_off)
-                    });
+                    return Some(Message::Split(rest, cut_off));
                 }
                 if first.distance(last) > MAX_CLICK_DISTANCE_PX {
                     return None;
                 }
                 let Some(link) = positions.link_at(first, radius) else {
-                    return Some(Message::CloseActionBar);
+                    return Some(Message::ClickBackground);
                 };
                 dispatcher().emit(Navigation::Select(link, false));
                 None

@@ -8,7 +8,7 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::commands::{Command, CommandTarget};
+use crate::view::commands::CommandTarget;
 use crate::view::replication::{truncate, truncate_key};
 use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::{
@@ -19,7 +19,9 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The minimum radius at which a member's circle fits two lines of text, in pixels.
-const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
+pub const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
+/// The radius below which a power button would hide its member, in pixels. The card still has *Crash*.
+const MIN_POWER_RADIUS_PX: f64 = 13.0;
 
 #[derive(PartialEq)]
 pub struct MemberProps {
@@ -57,12 +59,10 @@ impl Memo for MemberProps {
             layout.decoration_scale(),
             layout.member_metrics().decoration_scale,
         );
-        let is_playground = self.positions.is_playground;
         let target = CommandTarget::Member(member.id);
         let onclick = on_click(Navigation::Select(target, false));
         // On the selected member, Space is left to the play/pause shortcut.
-        let onkeydown =
-            on_activation_key(Navigation::Select(target, is_playground), !self.is_selected);
+        let onkeydown = on_activation_key(Navigation::Select(target, true), !self.is_selected);
         let (at, hue) = (svg_translate(pos.at), color_style(member));
         let role = role_attribute(member.role);
         let paused = member.machine.paused.to_string();
@@ -73,7 +73,7 @@ impl Memo for MemberProps {
                 <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue}
                     data-member={member.id.to_string()} data-role={role} data-term={member.term.to_string()}
                     data-paused={paused.clone()} data-spoken={highlighted.clone()} data-stale-leader={self.is_stale_leader().to_string()}
-                    aria-pressed={self.is_selected.to_string()} data-last-selected={(is_playground && self.is_last_selected).then_some("")}
+                    aria-pressed={self.is_selected.to_string()} data-last-selected={self.is_last_selected.then_some("")}
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
                     {view_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
                     if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
@@ -96,9 +96,9 @@ impl Memo for MemberProps {
                     {self.view_inner_text(pos, layout)}
                     {self.view_label(pos, layout)}
                     if let Some(value) = &self.key_value { {value.view_badges(pos, layout, self.hides_spoilers)} }
-                    if !is_playground { {fault_badges::view_badges(&member.machine, radius, scale)} }
+                    {fault_badges::view_badges(&member.machine, radius, scale)}
                 </g>
-                if self.has_power_button { {self.view_power_button(pos, layout)} }
+                if self.has_power_button && (self.positions.is_playground || radius >= MIN_POWER_RADIUS_PX) { {self.view_power_button(pos, layout)} }
             </>
         }
     }
@@ -148,7 +148,7 @@ impl MemberProps {
             _ => tr!("value.crash", member = self.member.name),
         };
         let (offset, radius) = layout.member_metrics().power_button();
-        let toggle = PlayerMessage::ToggleFault(Command::Crash, self.member.id);
+        let toggle = PlayerMessage::TogglePower(self.member.id);
         html! {
             <g class="power" role="button" tabindex="0" transform={svg_translate(pos.at.moved(offset.x, offset.y))} data-power={self.member.id.to_string()}
                 aria-label={label.clone()} onclick={on_click(toggle)} onkeydown={on_activation_key(toggle, true)}>
@@ -174,11 +174,7 @@ impl MemberProps {
     /// its short name. A smaller line above may show the key, the short name or the term.
     fn view_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
-        let min_font = if self.positions.is_playground && radius < 24.0 {
-            9.0
-        } else {
-            10.0
-        };
+        let min_font = if radius < 24.0 { 9.0 } else { 10.0 };
         let font = (radius * 0.28).clamp(min_font, 12.0);
         let heading = match value {
             Some(value) if layout.fits_key_name() => {
@@ -186,11 +182,7 @@ impl MemberProps {
                 let key = truncate_key(&value.key, columns);
                 Some(("applied-key", format!("{key} =")))
             }
-            Some(value)
-                if self.positions.is_playground
-                    && pos.label != LabelPlace::Hidden
-                    && radius >= MIN_TWO_LINE_RADIUS_PX =>
-            {
+            Some(value) if pos.label != LabelPlace::Hidden && radius >= MIN_TWO_LINE_RADIUS_PX => {
                 Some((
                     "applied-key",
                     truncate_key(&value.key, 4.max((radius / 4.8) as usize)),

@@ -1,6 +1,6 @@
 //! Draws a message in flight (a Raft RPC or a client request) on the stage, and the cross that marks a lost one.
 
-use crate::ui::components::{on_activation_key, on_click, term_style};
+use crate::ui::components::{on_activation_key, term_style};
 use crate::ui::player::{Navigation, dispatcher};
 use crate::ui::scheduler::{Memo, MessagePath, MotionKind, Shared, view_animated};
 use crate::view::commands::CommandTarget;
@@ -10,7 +10,7 @@ use crate::view::stage::geometry::{
     LABEL_OFFSET_PX, LabelSide, MemberMetrics, Point, StageMarker, flight_fraction, format_coord,
     svg_translate,
 };
-use crate::view::{FlightView, LossView, MessageShape};
+use crate::view::{FlightView, LossView, MessageShape, Names};
 use yew::prelude::*;
 
 /// Props of a message in flight, drawn as a solid card (request), a hollow pill (reply) or a dot (no label).
@@ -19,10 +19,9 @@ pub struct MessageProps {
     pub message: Shared<FlightView>,
     pub path: MessagePath,
     pub is_selected: bool,
-    /// The names of the sender and the receiver, if the keyboard can reach the message.
-    pub button_ends: Option<String>,
-    /// Whether `pointerdown` selects the message. A moving message has often left the pointer before a click ends.
-    pub selects_on_press: bool,
+    pub names: Shared<Names>,
+    /// Whether the keyboard can reach the message.
+    pub is_button: bool,
     /// `Some(true)` if the lesson highlights this message, `Some(false)` if the lesson highlights only the message's
     /// sender or receiver, and `None` otherwise.
     pub is_highlight_direct: Option<bool>,
@@ -48,13 +47,11 @@ fn color_style(flight: &FlightView) -> &'static str {
 impl Memo for MessageProps {
     fn view(&self) -> Html {
         let flight = &self.message;
-        let is_button = self.button_ends.is_some();
+        let is_button = self.is_button;
         let target = CommandTarget::Message(flight.id);
         let select = Navigation::Select(target, false);
-        let onclick = (!self.selects_on_press).then(|| on_click(select));
-        let onpointerdown = self
-            .selects_on_press
-            .then(|| dispatcher().reform(move |_: PointerEvent| select));
+        // A moving message has often left the pointer before a click ends.
+        let onpointerdown = dispatcher().reform(move |_: PointerEvent| select);
         if flight.label.is_empty() {
             let class = classes!(
                 "flight",
@@ -65,7 +62,7 @@ impl Memo for MessageProps {
             let dot = html! { <circle r={format_coord(2.0 + 2.0 * self.unlabelled_scale)} /> };
             return html! {
                 <div class={class} style={color_style(flight)} aria-hidden="true"
-                    data-flight={flight.id.0.to_string()} {onclick} {onpointerdown}>
+                    data-flight={flight.id.0.to_string()} {onpointerdown}>
                     {view_animated("svg", "", MotionKind::Message(self.path), dot)}
                 </div>
             };
@@ -103,10 +100,8 @@ impl Memo for MessageProps {
                 </>
             }
         };
-        let name = match &self.button_ends {
-            Some(ends) => format!("{}, {ends}: {}", flight.label, flight.description),
-            None => flight.description.clone(),
-        };
+        let [from, to] = [flight.from, flight.to].map(|end| self.names.address_name(end));
+        let name = format!("{}, {from} → {to}: {}", flight.label, flight.description);
         let label = self.label_path.map(|path| {
             let text = html! {
                 <>{shape(card)}<g font-size={format_coord(self.size_metrics.badge_font_size)}><text dy="0.34em">{flight.label.clone()}</text></g></>
@@ -117,7 +112,7 @@ impl Memo for MessageProps {
             <div {class} style={color_style(flight)} role={if is_button { "button" } else { "img" }} tabindex={is_button.then_some("0")}
                 {onpointerdown} onkeydown={is_button.then(|| on_activation_key(Navigation::Select(target, true), true))}
                 data-spoken={highlighted} data-flight={flight.id.0.to_string()}
-                {onclick} aria-label={name}>
+                aria-label={name}>
                 // A label that is shown along the whole path needs no unlabelled card under it.
                 if self.label_path != Some(self.path) { {view_animated("svg", "", MotionKind::Message(self.path), shape(unlabelled))} }
                 {label}

@@ -1,13 +1,14 @@
 //! The positions of members, clients and messages on the stage, and hit testing for links.
 
 use super::base_layout::{BaseLayout, LayoutInputs};
+use super::member::MIN_TWO_LINE_RADIUS_PX;
 use super::{StageProps, messages};
 use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::scheduler::{MessagePath, Shared};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::display_width;
-use crate::view::stage::geometry::{Point, Rect, distance_to_segment, message_path};
+use crate::view::stage::geometry::{LabelPlace, Point, Rect, distance_to_segment, message_path};
 use crate::view::stage::partition_areas;
 use crate::view::stage::partition_lines::{self, Cut};
 use crate::view::{FlightView, LinkView};
@@ -100,7 +101,12 @@ impl Positions {
         let cards = clients.iter().filter(|_| !is_playground);
         let cards = cards.map(|at| Rect::around(*at, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1));
         let cards: Vec<Rect> = cards.collect();
-        let needs_caption = !is_playground && !layout.fits_key_name();
+        let names_key = layout.radius >= MIN_TWO_LINE_RADIUS_PX
+            && layout
+                .members
+                .iter()
+                .all(|it| it.label != LabelPlace::Hidden);
+        let needs_caption = !(is_playground || layout.fits_key_name() || names_key);
         Positions {
             partition_groups: props.frame.partition_groups.clone(),
             faulty_links: props.frame.faulty_links.clone(),
@@ -181,9 +187,16 @@ impl Positions {
 
     /// Returns the path of a message from the edge of its sender to the edge of its receiver.
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
+        self.path_for_card(
+            flight,
+            self.is_playground || self.member_layout.fits_key_name(),
+        )
+    }
+
+    /// Like [`Self::message_path`]. If `has_label`, the path is shorter, so that the label fits at both ends.
+    pub fn path_for_card(&self, flight: &FlightView, has_label: bool) -> Option<MessagePath> {
         let layout = &self.member_layout;
-        // Only the playground shows a label along the whole path.
-        let card = if self.is_playground {
+        let card = if has_label {
             layout
                 .member_metrics()
                 .text_badge_size(display_width(&flight.label))
@@ -245,14 +258,7 @@ impl Positions {
     ) -> Option<(Point, f64)> {
         match target {
             CommandTarget::Network => None,
-            CommandTarget::Client(id) => match id.worker_number() {
-                Some(number) => {
-                    let slabs = &self.kubernetes.as_ref()?.slabs;
-                    let slab = slabs.get(usize::from(number) - 1)?;
-                    Some((Point::new((slab.left + slab.right) / 2.0, 0.0), 0.0))
-                }
-                None => self.centre_and_radius(Address::Client(id)),
-            },
+            CommandTarget::Client(id) => self.centre_and_radius(Address::Client(id)),
             CommandTarget::Member(id) => self.centre_and_radius(Address::Member(id)),
             CommandTarget::Link(from, to) => {
                 let (from, _) = self.centre_and_radius(from)?;

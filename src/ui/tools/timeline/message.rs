@@ -6,17 +6,16 @@ use crate::ui::components::chart::Gesture;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     TogglePlay,
-    /// Sets a fixed playback speed, by index into the list of speeds (0 is the slowest).
-    SetSpeed(usize),
-    EnableAutoSpeed,
     Slower,
     Faster,
     /// Moves the playhead to the next (`true`) or previous (`false`) simulation step that matches the filter.
     Step(StepFilter, bool),
     /// Moves the playhead to the next (`true`) or previous (`false`) event of the kind chosen in the step dropdown.
     StepWithCurrentFilter(bool),
-    /// Selects the kind of event that the step buttons jump to.
-    SetStepFilter(StepFilter),
+    /// Selects the kind of event that the step buttons jump to, or sentences for `None`.
+    SetStepFilter(Option<StepFilter>),
+    /// Moves the playhead to the next (`true`) or previous sentence of the status line, or failing that, message.
+    StepSentence(bool),
     /// Selects the next (`true`) or previous (`false`) request that is marked on the timeline.
     SelectAdjacentRequest(bool),
     SeekToStart,

@@ -1,14 +1,13 @@
-//! The timeline: a chart of the simulation run with a lane per member, the playback controls and the clock.
+//! The timeline: a chart of the simulation run with a lane per member, undo and redo, and the clock.
 //!
 //! The [`scheduler`](crate::ui::scheduler) animates the playhead and the ends of the lanes, so the chart doesn't
 //! re-render while the cluster is idle.
 
 mod chart;
 mod clock;
+mod history_controls;
 mod layout;
-mod lesson_controls;
 mod message;
-mod playback_controls;
 mod request_marks;
 mod state;
 mod svg;
@@ -16,9 +15,8 @@ mod svg;
 mod tests;
 
 pub use clock::view_clock;
-pub use lesson_controls::view_lesson_controls;
+pub use history_controls::view_history_controls;
 pub use message::Message;
-pub use playback_controls::view_playback_controls;
 pub use state::State;
 
 use crate::sim::SimTime;

@@ -7,9 +7,10 @@ use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, StepFilter};
 use crate::ui::components::TimelineViewport;
 use crate::ui::components::chart::Gesture;
-use crate::ui::player::{Chunk, Effect, Navigation, Permission, Player, Speed, Tool, ViewId};
+use crate::ui::player::{Chunk, Effect, Navigation, PauseReason, Permission, Player, Tool, ViewId};
 use crate::ui::scheduler::Shared;
 use crate::view::inspector::why::Topic;
+use crate::view::narrator::suits_sentence_steps;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::{self, RequestMark, TimelineView, Window, seek_target};
 use crate::words::tr;
@@ -36,8 +37,8 @@ pub struct State {
     pub outage_summary: Option<String>,
     /// A description of the playhead's position. Empty during playback.
     pub playhead_description: String,
-    /// The kind of event that the step buttons jump to.
-    pub step_filter: StepFilter,
+    /// The kind of event that the step buttons jump to. `None` steps by sentence.
+    pub step_filter: Option<StepFilter>,
     /// The chart's width, zoom and pointer state.
     pub viewport: TimelineViewport,
     /// The playhead's position after the last undo. Playing or stepping forward from there forks a new branch.
@@ -85,11 +86,10 @@ impl Tool for State {
                 self.fork_if_just_undone(player);
                 player.toggle_playback();
             }
-            Message::SetSpeed(step) => player.playback.set_speed(Speed::from_index(step)),
-            Message::EnableAutoSpeed => player.playback.enable_auto_speed(),
             Message::Slower => player.playback.set_speed(player.playback.speed.slower()),
             Message::Faster => player.playback.set_speed(player.playback.speed.faster()),
-            Message::Step(filter, forward) => self.step_to(filter, forward, player),
+            Message::Step(filter, forward) => self.step_to(Some(filter), forward, player),
+            Message::StepSentence(forward) => self.step_to(None, forward, player),
             Message::StepWithCurrentFilter(forward) => {
                 self.step_to(self.step_filter, forward, player)
             }
@@ -134,10 +134,15 @@ impl Tool for State {
             }
             Message::SwitchBranch(id) => player.switch_branch(id),
         }
-        player.playback.is_scrubbing = self.viewport.is_scrubbing();
+        player
+            .playback
+            .set_paused_for(PauseReason::Scrubbing, self.viewport.is_scrubbing());
     }
 
     fn refresh(&mut self, player: &Player) {
+        if player.is_playground {
+            return;
+        }
         let (scene, full) = (player.scene(), player.scene().whole());
         let position = scene.position();
         if position != self.last_playhead {
@@ -304,12 +309,17 @@ impl State {
         }
     }
 
-    fn step_to(&mut self, filter: StepFilter, forward: bool, player: &mut Player) {
+    fn step_to(&mut self, filter: Option<StepFilter>, forward: bool, player: &mut Player) {
         player.playback.is_playing = false;
         if forward {
             self.fork_if_just_undone(player);
         }
-        let found = player.scene_mut().step(filter, forward);
+        let by_sentence =
+            filter.is_none() && player.incident.is_none() && suits_sentence_steps(&player.session);
+        let found = by_sentence && player.step_sentence(forward)
+            || player
+                .scene_mut()
+                .step(filter.unwrap_or(StepFilter::Message), forward);
         player.status = (!found).then(|| tr!("time.nowhere").to_owned());
     }
 

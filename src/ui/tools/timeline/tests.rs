@@ -185,7 +185,7 @@ fn each_step_filter_steps_forward_and_back() {
         StepFilter::Commit,
     ] {
         page.send(Message::SeekToStart);
-        page.send(Message::SetStepFilter(filter));
+        page.send(Message::SetStepFilter(Some(filter)));
         page.send(Message::StepWithCurrentFilter(true));
         let first = page.player.session.steps();
         assert!(first > 0);
@@ -200,7 +200,7 @@ fn each_step_filter_steps_forward_and_back() {
 #[test]
 fn faster_and_slower_change_the_speed_by_one_step() {
     let mut page = Fixture::new();
-    page.send(Message::SetSpeed(3));
+    page.player.playback.set_speed(Speed::from_index(3));
     page.send(Message::Faster);
     assert_eq!(page.player.playback.speed, Speed::from_index(4));
     page.send(Message::Slower);
@@ -285,13 +285,13 @@ fn timeline_updates_when_a_branch_is_renamed_or_deleted() {
 fn new_run_resets_the_zoom_but_keeps_the_step_filter() {
     let mut page = Fixture::new();
     page.send(Message::ZoomBySteps(4));
-    page.send(Message::SetStepFilter(StepFilter::Election));
+    page.send(Message::SetStepFilter(Some(StepFilter::Election)));
     page.player = Player::new(Session::new(WorldOptions::with_members(3), 4).unwrap());
     page.state.reset();
     page.refresh();
     assert_eq!(page.state.timeline.lanes.len(), 3);
     assert_eq!(page.window().from, SimTime::ZERO);
-    assert_eq!(page.state.step_filter, StepFilter::Election);
+    assert_eq!(page.state.step_filter, Some(StepFilter::Election));
 }
 
 /// Runs a client workload of twenty requests per second for three seconds.

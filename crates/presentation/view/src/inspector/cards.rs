@@ -89,6 +89,7 @@ fn member_actions(session: &Session, view: &MemberView) -> Vec<CardAction> {
     let sides = connected_groups(world);
     for side in &sides {
         let label = match sides.len() {
+            2 if sides.contains(&vec![member]) => tr!("command.rejoin").to_owned(),
             2 => tr!("card.move").to_owned(),
             _ => tr!(
                 "card.move-to",

@@ -31,7 +31,7 @@ mod tests;
 pub use crate::course::LessonLink;
 pub use answer::{Answer, QuorumOverlap, answer, answer_for_commit};
 pub use reading::ReadingTimer;
-pub use stepping::{step_to_next_sentence, step_to_previous_sentence};
+pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 
 use crate::facts::write_state::WriteTone;
 use crate::frame::TextSpan;

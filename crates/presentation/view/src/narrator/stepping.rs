@@ -2,6 +2,7 @@
 
 use super::choose::choose_claim;
 use super::reading::Gist;
+use crate::auto_speed::has_workload;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 
@@ -9,6 +10,13 @@ use quorum_timeline::{Position, Session};
 const SETTLING_US: u64 = 10_000_000;
 /// The distance from the start of a sentence at which a step ends, so that new messages have left their senders.
 const LANDING_US: u64 = 4_000;
+
+/// Returns whether stepping by sentence suits this moment of any run. Under load, every request has a sentence, and
+/// long after an action, scheduled faults and leases cause events that a step would skip.
+pub fn suits_sentence_steps(session: &Session) -> bool {
+    let acted = session.last_action().map_or(SimTime::ZERO, |it| it.time);
+    !has_workload(session.world()) && session.now() <= acted.after(SETTLING_US)
+}
 
 /// Moves the playhead into the next sentence. Returns `false` if there is none until the user acts.
 pub fn step_to_next_sentence(session: &mut Session) -> bool {

@@ -104,7 +104,7 @@ impl RequestView {
 }
 
 impl ReadView {
-    pub(super) fn new(session: &Session, operation: &Operation) -> Option<ReadView> {
+    pub(crate) fn new(session: &Session, operation: &Operation) -> Option<ReadView> {
         let range = single_key_read(operation)?;
         Some(ReadView {
             operation: operation.id,

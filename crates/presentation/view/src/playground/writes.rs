@@ -109,7 +109,7 @@ impl WriteView {
 }
 
 impl Response {
-    pub(super) fn from_operation(operation: &Operation) -> Response {
+    pub(crate) fn from_operation(operation: &Operation) -> Response {
         match &operation.returned {
             None => Response::Waiting,
             Some((at, Outcome::Answered(_))) => Response::Ok(at.since(operation.called)),

@@ -2,10 +2,12 @@
 
 mod request;
 mod responses;
+mod rows;
 mod write_states;
 
 pub use request::{Verb, choose_client, kv_error_text, request};
 pub use responses::{ResponseList, ResponseRow};
+pub use rows::RequestRow;
 pub use write_states::WriteStates;
 
 quorum_base::deprecated_aliases! {

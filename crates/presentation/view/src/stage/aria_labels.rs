@@ -35,6 +35,19 @@ impl Names {
         label
     }
 
+    /// Returns a sentence for each side of a partition that names its members. Empty without a partition.
+    pub fn partition_announcement(&self, sides: &[Vec<NodeId>]) -> String {
+        let numbered = sides.iter().zip(1..).filter(|_| sides.len() > 1);
+        let sentence = |(side, n): (&Vec<NodeId>, usize)| {
+            tr!(
+                "stage.side-members",
+                n = n,
+                members = self.comma_separated(side)
+            )
+        };
+        numbered.map(sentence).collect::<Vec<_>>().join(" ")
+    }
+
     /// Returns the ARIA label of the line that shows a network partition. The label lists the members that the line
     /// cuts off (`behind`), and says that a click heals the partition.
     pub fn cut_label(&self, behind: &[NodeId]) -> String {

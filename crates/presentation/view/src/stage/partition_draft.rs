@@ -37,6 +37,36 @@ impl CutDraft {
         draft(2, &|id| usize::from(voters[..minority].contains(&id)))
     }
 
+    /// Replaces the groups with the non-empty `sides`. A member that none of them has joins the first.
+    pub fn set_sides(&mut self, sides: &[Vec<NodeId>]) {
+        let sides = sides.iter().filter(|side| !side.is_empty());
+        self.groups = sides.clone().count().max(1);
+        for (id, group) in &mut self.members {
+            *group = sides
+                .clone()
+                .position(|side| side.contains(id))
+                .unwrap_or(0);
+        }
+    }
+
+    /// Moves `member` to the side of `peer`. Without a `peer`, it moves to the next side, from the last side to one of
+    /// its own, and from there back to the first.
+    pub fn move_member(&mut self, member: NodeId, peer: Option<NodeId>) {
+        let mut sides = self.sides();
+        let side_of = |id: NodeId| sides.iter().position(|side| side.contains(&id));
+        let Some(from) = side_of(member) else {
+            return;
+        };
+        let wraps = from + 1 == sides.len() && sides[from].len() == 1;
+        let to = peer
+            .and_then(side_of)
+            .unwrap_or(if wraps { 0 } else { from + 1 });
+        sides.push(Vec::new());
+        sides[from].retain(|id| *id != member);
+        sides[to].push(member);
+        self.set_sides(&sides);
+    }
+
     /// Returns whether the draft has exactly the members `ids`, in the same order.
     pub fn has_same_members(&self, ids: &[NodeId]) -> bool {
         self.members.iter().map(|(id, _)| id).eq(ids)

@@ -93,7 +93,7 @@ fn cards_and_lines_reach_any_partition_and_the_hint_appears_once() {
     ));
     assert_eq!(visit.side_sizes(), [5, 1]);
     assert_eq!(visit.dom.text(".pg-notice"), "");
-    visit.press_on_card(1, "Move to the other side");
+    visit.press_on_card(1, "Rejoin");
     assert_eq!(visit.side_sizes(), [6]);
 }
 
@@ -173,7 +173,7 @@ fn allow_values_grant_only_their_own_faults() {
         let dom = page.dom();
         assert_eq!(dom.texts(BUTTONS), member);
         assert_eq!(
-            (dom.has(".power"), dom.has(".pg-step")),
+            (dom.has(".power"), dom.has(".step-button")),
             (allow.contains("crash"), allow.contains("time"))
         );
         page.send(Play::Send(A, ClientCommand::Read));

@@ -38,7 +38,7 @@ fn read_without_a_quorum_times_out_soon_and_offers_a_stale_serializable_read() {
     visit.wait_for(".pg-response[data-tone=warning]", "joe · stale");
     visit.assert_shows(STATUS_LINE, "That is stale");
     assert_eq!(
-        visit.dom.texts(".pg-state")[..4],
+        visit.dom.texts(".request-state")[..4],
         ["joe · stale", "Committed", "joe", "Timed out"]
     );
 }
@@ -100,7 +100,7 @@ fn bad_keys_are_rejected_and_the_typed_value_stays() {
     visit.wait_for(STATUS_LINE, "found no key <i>**[鍵]**");
     visit.click("write-a");
     assert_eq!(
-        visit.dom.texts(".pg-put"),
+        visit.dom.texts(".request-command"),
         ["<i>**[鍵]** = mine", "get <i>**[鍵]**", "name = joe"]
     );
 }

@@ -131,7 +131,11 @@ fn time_stops_for_the_crash_even_if_frames_are_far_apart() {
     assert_contains(&page.text(PROMPT), "Crash the leader now");
     page.send(Play::PlayOrPause);
     (0..6).for_each(|_| page.frame_after(1_500_000));
-    assert_eq!(page.text(".pg-state"), "Committed", "Play overrides it");
+    assert_eq!(
+        page.text(".request-state"),
+        "Committed",
+        "Play overrides it"
+    );
 }
 
 #[test]

@@ -193,7 +193,7 @@ fn new_leader_is_elected_within_eight_seconds_and_heartbeats_glow_in_real_time()
     assert!(visit.wait_for(".meter", "Elected") <= 8.0);
 
     let mut visit = Harness::new();
-    visit.send(Play::SetSpeed(Some(Speed::from_index(9))));
+    visit.send(PlayerMessage::SetSpeed(Some(Speed::from_index(9))));
     for _ in 0..10 {
         visit.next_frame();
         assert_eq!(visit.dom.count(".link.glow"), 4);
@@ -222,7 +222,7 @@ fn tour_takes_seven_clicks_and_every_status_stays_long_enough_to_read() {
         ];
         assert_eq!(presses, expected);
         visit.wait_for(STATUS_LINE, "eve was never committed");
-        let states = visit.dom.texts(".pg-state");
+        let states = visit.dom.texts(".request-state");
         assert_eq!(states, ["Committed", "Discarded", "Committed", "Committed"]);
         assert_eq!(visit.dom.texts(".applied"), ["bob"; 5]);
         // A click replaces the sentence at once, and a sentence that returns has been read already.
@@ -276,7 +276,7 @@ fn writing_on_both_sides_at_once_leads_to_a_commit_within_twenty_seconds() {
         visit.wait(pause);
         visit.click("write-b");
         visit.click("write-a");
-        visit.wait_for(".pg-state", "Dropped: leader was unreachable");
+        visit.wait_for(".request-state", "Dropped: leader was unreachable");
         visit.wait_for(
             STATUS_LINE,
             "forwarded ann to infra3, but could not reach it",
@@ -284,10 +284,10 @@ fn writing_on_both_sides_at_once_leads_to_a_commit_within_twenty_seconds() {
         let status = "ann reached no log, but the leader, infra5, is reachable now. Write again.";
         visit.wait_for(STATUS_LINE, status);
         assert_eq!(visit.suggested_buttons(), ["write-a"]);
-        assert_eq!(visit.dom.count(".pg-write"), 3, "nothing is resent");
+        assert_eq!(visit.dom.count(".request-row"), 3, "nothing is resent");
         visit.wait(1.0);
         visit.click("write-a");
-        visit.wait_for(".pg-state", "Replicating");
+        visit.wait_for(".request-state", "Replicating");
         visit.wait_for(".meter", "Committed at 3 of 5");
         let elapsed_us = visit.wall_us - start_us;
         assert!(elapsed_us < 20_000_000, "{elapsed_us}");
@@ -345,7 +345,7 @@ fn fifty_quick_writes_all_commit() {
     }
     visit.page.elapse(1_000_000);
     visit.wait_for(".pg-response", "OK");
-    assert_eq!(visit.dom.texts(".pg-state"), ["Committed"; 51]);
+    assert_eq!(visit.dom.texts(".request-state"), ["Committed"; 51]);
 }
 
 #[test]
@@ -373,8 +373,8 @@ fn replay_repeats_a_write_and_acting_in_the_past_starts_a_branch() {
     visit.click("write-a");
     let called = visit.page.player.session.now();
     visit.wait(7.0);
-    visit.send(Play::PlayFrom(called));
-    assert_eq!(visit.dom.texts(".pg-state"), ["Sending", "Committed"]);
+    visit.send(PlayerMessage::PlayFrom(called));
+    assert_eq!(visit.dom.texts(".request-state"), ["Sending", "Committed"]);
     assert!(visit.wait_for(".pg-response", "OK") > 3.0);
     visit.send(Play::Seek(called.after(20_000)));
     assert_eq!(visit.speed_label(), "paused");
@@ -416,8 +416,11 @@ fn first_write_needs_no_other_chunk_and_respects_url_parameters() {
     assert_eq!(visit.page.chunks_to_load(), [Chunk::Explore]);
 
     let dom = embed(&[("playground", ""), ("speed", "1/20"), ("allow", "write")]).dom();
-    assert_eq!(dom.attribute(".pg-play", "data-speed"), "1/20×");
-    assert_eq!(dom.attributes(".pg-actions button", "data-press"), ["play"]);
+    assert_eq!(dom.attribute(".play-button", "data-speed"), "1/20×");
+    assert_eq!(
+        dom.attributes(".playback-actions button", "data-press"),
+        ["play"]
+    );
 }
 
 #[test]
@@ -520,7 +523,7 @@ fn paused_workbench_shows_the_write_states_of_the_playgrounds_run() {
     visit.wait_for(".pg-response", "OK");
     visit.click("play");
     visit.page.send(button_message("workbench").unwrap());
-    assert_eq!(visit.page.dom().count(".write-state .quorum-dots i"), 2 * 4);
+    assert_eq!(visit.page.dom().count(".requests li .quorum-dots i"), 2 * 4);
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn one_step_decides_whether_a_write_survives_the_leaders_crash() {
         (0..steps).for_each(|_| visit.click("step-forward"));
         visit.click("crash");
         visit.page.advance(4_000_000);
-        assert_eq!(visit.page.text(".pg-state"), state);
+        assert_eq!(visit.page.text(".request-state"), state);
     }
 }
 

@@ -26,17 +26,17 @@ fn restored_run_has_its_playhead_clients_pause_and_prompt() {
         page.send(Play::SetKey(A, "paused 鍵".into()));
         page.send(Play::SetEndpoint(A, NodeId(1)));
         page.send(Play::Send(A, ClientCommand::Write));
-        page.send(Play::SetSpeed(Some(Speed::from_index(2))));
+        page.send(PlayerMessage::SetSpeed(Some(Speed::from_index(2))));
         page.advance(60_000_000);
         page.send(Play::Seek(crate::sim::SimTime(5_000_000)));
         let (run, state) = page.save_playground().unwrap();
         let again = restored(run, state);
         assert_eq!(again.save_playground(), page.save_playground());
         assert_eq!(again.position(), page.position());
-        let shown = ".pg-tour, .pg-experiment, .pg-writes, option[selected], [data-testid=speed]";
+        let shown = ".pg-tour, .pg-experiment, .requests, option[selected], [data-testid=speed]";
         assert_eq!(again.dom().texts(shown), page.dom().texts(shown));
         assert_eq!(
-            again.dom().attribute(".pg-fields input", "value"),
+            again.dom().attribute(".client-fields input", "value"),
             "paused 鍵"
         );
     }
@@ -104,7 +104,7 @@ fn any_sequence_of_controls_gives_a_run_that_is_restored_exactly() {
                     again.player.session.trace_hash(),
                     page.player.session.trace_hash()
                 );
-                let shown = ".pg-writes, .applied";
+                let shown = ".requests, .applied";
                 assert_eq!(again.dom().texts(shown), page.dom().texts(shown));
             }
         }

@@ -1,0 +1,153 @@
+//! The rows of the list of requests, which every screen shows.
+
+use super::responses::recent_operations;
+use super::write_states::WriteStates;
+use crate::client::operation_view;
+use crate::frame::OutcomeView;
+use crate::playground::{ReadView, RequestView, Response, WriteTone, WriteView};
+use crate::wording::labels::{client_name, lossy_text};
+use crate::wording::text_width::truncate;
+use quorum_cluster::{ClientId, Operation, OperationId};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
+use quorum_words::tr;
+
+/// The maximum width of a command or a result in an announcement, in monospace columns.
+const MAX_SPOKEN_WIDTH: usize = 80;
+
+/// A client's request and its progress, as text.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct RequestRow {
+    pub operation: OperationId,
+    pub client: ClientId,
+    /// The member that the client sent the request to.
+    pub via: NodeId,
+    pub sent_at: SimTime,
+    /// The request, such as `name = ann` or `get name`.
+    pub command: String,
+    /// The key and the value of a put without options.
+    pub assignment: Option<(String, String)>,
+    pub response: Response,
+    /// The request's progress, or `None` if only the response is known.
+    pub progress: Option<RequestView>,
+    /// The output of `etcdctl`. `None` in the playground, whose status line explains each result.
+    pub outcome: Option<OutcomeView>,
+    /// The current leader, if this write was lost and would commit if it were sent again.
+    pub retry_leader: Option<NodeId>,
+}
+
+impl RequestRow {
+    /// Returns the row of a playground client's request.
+    pub fn from_request(request: &RequestView) -> RequestRow {
+        let (header, write) = (request.header(), request.as_write());
+        let put = write.filter(|it| !it.is_delete);
+        RequestRow {
+            operation: header.operation,
+            client: header.client,
+            via: header.via,
+            sent_at: header.sent_at,
+            command: write.map_or_else(|| format!("get {}", header.key), WriteView::command),
+            assignment: put.map(|it| (it.key.clone(), it.value.clone())),
+            response: header.response,
+            progress: Some(request.clone()),
+            outcome: None,
+            retry_leader: None,
+        }
+    }
+
+    /// Returns the rows of the latest operations of any kind, newest first.
+    pub fn recent(session: &Session, states: &WriteStates) -> Vec<RequestRow> {
+        let operations = recent_operations(session.operations());
+        let mut rows: Vec<_> = operations
+            .map(|it| RequestRow::new(session, it, states))
+            .collect();
+        rows.reverse();
+        rows
+    }
+
+    fn new(session: &Session, operation: &Operation, states: &WriteStates) -> RequestRow {
+        let view = operation_view(operation);
+        let assignment = match operation.request() {
+            Some(request @ Request::Put(put))
+                if *request == Request::put(put.key.clone(), put.value.clone()) =>
+            {
+                Some((lossy_text(&put.key), lossy_text(&put.value)))
+            }
+            _ => None,
+        };
+        // A workload has too many reads to check each for staleness.
+        let has_workload = session.world().workload_of(operation.client).is_some();
+        let read = (!has_workload)
+            .then(|| ReadView::new(session, operation))
+            .flatten();
+        let write = states.get(operation.id).cloned();
+        RequestRow {
+            operation: operation.id,
+            client: operation.client,
+            via: operation.member,
+            sent_at: operation.called,
+            command: match (&assignment, &read) {
+                (Some((key, value)), _) => format!("{key} = {value}"),
+                (_, Some(read)) => format!("get {}", read.key),
+                _ => view.command,
+            },
+            assignment,
+            response: Response::from_operation(operation),
+            progress: read
+                .map(RequestView::Read)
+                .or(write.map(RequestView::Write)),
+            outcome: Some(view.outcome),
+            retry_leader: states
+                .retry_offer
+                .filter(|it| it.0 == operation.id)
+                .map(|it| it.1),
+        }
+    }
+
+    pub fn write(&self) -> Option<&WriteView> {
+        self.progress.as_ref()?.as_write()
+    }
+
+    pub fn read(&self) -> Option<&ReadView> {
+        self.progress.as_ref()?.as_read()
+    }
+
+    /// Returns a write's state in the cluster, a read's result, or else the response.
+    pub fn state(&self) -> (&str, WriteTone) {
+        match (&self.progress, self.response) {
+            (Some(RequestView::Write(write)), _) => (write.state_text(), write.state.tone()),
+            (Some(RequestView::Read(read)), _) => (read.result_text(), read.tone()),
+            (None, response @ Response::Waiting) => (response.text(), WriteTone::Neutral),
+            (None, response @ Response::Ok(_)) => (response.text(), WriteTone::Good),
+            (None, response) => (response.text(), WriteTone::Warning),
+        }
+    }
+
+    /// Returns the part of `etcdctl`'s output that [`Self::state`] doesn't convey, such as an error message.
+    pub fn output(&self) -> Option<String> {
+        match self.outcome.as_ref()? {
+            OutcomeView::Pending => None,
+            OutcomeView::Done(lines) if self.read().is_some() || lines[..] == ["OK"] => None,
+            OutcomeView::Done(lines) if lines.is_empty() => Some(tr!("write.no-key").to_owned()),
+            OutcomeView::Done(lines) => Some(lines.join(" ")),
+            OutcomeView::Failed(error) => Some(format!("{error} {}", tr!("write.refused"))),
+            OutcomeView::Unknown(error) => Some(format!("{error} {}", tr!("write.unknown"))),
+        }
+    }
+
+    /// Returns the client, the request and the response, for a screen reader.
+    pub fn announcement(&self) -> String {
+        let result = self
+            .read()
+            .map_or(self.response.text(), ReadView::result_text);
+        let [command, result] = [&self.command, result].map(|it| truncate(it, MAX_SPOKEN_WIDTH));
+        let text = format!("{}, {command}: {result}", client_name(self.client));
+        match self.read() {
+            Some(read) if read.is_stale() => format!("{text}, {}", tr!("value.stale")),
+            _ => text,
+        }
+    }
+}

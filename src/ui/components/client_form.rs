@@ -1,0 +1,151 @@
+//! A client's controls on every screen: the key and value fields, the endpoint, *Write*, *Read* and their menu.
+
+use super::{input_value, on_click, on_input};
+use crate::cluster::ClientId;
+use crate::raft::NodeId;
+use crate::ui::player::{Control, Dispatch, Navigation, SharedFrame, dispatcher};
+use crate::view::RoleView;
+use crate::view::playground::{ClientCommand, KEY, TourHighlight};
+use crate::view::replication::{truncate, truncate_key};
+use crate::words::{key, tr, tr_with};
+use yew::prelude::*;
+
+/// The maximum width of a key or a value on a button, in monospace columns.
+const MAX_TEXT_WIDTH: usize = 12;
+/// The `keyCode` of a key that an input method handles. Safari doesn't set `isComposing` for the final Enter.
+const IME_KEY_CODE: u32 = 229;
+
+/// A change to a client's fields.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ClientInput {
+    Key(String),
+    Value(String),
+    Endpoint(NodeId),
+}
+
+#[derive(PartialEq)]
+pub(crate) struct ClientForm {
+    pub id: ClientId,
+    /// The client's letter, or `None` if any idle client sends the request.
+    pub letter: Option<char>,
+    pub key: String,
+    pub value: String,
+    pub endpoint: NodeId,
+    /// The id and the name of each member, and whether it is running.
+    pub members: Vec<(NodeId, String, bool)>,
+    pub is_menu_open: bool,
+    pub may_send: bool,
+    pub offers_delete: bool,
+    pub suggested: Option<TourHighlight>,
+}
+
+impl ClientForm {
+    /// Returns the value for [`ClientForm::members`].
+    pub fn list_members(frame: &SharedFrame) -> Vec<(NodeId, String, bool)> {
+        let members = frame.members.iter();
+        members
+            .map(|it| (it.id, it.name.clone(), it.role != RoleView::Crashed))
+            .collect()
+    }
+
+    /// Returns a button's `data-press` attribute, such as `write-a`.
+    pub fn button_name(&self, name: &str) -> String {
+        format!("{name}-{}", char::from(b'a' + self.id.0))
+    }
+
+    /// Renders the form. `edit` makes the message for a change to a field.
+    pub fn view<M: Dispatch>(&self, edit: fn(ClientId, ClientInput) -> M) -> Html {
+        let id = self.id;
+        let (key, value) = (
+            truncate_key(self.key.trim(), MAX_TEXT_WIDTH),
+            truncate(&self.value, MAX_TEXT_WIDTH),
+        );
+        // A small card has no key field, so its button names any other key.
+        let value = if key == KEY {
+            value
+        } else {
+            format!("{key}={value}")
+        };
+        let label = |with_client, plain| match self.letter {
+            Some(letter) => tr_with(
+                with_client,
+                &[("client", &letter), ("key", &key), ("value", &value)],
+            ),
+            None => tr(plain).to_owned(),
+        };
+        let highlight = |control| (self.suggested == Some(control)).then_some("suggested");
+        let serializable = highlight(TourHighlight::SerializableRead(id));
+        let send = |name: &str, class: Classes, command, label: Option<String>, content: Html| {
+            html! {
+                <button type="button" class={classes!("btn", class)} data-press={self.button_name(name)} aria-label={label}
+                    title={(command == ClientCommand::SerializableRead).then(|| tr!("playground.serializable-help"))}
+                    disabled={!self.may_send} onclick={on_click(Navigation::Press(Control::Send(id, command)))}>{content}</button>
+            }
+        };
+        let write = html! { <>{tr!("playground.write")}if self.letter.is_some() { {" "}<span class="pg-value">{value.clone()}</span> }</> };
+        let more = label(key!("playground.menu-label"), key!("write.more"));
+        let onchange = dispatcher().reform(move |event: Event| {
+            edit(
+                id,
+                ClientInput::Endpoint(NodeId(input_value(&event).parse().unwrap_or(1))),
+            )
+        });
+        html! {
+            <div class="client-form">
+                <select class={highlight(TourHighlight::Endpoint(id))} aria-label={label(key!("playground.via-label"), key!("write.through"))} {onchange}>
+                    {for self.members.iter().map(|it| self.view_endpoint_option(it))}
+                </select>
+                <div class="client-fields">
+                    {self.view_field("key", &self.key, label(key!("playground.key-label"), key!("write.key")), on_input(move |text| edit(id, ClientInput::Key(text))))}
+                    {"="}
+                    {self.view_field("value", &self.value, label(key!("playground.value-label"), key!("write.value")), on_input(move |text| edit(id, ClientInput::Value(text))))}
+                </div>
+                <div class="client-send">
+                    {send("write", classes!("primary", highlight(TourHighlight::Write(id))), ClientCommand::Write,
+                        Some(label(key!("playground.write-label"), key!("playground.write"))), write)}
+                    {send("read", classes!("client-read", highlight(TourHighlight::Read(id))), ClientCommand::Read,
+                        Some(label(key!("playground.read-label"), key!("playground.read"))), tr!("playground.read").into())}
+                    <button type="button" class={classes!("btn", "client-more", serializable.filter(|_| !self.is_menu_open))} data-press={self.button_name("menu")}
+                        title={more.clone()} aria-label={more} aria-expanded={self.is_menu_open.to_string()}
+                        onclick={on_click(Navigation::Press(Control::ToggleClientMenu(id)))}>{"…"}</button>
+                </div>
+                if self.is_menu_open {
+                    <div class="client-menu">
+                        {send("serializable", classes!(serializable), ClientCommand::SerializableRead, None, tr!("playground.serializable").into())}
+                        if self.offers_delete { {send("delete", Classes::new(), ClientCommand::Delete, None, tr!("playground.delete").into())} }
+                    </div>
+                }
+            </div>
+        }
+    }
+
+    fn view_field(
+        &self,
+        name: &'static str,
+        text: &str,
+        label: String,
+        oninput: Callback<InputEvent>,
+    ) -> Html {
+        let write = Navigation::Press(Control::Send(self.id, ClientCommand::Write));
+        let onkeydown = move |event: KeyboardEvent| {
+            if event.key() == "Enter" && !event.is_composing() && event.key_code() != IME_KEY_CODE {
+                // The focus may move to a button, which the same key would then press.
+                event.prevent_default();
+                dispatcher().emit(write);
+            }
+        };
+        html! {
+            <input type="text" {name} value={text.to_owned()} autocomplete="off" autocapitalize="off" spellcheck="false"
+                aria-label={label.clone()} title={label} disabled={!self.may_send} {oninput} {onkeydown} />
+        }
+    }
+
+    fn view_endpoint_option(&self, (member, name, is_running): &(NodeId, String, bool)) -> Html {
+        // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the options.
+        let key = format!("{member} {}", self.endpoint);
+        // A named client would fail over at once.
+        let disabled = !is_running && self.letter.is_some();
+        html! { <option {key} value={member.to_string()} selected={*member == self.endpoint} {disabled}>{tr!("playground.via", member = name)}</option> }
+    }
+}

@@ -1,0 +1,139 @@
+// The controls that every screen shares. Their logic is tested without a browser, in src/ui/pages/tests/controls.rs.
+
+import { isThere } from '../../scripts/browser.mjs';
+import { tools } from '../../scripts/tools.mjs';
+import { advance, advanceUntil, installClock } from './clock.mjs';
+import { pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
+
+const laptop = { width: 1280, height: 720 };
+const phone = { width: 390, height: 664, hasTouch: true, isMobile: true };
+
+const find = (screen, selector) => screen.locator(`#app :is(${selector})`).first();
+const press = (screen, name) => find(screen, `[data-press=${name}]`).click();
+
+/** Opens `address` on the fake clock, and returns the page. An embed opens in an iframe, which is returned instead. */
+async function visit(page, address) {
+  await installClock(page);
+  const url = new URL(address, page.url()).href;
+  if (!address.includes('show=')) {
+    await page.goto(url);
+    await isThere(page);
+    return page;
+  }
+  const host = new URL('host.html', url).href;
+  const body = `<!doctype html><html lang="en"><title>A course</title><meta name="viewport" content="width=device-width">
+    <body style="margin:0"><main><iframe title="Quorum" src="${url}" style="border:0;width:100%;height:90vh"></iframe><h1>A course</h1></main>`;
+  await page.route(host, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(host);
+  await isThere(page.frames()[1]);
+  return page.frames()[1];
+}
+
+const screens = {
+  'the home page': './',
+  'a lesson task': '?lesson=split-network&step=4',
+  'the workbench': '?workbench',
+  'an embed': '?show=log,write',
+};
+
+for (const [name, address] of Object.entries(screens)) {
+  pageTest(`the same controls crash, write, read, partition, heal and step in ${name}`, { address: '?poster', ...laptop }, async (page) => {
+    const screen = await visit(page, address);
+    await advanceUntil(screen, '.member[data-role=leader]');
+    const member = find(screen, '.member[data-member="4"]');
+    await press(screen, 'play');
+    await find(screen, '[data-power="4"]').press('Enter');
+    await expect(member).toHaveAttribute('data-role', 'crashed');
+    await press(screen, 'play');
+
+    await find(screen, '[name=key]').fill('city');
+    await find(screen, '[name=value]').fill('oslo');
+    await press(screen, 'write-a');
+    await advanceUntil(screen, '.requests li:first-child', 'OK after');
+    await expect(find(screen, '.request-row')).toContainText('city = oslo Committed');
+    await press(screen, 'read-a');
+    await advanceUntil(screen, '.requests li:first-child .request-state', 'oslo');
+
+    await press(screen, 'play');
+    await member.click();
+    await find(screen, '.detail-card').getByRole('button', { name: 'Restart' }).click();
+    await expect(member).toHaveAttribute('data-role', 'follower');
+    await press(screen, 'network');
+    await expect(find(screen, '[data-testid=sides]')).toHaveText(/^Side 1: (infra\d\W+){3}Side 2: (infra\d\W+){2}$/);
+    await press(screen, 'network');
+    await expect(find(screen, '.wall')).toHaveCount(0);
+
+    await press(screen, 'write-a');
+    const sentence = find(screen, '[data-testid=status], [data-testid=sentence]');
+    for (const step of ['step-forward', 'step-forward', 'step-back']) {
+      const before = await sentence.textContent();
+      await press(screen, step);
+      await expect(sentence).not.toHaveText(before);
+    }
+    await find(screen, '.flight[role=button][aria-label*="→"]').press('Enter');
+    await expect(find(screen, '.detail-card')).toContainText('Drop this message');
+    await find(screen, '.speed-menu select').selectOption('real time');
+    await press(screen, 'play');
+    await expect(find(screen, '[data-testid=speed]')).toHaveText('real time');
+    await expect(find(screen, '.detail-card')).toHaveCount(0);
+  });
+
+  pageTest(`the text and the log grow with the cluster at 1920×1080 in ${name}`, { address: '?poster', ...laptop }, async (page) => {
+    const screen = await visit(page, address.includes('lesson') ? '?lesson=two-had-it' : address);
+    await advanceUntil(screen, '.cell[data-state=committed]');
+    const textHeights = () => Promise.all(['.cell[data-state=committed]', '[data-testid=status], [data-testid=sentence]', '[data-press=read-a]'].map(
+      (selector) => find(screen, selector).evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom),
+    ));
+    const before = await textHeights();
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expect.poll(async () => (await textHeights()).filter((size, i) => size < Math.max(15, 1.25 * before[i]))).toEqual([]);
+  });
+}
+
+for (const size of [laptop, phone]) {
+  pageTest(`a three-way partition is one move and needs no dragging, ${size.width} px wide`, { address: '?poster', ...size }, async (page) => {
+    await visit(page, '?lesson=stop-five');
+    await press(page, 'network');
+    for (const id of [1, 2, 3, 3]) await find(page, `.member[data-member="${id}"]`).click();
+    await expect(page.getByTestId('moves')).toHaveText('Your moves: 0');
+    await page.getByRole('button', { name: 'Apply 2 | 2 | 1' }).click();
+    await advanceUntil(page, '[data-testid=moves]', 'Your moves: 1. You found the shortest solution.');
+  });
+
+  pageTest(`every vote request that a lesson highlights has its label, ${size.width} px wide`, { address: '?poster', ...size }, async (page) => {
+    await visit(page, '?lesson=choosing-a-leader&step=2');
+    await advance(page, 5_000);
+    await expect(page.locator('#app .flight[data-spoken=itself] text:visible')).toHaveText(Array(4).fill('vote?'));
+  });
+}
+
+pageTest('an open card leaves the stage when a paused window becomes small', { paused: true, ...laptop }, async (page) => {
+  await find(page, '.member').click();
+  await expect(find(page, '.stage .detail-card')).toBeVisible();
+  await page.setViewportSize({ width: 1280, height: 500 });
+  await expect(find(page, '.desk .detail-card')).toBeVisible();
+});
+
+pageTest('a double click on a splitter resizes its panel without dragging', { paused: true, parts: ['inspector'] }, async (page) => {
+  const width = async () => (await find(page, '.inspector').boundingBox()).width;
+  const before = await width();
+  await find(page, '.split-side').dblclick();
+  await expect.poll(width).toBeGreaterThan(before);
+  await find(page, '.split-side').dblclick();
+  await expect.poll(width).toBe(before);
+});
+
+pageTest('forced colours keep committed entries and acknowledgements distinct', { address: '?poster', ...laptop, forcedColors: 'active' }, async (page) => {
+  await visit(page, './');
+  await press(page, 'network');
+  for (const client of ['write-a', 'write-b']) await press(page, client);
+  await advanceUntil(page, '.request-state', 'No majority');
+  await advanceUntil(page, '.cell[data-state=stored]');
+  for (const [filled, empty] of [['.cell[data-state=committed]', '.cell[data-state=stored]'], ['.quorum-dots .filled', '.quorum-dots i:not(.filled)']]) {
+    await expect(find(page, filled)).toHaveCSS('background-color', 'rgb(0, 0, 0)');
+    await expect(find(page, empty)).not.toHaveCSS('background-color', 'rgb(0, 0, 0)');
+  }
+  await expect(find(page, '.pg-track input')).toHaveCSS('forced-color-adjust', 'none');
+});
