@@ -6,6 +6,7 @@ import path from 'node:path';
 import { escaped } from '../../start/escaped.js';
 import { Failure } from '../steps.mjs';
 import { cardTools, root } from '../tools.mjs';
+import { QUESTION_STYLES } from './document.mjs';
 import { cardSize } from './head.mjs';
 
 /** What stands beside the name of Quorum. */
@@ -31,22 +32,27 @@ function plain(selectors) {
 }
 
 /** The style sheets of a question's page, as far as resvg understands them, and without what changes with the window. */
-const styles = ['page', 'world', 'moment']
+const styles = QUESTION_STYLES
   .map((name) => readFileSync(path.join(root, `start/${name}.css`), 'utf8')).join('')
-  .replaceAll(/@(media|container)[^{]*\{([^{}]*\{[^{}]*\})*\s*\}/g, '')
+  .replaceAll(/^@(media|container).*?^\}/gms, '')
   .replaceAll(/\/\*.*?\*\//gs, '')
   .replaceAll(/[^{}]+(?=\{)/g, (selectors) => (
     selectors.split(/,(?![^(]*\))/).map(plain).filter((one) => !one.includes(':')).join(',') || 'none'))
   .replaceAll(/font: ([\d.]+px)[^;]*/g, 'font-size: $1');
 
+/** Replacements for the rules that need `:where()` or other inherited custom properties than `--term`. */
+const fallbacks = `.link { stroke: var(--line) } .stage .member-label text.name, .stage .member-label text.note { stroke: none }
+  .side-tint { fill: var(--warn-soft) } .side-tint[data-quorum="true"] { fill: var(--ok-soft) }
+  .side-title { fill: var(--warn) } .side-title[data-quorum="true"] { fill: var(--ok) }`;
+
 /**
  * An SVG that resvg can draw: it knows neither custom properties, nor `:is()`, nor weights between the hundreds. The colour of a
- * term, `--hue`, is inherited, so it becomes `color`, which resvg does inherit.
+ * term, `--term`, is inherited, so it becomes `color`, which resvg does inherit.
  */
 const drawable = (svg) => svg
   .replaceAll(/(?<=font-weight: ?)(\d)50/g, (_, hundreds) => `${Number(hundreds) + 1}00`)
-  .replaceAll(/--hue\s*:/g, 'color:')
-  .replaceAll('var(--hue)', 'currentColor')
+  .replaceAll(/--term\s*:/g, 'color:')
+  .replaceAll('var(--term)', 'currentColor')
   .replaceAll(/var\((--[\w-]+)\)/g, (name, token) => tokens[token] ?? name);
 
 /** An SVG, ready to be measured or drawn. */
@@ -114,7 +120,7 @@ export async function card({ title, answer, picture, language }) {
   // Drawn by itself, since its styles would also change what stands around it. Its texts become paths. The lines to
   // clients lead nowhere here.
   const inner = drawing(drawable(`<svg xmlns="http://www.w3.org/2000/svg" class="world" ${place} font-family="Inter">
-    <style>${styles} .wires { display: none }</style><g class="stage">${picture}</g></svg>`)).toString();
+    <style>${styles} ${fallbacks} .wires { display: none }</style><g class="stage">${picture}</g></svg>`)).toString();
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${wide}" height="${height}" font-family="Inter">
     <rect width="${wide}" height="${height}" fill="var(--panel)"/>
     <rect x="${middle}" width="${wide - middle}" height="${height}" fill="var(--bg)"/>
@@ -126,7 +132,8 @@ export async function card({ title, answer, picture, language }) {
     </g>
     <text x="${left + 50}" y="568" font-size="26" font-weight="700" fill="var(--ink)">Quorum</text>
     <text x="${slogan}" y="568" font-size="26" fill="var(--ink2)">${slogans[language] ?? slogans.en}</text>
-    <image x="${middle + 1}" ${place} href="data:image/svg+xml;base64,${Buffer.from(inner).toString('base64')}"/>
+    <clipPath id="picture"><rect x="${middle + 1}" ${place}/></clipPath>
+    <image clip-path="url(#picture)" x="${middle + 1}" ${place} href="data:image/svg+xml;base64,${Buffer.from(inner).toString('base64')}"/>
   </svg>`;
   return drawing(drawable(svg)).render().asPng();
 }

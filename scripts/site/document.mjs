@@ -8,7 +8,7 @@ import { linkFonts, preloadFonts } from '../fonts.mjs';
 /** @import { StaticPage } from '../prerender.mjs' */
 /** @typedef {{ earlyScript: string, kinds: Record<string, { script: string, style: string }> }} Assets */
 
-const QUESTION_STYLES = ['page', 'world', 'moment', 'print'];
+export const QUESTION_STYLES = ['page', '../styles/stage/members', '../styles/stage/values', 'moment', 'print'];
 /** The script and the style sheets in start/ for each kind of page. */
 const KINDS = {
   'question': { script: 'faq-player', styles: QUESTION_STYLES },
@@ -28,7 +28,7 @@ const bundleScript = (name) => bundled({ entryPoints: [`start/${name}.js`], form
  */
 export async function writeAssets(into) {
   const kinds = await Promise.all(Object.entries(KINDS).map(async ([kind, { script, styles }]) => {
-    const sheets = await Promise.all(['styles/tokens.css', ...styles.map((name) => `start/${name}.css`)].map((file) => readFile(file, 'utf8')));
+    const sheets = await Promise.all(['styles/tokens.css', 'styles/topbar.css', ...styles.map((name) => `start/${name}.css`)].map((file) => readFile(file, 'utf8')));
     return [kind, { script: await writeHashed(into, script, 'js', await bundleScript(script)), style: styled(sheets.join('\n')) }];
   }));
   return { earlyScript: await bundleScript('early'), kinds: Object.fromEntries(kinds) };

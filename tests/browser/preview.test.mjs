@@ -93,7 +93,7 @@ function pixels(width, height, content) {
 }
 
 test('the longest question fits into its picture', async () => {
-  const picture = '<svg viewBox="0 0 9 9"><g class="leads h2"><circle class="disc" cx="4.5" cy="4.5" r="3"/></g></svg>';
+  const picture = '<svg viewBox="0 0 9 9"><circle class="side-tint" r="99"/><g class="member h2" data-role="leader"><circle class="disc" cx="4.5" cy="4.5" r="3"/></g></svg>';
   const questions = [
     ['en', 'One member is broken, and another one is slow. Do I remove it, or add a new one?', 'Remove it.'],
     ['pt-BR', 'Um membro está com defeito. Devo removê-lo primeiro ou adicionar um novo antes?',

@@ -4,8 +4,11 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
+import { tools } from '../../scripts/tools.mjs';
 import { holdPlayer, pass } from './player.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
 
 const groups = JSON.parse(await readFile('questions/questions.json', 'utf8'));
 const names = groups.flatMap(({ questions }) => questions.map(({ name }) => name));
@@ -14,7 +17,7 @@ const names = groups.flatMap(({ questions }) => questions.map(({ name }) => name
 const calm = { reducedMotion: 'reduce' };
 
 /** Who leads in the picture, and who is down. */
-const picture = (page) => page.locator('.stage .one').evaluateAll((all) => all.map((one) => one.dataset.role));
+const picture = (page) => page.locator('.stage .member').evaluateAll((all) => all.map((one) => one.dataset.role));
 
 pageTest('a question shows its decisive moment, plays its scenes, and stands still when asked', { main: true, address: 'questions/two-of-three-down/', ...calm }, async (page) => {
   await holdPlayer(page);
@@ -171,4 +174,16 @@ pageTest('a lesson has its words, and starts', { address: 'lessons/leader-crashe
   await page.getByRole('link', { name: 'Start the cluster' }).click();
   await isThere(page);
   assert.match(page.url(), /\?lesson=leader-crashes&lang=en$/);
+});
+
+pageTest('a member in an FAQ diagram is styled like one in the playground', { address: '' }, async (page) => {
+  const styles = () => Promise.all(['leader', 'follower'].flatMap((role) => ['.disc', '.applied', '.applied-key', '.name', '.note'].map((part) => (
+    page.locator(`.stage [data-role=${role}] ${part}`).first().evaluate((one) => {
+      const { fill, stroke, strokeWidth, fontFamily, fontWeight } = getComputedStyle(one);
+      return [fill, stroke, strokeWidth, fontFamily, fontWeight];
+    })
+  ))));
+  const live = await styles();
+  await page.goto(`${page.url()}questions/write-to-leader/`);
+  await expect.poll(styles).toEqual(live);
 });

@@ -1,4 +1,4 @@
-//! Parts shared by the views of a member: the leader's crown, the election timer and the role name.
+//! Parts shared by the views of a member: its shape, the leader's crown, the election timer and the role name.
 
 use super::button;
 use crate::ui::player::Navigation;
@@ -9,6 +9,29 @@ use crate::view::{RoleView, TimerView};
 use crate::words::tr;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
+
+/// Renders a member's outline: a circle for a voter, or a square for a learner.
+pub fn member_shape(learner: bool, class: &'static str, radius: f64) -> Html {
+    if !learner {
+        return html! { <circle {class} r={format_coord(radius)} /> };
+    }
+    let half = radius * 0.86;
+    let (start, side) = (format_coord(-half), format_coord(2.0 * half));
+    html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
+}
+
+/// Renders the cross on a crashed member that shows no value.
+pub fn crash_cross(radius: f64) -> Html {
+    let r = format_coord(radius * 0.62);
+    html! { <path class="cross" d={format!("M-{r} -{r}L{r} {r}M{r} -{r}L-{r} {r}")} /> }
+}
+
+pub fn view_centred_rect((width, height): (f64, f64), corner: f64) -> Html {
+    html! {
+        <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)} height={format_coord(height)}
+            rx={format_coord(corner)} />
+    }
+}
 
 pub fn leader_crown(radius: f64, scale: f64) -> Html {
     let (y, scale) = (format_coord(-radius - 6.0 * scale), format_coord(scale));

@@ -1,6 +1,7 @@
 //! A static, scalable stand-in for the stage (cluster diagram), shown until the app or an embedded app has loaded.
 
 use crate::raft::NodeId;
+use crate::ui::components::{crash_cross, leader_crown};
 use crate::ui::tools::stage::{PageKind, layout_members, zoom_for_size};
 use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use crate::view::stage::partition_lines::polyline;
@@ -24,8 +25,7 @@ pub(super) fn draw_placeholder(roles: &str) -> Html {
     let members = roles.chars().enumerate().map(|(i, letter)| html! {
         <svg class={letter.to_string()} x={format_coord(point(i).x) + "%"} y={format_coord(point(i).y) + "%"}>
             <g>
-                <path class="crown" d="M-10 -30l3 -9 7 6 7 -6 3 9z" /><circle r="25" />
-                <path class="cross" d="M-12 -12l24 24m0 -24l-24 24" /><text y="5">{i + 1}</text>
+                {leader_crown(22.0, 0.9)}<circle r="25" />{crash_cross(25.0)}<text y="5">{i + 1}</text>
             </g>
         </svg>
     });

@@ -174,6 +174,13 @@ impl FaqQuestion {
         })
     }
 
+    /// Returns the key of the script's `put` commands, unless they have several. The scenes contain only the values.
+    pub fn written_key(&self) -> Option<&str> {
+        let lines = self.document.current_translation().source.lines();
+        let mut keys = lines.filter_map(|line| line.strip_prefix("put ")?.split(' ').next());
+        keys.next().filter(|first| keys.all(|key| key == *first))
+    }
+
     /// Returns the cluster state that the page shows before the animation plays.
     pub fn initial_state(&self) -> &ClusterState {
         &self.scenes[self.initial_scene_index].end_state

@@ -15,7 +15,7 @@ pub enum FaqRole {
 }
 
 impl FaqRole {
-    /// The roles' names in FAQ animation data and in style sheets. The order must match the enum's variants.
+    /// The roles' names in FAQ animation data.
     const NAMES: [(&str, FaqRole); 8] = [
         ("leader", FaqRole::Leader),
         ("believes", FaqRole::StaleLeader),
@@ -26,10 +26,6 @@ impl FaqRole {
         ("refuses", FaqRole::RefusesToStart),
         ("new", FaqRole::Unstarted),
     ];
-
-    pub fn name(self) -> &'static str {
-        FaqRole::NAMES[self as usize].0
-    }
 
     pub fn acts_as_leader(self) -> bool {
         matches!(self, FaqRole::Leader | FaqRole::StaleLeader)

@@ -1,11 +1,15 @@
-//! SVG diagrams for the FAQ pages: a simplified, fixed-size version of the stage (cluster diagram).
+//! SVG diagrams for the FAQ pages: a simplified, fixed-size version of the stage (cluster diagram). Members and
+//! partitions have the stage's classes, and are styled by `styles/stage/members.css` and `values.css`.
 
 use crate::raft::quorum::majority;
-use crate::ui::components::{customer_icon, pod_icon};
+use crate::ui::components::{
+    crash_cross, customer_icon, leader_crown, member_shape, pod_icon, view_centred_rect,
+};
 use crate::ui::prerender::content::{
     ClientOutcome, ClusterState, FaqMember, FaqQuestion, FaqRole, NonCrashFault, SceneEvent,
 };
-use crate::view::stage::geometry::{Point, format_coord, ring_angle, svg_translate};
+use crate::view::replication::{display_width, truncate, truncate_key};
+use crate::view::stage::geometry::{MemberMetrics, Point, format_coord, ring_angle, svg_translate};
 use crate::view::stage::partition_lines::polyline;
 use crate::words::tr;
 use std::collections::BTreeMap;
@@ -37,7 +41,7 @@ fn ring_layout(count: usize) -> (f64, Vec<Point>) {
     let widest = unit.iter().fold(0.1, |widest, at| at.x.max(widest));
     let lowest = unit.iter().fold(0.0, |lowest, at| at.y.max(lowest));
     let top = radius + 26.0;
-    let y_radius = (HEIGHT - radius - 66.0 - top) / (1.0 + lowest);
+    let y_radius = (HEIGHT - radius - 50.0 - top) / (1.0 + lowest);
     let points = unit.iter().map(|at| {
         let y = if count > 2 {
             top + (1.0 + at.y) * y_radius
@@ -62,11 +66,14 @@ fn step_towards(from: Point, to: Point, distance: f64) -> Point {
 }
 
 /// The fixed positions of all members that appear in an FAQ animation.
+#[derive(Default)]
 pub(super) struct DiagramLayout {
     member_radius: f64,
     positions: BTreeMap<u64, Point>,
     /// Whether links are labelled with their port numbers.
     shows_ports: bool,
+    /// The key whose value the members show.
+    key: Option<String>,
 }
 
 impl DiagramLayout {
@@ -95,6 +102,7 @@ impl DiagramLayout {
             member_radius: radius,
             positions: positions.collect(),
             shows_ports: question.config.ports,
+            key: question.written_key().map(str::to_owned),
         }
     }
 
@@ -118,11 +126,9 @@ impl DiagramLayout {
     }
 
     pub fn draw_cluster(&self, state: &ClusterState) -> Html {
-        let voters = state.voter_count();
         let members = state.members.iter();
-        let members = members
-            .map(|(id, member)| self.draw_member(*id, member, member_caption(member, voters)));
-        let (tints, labels) = draw_partition_sides(state, &self.positions, self.member_radius);
+        let members = members.map(|(id, member)| self.draw_member(*id, member, state));
+        let (tints, labels) = draw_partition_sides(state, &self.positions);
         html! { <>{tints}{self.draw_network(state)}{for members}{labels}</> }
     }
 
@@ -157,35 +163,78 @@ impl DiagramLayout {
         let peer_ports = links.iter().map(|line| (line, 2380));
         let ports = peer_ports.chain(wires.iter().map(|line| (line, 2379)));
         let ports = ports.filter(|_| self.shows_ports).map(|(line, port)| {
-            let at = centroid(line);
+            // A client's card covers the first half of its line.
+            let at = line[0].lerp(line[1], if port == 2379 { 0.66 } else { 0.5 });
             html! { <text class="port" x={format_coord(at.x)} y={format_coord(at.y + 4.0)}>{port}</text> }
         });
-        html! { <>{draw_lines("links", &links)}{draw_lines("wires", &wires)}{for ports}{draw_lines("cut", &divider_segments(&nodes))}</> }
+        html! { <>{draw_lines("link", &links)}{draw_lines("wires", &wires)}{for ports}</> }
     }
 
-    fn draw_member(&self, id: u64, member: &FaqMember, caption: Option<&'static str>) -> Html {
-        let (radius, role) = (self.member_radius, member.role);
-        let (corner, side) = (format_coord(1.0 - radius), format_coord(2.0 * radius - 2.0));
+    fn draw_member(&self, id: u64, member: &FaqMember, state: &ClusterState) -> Html {
+        let (radius, sizes) = (self.member_radius, MemberMetrics::new(self.member_radius));
+        let role = role_attribute(member.role);
+        let has_values = state
+            .members
+            .values()
+            .any(|it| !it.latest_writes.is_empty());
+        let sides = started_sides(state);
+        let side = sides.iter().find(|side| side.contains(&id));
         html! {
-            <g class={classes!("one", role.acts_as_leader().then_some("leads"), member_color_class(member))} data-role={role.name()}
-                transform={svg_translate(self.positions[&id])}>
-                if role.acts_as_leader() {
-                    <circle class="glow" r={format_coord(radius + 12.0)} />
-                    <path class="crown" d={format!("M-16 {}l5 -15l11 10l11 -10l5 15z", -radius - 7.0)} />
-                }
-                if role == FaqRole::Learner {
-                    <rect class="disc" x={corner.clone()} y={corner} width={side.clone()} height={side} rx="8" />
-                } else {
-                    <circle class="disc" r={format_coord(radius)} />
-                }
+            <g class={classes!("member", "member-text", member_color_class(member))} data-role={role}
+                data-stale-leader={(member.role == FaqRole::StaleLeader).then_some("true")} transform={svg_translate(self.positions[&id])}>
+                if role == "leader" { {leader_crown(radius - 3.0 * sizes.decoration_scale, sizes.decoration_scale)} }
+                {member_shape(member.role == FaqRole::Learner, "disc", radius)}
                 {draw_vote_meter(&member.granted_by_voter, -radius - 14.0)}
-                if matches!(role, FaqRole::Crashed | FaqRole::RefusesToStart) { <path class="cross" d="M-18 -18l36 36m0 -36l-36 36" /> }
-                <text class="number" y="8">{id}</text>
-                <text class="name" y={format_coord(radius + 21.0)}>{format!("infra{id}")}</text>
-                if let Some(caption) = caption { <text class="role" y={format_coord(radius + 38.0)}>{caption}</text> }
-                {draw_write_chips(&member.latest_writes, radius + if caption.is_some() { 58.0 } else { 41.0 })}
+                if has_values {
+                    {self.draw_values(member, sizes, self.positions[&id])}
+                } else {
+                    if role == "crashed" && member.role != FaqRole::Unstarted { {crash_cross(radius)} }
+                    <text class="number" dy="0.35em" font-size={format_coord(sizes.value_font_size(1))}>{id}</text>
+                }
+                <g class="member-label" data-quorum={side.map(|side| has_quorum(state, side).to_string())} font-size={format_coord(sizes.name_font_size)}>
+                    <text class="name" y={format_coord(sizes.name_baseline)}>{format!("infra{id}")}</text>
+                    <text class="note" y={format_coord(sizes.role_baseline)}>{member_caption(member)}</text>
+                </g>
             </g>
         }
+    }
+
+    /// Draws the latest committed value in a member's circle, and a badge for each uncommitted one, in log order.
+    fn draw_values(&self, member: &FaqMember, sizes: MemberMetrics, center: Point) -> Html {
+        let (radius, writes) = (self.member_radius, member.latest_writes.iter());
+        let (committed, pending): (Vec<_>, Vec<_>) =
+            writes.partition(|(_, is_committed)| *is_committed);
+        let value = committed.last().map_or("–", |(value, _)| value);
+        let value = truncate(value, sizes.max_value_chars());
+        let badges = pending.iter().zip(0..).map(|((value, _), row)| {
+            let size = sizes.text_badge_size(display_width(value) + 1);
+            let at = sizes.unapplied_badge_centre(size.0, WIDTH - center.x);
+            // A client's card covers the space at the upper right of the top member.
+            let at = Point::new(at.x, if center.y < HEIGHT / 4.0 { -at.y } else { at.y });
+            html! {
+                <g class="unapplied" transform={svg_translate(at.moved(0.0, f64::from(row) * size.1))}>
+                    {view_centred_rect(size, 5.0)}<text dy="0.34em" font-size={format_coord(sizes.badge_font_size)}>{format!("+{value}")}</text>
+                </g>
+            }
+        });
+        html! {
+            <>
+                if let Some(key) = &self.key {
+                    <text class="applied-key" y={format_coord(-radius * 0.28)} font-size="11">{truncate_key(key, 8) + " ="}</text>
+                }
+                <text class="applied" y="5" dy="0.33em" font-size={format_coord(sizes.value_font_size(display_width(&value)))}>{value.clone()}</text>
+                {for badges}
+            </>
+        }
+    }
+}
+
+fn role_attribute(role: FaqRole) -> &'static str {
+    match role {
+        FaqRole::Candidate => "candidate",
+        _ if role.acts_as_leader() => "leader",
+        _ if role.is_running() => "follower",
+        _ => "crashed",
     }
 }
 
@@ -193,62 +242,25 @@ fn draw_lines(class: &'static str, lines: &[[Point; 2]]) -> Html {
     html! { if !lines.is_empty() { <path {class} d={lines.iter().map(|line| polyline(line)).collect::<String>()} /> } }
 }
 
-/// Returns the lines that divide the sides of a network partition. `nodes` has each member's position and side index.
-fn divider_segments(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
-    let center = centroid(&nodes.iter().map(|(at, _)| *at).collect::<Vec<_>>());
-    if let [(_, side), (_, other)] = nodes
-        && side != other
-    {
-        return vec![[Point::new(center.x, 60.0), Point::new(center.x, 290.0)]];
-    }
-    let neighbors = nodes.iter().zip(nodes.iter().cycle().skip(1));
-    let separated = neighbors.filter(|((_, side), (_, other))| side != other);
-    separated
-        .map(|((a, _), (b, _))| [center, step_towards(center, centroid(&[*a, *b]), 190.0)])
-        .collect()
-}
-
-/// Returns the role or fault to show below a member's name. Returns `None` if its latest writes should be shown there
-/// instead, because the role is evident from the drawing or the diagram is crowded.
-fn member_caption(member: &FaqMember, voters: usize) -> Option<&'static str> {
-    let is_needless = match member.role {
-        FaqRole::Leader | FaqRole::Follower | FaqRole::Crashed => true,
-        FaqRole::Candidate | FaqRole::Learner => voters > 4,
-        _ => false,
-    };
-    Some(match (member.fault, member.role) {
+/// Returns the line below a member's name: its fault, or its role and term.
+fn member_caption(member: &FaqMember) -> String {
+    let state = match (member.fault, member.role) {
         (Some(NonCrashFault::Paused), _) => tr!("state.paused"),
         (Some(NonCrashFault::ExpiredCertificate), _) => tr!("state.expired"),
         (Some(NonCrashFault::SlowDisk), _) => tr!("question.slow-disk"),
-        _ if is_needless && !member.latest_writes.is_empty() => return None,
         (_, FaqRole::Leader) => tr!("role.leader"),
-        (_, FaqRole::StaleLeader) => tr!("role.believes"),
+        (_, FaqRole::StaleLeader) => tr!("value.stale-leader"),
         (_, FaqRole::Follower) => tr!("role.follower"),
-        (_, FaqRole::Candidate) => tr!("question.asks"),
+        (_, FaqRole::Candidate) => tr!("role.candidate"),
         (_, FaqRole::Learner) => tr!("role.learner"),
-        (_, FaqRole::Crashed) => tr!("question.down"),
+        (_, FaqRole::Crashed) => tr!("role.crashed"),
         (_, FaqRole::RefusesToStart) => tr!("state.refuses-to-start"),
         (_, FaqRole::Unstarted) => tr!("question.new-member"),
-    })
-}
-
-/// Draws a member's latest values side by side, filled if they are committed.
-fn draw_write_chips(writes: &[(String, bool)], y: f64) -> Html {
-    const GAP: f64 = 4.0;
-    let width = |value: &str| value.chars().count() as f64 * 7.5 + 14.0;
-    let total: f64 = writes.iter().map(|(value, _)| width(value) + GAP).sum();
-    let mut next = (GAP - total) / 2.0;
-    let chips = writes.iter().map(|(value, is_committed)| {
-        let (x, width) = (next, width(value));
-        next += width + GAP;
-        html! {
-            <g class={classes!("write", is_committed.then_some("committed"))}>
-                <rect x={format_coord(x)} y={format_coord(y - 13.0)} width={format_coord(width)} height="18" rx="3" />
-                <text x={format_coord(x + width / 2.0)} y={format_coord(y)}>{value.clone()}</text>
-            </g>
-        }
-    });
-    chips.collect()
+    };
+    if member.fault.is_some() || !member.role.is_running() {
+        return state.to_owned();
+    }
+    format!("{state} · {}", tr!("value.term", term = member.term))
 }
 
 /// Renders a card for each client, with its command and response. Skips clients that were answered in an earlier scene.
@@ -311,7 +323,7 @@ pub fn draw_plain_cluster(count: usize) -> Html {
     let layout = DiagramLayout {
         member_radius: radius,
         positions: (1..).zip(points).collect(),
-        shows_ports: false,
+        ..DiagramLayout::default()
     };
     let member = FaqMember {
         role: FaqRole::Follower,
@@ -322,13 +334,11 @@ pub fn draw_plain_cluster(count: usize) -> Html {
     };
     let ids: Vec<u64> = layout.positions.keys().copied().collect();
     let members = ids.iter().map(|id| (*id, member.clone())).collect();
-    let network = layout.draw_network(&ClusterState {
+    wrap_in_svg(layout.draw_cluster(&ClusterState {
         members,
-        partition_sides: vec![ids.clone()],
+        partition_sides: vec![ids],
         ..ClusterState::default()
-    });
-    let members = ids.iter().map(|id| layout.draw_member(*id, &member, None));
-    wrap_in_svg([network].into_iter().chain(members).collect())
+    }))
 }
 
 /// Draws three Kubernetes worker nodes with their Pods, the API server, and its etcd members.
@@ -339,7 +349,7 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
     let layout = DiagramLayout {
         member_radius: 28.0,
         positions: (1..).zip(points).collect(),
-        shows_ports: false,
+        ..DiagramLayout::default()
     };
     let mut state = ClusterState {
         clients: BTreeMap::new(),
@@ -381,17 +391,12 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
 pub(super) fn draw_thumbnail(state: &ClusterState) -> Html {
     let (_, points) = ring_layout(state.members.len());
     let members = state.members.values().zip(points).map(|(member, at)| {
-        let letter = match member.role {
-            FaqRole::Candidate => "c",
-            role if role.acts_as_leader() => "L",
-            role if role.is_running() => "f",
-            _ => "x",
-        };
+        let role = role_attribute(member.role);
         html! {
-            <g class={classes!(letter, member_color_class(member))} transform={svg_translate(at)}>
-                if letter == "L" { <path class="crown" d="M-10 -30l3 -9 7 6 7 -6 3 9z" /> }
+            <g class={classes!(role, member_color_class(member))} transform={svg_translate(at)}>
+                if role == "leader" { {leader_crown(42.0, 2.4)} }
                 <circle r="52" />
-                if letter == "x" { <path d="M-26 -26l52 52m0 -52l-52 52" /> }
+                if role == "crashed" { {crash_cross(42.0)} }
             </g>
         }
     });
@@ -417,44 +422,60 @@ fn draw_vote_meter(votes: &[bool], y: f64) -> Html {
     html! { <>{for slots}<path class="tick" d={polyline(&[tick.moved(0.0, -9.0), tick.moved(0.0, 9.0)])} /></> }
 }
 
-/// Draws the sides of a network partition. Returns the background tints, and the labels that count each side's running
-/// voters. Both are empty if there is no partition.
-fn draw_partition_sides(
-    state: &ClusterState,
-    positions: &BTreeMap<u64, Point>,
-    radius: f64,
-) -> (Html, Html) {
-    let started = |id: &&u64| {
-        let member = state.members.get(id);
-        member.is_some_and(|member| member.role != FaqRole::Unstarted)
+/// Returns the started members of each side of a network partition, or nothing if there is no partition.
+fn started_sides(state: &ClusterState) -> Vec<Vec<u64>> {
+    let started =
+        |id: &u64| (state.members.get(id)).is_some_and(|it| it.role != FaqRole::Unstarted);
+    let mut sides = state.partition_sides.clone();
+    sides.iter_mut().for_each(|side| side.retain(started));
+    sides.retain(|side| !side.is_empty());
+    if sides.len() < 2 { Vec::new() } else { sides }
+}
+
+fn running_voters(state: &ClusterState, side: &[u64]) -> usize {
+    let votes = |role: FaqRole| role.is_running() && role != FaqRole::Learner;
+    side.iter()
+        .filter(|id| votes(state.members[id].role))
+        .count()
+}
+
+fn has_quorum(state: &ClusterState, side: &[u64]) -> bool {
+    running_voters(state, side) >= majority(state.voter_count())
+}
+
+/// Draws the sides of a network partition, in which each member has a sector of the plane. Returns the tints with the
+/// lines between them, and the labels that count each side's running voters.
+fn draw_partition_sides(state: &ClusterState, positions: &BTreeMap<u64, Point>) -> (Html, Html) {
+    let sides = started_sides(state);
+    let middle = |ids: &[u64]| centroid(&ids.iter().map(|id| positions[id]).collect::<Vec<_>>());
+    let mut ring = sides.concat();
+    let center = middle(&ring);
+    let angle = |id: &u64| (positions[id].y - center.y).atan2(positions[id].x - center.x);
+    ring.sort_by(|a, b| angle(a).total_cmp(&angle(b)));
+    let id = |i: usize| ring[i % ring.len()];
+    let far = |at| step_towards(center, at, 4.0 * WIDTH);
+    // The border after a member. The outward offset gives it a direction if the next member is directly opposite.
+    let border = |i| {
+        let (a, b) = (positions[&id(i)], positions[&id(i + 1)]);
+        far(centroid(&[a, b]).moved((b.y - a.y) / 100.0, (a.x - b.x) / 100.0))
     };
-    let sides = state.partition_sides.iter();
-    let sides = sides.map(|side| side.iter().filter(started).copied().collect());
-    let sides: Vec<Vec<u64>> = sides.filter(|side: &Vec<u64>| !side.is_empty()).collect();
-    if sides.len() < 2 {
-        return Default::default();
-    }
-    let points = |ids: &[u64]| -> Vec<Point> { ids.iter().map(|id| positions[id]).collect() };
-    let center = centroid(&points(&sides.concat()));
-    let total = state.voter_count();
-    let drawn = sides.iter().map(|side| {
-        let roles = side.iter().map(|id| state.members[id].role);
-        let running = roles.filter(|role| role.is_running() && *role != FaqRole::Learner).count();
-        let has_quorum = (running >= majority(total)).then_some("quorum");
-        let points = points(side);
-        let at = step_towards(center, centroid(&points), 42.0);
-        let tint = html! {
-            <path class={classes!("tint", has_quorum)} d={polyline(&points) + "z"} stroke-width={format_coord(2.0 * radius + 30.0)} />
-        };
-        let label = html! {
-            <text class={classes!("side", has_quorum)} x={format_coord(at.x)} y={format_coord(at.y + 5.0)}>
-                {tr!("meter.count", n = running, total = total)}
+    let (mut tints, mut walls, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+    for side in &sides {
+        let mut d = String::new();
+        for i in (1..=ring.len()).filter(|i| side.contains(&id(*i))) {
+            d += &polyline(&[center, border(i - 1), far(positions[&id(i)]), border(i)]);
+            walls.extend((!side.contains(&id(i + 1))).then(|| [center, border(i)]));
+        }
+        let quorum = has_quorum(state, side).to_string();
+        tints.push(html! { <path class="side-tint" data-quorum={quorum.clone()} {d} /> });
+        labels.push(html! {
+            <text class="side-title" data-quorum={quorum} y="5" transform={svg_translate(step_towards(center, middle(side), 42.0))}>
+                {tr!("meter.count", n = running_voters(state, side), total = state.voter_count())}
             </text>
-        };
-        (tint, label)
-    });
-    let (tints, labels): (Vec<Html>, Vec<Html>) = drawn.unzip();
-    (html! { {for tints} }, html! { {for labels} })
+        });
+    }
+    let ground = html! { <>{for tints}{draw_lines("wall-line", &walls)}</> };
+    (ground, labels.into_iter().collect())
 }
 
 #[cfg(test)]
@@ -495,8 +516,8 @@ mod tests {
                 ..ClusterState::default()
             };
             let positions = (1..=5).map(|id| (id, Point::new(id as f64, 0.0))).collect();
-            let (tints, labels) = draw_partition_sides(&state, &positions, 40.0);
-            assert_eq!(render(tints).matches("quorum").count(), green);
+            let (tints, labels) = draw_partition_sides(&state, &positions);
+            assert_eq!(render(tints).matches("quorum=\"true").count(), green);
             let labels = render(labels);
             assert!(labels.split("</text>").next().unwrap().contains(label));
         }
