@@ -48,7 +48,10 @@ pub use glossary_tooltip::{
 };
 pub use legend::{LegendSymbol, legend_button, view_legend, view_symbols};
 pub use log_cell_text::{cell_aria_label, cell_state_attribute, cell_text};
-pub use member::{election_timer_arc, leader_crown, member_view_button, role_attribute};
+pub use member::{
+    crash_cross, election_timer_arc, leader_crown, member_shape, member_view_button,
+    role_attribute, view_centred_rect,
+};
 pub use member_select::{endpoint_select, member_select};
 pub(crate) use playback_bar::PlaybackBar;
 pub use pod::{customer_icon, pod_icon};

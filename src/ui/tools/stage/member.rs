@@ -4,7 +4,8 @@ use super::fault_badges;
 use super::member_value::KeyValueProps;
 use super::positions::Positions;
 use crate::ui::components::{
-    election_timer_arc, leader_crown, on_activation_key, on_click, role_attribute, term_style,
+    crash_cross, election_timer_arc, leader_crown, member_shape, on_activation_key, on_click,
+    role_attribute, term_style,
 };
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
@@ -75,7 +76,7 @@ impl Memo for MemberProps {
                     data-paused={paused.clone()} data-spoken={highlighted.clone()} data-stale-leader={self.is_stale_leader().to_string()}
                     aria-pressed={self.is_selected.to_string()} data-last-selected={self.is_last_selected.then_some("")}
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
-                    {view_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
+                    {member_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
                     if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
                     if self.is_selected { {view_selection_brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
@@ -85,10 +86,10 @@ impl Memo for MemberProps {
                         </g>
                     }
                     if member.role == RoleView::Leader { {leader_crown(radius - 3.0 * decoration, decoration)} }
-                    {view_shape(member.learner, "disc", radius)}
-                    if member.machine.paused { {view_shape(member.learner, "hatching", radius)} }
+                    {member_shape(member.learner, "disc", radius)}
+                    if member.machine.paused { {member_shape(member.learner, "hatching", radius)} }
                     if member.role == RoleView::Crashed && self.shown_value().is_none() {
-                        <path class="cross" d={cross_path(radius * 0.62)} />
+                        {crash_cross(radius)}
                     }
                 </g>
                 <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
@@ -109,21 +110,6 @@ fn color_style(member: &MemberView) -> &'static str {
         RoleView::Crashed => "--term:var(--t0)",
         _ => term_style(member.term),
     }
-}
-
-/// Renders a member's outline: a circle for a voter, or a square for a learner.
-fn view_shape(learner: bool, class: &'static str, radius: f64) -> Html {
-    if !learner {
-        return html! { <circle {class} r={format_coord(radius)} /> };
-    }
-    let half = radius * 0.86;
-    let (start, side) = (format_coord(-half), format_coord(2.0 * half));
-    html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
-}
-
-fn cross_path(extent: f64) -> String {
-    let r = format_coord(extent);
-    format!("M-{r} -{r}L{r} {r}M{r} -{r}L-{r} {r}")
 }
 
 impl MemberProps {

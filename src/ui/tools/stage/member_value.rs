@@ -1,7 +1,7 @@
 //! Renders one member's copy of an etcd key in the cluster diagram: the applied value, a small tag for a write that is
 //! logged but not yet applied, and a *stale* badge if the member is out of date.
 
-use crate::ui::components::term_style;
+use crate::ui::components::{term_style, view_centred_rect};
 use crate::view::replication::{MemberValue, display_width, truncate};
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, Point, StageLayout, format_coord, svg_translate,
@@ -123,12 +123,5 @@ impl KeyValueProps {
                 </g>
             }
         }
-    }
-}
-
-fn view_centred_rect((width, height): (f64, f64), corner: f64) -> Html {
-    html! {
-        <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)} height={format_coord(height)}
-            rx={format_coord(corner)} />
     }
 }
