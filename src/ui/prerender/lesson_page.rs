@@ -5,7 +5,7 @@ use super::faq::draw_plain_cluster;
 use super::rich_text::{view_backticked, view_blocks, view_inline, view_spans};
 use super::static_page::{PageDraft, StaticPage};
 use super::urls::{app_url, page_url_suffix};
-use crate::lessons::{Question, Step, step_epilogues, step_takeaways};
+use crate::lessons::{Block, Lesson, Question, Step, step_epilogues, step_takeaways};
 use crate::ui::tools::lesson::view_key_terms;
 use crate::view::lesson::introduced_terms;
 use crate::words::{language, tr};
@@ -21,7 +21,8 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
                 kind: "lesson",
                 folder: document.source_path.clone(),
                 title: document.title(),
-                description: document.lesson().learn.clone(),
+                description: opening_paragraph(document.lesson())
+                    .unwrap_or_else(|| document.title()),
                 preview_image: draw_plain_cluster(document.member_count()),
                 main_html: view_main(document, group.title.get(), next),
             };
@@ -29,6 +30,14 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
         }
     }
     pages
+}
+
+/// Returns the text for link previews. The lesson's summary would give away the answers to its questions.
+fn opening_paragraph(lesson: &Lesson) -> Option<String> {
+    match lesson.steps.first()?.text.blocks.first()? {
+        Block::Paragraph(spans) => Some(spans.iter().map(|span| span.text.as_str()).collect()),
+        _ => None,
+    }
 }
 
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
@@ -49,7 +58,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
             <section class="intro">
                 <p class="at"><a href="../../">{group}</a></p>
                 <h1>{document.title()}</h1>
-                <p class="answer">{view_backticked(&lesson.learn)}</p>
+                <p class="answer">{tr!("lesson-page.about")}</p>
                 <p class="try">
                     <a class="btn" href={app_url(&format!("lesson={}", document.name))}>{tr!("welcome.start")}</a>
                     {" "}{tr!("welcome.minutes", n = lesson.minutes)}
@@ -57,6 +66,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
             </section>
             <article class="all">
                 {for lesson.steps.iter().zip(conclusions).map(|(step, conclusion)| view_step(step, conclusion))}
+                <section><details><summary>{tr!("lesson.known")}</summary><p>{view_backticked(&lesson.learn)}</p></details></section>
                 {view_key_terms(&introduced_terms(source), None)}
                 if let Some(next) = next {
                     <p class="next">
