@@ -35,5 +35,5 @@ export async function open(chunks, loadStyles) {
   const isHome = document.documentElement.dataset.playground === 'home';
   if (!await begin(isHome ? firstChunks() : chunks)) throw new Error(chunks.join(', '));
   // The program has read the course from the home page. Going back to that page loads it again.
-  if (!isHome) for (const id of ['welcome-bar', 'welcome-page']) document.getElementById(id)?.remove();
+  if (!isHome) document.getElementById('welcome-page')?.remove();
 }

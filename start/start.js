@@ -7,6 +7,7 @@ import { failed } from './failed.js';
 import { leaveFirstFrame } from './first-frame.js';
 import { followHost } from './follow.js';
 import { nameFiles } from './links.js';
+import { handleMenu } from './menu.js';
 import { showPoster } from './poster.js';
 import { leavePreview, showPreview } from './preview.js';
 import { show } from './welcome.js';
@@ -108,6 +109,13 @@ const open = async () => {
   setTimeout(() => navigator.serviceWorker.register('./offline.js').catch(() => {}), keepsAfter);
 };
 handleStaticButtons();
+handleMenu();
+// The app renders its own top bar, with the same ids.
+if (playground !== 'home') document.getElementById('welcome-bar').remove();
+// From `./#r=…`, a link to `./#course` would only change the fragment. An empty query makes it load the home page.
+addEventListener('click', ({ target }) => {
+  if (!location.search && target.closest('#app a[href$="#course"]')) history.replaceState(history.state, '', `?${location.hash}`);
+});
 if (!playground || location.hash.includes('r=')) document.getElementById('first-frame').remove();
 // The playground is visible before the course below it is laid out.
 if (playground === 'home') seen(show);

@@ -1,5 +1,6 @@
 // The static parts of the home page: the top bar, the first frame, the course and the FAQ. Their HTML is in index.html.
 
+import { element } from './dom.js';
 import { opensElsewhere, press } from './early-press.js';
 import { changesTheme, remember } from './theme.js';
 import { say } from './words.js';
@@ -9,10 +10,10 @@ const at = (id) => document.getElementById(`welcome-${id}`);
 
 /** Makes the top bar and the course work. */
 export function show() {
-  changesTheme(at('theme'));
+  changesTheme(element('#theme'));
   // The workbench's theme button toggles the theme that the app knows of: see src/ui/app/preferences.rs.
-  at('theme').addEventListener('click', () => dispatchEvent(new Event('quorum-theme')));
-  at('language').onclick = ({ currentTarget: button }) => {
+  element('#theme').addEventListener('click', () => dispatchEvent(new Event('quorum-theme')));
+  element('#language').onclick = ({ currentTarget: button }) => {
     const languages = [...button.children].map(({ lang }) => lang);
     root.lang = languages[(languages.indexOf(root.lang) + 1) % languages.length];
     remember('quorum.language', root.lang);
@@ -94,5 +95,5 @@ function showProgress() {
     )));
     return words;
   }));
-  link.hidden = false;
+  link.classList.add('resumes');
 }

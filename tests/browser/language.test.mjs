@@ -93,6 +93,7 @@ function texts(page) {
 
 /** What is the same in both languages: names, terms that the field uses in English everywhere, commands, numbers. */
 const same = new RegExp(`^(${[
+  'Playground', 'FAQ', 'Menu', // Portuguese has the same words.
   'Quorum', 'OK', '\\? Error: .*', // What etcd says.
   'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'etcdctl', 'match · next',
   'T\\d+', '[\\d.,]+ (s|ms)', '[\\d/]+×', 'link', 'put .*', 'get .*', 'del .*', '127\\.0.*', 'Ctrl-C', 'ctrl [ZY]', 'esc', 'space',

@@ -34,6 +34,7 @@ pageTest('the button starts the first lesson, and Back leads to the welcome page
   assert.match(page.url(), /\?lesson=keys$/);
   await page.goBack();
   await page.getByRole('link', { name: /Start the first lesson|Continue with/ }).waitFor();
+  await isThere(page);
 });
 
 pageTest('a click opens a lesson at once, and in a new tab its page opens, in the language of the reader', { address: '', locale: 'pt-BR' }, async (page) => {
@@ -42,7 +43,7 @@ pageTest('a click opens a lesson at once, and in a new tab its page opens, in th
   const [tab] = await Promise.all([page.context().waitForEvent('page'), lesson.click({ modifiers: ['ControlOrMeta'] })]);
   await tab.waitForURL(`${home}lessons/one-member/pt.html`);
   await tab.close();
-  await page.locator('#welcome-language').click();
+  await page.locator('#language').click();
   const hrefs = await page.locator('[data-lesson=one-member], .begin a').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
   assert.deepEqual(hrefs, ['lessons/keys/', 'lessons/one-member/']);
   await lesson.click();
@@ -82,9 +83,9 @@ pageTest('a question opens like a lesson, and its words are there before the pro
 });
 
 pageTest('theme and language are those of the program, too', { address }, async (page) => {
-  await page.locator('#welcome-theme').click();
-  await page.locator('#welcome-language').click();
-  await page.locator('#welcome-bar a[href="?workbench"]').click();
+  await page.locator('#theme').click();
+  await page.locator('#language').click();
+  await page.locator('#welcome-bar a[href="?workbench"]:visible').click();
   await page.getByTestId('clock').waitFor();
   await isThere(page);
   const root = await page.evaluate(() => [document.documentElement.dataset.theme, document.documentElement.lang]);

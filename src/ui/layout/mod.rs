@@ -1,4 +1,4 @@
-//! The page layout: the state of its panels (open or closed), the splitters, and the shared parts of the top bar.
+//! The page layout: the state of its panels (open or closed), the splitters, and the top bar.
 //!
 //! The layout refers to panels only by [`ViewId`](super::player::ViewId). The `pages` module renders them.
 
@@ -8,11 +8,7 @@ mod topbar;
 
 pub use splitter::{Splitter, restore_pane_sizes, view_splitter};
 pub use state::Layout;
-pub use topbar::{
-    view_brand, view_language_button, view_lesson_workbench_toggle, view_plain_topbar,
-    view_theme_button,
-};
-pub(crate) use topbar::{view_logo, view_theme_icon};
+pub use topbar::{Section, TopBar, next_language, view_brand, view_share_button};
 
 pub use super::player::PageArea;
 use crate::words::Language;

@@ -1,7 +1,7 @@
 //! The route on which a teacher grades homework submissions. It shows no simulation run.
 
 use super::{Page, Route, TargetRoute, chunks};
-use crate::ui::layout::view_plain_topbar;
+use crate::ui::layout::TopBar;
 use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::submissions;
 use crate::words::{Key, key};
@@ -11,7 +11,7 @@ pub struct SubmissionsRoute;
 
 impl SubmissionsRoute {
     pub(super) fn view(page: &Page) -> Html {
-        html! { <>{view_plain_topbar(page.is_dark)}{submissions::view(&page.tools.submissions)}</> }
+        html! { <>{TopBar::new(None, page.is_dark, false).view(Html::default())}{submissions::view(&page.tools.submissions)}</> }
     }
 }
 

@@ -2,10 +2,11 @@
 
 use super::content::{Group, LessonDocument, SiteContent};
 use super::first_frame::render_first_frame;
-use super::markup::raw_html;
+use super::markup::{map_tags, raw_html, remove_attributes};
 use super::{set_language, stage_placeholder};
 use crate::ui::components::render_to_string;
-use crate::words::{Key, Language, language, tr};
+use crate::ui::layout::{Section, TopBar, next_language, view_share_button};
+use crate::words::{Key, Language, key, tr};
 use yew::prelude::*;
 
 /// Fills in the `index.html` template. Replaces placeholder comments such as `<!-- The course -->` with generated HTML,
@@ -22,7 +23,7 @@ pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Resu
     let languages = html! { <meta name="languages" content={tags} /> };
     for (name, html) in [
         ("languages", languages),
-        ("next language", language_switch_label()),
+        ("top bar", raw_html(render_top_bar().await)),
         ("first frame", raw_html(frames)),
         ("contents", view_content_counts(content)),
         ("first lesson", first_lesson_link(content.first_lesson())),
@@ -67,10 +68,33 @@ fn per_language<T: Into<Html>>(content: impl Fn() -> T) -> Html {
     spans.into_iter().collect()
 }
 
-fn language_switch_label() -> Html {
-    per_language(|| {
-        let next = Language::ALL[(language() as usize + 1) % Language::ALL.len()];
-        html! { <span title={next.name()}>{next.code().to_ascii_uppercase()}</span> }
+async fn render_top_bar() -> String {
+    let label = |key| per_language(|| tr(key));
+    let next = || html! { <span title={next_language().name()}>{next_language().code().to_ascii_uppercase()}</span> };
+    let bar = TopBar {
+        home_url: String::new(),
+        pages_url: Some(String::new()),
+        language_switch: html! { <button type="button" id="language" class="topbar-item">{per_language(next)}</button> },
+        theme_label: key!("welcome.theme"),
+        label,
+        ..TopBar::new(Some(Section::Playground), false, false)
+    };
+    let items = html! {
+        <>
+            <p class="tagline">{label(key!("welcome.tagline"))}</p>
+            // `start/welcome.js` points this link at a returning student's next lesson.
+            <a class="topbar-item" id="welcome-continue" href="#course">{label(key!("welcome.nav-course"))}</a>
+            {view_share_button(None, label(key!("recording.share")))}
+        </>
+    };
+    set_language(Language::English);
+    // A script switches the theme without waiting for the app, and a button's tooltip can't be in all languages.
+    let html = render_to_string(bar.view(items)).await;
+    map_tags(&html.replace(" data-press=\"theme\"", ""), |tag| {
+        remove_attributes(
+            tag,
+            tag.starts_with("<button").then_some("title").as_slice(),
+        )
     })
 }
 

@@ -3,9 +3,8 @@
 use super::rich_text::split_first_sentence;
 use super::urls::page_url_suffix;
 use crate::ui::components::render_to_string;
-use crate::ui::layout::{view_logo, view_theme_icon};
-use crate::view::lesson::glossary_url;
-use crate::words::{Language, language, tr};
+use crate::ui::layout::{Section, TopBar, next_language};
+use crate::words::{Language, key, language};
 use serde::Serialize;
 use yew::prelude::*;
 
@@ -56,28 +55,28 @@ impl PageDraft {
             summary: split_first_sentence(&description).0.to_owned(),
             description,
             picture: render_to_string(self.preview_image).await,
-            body: render_to_string(html! { <>{view_top_bar(&root)}{self.main_html}</> }).await,
+            body: render_to_string(html! { <>{view_top_bar(self.kind, root)}{self.main_html}</> })
+                .await,
         }
     }
 }
 
-fn view_top_bar(root: &str) -> Html {
-    let others = Language::ALL
-        .into_iter()
-        .filter(|other| *other != language());
-    let others = others.map(|other| html! {
-        <a href={format!("./{}", page_url_suffix(other))} lang={other.tag()} hreflang={other.tag()} title={other.name()}>
-            {other.code().to_ascii_uppercase()}
-        </a>
-    });
-    html! {
-        <header class="bar">
-            <a class="brand" href={root.to_owned()}>{view_logo()}{tr!("top.brand")}</a>
-            <a href={format!("{root}questions/{}", page_url_suffix(language()))}>{tr!("question.all")}</a>
-            <a href={format!("{root}{}", glossary_url())}>{tr!("glossary.title")}</a>
-            <a class="wide" href={root.to_owned()}>{tr!("question.course")}</a>
-            {for others}
-            <button type="button" id="theme" title={tr!("welcome.theme")} aria-label={tr!("welcome.theme")}>{view_theme_icon()}</button>
-        </header>
-    }
+fn view_top_bar(kind: &str, root: String) -> Html {
+    let section = match kind {
+        "lesson" => Section::Course,
+        "glossary" => Section::Glossary,
+        _ => Section::Faq,
+    };
+    let next = next_language();
+    let bar = TopBar {
+        home_url: root.clone(),
+        pages_url: Some(root),
+        language_switch: html! {
+            <a id="language" class="topbar-item" href={format!("./{}", page_url_suffix(next))} lang={next.tag()} hreflang={next.tag()}
+                title={next.name()}>{next.code().to_ascii_uppercase()}</a>
+        },
+        theme_label: key!("welcome.theme"),
+        ..TopBar::new(Some(section), false, false)
+    };
+    html! { <div class="static-bar">{bar.view(Html::default())}</div> }
 }

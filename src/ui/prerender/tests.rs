@@ -73,7 +73,7 @@ fn join_parts(file: &Value, indexes: &Value) -> String {
 fn home_page_has_texts_course_and_first_frame_in_each_language() {
     let home = default_site().home;
     assert_eq!(
-        select(&home, "#welcome-course span", ""),
+        select(&home, ".topbar > nav [href='#course'] span", ""),
         ["Course", "Curso"]
     );
     assert_eq!(
@@ -102,8 +102,45 @@ fn lesson_page_escapes_text_and_falls_back_to_english() {
     assert_eq!(select(page, "h1", ""), ["<b>Who</b> & why"]);
     assert!(select(page, "script", "").is_empty());
     assert_eq!(select(page, ".all section a", "href"), ["../keys/pt.html"]);
-    assert_eq!(select(page, ".answer code .option", ""), ["--flag="]);
-    assert_eq!(select(page, "details p", ""), ["An election. Yes."]);
+    assert_eq!(select(page, "details code .option", ""), ["--flag="]);
+    assert_eq!(
+        select(page, "details p", ""),
+        ["An election. Yes.", "One --flag=1 leads. More."]
+    );
+}
+
+#[test]
+fn lesson_summary_is_collapsed_and_not_in_link_previews() {
+    let site = default_site();
+    let page = site.pages.iter().find(|it| it.kind == "lesson").unwrap();
+    assert!(
+        !markup::remove_between(&page.body, "<details>", "</details>").contains("leads. More.")
+    );
+    assert!(page.description.starts_with("The leader is"));
+}
+
+#[test]
+fn static_pages_link_to_all_sections_and_mark_their_own() {
+    let site = default_site();
+    for (path, root, current) in [
+        ("lessons/keys/pt.html", "../../", "Curso"),
+        ("questions/pt.html", "../", "FAQ"),
+        ("glossary/pt.html", "../", "Glossário"),
+    ] {
+        let page = page_body(&site, path);
+        let urls = [
+            "",
+            "#course",
+            "?workbench",
+            "questions/pt.html",
+            "glossary/pt.html",
+        ];
+        assert_eq!(
+            select(page, ".topbar > nav a", "href"),
+            urls.map(|url| format!("{root}{url}"))
+        );
+        assert_eq!(select(page, ".topbar > nav [aria-current]", ""), [current]);
+    }
 }
 
 #[test]
@@ -149,10 +186,18 @@ fn faq_page_shows_the_end_state_of_its_initial_scene() {
     let site = default_site();
     let page = page_body(&site, "questions/two-leaders/");
     assert_eq!(
-        select(page, ".stage .one", "data-role"),
-        ["follower", "believes", "leader"]
+        select(page, ".stage .member .note", ""),
+        [
+            "follower · term 2",
+            "stale leader · term 1",
+            "leader · term 2"
+        ]
     );
-    assert_eq!(select(page, ".stage .cut", "d")[0].matches('M').count(), 2);
+    assert_eq!(
+        select(page, "[data-stale-leader] text:not(.note)", ""),
+        ["name =", "joe", "+ann", "infra2"]
+    );
+    assert_eq!(select(page, ".wall-line", "d")[0].matches('M').count(), 2);
     assert_eq!(
         select(page, ".scenes a span:not(.said)", ""),
         ["waiting", "waiting", "no response"]
