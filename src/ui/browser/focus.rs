@@ -31,17 +31,6 @@ pub fn focus(selectors: &str) {
     }
 }
 
-/// Closes the menu of the button that matches the selector, and focuses the button. Returns whether it was open.
-pub fn close_menu(button: &str) -> bool {
-    let Some(open) = query_selector(&format!("{button}[aria-expanded=true]")) else {
-        return false;
-    };
-    // Fails only for an invalid name.
-    let _ = open.set_attribute("aria-expanded", "false");
-    focus(button);
-    true
-}
-
 pub fn has_focused_element() -> bool {
     let active = document().active_element();
     active.is_some_and(|element| element.tag_name() != "BODY")

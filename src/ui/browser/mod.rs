@@ -22,7 +22,7 @@ pub use clipboard::{copy_element_text, copy_field};
 pub use fetch::fetch_text;
 pub use file_stream::{AbortHandle, FileEvent, stream_files};
 pub use files::{DropTarget, download_bytes, download_text, read_text_file, take_selected_files};
-pub use focus::{close_menu, focus, has_focused_element, open_dialog};
+pub use focus::{focus, has_focused_element, open_dialog};
 pub use home::{
     PlaygroundUrlKind, STATIC_CLICK_EVENT, playground_url_kind, remove_static_home,
     take_static_click,

@@ -3,7 +3,7 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::PlaybackBar;
-use crate::ui::layout::view_plain_topbar;
+use crate::ui::layout::TopBar;
 use crate::ui::player::{Chunk, PageArea, ViewId};
 use crate::ui::tools::{incident, status_line, timeline};
 use crate::words::{Key, key, tr};
@@ -17,7 +17,7 @@ impl IncidentRoute {
         let empty_class = (!state.has_incident()).then_some("opens");
         html! {
             <>
-                {view_plain_topbar(page.is_dark)}
+                {TopBar::new(None, page.is_dark, false).view(Html::default())}
                 <main class={classes!("incident", empty_class)}>
                     <div class="incident-words">{incident::view(state)}</div>
                     if page.player.incident.is_some() { {view_incident_replay(page)} }

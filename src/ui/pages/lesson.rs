@@ -4,11 +4,8 @@ use super::{Page, Route, TargetRoute, chunks};
 use crate::kv::Request;
 use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
-use crate::ui::browser::{close_menu, focus, query_selector};
 use crate::ui::components::{PlaybackBar, legend_button};
-use crate::ui::layout::{
-    view_brand, view_language_button, view_lesson_workbench_toggle, view_theme_button,
-};
+use crate::ui::layout::{Section, TopBar};
 use crate::ui::player::{Chunk, Navigation, Player, ViewId};
 use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line};
 use crate::words::{key, tr};
@@ -23,9 +20,6 @@ const ALWAYS_AVAILABLE_VIEWS: [ViewId; 5] = [
     ViewId::Why,
 ];
 
-/// The CSS selector of the button that opens the top bar's menu on phones.
-const MORE_BUTTON_SELECTOR: &str = ".topbar .more";
-
 pub struct LessonRoute;
 
 impl LessonRoute {
@@ -35,11 +29,9 @@ impl LessonRoute {
         // The DOM order is the reading order and the tab order.
         html! {
             <>
-                <header class="topbar">
-                    {view_brand()}
-                    {lesson::view_picker(state)}
-                    {page.view_overflow_menu()}
-                </header>
+                {TopBar::new(Some(Section::Course), page.is_dark, true).view(html! {
+                    <>{lesson::view_picker(state)}{share::view_panel_toggle(page.layout.is_open(ViewId::Share))}</>
+                })}
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
                         {lesson::view_text_pane(state, page.view_input_panel(UiPart::Write, Page::view_lesson_client))}
@@ -168,38 +160,6 @@ impl Route for LessonRoute {
 }
 
 impl Page {
-    /// Renders the top bar's buttons, which collapse into a menu on phones. The menu doesn't use the HTML `popover`
-    /// attribute, because older phones don't support it.
-    fn view_overflow_menu(&self) -> Html {
-        let toggle = |_| {
-            if !close_menu(MORE_BUTTON_SELECTOR)
-                && let Some(button) = query_selector(MORE_BUTTON_SELECTOR)
-            {
-                let _ = button.set_attribute("aria-expanded", "true");
-                // Safari doesn't focus a clicked button, but the Escape handler needs the focus.
-                focus(MORE_BUTTON_SELECTOR);
-            }
-        };
-        let escape = |event: KeyboardEvent| {
-            if event.key() == "Escape" && close_menu(MORE_BUTTON_SELECTOR) {
-                event.prevent_default();
-            }
-        };
-        html! {
-            <>
-                <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
-                    aria-label={tr!("command.more")} title={tr!("command.more")}
-                    onclick={toggle} onkeydown={escape}>{"•••"}</button>
-                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MORE_BUTTON_SELECTOR)} onkeydown={escape}>
-                    {view_lesson_workbench_toggle(true)}
-                    {share::view_panel_toggle(self.layout.is_open(ViewId::Share))}
-                    {view_language_button()}
-                    {view_theme_button(self.is_dark)}
-                </div>
-            </>
-        }
-    }
-
     /// Renders the lesson's stage (cluster diagram), tables, status line and playback controls.
     fn view_lesson_simulation(&self) -> Html {
         let (player, state) = (&self.player, &self.tools.lesson);

@@ -3,7 +3,7 @@
 use super::{Page, Route, TargetRoute, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, on_click};
-use crate::ui::layout::{self, view_brand, view_language_button, view_theme_button};
+use crate::ui::layout::{self, Section, TopBar};
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
 use crate::ui::tools::{Message, knowledge, timeline};
 use crate::words::tr;
@@ -22,13 +22,10 @@ impl MemberRoute {
         };
         html! {
             <>
-                <header class="topbar">
-                    <h1>{view_brand()}</h1>
+                {TopBar::new(Some(Section::Workbench), page.is_dark, page.tools.lesson.is_active()).view(html! { <>
                     {knowledge::view_member_picker(state, player)}
                     <button type="button" class="btn primary" id="know-leave" onclick={on_click(Navigation::ToggleMemberView)}>{tr!("know.leave")}</button>
-                    {view_language_button()}
-                    {view_theme_button(page.is_dark)}
-                </header>
+                </> })}
                 <main>
                     {knowledge::view_diagram(state)}
                     {knowledge::view_own_state(state, true)}

@@ -415,7 +415,7 @@ impl Page {
             chunks::lesson::on_language_changed(self);
         }
         self.apply_effects();
-        self.focus(Some("#language"));
+        self.focus(Some("#language, .topbar-toggle"));
     }
 
     /// Selects a target that gets no card.

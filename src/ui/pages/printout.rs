@@ -96,7 +96,7 @@ impl Page {
 }
 
 fn view_header(title: &str, url: Option<&str>) -> Html {
-    html! { <header><p class="row">{view_brand()}<span class="dim">{url.map(str::to_owned)}</span></p><h1>{title.to_owned()}</h1></header> }
+    html! { <header><p class="row">{view_brand(base_url())}<span class="dim">{url.map(str::to_owned)}</span></p><h1>{title.to_owned()}</h1></header> }
 }
 
 fn view_status_line(player: &Player) -> Html {

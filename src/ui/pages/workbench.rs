@@ -2,10 +2,7 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{PlaybackBar, close_button, icon_button, on_click, tab_button};
-use crate::ui::layout::{
-    self, Splitter, view_brand, view_language_button, view_lesson_workbench_toggle, view_splitter,
-    view_theme_button,
-};
+use crate::ui::layout::{self, Section, Splitter, TopBar, view_splitter};
 use crate::ui::player::{Chunk, Navigation, PageArea, ViewId};
 use crate::ui::scheduler::Slot;
 use crate::ui::tools::{
@@ -134,7 +131,7 @@ impl Page {
         timeline::view_with_slots(state, &self.player, handles.unwrap_or_default())
     }
 
-    /// Renders the top bar: logo, panel toggles, *New cluster*, cluster health, sharing, language, theme and help.
+    /// Renders the top bar with the panel toggles, *New cluster*, cluster health, help and sharing.
     fn view_top_bar(&self) -> Html {
         let layout = &self.layout;
         let toggle = |id: &'static str, view: ViewId, is_open: bool, name: &'static str| {
@@ -144,10 +141,9 @@ impl Page {
             }
         };
         let settings_open = layout.is_open(ViewId::Settings);
-        html! {
-            <header class="topbar">
-                <h1>{view_brand()}</h1>
-                if self.tools.lesson.is_active() { {view_lesson_workbench_toggle(false)} }
+        let has_lesson = self.tools.lesson.is_active();
+        TopBar::new(Some(Section::Workbench), self.is_dark, has_lesson).view(html! {
+            <>
                 <div class="parts" role="group" aria-label={tr!("top.parts")}>
                     {view_scenarios_toggle("open-left", "btn part open-left", layout.sidebar_open)}
                     {toggle("open-log", ViewId::Log, layout.log_open, tr!("play.sheet-log"))}
@@ -159,12 +155,10 @@ impl Page {
                     if settings_open { {settings::view(&self.tools.settings, &self.player)} }
                 </div>
                 {vitals::view(&self.player)}
-                {share::view_panel_toggle(layout.is_open(ViewId::Share))}
-                {view_language_button()}
-                {view_theme_button(self.is_dark)}
                 {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::ToggleView(ViewId::Help))}
-            </header>
-        }
+                {share::view_panel_toggle(layout.is_open(ViewId::Share))}
+            </>
+        })
     }
 
     /// Renders the sidebar, which is beside the cluster diagram, or below it on a phone in portrait orientation.

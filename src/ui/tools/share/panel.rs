@@ -6,8 +6,9 @@ use crate::ui::browser::{
     base_url, download_text, fetch_text, is_localhost_or_file, static_pages_url,
 };
 use crate::ui::components::{
-    self, AutoCopyField, close_button, copy_status_text, file_button, on_click, segment_button,
+    self, AutoCopyField, close_button, copy_status_text, file_button, segment_button,
 };
+use crate::ui::layout::view_share_button;
 use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::view::lesson::page_url;
@@ -16,16 +17,7 @@ use yew::prelude::*;
 
 /// Renders the *Share* button, which toggles the share panel.
 pub fn view_panel_toggle(is_open: bool) -> Html {
-    let name = tr!("recording.share");
-    html! {
-        <button type="button" class="btn" id="share" data-press="share" aria-expanded={is_open.to_string()}
-            onclick={on_click(Navigation::ToggleView(ViewId::Share))} title={name}>
-            <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
-                <path d="M2 8v4.5h10V8M7 9.5V1.5M4 4l3-3 3 3" stroke="currentColor" stroke-width="1.5" fill="none" />
-            </svg>
-            <span class="share-text">{name}</span>
-        </button>
-    }
+    view_share_button(Some(is_open), tr!("recording.share").into())
 }
 
 /// Renders the share panel. `image_buttons` holds the buttons for image export and printing.
