@@ -12,7 +12,7 @@
 //! their definitions (see [`translation_or_english`]).
 //!
 //! Static text that is shown before the Wasm module loads is in the catalogue too. `index.html` refers to it by key, as
-//! in `<p say="welcome.tagline"></p>`.
+//! in `<p say="welcome.no-script"></p>`.
 //!
 //! **To translate a lesson**, add a file next to its `en.md`, named after the primary language subtag:
 //! `lessons/keys/pt.md`. The titles of lesson groups are in `lessons/course.json`.
