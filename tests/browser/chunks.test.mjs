@@ -49,7 +49,6 @@ pageTest('a lesson can be used with its first chunks, and what needs more says s
   await page.locator('#lesson-next').click();
   await page.locator('#app button.choice').nth(1).click();
   await page.getByTestId('reply').waitFor();
-  await page.locator('.topbar .more').click();
   await page.locator('#share').click();
   await page.getByRole('status').filter({ hasText: 'Loading…' }).waitFor();
   await accessibleInBothThemes(page);
@@ -60,7 +59,7 @@ pageTest('a lesson can be used with its first chunks, and what needs more says s
   assert.equal(await page.locator('.chunk-note').count(), 0);
   assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'teacher', 'console'], 'each once, and neither logs nor translations');
 
-  await page.locator('.topbar .more').click();
+  await page.locator('.topbar-toggle').click();
   await page.locator('#language').click();
   await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
   assert.deepEqual(chunks.slice(5), ['translations']);

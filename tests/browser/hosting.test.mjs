@@ -26,8 +26,8 @@ pageTest('on a host that has no page for a folder, links and elements lead to fi
   await page.locator('.faq:not([hidden])').waitFor();
   await follow('.faq > p a', 'questions/index.html');
   await follow('a[href="why-odd/"]', 'questions/why-odd/index.html');
-  await follow('.bar a[lang]', 'questions/why-odd/pt.html');
-  await follow('.bar a[lang]', 'questions/why-odd/index.html');
+  await follow('#language', 'questions/why-odd/pt.html');
+  await follow('#language', 'questions/why-odd/index.html');
   await follow('.try a:not(.btn)', 'index.html?lesson=*');
   await page.locator('#lesson-next').waitFor();
   await page.goto(`${url}course/index.html`);

@@ -50,7 +50,7 @@ for (const size of sizes) {
       await page.locator('#new-cluster').click();
       assert.deepEqual(await cutOff(page), []);
       await page.keyboard.press('Escape');
-      const buttons = await boxes(page, '.topbar > .btn, .topbar > .anchor > .btn');
+      const buttons = await boxes(page, '.topbar > .btn, .topbar-toggle:visible, #theme:visible, .topbar > .anchor > .btn');
       const rows = new Set(buttons.map((box) => Math.round((box.top + box.bottom) / 2)));
       assert.equal(rows.size, 1, `one row: ${JSON.stringify(buttons)}`);
       // The numbers of the vitals stand in a line, and so do their names.

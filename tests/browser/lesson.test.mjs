@@ -83,7 +83,7 @@ pageTest('the workbench shows the same run, with the words at its side', { addre
   await page.locator('#open-inspector').waitFor();
   await page.locator('.docked .lesson-text').getByText('Every write goes through the').waitFor();
   await accessible(page);
-  await page.getByRole('button', { name: 'Lesson', exact: true }).click();
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
   await page.locator('.lesson .lesson-text').getByText('Every write goes through the').waitFor();
 });
 
@@ -180,15 +180,15 @@ for (const size of [{ width: 1366, height: 680 }, { width: 390, height: 664, has
 pageTest('on a phone the menu of a lesson turns the theme', { address, width: 390, height: 664, hasTouch: true, isMobile: true }, async (page) => {
   await heading(page, 'One member is the leader').waitFor();
   assert.equal(await page.locator('#theme').isVisible(), false);
-  await page.getByRole('button', { name: 'More' }).tap();
+  await page.getByRole('button', { name: 'Menu' }).tap();
   await page.locator('#theme').tap();
   await page.locator('html[data-theme=dark]').waitFor();
   await page.locator('#theme').waitFor({ state: 'hidden' });
   await accessible(page);
 });
 
-pageTest('in a narrow window a long title leaves the switch to the workbench whole', { address: '?lesson=you-are-infra3', locale: 'pt-BR', width: 611, height: 651 }, async (page) => {
-  assert.equal(await page.locator('.faces').evaluate((one) => one.scrollWidth - one.clientWidth), 0);
+pageTest('in a narrow window a long title leaves the top bar whole', { address: '?lesson=you-are-infra3', locale: 'pt-BR', width: 611, height: 651 }, async (page) => {
+  assert.equal(await page.locator('.topbar').evaluate((one) => one.scrollWidth - one.clientWidth), 0);
 });
 
 pageTest('Why? answers beside the lesson, which goes on when the answer is closed', { address }, async (page) => {

@@ -34,7 +34,7 @@ pageTest('after one visit the page works without a network', { alone: true, prev
   await page.getByRole('button', { name: 'Pause' }).waitFor();
   await page.goto(`${site.url}?lesson=keys`);
   await isThere(page);
-  await page.locator('.faces button').nth(1).click();
+  await page.getByRole('button', { name: 'Workbench' }).click();
   await page.keyboard.press('/');
   await page.locator('#console-line').waitFor();
   // The pages of lessons are not stored, but the lessons are.

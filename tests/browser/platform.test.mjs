@@ -84,7 +84,7 @@ const lesson = await readFile(new URL('../../lessons/majority-commit/en.md', imp
 
 pageTest('a lesson begins, is left, goes on and ends, and its score is the share of all that it asks', { address }, async (page) => {
   await page.locator('.lesson-text h1').waitFor();
-  await page.locator('.faces button').nth(1).click();
+  await page.getByRole('button', { name: 'Workbench' }).click();
   const files = await saved(page);
   assert.equal(files.get('imsmanifest.xml').toString(), manifest);
   const open = await platformWith(page, files);

@@ -250,8 +250,8 @@ const background = (page) => page.locator('.page:visible').evaluate((one) => get
 loadTest('language and theme chosen before loading apply to the first frame and to the app', {}, async (page) => {
   const release = await visitWithoutWasm(page);
   const light = await background(page);
-  await page.locator('#welcome-theme').click();
-  await page.locator('#welcome-language').click();
+  await page.locator('#theme').click();
+  await page.locator('#language').click();
   await page.locator('#first-frame').getByText('Carregando o cluster…').waitFor();
   const dark = await background(page);
   assert.notEqual(dark, light);
@@ -263,8 +263,8 @@ loadTest('language and theme chosen before loading apply to the first frame and 
 playgroundTest('language and theme chosen after loading keep the run, and survive a reload', { soak: true }, async (page) => {
   await writeAnn(page);
   const light = await background(page);
-  await page.locator('#welcome-theme').click();
-  await page.locator('#welcome-language').click();
+  await page.locator('#theme').click();
+  await page.locator('#language').click();
   await page.getByRole('button', { name: 'Derrubar o líder' }).waitFor();
   assert.match(await page.getByTestId('status').textContent(), /confirmada|é o líder/);
   assert.deepEqual(await values(page), inAllMembers('ann'));
@@ -272,14 +272,14 @@ playgroundTest('language and theme chosen after loading keep the run, and surviv
   assert.notEqual(dark, light);
   await visit(page);
   assert.deepEqual([await button(page, 'crash').textContent(), await background(page)], ['Derrubar o líder', dark]);
-  await page.locator('#welcome-language').click();
+  await page.locator('#language').click();
   await page.getByRole('button', { name: 'Crash the leader' }).waitFor();
 });
 
 playgroundTest('after a theme change on the home page, one click in the workbench changes it back', {}, async (page) => {
-  await page.locator('#welcome-theme').click();
-  await workbenchLink(page).click();
   await page.locator('#theme').click();
+  await workbenchLink(page).click();
+  await page.locator('#app #theme').click();
   assert.equal(await page.locator('html').getAttribute('data-theme'), 'light');
 });
 
@@ -656,7 +656,7 @@ for (const [size, name] of [[laptop, 'Continue with lesson 2'], [phone, 'Lesson 
     await visit(page);
     const link = page.locator('#welcome-bar').getByRole('link', { name, exact: true });
     await assertInViewport(link);
-    await assertInViewport(page.locator('#welcome-theme'));
+    await assertInViewport(page.locator(size === phone ? '.topbar-toggle' : '#theme'));
     await link.click();
     await page.waitForURL(/\?lesson=one-member$/);
     await isThere(page);
