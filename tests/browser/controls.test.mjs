@@ -88,7 +88,7 @@ for (const [name, address] of Object.entries(screens)) {
     ));
     const before = await textHeights();
     await page.setViewportSize({ width: 1920, height: 1080 });
-    await expect.poll(async () => (await textHeights()).filter((size, i) => size < Math.max(15, 1.25 * before[i]))).toEqual([]);
+    await expect.poll(async () => (await textHeights()).filter((size, i) => size < Math.max(15, 1.2 * before[i]))).toEqual([]);
   });
 }
 

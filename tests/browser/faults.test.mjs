@@ -109,10 +109,11 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
   }
 });
 
-pageTest('any two groups can be cut with the panel', { paused: true }, async (page) => {
+pageTest('any two groups can be cut by choosing the sides', { paused: true }, async (page) => {
   await cut(page, [1, 3]);
   assert.equal(await page.getByTestId('wall').count(), 2, 'members that are not neighbours get a wall each');
   assert.match(await member(page, 3).getAttribute('aria-label'), /side Y of the partition/);
+  await page.locator('[data-press=network]').click();
   await cut(page, [5]);
   assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /partitioned into infra1, infra2, infra3, infra4 and infra5/);
 });
@@ -251,7 +252,7 @@ pageTest('a message is followed, held, released, doubled, dropped, delivered', {
   assert.match(await page.getByTestId('message-state').textContent(), /lost at .*dropped manually/);
 });
 
-pageTest('a wall is dragged elsewhere; further strokes make further groups; each wall heals alone', { paused: true }, async (page) => {
+pageTest('a wall is dragged elsewhere; isolating a member makes a third group; each wall heals alone', { paused: true }, async (page) => {
   await cut(page, [4, 5]);
   const [one, two, three, four] = [await middle(page, 1), await middle(page, 2), await middle(page, 3), await middle(page, 4)];
   // From between 3 and 4 to between 2 and 3.
@@ -270,8 +271,8 @@ pageTest('a wall is dragged elsewhere; further strokes make further groups; each
   const to = part(two, three, 0.5);
   await drag(page, grab, { x: to.x + 60, y: to.y });
   assert.match(await stageName(page), /partitioned into infra3, infra4, infra5 and infra1, infra2|partitioned into infra1, infra2 and infra3|infra3, infra4, infra5/);
-  const between = part(one, two, 0.5);
-  await drag(page, { x: between.x + 40, y: between.y - 60 }, part(between, three, 0.4));
+  await page.mouse.click(one.x, one.y);
+  await act(page, 'Isolate');
   const walls = await page.getByTestId('wall').count();
   assert.ok(walls >= 2, `${walls} walls`);
   await page.getByTestId('wall').first().press('Enter');

@@ -50,11 +50,14 @@ for (const [width, height] of sizes) {
     await page.locator('#set-26').fill('100');
     await fits(page);
     await page.getByRole('button', { name: 'Cancel' }).click();
-    for (const button of ['#share', '#branches', '[data-press=network]']) {
+    for (const button of ['#share', '#branches']) {
       await page.locator(button).click();
       await fits(page);
       await page.keyboard.press('Escape');
     }
+    await page.keyboard.press('x');
+    await fits(page);
+    await page.keyboard.press('Escape');
     for (const sheet of ['Log', 'Client', 'Member']) {
       const open = page.locator('.sheets').getByRole('button', { name: sheet });
       if (!(await open.isVisible())) continue;

@@ -171,7 +171,7 @@ pageTest('the key table beside a console has readable keys and shows every membe
   const [key, table, panel] = await Promise.all(['.stored tbody th', '.stored table', '.lesson-table'].map((part) => page.locator(part).first().boundingBox()));
   assert.ok(key.width >= 110, `${key.width} px for the key`);
   assert.ok(table.x + table.width <= panel.x + panel.width, 'the last column is clipped');
-  const [caption, stage] = await Promise.all(['.key-caption', '.stage'].map((part) => page.locator(part).boundingBox()));
+  const [caption, stage] = await Promise.all(['.key-caption, .applied-key', '.stage'].map((part) => page.locator(part).first().boundingBox()));
   assert.ok(caption.x + caption.width <= stage.x + stage.width, 'the caption is clipped');
 });
 

@@ -32,7 +32,7 @@ function withFonts(svg) {
 /** The share of the marks on the stage that a saved SVG does not have at the same place, or has in addition. */
 async function unlike(page, svg) {
   await page.evaluate(() => {
-    for (const one of document.querySelectorAll('.stagewrap :is(button, .brackets), .share')) one.style.visibility = 'hidden';
+    for (const one of document.querySelectorAll('.stagewrap :is(button, .power, .brackets), .share')) one.style.visibility = 'hidden';
   });
   const stage = await page.locator('.stagewrap').screenshot();
   const [x, y] = svg.toString().match(/translate\((\S+) (\S+)\)/).slice(1).map(Number);

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 /// A part of the site with an item in the navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Section {
     Playground,
     Course,
@@ -19,6 +20,7 @@ pub enum Section {
     Glossary,
 }
 
+#[non_exhaustive]
 pub struct TopBar {
     pub current: Option<Section>,
     /// The URL of the home page. Empty on that page.

@@ -96,7 +96,7 @@ pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
     [
         html! { <div class="stretch"><i style={frame}></i>{for ticks}</div> },
         html! {
-            <div class="handles">
+            <div class="handles" style={format!("--middle:{}", (percent(from) + percent(to)) / 200.0)}>
                 {handle("stretch-from", tr!("picture.from"), false, from)}
                 {handle("stretch-to", tr!("picture.to"), true, to)}
             </div>
