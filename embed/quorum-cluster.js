@@ -5,6 +5,7 @@
  */
 
 import { schemeOf, watchScheme } from '../start/scheme.js';
+import { isShown, watchShown } from '../start/shown.js';
 
 /** The version of the messages. */
 const VERSION = 1;
@@ -12,6 +13,8 @@ const VERSION = 1;
 const PARAMETERS = ['playground', 'experiment', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
 /** It makes itself so high at most, in pixels. */
 const MOST = 1_200;
+/** The fraction of the window that Page Up and Page Down scroll. */
+const PAGE_SCROLL = 0.875;
 /**
  * The folder in which Quorum lies: that of this file. It is empty in the file for bundlers (scripts/package.mjs).
  * They would take `new URL('./', …)` for a file to pack.
@@ -63,6 +66,8 @@ export class QuorumCluster extends Base {
   #calls = new Map();
   #number = 0;
   #isReady = false;
+  /** Whether the iframe has asked for `visible` messages. Only a cross-origin iframe does. */
+  #acceptsVisible = false;
   #waiting = [];
   /** Whether it will be loaded soon, or has never been. */
   #isPlanned = true;
@@ -78,14 +83,14 @@ export class QuorumCluster extends Base {
 
   connectedCallback() {
     addEventListener('message', this.#hear);
-    this.#stopWatching = watchScheme(this, () => this.#tellScheme());
+    this.#stopWatching = [watchScheme(this, () => this.#tellScheme()), watchShown(this, () => this.#tellShown())];
     this.#isPlanned = false;
     this.#load();
   }
 
   disconnectedCallback() {
     removeEventListener('message', this.#hear);
-    this.#stopWatching();
+    this.#stopWatching.forEach((stop) => stop());
     this.#forget('The element was taken out of the page.');
     this.#frame.removeAttribute('src');
   }
@@ -161,12 +166,28 @@ export class QuorumCluster extends Base {
     this.#frame.contentWindow?.postMessage({ quorum: VERSION, scheme: schemeOf(this) }, '*');
   }
 
+  /** Tells the iframe whether CSS hides it, which a cross-origin iframe can't detect. */
+  #tellShown() {
+    if (this.#acceptsVisible) this.#frame.contentWindow?.postMessage({ quorum: VERSION, visible: isShown(this) }, '*');
+  }
+
+  /**
+   * Repeats in the host page a key press that the iframe has not used.
+   * @param {KeyboardEventInit} detail
+   */
+  #press(detail) {
+    const isUnused = this.dispatchEvent(new KeyboardEvent('keydown', { ...detail, bubbles: true, composed: true, cancelable: true }));
+    // The iframe has cancelled the real event, and a synthetic one doesn't scroll.
+    const direction = { PageUp: -1, PageDown: 1 }[detail.key];
+    if (isUnused && direction) scrollBy(0, direction * PAGE_SCROLL * innerHeight);
+  }
+
   /** Nobody will answer these any more. */
   #forget(why) {
     for (const { failed } of this.#calls.values()) failed(new Error(why));
     this.#calls.clear();
     this.#waiting = [];
-    this.#isReady = false;
+    this.#isReady = this.#acceptsVisible = false;
   }
 
   #call(method, argument) {
@@ -196,10 +217,10 @@ export class QuorumCluster extends Base {
     }
     // Nothing is cut off, unless the page gives it another least height.
     if (event === 'height' && detail.height > this.#frame.clientHeight) this.style.setProperty('--quorum-height', `${Math.min(detail.height, MOST)}px`);
-    // A key that the frame does not use is for the page around it: slides turn with it.
-    if (event === 'key') {
-      this.dispatchEvent(new KeyboardEvent('keydown', { ...detail, bubbles: true, composed: true, cancelable: true }));
-      return;
+    if (event === 'key') return this.#press(detail);
+    if (event === 'loading') {
+      this.#acceptsVisible = true;
+      return this.#tellShown();
     }
     if (event) {
       delete detail.quorum;

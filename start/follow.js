@@ -4,6 +4,7 @@
 // their frames none.
 
 import { schemeOf, watchScheme } from './scheme.js';
+import { joinSlides } from './slides.js';
 
 const root = document.documentElement;
 
@@ -21,6 +22,7 @@ export function followHost() {
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', announce);
   if (self === parent) return;
   const wishes = new URLSearchParams(location.search);
+  joinSlides(wishes.get('host'));
   const follows = !/^(light|dark)$/.test(wishes.get('theme'));
   // A page of another origin cannot be looked at, so it sends its scheme.
   addEventListener('message', (event) => {

@@ -6,6 +6,7 @@
 mod autosave;
 mod effects;
 mod home;
+mod keyboard;
 mod playground_storage;
 mod preferences;
 mod url;
@@ -18,14 +19,11 @@ use super::browser::{
     listed_lessons, open_dialog, query_selector,
 };
 use super::layout;
-use super::pages::{
-    self, FocusKind, LessonRoute, Page, ReportedState, SubmissionsRoute, decode_saved_run,
-};
+use super::pages::{LessonRoute, Page, ReportedState, SubmissionsRoute, decode_saved_run};
 use super::player::Chunk;
 use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
 use super::tools::{self, Message, incident, lesson, share, submissions};
 use gloo_timers::callback::Timeout;
-use serde_json::json;
 use wasm_bindgen::JsCast;
 use web_sys::{File, KeyboardEvent};
 use yew::prelude::*;
@@ -387,8 +385,9 @@ impl App {
     fn sync_frame_clock(&mut self, rendered: bool) {
         let (player, schedule) = (&self.page.player, &mut self.page.frame_schedule);
         let (rate, delay_ms) = match self.page.tools.share.replay_progress() {
-            _ if self.is_hidden => (0.0, None),
+            // A host page may keep the iframe hidden until its run has loaded.
             Some(_) => (0.0, Some(0)),
+            None if self.is_hidden => (0.0, None),
             None => {
                 let rate = player.rate();
                 let delay_ms = || {
@@ -442,45 +441,6 @@ impl App {
         if let Some(ms) = self.autosave.save(self.page, force) {
             self.autosave_timer = Some(send_after(ctx, ms, AppMessage::Autosave { force: false }));
         }
-    }
-
-    /// Handles a keyboard shortcut. In an iframe, forwards unbound keys and slide navigation keys to the embedding
-    /// page. Returns whether to re-render.
-    fn on_keydown(&mut self, event: &KeyboardEvent) -> bool {
-        if has_focused_element() && event.key() != "Tab" {
-            self.last_keydown_ms = browser::now_ms();
-        }
-        if event.alt_key() || event.default_prevented() || event.is_composing() {
-            return false;
-        }
-        self.page.layout.sidebar_ignores_escape =
-            preferences::is_desktop() && query_selector("#left:focus-within").is_none();
-        let command = event.ctrl_key() || event.meta_key();
-        let key = pages::key_combo(&event.key(), event.shift_key(), command);
-        let focus = FocusKind::from_event(event);
-        let message = pages::shortcut_message(&key, focus, self.page.player.selected_member);
-        // Keys that are meant for the console must not crash a member.
-        let has_shortcuts = self.page.route.has_shortcuts() && !self.page.is_console_loading();
-        let message = message.filter(|_| has_shortcuts || key == "Escape");
-        // A slide deck that embeds the app uses these keys to navigate.
-        let is_slide_key = ["PageUp", "PageDown", "Escape"].contains(&&key[..]);
-        if let Some(host) = &self.host
-            && focus != FocusKind::TextField
-            && (is_slide_key || message.is_none())
-        {
-            host.send_event("key", json!({ "key": event.key(), "code": event.code() }));
-            if key != "Escape" {
-                return false;
-            }
-        }
-        if let Some(message) =
-            message.filter(|_| self.page.shows_run_or_incident() || key == "Escape")
-        {
-            event.prevent_default();
-            self.page.update(message);
-            return true;
-        }
-        false
     }
 }
 

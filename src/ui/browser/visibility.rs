@@ -19,18 +19,25 @@ impl VisibilityObserver {
     /// Calls `callback` with `true` when the app becomes visible, and with `false` when it becomes hidden.
     ///
     /// The app is hidden in a background tab, and when it is scrolled out of view on the home page or in an iframe.
-    /// Scrolling is observed because browsers keep rendering some off-screen iframes.
+    /// Scrolling is observed because browsers keep rendering some off-screen iframes. `start/slides.js` sets
+    /// `data-concealed` on a hidden slide.
     pub fn new(callback: impl Fn(bool) + 'static) -> VisibilityObserver {
-        let callback = Rc::new(callback);
+        let callback = Rc::new(move |is_in_view: bool| {
+            let is_concealed = query_selector("html[data-concealed]").is_some();
+            callback(is_in_view && !document().hidden() && !is_concealed);
+        });
+        if is_in_iframe() {
+            callback(true);
+        }
         let scrolled = Rc::new(Cell::new(false));
         let (notify, away) = (callback.clone(), scrolled.clone());
         let hidden = Listener::new(&document(), "visibilitychange", move |_: Event| {
-            notify(!document().hidden() && !away.get());
+            notify(!away.get());
         });
         let report = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
             let last: IntersectionObserverEntry = entries.pop().unchecked_into();
             scrolled.set(!last.is_intersecting());
-            callback(!document().hidden() && last.is_intersecting());
+            callback(last.is_intersecting());
         });
         let selector = if is_in_iframe() {
             "html"

@@ -1,14 +1,36 @@
 //! The help dialog: keyboard shortcuts and the legend.
 
-use crate::ui::browser::static_pages_url;
-use crate::ui::components::{Dialog, close_button, view_legend};
+use crate::ui::browser::{load_local, save_local, static_pages_url};
+use crate::ui::components::{Dialog, close_button, icon_button, view_legend};
 use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::view::lesson::glossary_url;
 use crate::words::{Key, tr};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use yew::prelude::*;
 
 /// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
 pub type Shortcut = (Vec<&'static str>, Key);
+
+const SHORTCUTS_KEY: &str = "quorum.shortcuts";
+/// The preference for this visit, in case the browser blocks local storage.
+static HAS_SHORTCUTS: AtomicBool = AtomicBool::new(true);
+
+/// Returns whether letters, digits, punctuation and Space act as shortcuts. WCAG 2.1.4 requires a way to turn them off.
+pub fn has_single_key_shortcuts() -> bool {
+    load_local(SHORTCUTS_KEY).map_or(HAS_SHORTCUTS.load(Relaxed), |value| value != "off")
+}
+
+fn on_shortcuts_change(event: Event) {
+    let checkbox: web_sys::HtmlInputElement = event.target_unchecked_into();
+    HAS_SHORTCUTS.store(checkbox.checked(), Relaxed);
+    save_local(SHORTCUTS_KEY, if checkbox.checked() { "on" } else { "off" });
+}
+
+/// Renders the button that opens the help dialog. Every route that has shortcuts needs it.
+pub fn view_button() -> Html {
+    let toggle = Navigation::ToggleView(ViewId::Help);
+    icon_button("help", tr!("top.keys"), html! { "?" }, toggle)
+}
 
 /// Renders the help dialog. `can_act` adds a hint about changing the cluster with the mouse, and `has_kubernetes` adds
 /// the Kubernetes symbols to the legend.
@@ -24,6 +46,8 @@ pub fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Ht
                 <h2>{title}</h2>
                 {close_button("close-help", close)}
             </div>
+            <label><input type="checkbox" checked={has_single_key_shortcuts()} onchange={on_shortcuts_change} />{" "}{tr!("key.single")}</label>
+            <p class="dim if-framed">{tr!("key.embedded")}</p>
             <dl>{for rows}</dl>
             if can_act { <p class="dim">{tr!("key.pointer")}</p> }
             <h2>{tr!("marks.title")}</h2>
