@@ -4,7 +4,7 @@ use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, ViewId};
-use crate::ui::tools::{log, stage, timeline};
+use crate::ui::tools::{help, log, stage, timeline};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -38,6 +38,7 @@ impl EmbedRoute {
                     if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }
                     {timeline::view_lesson_controls(player)}
                     {button("btn ghost", tr!("embed.full"), layout::Message::OpenInNewTab)}
+                    {help::view_button()}
                 </footer>
                 {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
@@ -64,7 +65,7 @@ impl Route for EmbedRoute {
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
-        let shown = [ViewId::Stage, ViewId::Cut];
+        let shown = [ViewId::Stage, ViewId::Cut, ViewId::Help];
         if shown.contains(&view) || page.layout.embed_views.contains(&view) {
             TargetRoute::ThisRoute
         } else {

@@ -4,7 +4,7 @@
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::layout::view_plain_topbar;
 use crate::ui::player::{Chunk, PageArea, ViewId};
-use crate::ui::tools::{incident, status_line, timeline};
+use crate::ui::tools::{help, incident, status_line, timeline};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
@@ -70,6 +70,7 @@ fn view_incident_replay(page: &Page) -> Html {
             <footer class="incident-time" aria-label={tr!("play.title")}>
                 {timeline::view_lesson_controls(player)}
                 <time class="mono" data-testid="incident-clock">{scene.clock(scene.position().time)}</time>
+                {help::view_button()}
                 {timeline::view(&page.tools.timeline, player)}
             </footer>
         </div>

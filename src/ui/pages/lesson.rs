@@ -10,7 +10,9 @@ use crate::ui::layout::{
     view_brand, view_language_button, view_lesson_workbench_toggle, view_theme_button,
 };
 use crate::ui::player::{Chunk, Navigation, Player, ViewId};
-use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line, timeline};
+use crate::ui::tools::{
+    Message, help, knowledge, lesson, log, share, stage, status_line, timeline,
+};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -242,6 +244,7 @@ impl Page {
                 <footer class="transport" aria-label={tr!("play.title")}>
                     {timeline::view_lesson_controls(player)}
                     {lesson::view_timeline(state)}
+                    {help::view_button()}
                 </footer>
             </>
         }
@@ -259,7 +262,7 @@ impl Page {
                 </div>
                 <div class="lesson-tools" data-used="false">{legend_button(false)}</div>
                 <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}</div>
-                <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}{help::view_button()}</footer>
             </>
         }
     }

@@ -5,7 +5,7 @@ use crate::raft::NodeId;
 use crate::ui::components::{on_click, play_button};
 use crate::ui::layout::{self, view_brand, view_language_button, view_theme_button};
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
-use crate::ui::tools::{Message, knowledge, timeline};
+use crate::ui::tools::{Message, help, knowledge, timeline};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ impl MemberRoute {
                     {knowledge::view_own_state(state, true)}
                     {knowledge::view_status_line(state, player)}
                 </main>
-                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_playback_controls(player, play)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_playback_controls(player, play)}{help::view_button()}</footer>
                 {page.view_overlays()}
             </>
         }
