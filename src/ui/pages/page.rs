@@ -27,6 +27,8 @@ pub struct Page {
     pub route: &'static dyn Route,
     /// Whether the app is embedded in a host page. If so, the run saved on the last visit is not used.
     pub is_embedded: bool,
+    /// Whether each new cluster starts paused, as in an embed with `play=no`.
+    pub(super) starts_paused: bool,
     /// The route that was shown before the incident (log analysis) route, and `Player::run_generation` at the time of
     /// the switch. If the generation has changed since, the simulation run has been replaced.
     pub(super) route_before_incident: (&'static dyn Route, u64),
@@ -69,6 +71,7 @@ impl Page {
         let mut page = Page {
             route: &WorkbenchRoute,
             is_embedded: false,
+            starts_paused: false,
             route_before_incident: (&WorkbenchRoute, 0),
             player: Player::new(session),
             frame_schedule: FrameSchedule::default(),
@@ -192,6 +195,7 @@ impl Page {
                     chunks::lesson::reset_other_tools(self);
                 }
                 Effect::ClusterRestarted => {
+                    self.player.playback.is_playing &= !self.starts_paused;
                     self.layout.close(ViewId::Why);
                     chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
                 }
