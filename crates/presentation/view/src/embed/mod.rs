@@ -2,7 +2,7 @@
 
 mod poster;
 
-pub use poster::{poster_svg, roles_url_value};
+pub use poster::{cut_links_url_value, poster_svg, roles_url_value};
 
 use crate::wording::Wording;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};

@@ -4,6 +4,7 @@ use crate::frame::{Frame, MemberView, RoleView};
 use crate::sequence::term_colour;
 use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, svg_translate};
 use crate::stage::partition_lines::polyline;
+use quorum_cluster::World;
 use quorum_raft::{NodeId, Term};
 
 /// The width and height of the poster.
@@ -14,6 +15,20 @@ const SIZE_PX: (f64, f64) = (800.0, 500.0);
 pub fn roles_url_value(members: &[MemberView]) -> String {
     let letters = members.iter().map(|member| role_letter(member.role));
     letters.collect()
+}
+
+/// Encodes the links that are cut in either direction, to follow [`roles_url_value`]. For example, `-12-13` isolates
+/// the first of three members. Empty for more than nine members, which the preview image doesn't draw.
+pub fn cut_links_url_value(members: &[MemberView], world: &World) -> String {
+    let mut value = String::new();
+    for (i, from) in members.iter().enumerate().filter(|_| members.len() <= 9) {
+        for (j, to) in members.iter().enumerate().skip(i + 1) {
+            if !world.connected(from.id, to.id) || !world.connected(to.id, from.id) {
+                value += &format!("-{}{}", i + 1, j + 1);
+            }
+        }
+    }
+    value
 }
 
 fn role_letter(role: RoleView) -> char {
