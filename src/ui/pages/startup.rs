@@ -53,6 +53,7 @@ impl Page {
         if let Some(at) = parameters.seek_to {
             self.player.seek_time(at);
         }
+        self.starts_paused = self.is_embedded && parameters.autoplay == Some(false);
         // Lessons control their own playback.
         let was_started = parameters.started_from_poster && !self.tools.lesson.is_active();
         if let Some(play) = parameters.autoplay.or(was_started.then_some(true)) {

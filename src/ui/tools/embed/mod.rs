@@ -8,8 +8,8 @@ mod tests;
 
 use crate::ui::player::{Effect, Permission, Player, Tool, ViewId};
 use crate::view::embed::{
-    EmbedContent, EmbedFormat, EmbedOptions, POSTER_FILE_NAME, ShareableLesson, poster_svg,
-    roles_url_value,
+    EmbedContent, EmbedFormat, EmbedOptions, POSTER_FILE_NAME, ShareableLesson,
+    cut_links_url_value, poster_svg, roles_url_value,
 };
 use crate::view::frame;
 use crate::view::playground::supports_session;
@@ -38,6 +38,7 @@ pub enum Message {
     SetTheme(String),
     /// Sets whether the embed shows a static poster image until the visitor clicks it.
     SetPosterEnabled(bool),
+    SetStartsPaused(bool),
     /// Selects the snippet's format: iframe, custom element or Markdown.
     SetFormat(EmbedFormat),
     /// Reports whether the snippet was copied to the clipboard.
@@ -63,7 +64,7 @@ pub enum EmbedLayout {
 pub struct State {
     /// The URL fragment that encodes the simulation run as of when the dialog opened, or the error from encoding it.
     run_fragment: Option<Result<String, String>>,
-    /// The `poster` query parameter, which encodes the preview image's roles: `fLx` is follower, leader, crashed.
+    /// The `poster` query parameter, which encodes the preview image's roles and cut links.
     poster_param: String,
     poster_svg: String,
     /// The open lesson, if any.
@@ -81,6 +82,7 @@ pub struct State {
     language: String,
     theme: String,
     skips_poster: bool,
+    starts_paused: bool,
     format: EmbedFormat,
     copied: Option<bool>,
     scorm_export_result: Option<Result<(), String>>,
@@ -109,6 +111,7 @@ impl Tool for State {
             Message::SetLanguage(language) => self.language = language,
             Message::SetTheme(theme) => self.theme = theme,
             Message::SetPosterEnabled(poster) => self.skips_poster = !poster,
+            Message::SetStartsPaused(paused) => self.starts_paused = paused,
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
             Message::ScormExportFinished(result) => self.scorm_export_result = Some(result),
@@ -129,6 +132,7 @@ impl State {
         self.fits_playground = supports_session(&player.session);
         let now = frame(&player.session);
         (self.poster_param, self.poster_svg) = (roles_url_value(&now.members), poster_svg(&now));
+        self.poster_param += &cut_links_url_value(&now.members, player.session.world());
         self.lesson = lesson;
         (self.copied, self.scorm_export_result) = (None, None);
     }
@@ -184,10 +188,14 @@ impl State {
                 EmbedLayout::Workbench => {}
             }
             // No `play` is needed for the playground, which autoplays, or with a poster, which plays when clicked.
-            if self.skips_poster && self.effective_layout() != EmbedLayout::Playground {
+            if self.skips_poster
+                && !self.starts_paused
+                && self.effective_layout() != EmbedLayout::Playground
+            {
                 parameters.push(("play", "yes".to_owned()));
             }
         }
+        parameters.extend(self.starts_paused.then(|| ("play", "no".to_owned())));
         if self.denied_permissions.contains(&true) {
             let names = Permission::ALL.map(|(name, _)| name);
             parameters.push(("allow", list(&names, &self.denied_permissions, "play")));
@@ -196,7 +204,10 @@ impl State {
         let overrides = overrides.into_iter().filter(|(_, value)| !value.is_empty());
         parameters.extend(overrides.map(|(name, value)| (name, value.clone())));
         if !self.skips_poster {
-            parameters.push(("poster", self.poster_param.clone()));
+            let mut poster = self.poster_param.clone();
+            // A lesson doesn't start at the current moment, so it gets only the roles.
+            poster.retain(|it| it.is_ascii_alphabetic() || self.embedded_lesson().is_none());
+            parameters.push(("poster", poster));
         }
         let height = self.height.trim().parse();
         Ok(EmbedOptions {

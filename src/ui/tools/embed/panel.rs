@@ -120,6 +120,7 @@ impl State {
                     {view_select("embed-theme", tr!("embed.theme"), &self.theme,
                         &[("light", tr!("top.to-light")), ("dark", tr!("top.to-dark"))], Message::SetTheme)}
                     {checkbox(tr!("embed.poster"), !self.skips_poster, Message::SetPosterEnabled(self.skips_poster))}
+                    {checkbox(tr!("embed.paused"), self.starts_paused, Message::SetStartsPaused(!self.starts_paused))}
                 </fieldset>
             </>
         }
