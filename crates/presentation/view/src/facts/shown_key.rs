@@ -1,5 +1,6 @@
 //! Chooses the etcd key whose value is shown inside each member on the stage (cluster diagram).
 
+use super::reads::single_key_read;
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::{Request, RequestOp};
 use quorum_sim::SimTime;
@@ -18,8 +19,8 @@ pub struct ShownKey {
     key: String,
     /// Whether the user has written or selected `key`.
     is_user_selected: bool,
-    /// The id and start time of the user's latest write, as of the last `update`.
-    last_user_write: Option<(OperationId, SimTime)>,
+    /// The id and start time of the user's latest request that chose a key.
+    last_user_request: Option<(OperationId, SimTime)>,
 }
 
 impl ShownKey {
@@ -36,18 +37,35 @@ impl ShownKey {
     /// Switches to the key of the latest write before the playhead. Writes by a background workload are ignored once
     /// the user has written or selected a key.
     pub fn update(&mut self, session: &Session) {
+        self.follow(session, false);
+    }
+
+    /// Does the same as [`ShownKey::update`], but also switches to a key that the user reads.
+    pub fn update_with_reads(&mut self, session: &Session) {
+        self.follow(session, true);
+    }
+
+    fn follow(&mut self, session: &Session, follows_reads: bool) {
         let has_workload = |op: &Operation| session.world().workload_of(op.client).is_some();
         let recent = session.operations().iter().rev().take(MAX_SCAN_OPS);
-        let writes = recent.filter(|operation| !operation.client.is_kubernetes_client());
-        let mut writes = writes.filter_map(|op| Some((op, written_key(op.request()?)?)));
-        let Some(latest) = writes.next() else {
+        let requests = recent.filter(|operation| !operation.client.is_kubernetes_client());
+        let mut requests = requests.filter_map(|op| {
+            let key = match single_key_read(op) {
+                Some(read) if follows_reads && !has_workload(op) => {
+                    std::str::from_utf8(&read.key).ok()
+                }
+                _ => written_key(op.request()?),
+            };
+            Some((op, key?))
+        });
+        let Some(latest) = requests.next() else {
             return;
         };
-        let mut all = [latest].into_iter().chain(writes);
+        let mut all = [latest].into_iter().chain(requests);
         match all.find(|(operation, _)| !has_workload(operation)) {
             Some((operation, key)) => {
-                let write = Some((operation.id, operation.called));
-                if std::mem::replace(&mut self.last_user_write, write) != write {
+                let request = Some((operation.id, operation.called));
+                if std::mem::replace(&mut self.last_user_request, request) != request {
                     self.select(key);
                 }
             }

@@ -177,6 +177,12 @@ impl QuorumMeter {
                 );
             }
             (MeterState::Elected, _) => tr!("meter.elected").to_owned(),
+            // A candidate counts its own vote, and asks for others, only once that vote is durable.
+            (_, MeterSubject::Votes)
+                if self.tallies.iter().all(|it| it.counted_voters.is_empty()) =>
+            {
+                return tr!("meter.own-vote").to_owned();
+            }
             (MeterState::EarlierTerm, _) => tr!("meter.earlier-term").to_owned(),
             (_, MeterSubject::Votes) if !has_heading => tr!("meter.votes-short").to_owned(),
             (_, MeterSubject::PreVotes) if !has_heading => tr!("meter.pre-votes-short").to_owned(),
@@ -486,4 +492,30 @@ pub(crate) fn tally_voter_sets(conf: &ConfState, counted: &[NodeId]) -> Vec<Tall
     voter_sets(conf)
         .map(|voters| Tally::new(voters, counted))
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorum_cluster::WorldOptions;
+
+    #[test]
+    fn caption_explains_why_a_new_candidate_has_no_votes() {
+        let mut options = WorldOptions::with_members(4);
+        options.raft.pre_vote = false;
+        let mut session = Session::new(options, 3).unwrap();
+        let group = [1, 2, 3, 4].map(NodeId);
+        let mut next_caption = || {
+            session.step();
+            let meter = meter_for_connected_group(&session, "", &group)?;
+            Some(meter.caption(true))
+        };
+        let mut captions = (0..100).filter_map(|_| next_caption());
+        let first = captions.next().unwrap();
+        assert_eq!(first, "saving its own vote");
+        assert_eq!(
+            captions.find(|it| *it != first).unwrap(),
+            "1 of 4 · needs 3"
+        );
+    }
 }
