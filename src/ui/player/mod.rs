@@ -282,7 +282,7 @@ impl Player {
     /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
-        self.displayed_etcd_key.update(session);
+        self.displayed_etcd_key.update_with_reads(session);
         let key = if self.is_playground {
             playground::last_used_key(session)
         } else {

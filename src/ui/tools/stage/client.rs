@@ -114,6 +114,9 @@ fn view_last_response(client: &ClientView) -> Html {
         return html! { <text class="operation" y="11">{tr!("client.idle")}</text> };
     };
     let sign = match &last.outcome {
+        OutcomeView::Done(lines) if lines.is_empty() && command_verb(last) == "get" => {
+            tr!("client.no-key")
+        }
         OutcomeView::Done(_) => "✓",
         OutcomeView::Failed(_) => "✕",
         _ => tr!("client.unknown"),
