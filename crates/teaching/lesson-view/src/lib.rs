@@ -6,6 +6,7 @@
 mod animation;
 mod deprecated;
 mod faq_lints;
+mod file_table;
 mod key_table;
 mod page;
 mod rule_impact;
@@ -16,6 +17,7 @@ mod url;
 pub use animation::{SCENE_HEADER, animation_rows};
 pub use deprecated::*;
 pub use faq_lints::lint_faq;
+pub use file_table::{FileRow, file_rows};
 pub use key_table::{KeyTable, MentionedRows, build_key_table, mentioned_rows, newest_revision};
 pub use page::{LessonPage, Passage, spoiler_free_script, step_page, step_script};
 pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
