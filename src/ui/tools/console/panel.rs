@@ -139,7 +139,7 @@ impl Memo for ConsoleProps {
     fn view(&self) -> Html {
         let (line, searching) = (self.input.clone(), self.search_result_text.is_some());
         let onkeydown = move |event: KeyboardEvent| on_keydown(&event, &line, searching);
-        let oninput = on_input(Message::SetInput);
+        let oninput = on_input(|line| Message::SetInput(line.replace('\n', "")));
         let texts = join_partial_lines(&self.output).into_iter().enumerate();
         let texts = texts.map(|(at, printed)| keyed_memo(at as u64, printed));
         let examples = if self.has_kubernetes {
@@ -174,7 +174,7 @@ impl Memo for ConsoleProps {
                 </output>
                 <div class="console-line">
                     <label for="console-line">{self.prompt.clone()}</label>
-                    <input id="console-line" type="text" autocomplete="off" autocapitalize="off"
+                    <textarea id="console-line" rows={(1 + self.input.len() / 40).to_string()} enterkeyhint="send" autocomplete="off" autocapitalize="off"
                         autocorrect="off" spellcheck="false" value={self.input.clone()} {oninput}
                         {onkeydown} onpaste={on_paste} aria-label={name} />
                     if self.is_busy {
@@ -189,7 +189,7 @@ impl Memo for ConsoleProps {
     }
 }
 
-/// Intercepts a multi-line paste, whose lines the browser would otherwise join in the single-line input field.
+/// Intercepts a multi-line paste, whose lines would otherwise be joined into one command.
 fn on_paste(event: Event) {
     let pasted = event.dyn_ref::<ClipboardEvent>();
     let data = pasted.and_then(ClipboardEvent::clipboard_data);
@@ -201,9 +201,13 @@ fn on_paste(event: Event) {
 }
 
 fn on_keydown(event: &KeyboardEvent, line: &str, searching: bool) {
+    if event.key() == "Enter" {
+        event.prevent_default();
+    }
     if event.shift_key() || event.alt_key() || event.meta_key() {
         return;
     }
+    // A `<textarea>` has the same value and selection properties.
     let field: HtmlInputElement = event.target_unchecked_into();
     if let Some(message) = message_for_key(&event.key(), event.ctrl_key(), line, searching) {
         event.prevent_default();
