@@ -176,7 +176,7 @@ export function outOfView() {
     }
     if (hidden > 2) faults.push(`${Math.round(hidden)} px of ${one.id || one.className || one.tagName} “${one.textContent.trim().slice(0, 30)}” are out of view`);
   };
-  for (const one of all('button.choice, .goal, .write :is(input, select, .btn, .answers, .screen)')) check(one);
+  for (const one of all('button.choice, .goal, .write :is(input, textarea, select, .btn, .answers, .screen)')) check(one);
   const twoLines = 40;
   for (const one of all('.choice-reply, .seen, .goes-on, .known')) check(one, twoLines);
   for (const one of all('[data-testid=hint] > p:last-of-type')) check(one, 1.5 * twoLines);

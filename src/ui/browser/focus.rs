@@ -21,10 +21,9 @@ pub fn focus(selectors: &str) {
         // SVG elements have the method `focus` too, though they are not HTML elements.
         let _ = element.unchecked_ref::<HtmlElement>().focus();
         if document().active_element().as_ref() == Some(&element) {
-            // Select a field's text, as Tab does, so that typing replaces it. In the console, typing appends instead.
-            match element.dyn_ref::<HtmlInputElement>() {
-                Some(field) if field.id() != "console-line" => field.select(),
-                _ => {}
+            // Select a field's text, as Tab does, so that typing replaces it.
+            if let Some(field) = element.dyn_ref::<HtmlInputElement>() {
+                field.select();
             }
             return;
         }
