@@ -1,4 +1,4 @@
-//! The table in a lesson that shows every member's keys, values and revision side by side.
+//! The table in a lesson that shows every member's keys, values and revision side by side, and any backup files.
 
 use super::State;
 use crate::lessons::UiPart;
@@ -12,7 +12,12 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
     let world = player.session.world();
     let stored = lesson::build_key_table(world);
     let is_highlighted = player.highlights.has_ui_part(UiPart::Keys);
+    let files = lesson::file_rows(&player.session);
     let page = state.step_view_model.as_ref().filter(|_| is_highlighted);
+    // Feedback on a question about a restore refers to the directory that etcd isn't using.
+    let marks_files = files.iter().any(|file| file.is_unused_directory)
+        && page.is_some_and(|page| page.reply.is_some());
+    let page = page.filter(|_| !marks_files);
     let mentioned = page.map_or_else(lesson::MentionedRows::default, |page| {
         lesson::mentioned_rows(page, world, state.step_start_revision)
     });
@@ -27,6 +32,9 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
     });
     let revisions = stored.members.iter().map(|(.., revision)| revision);
     let revisions = revisions.map(|revision| view_cell(revision.map(|n| n.to_string())));
+    let file_rows = files.iter().map(|file| {
+        html! { <tr data-spoken={(marks_files && file.is_unused_directory).to_string()}><th scope="row">{&file.path}{" "}<small>{file.status}</small></th><td>{&file.keys}</td></tr> }
+    });
     html! {
         <section class="stored" aria-label={tr!("lesson.stored")} data-testid="stored">
             <table>
@@ -35,6 +43,13 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
                 <tfoot><tr data-spoken={mentioned.revision.to_string()}><th scope="row">{tr!("lesson.revision")}</th>{for revisions}</tr></tfoot>
             </table>
             if stored.more > 0 { <p class="faint">{tr!("lesson.more-keys", n = stored.more)}</p> }
+            if !files.is_empty() {
+                // The files would give away the answer to a question about them.
+                <table class="files" style={state.is_asking(player).then_some("visibility:hidden")}>
+                    <thead><tr><th scope="col">{tr!("lesson.files")}</th><th scope="col">{tr!("lesson.file-keys")}</th></tr></thead>
+                    <tbody>{for file_rows}</tbody>
+                </table>
+            }
         </section>
     }
 }

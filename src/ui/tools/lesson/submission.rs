@@ -91,7 +91,11 @@ impl OpenLesson {
     fn progress_text(&self) -> String {
         let all = self.assignment.part_count();
         let done = all - self.missing_homework_parts().len();
-        tr!("proofs.so-far", n = done, all = all)
+        if requires_explanation(self) {
+            tr!("proofs.so-far", n = done, all = all)
+        } else {
+            tr!("proofs.tasks-solved", n = done, all = all)
+        }
     }
 }
 

@@ -1,0 +1,78 @@
+// A lesson's picture, status line and controls agree with its text, and are shown in full.
+
+import { isThere } from '../../scripts/browser.mjs';
+import { tools } from '../../scripts/tools.mjs';
+import { advanceUntil, installClock } from './clock.mjs';
+import { pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
+
+const BLANK = { address: '?poster' };
+
+async function openLesson(page, query) {
+  await installClock(page);
+  await page.goto(new URL(`?lesson=${query}`, page.url()).href);
+  await isThere(page);
+}
+
+for (const [width, height] of [[1440, 900], [390, 664]]) {
+  pageTest(`the backup command is visible in full, and solves one task of four, at ${width} px`, { ...BLANK, width, height }, async (page) => {
+    await openLesson(page, 'backup-and-restore');
+    const field = page.locator('#console-line');
+    await field.fill(await page.locator('.command-text pre').textContent());
+    await expect.poll(() => field.evaluate((one) => Math.max(one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight))).toBeLessThan(2);
+    await field.press('Enter');
+    await advanceUntil(page, '.my-proof', 'Tasks solved: 1 of 4.');
+    await expect(field).toHaveValue('');
+  });
+}
+
+pageTest('the answer about the lost write shows its key, and the directory that has it', BLANK, async (page) => {
+  await openLesson(page, 'backup-and-restore&step=8');
+  const files = page.locator('.files tbody tr');
+  await expect(page.getByTestId('stored')).toBeVisible();
+  await expect(files.first()).toBeHidden();
+  await page.locator('.choice').first().click();
+  await advanceUntil(page, '.choice-reply');
+  await expect(files).toHaveText([/backup.db backup file\s*name$/, /etcd not in use\s*city$/, /restored in use\s*name$/]);
+  await expect(page.locator('.stored [data-spoken=true]')).toContainText('/var/lib/etcd');
+  await expect(page.locator('.stage')).toContainText('city');
+  await expect(page.locator('.stage')).not.toContainText(/joe|get ✓/);
+});
+
+pageTest('a backup from the console is listed with the files', BLANK, async (page) => {
+  await openLesson(page, 'backup-and-restore');
+  const command = await page.locator('.command-text pre').textContent();
+  await page.goto(`${page.url().split('&')[0]}&step=3`);
+  await isThere(page);
+  await page.locator('#console-line').fill(command.replace('backup.db', 'second.db'));
+  await page.keyboard.press('Enter');
+  await advanceUntil(page, '.files tr', 'backup filecity');
+});
+
+pageTest('an open goal does not look like a radio button', { address: '?lesson=choosing-a-leader&step=4' }, async (page) => {
+  await expect(page.locator('.goal i').first()).toHaveCSS('clip-path', /polygon/);
+});
+
+pageTest('the first election lesson says why the home page has pre-vote', { address: '?lesson=choosing-a-leader&step=5' }, async (page) => {
+  await expect(page.locator('.lesson-hint')).toContainText(/home page.*trial round.*Lesson 21/);
+  await expect(page.locator('option', { hasText: 'pre-vote' })).toContainText('21');
+});
+
+for (const language of ['en', 'pt']) {
+  pageTest(`no status line about an earlier term is clipped at 700 px, in ${language}`, { ...BLANK, width: 700, height: 500 }, async (page) => {
+    await openLesson(page, `stored-is-not-committed&lang=${language}`);
+    const clipped = await page.evaluate(async () => {
+      const found = new Set();
+      const hasEnded = await window.advanceClock(300_000, () => {
+        const line = document.querySelector('#app .say');
+        if (line.scrollHeight > line.clientHeight + 2) found.add(line.querySelector('p:not(.modified)').textContent);
+        if (document.querySelector('#app .known')) return true;
+        if (document.querySelector('.lesson-say[data-plays=false]')) document.querySelector('button.choice, #lesson-next')?.click();
+        return false;
+      });
+      return hasEnded && [...found];
+    });
+    expect(clipped).toEqual([]);
+  });
+}
