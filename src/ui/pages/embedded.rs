@@ -4,7 +4,7 @@ use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{PlaybackBar, button};
 use crate::ui::layout;
 use crate::ui::player::{Chunk, ViewId};
-use crate::ui::tools::{log, stage};
+use crate::ui::tools::{help, log, stage};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -28,11 +28,12 @@ impl EmbedRoute {
                 if shows(ViewId::Console) { <div class="write console-dock">{page.view_console()}</div> }
             </>
         };
-        let end = button(
+        let open = button(
             "btn ghost",
             tr!("embed.full"),
             layout::Message::OpenInNewTab,
         );
+        let end = html! { <>{open}{help::view_button()}</> };
         html! {
             <>
                 <main>
@@ -68,7 +69,8 @@ impl Route for EmbedRoute {
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
-        if view == ViewId::Stage || page.layout.embed_views.contains(&view) {
+        if [ViewId::Stage, ViewId::Help].contains(&view) || page.layout.embed_views.contains(&view)
+        {
             TargetRoute::ThisRoute
         } else {
             TargetRoute::Unavailable

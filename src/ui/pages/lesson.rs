@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, legend_button};
 use crate::ui::layout::{Section, TopBar};
 use crate::ui::player::{Chunk, Navigation, Player, ViewId};
-use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line};
+use crate::ui::tools::{Message, help, knowledge, lesson, log, share, stage, status_line};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -167,6 +167,7 @@ impl Page {
         let bar = PlaybackBar {
             track: lesson::view_timeline(state),
             hides_network_button: player.frame.member_ids.len() < 2,
+            end: help::view_button(),
             has_lesson: true,
             ..PlaybackBar::default()
         };
@@ -214,7 +215,7 @@ impl Page {
                     <div class="lesson-table" data-named="true">{knowledge::view_own_state(known, false)}</div>
                 </div>
                 <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}{legend_button(false)}</div>
-                <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}{help::view_button()}</footer>
             </>
         }
     }

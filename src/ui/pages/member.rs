@@ -5,7 +5,7 @@ use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, on_click};
 use crate::ui::layout::{self, Section, TopBar};
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
-use crate::ui::tools::{Message, knowledge, timeline};
+use crate::ui::tools::{Message, help, knowledge, timeline};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -16,6 +16,7 @@ impl MemberRoute {
         let (player, state) = (&page.player, &page.tools.knowledge);
         let bar = PlaybackBar {
             track: knowledge::view_time_slider(player),
+            end: help::view_button(),
             hides_network_button: true,
             has_lesson: page.tools.lesson.is_active(),
             ..PlaybackBar::default()
