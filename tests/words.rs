@@ -365,7 +365,7 @@ fn is_visible_literal(prefix: &str, after: &str) -> bool {
     prefix != "{\"" || rest.is_some_and(|rest| rest.starts_with('}'))
 }
 
-/// Students look for the UI labels that a hint emphasises, such as `*Put*` or `*Restart infra3*`, so these must exist.
+/// Students look for the UI labels that a hint emphasises, such as `*Write*` or `*Restart infra3*`, so these must exist.
 #[test]
 fn lesson_hints_name_existing_ui_labels() {
     let lessons = sources::files_with_extension("lessons", "md");

@@ -48,7 +48,7 @@ pageTest('one steps to a violation and back, and reads what contradicts what', {
   await page.keyboard.press('ArrowLeft');
   assert.doesNotMatch(await violated(), /violated/);
   await page.keyboard.press('End');
-  await page.getByRole('button', { name: 'Previous event' }).click();
+  await page.getByRole('button', { name: 'Step back' }).click();
   assert.equal(await steps(page), there);
   // Its question has the same words.
   await page.locator('.say-why').click();

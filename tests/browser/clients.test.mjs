@@ -67,7 +67,7 @@ const inSight = (page, look) => plot(page).evaluate((one, kind) => {
 pageTest('before anybody asks for anything the tab says how to, and the first write is in sight at once', {}, async (page) => {
   const leader = await three(page);
   await openTab(page, 'clients');
-  assert.match(await page.locator('.clients-empty').textContent(), /yet\. Put a key/);
+  assert.match(await page.locator('.clients-empty').textContent(), /yet\. Write a key/);
   await send(page, 'put', 'a', '1', leader);
   await untilAnswered(page);
   await until(page, () => document.querySelector('.clients .sq-write'));

@@ -32,7 +32,7 @@ pageTest('time passes while playing only, at the chosen speed', {}, async (page)
   await frames(page, 12);
   assert.equal(await clock(page), paused);
   await setSpeed(page, speeds.real);
-  assert.equal(await page.getByTestId('speed').textContent(), '1×');
+  assert.equal(await page.getByTestId('speed').textContent(), 'real time');
   await play(page);
   await page.waitForFunction((from) => Number.parseFloat(document.querySelector('[data-testid=clock]').textContent) > from + 0.3, paused);
   await pause(page);

@@ -54,7 +54,7 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
     if (at === null) break;
     order.push(at);
   }
-  const place = (text) => order.findIndex((one) => one.startsWith(text));
+  const place = (text) => order.findIndex((one) => one.startsWith(text) && one !== 'Playground');
   const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'Crash infra5', 'network', 'Replicated log', 'via', 'key', 'value', 'Write', 'Isolate', 'Partition', 'Play', 'Speed', 'Undo', 'Step by', 'Playhead', 'branches'];
   const places = wanted.map(place);
   assert.ok(places.every((at) => at >= 0), `missing: ${wanted.filter((_, i) => places[i] < 0)} in ${order.join(' / ')}`);

@@ -16,7 +16,7 @@ function focus(page) {
     const name = element.getAttribute('aria-label') ?? element.labels?.[0]?.textContent ?? element.textContent;
     const style = getComputedStyle(element);
     // Marks of the stage show the focus by a ring of their own.
-    const ring = element.querySelector('.focus-ring, rect, .wall-line');
+    const ring = element.querySelector('.focus-ring, rect, .wall-line, .power-ring');
     const marked = style.outlineStyle !== 'none' || (ring && getComputedStyle(ring).stroke !== 'none');
     const inside = box.right > 0 && box.left < innerWidth && box.bottom > 0 && box.top < innerHeight;
     return { name: name.trim(), visible: box.width > 0 && box.height > 0 && inside && element.matches(':focus-visible') && Boolean(marked) };
@@ -99,7 +99,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   assert.notEqual(await page.locator(`.member[data-member="${leader}"]`).getAttribute('data-role'), 'crashed');
   // Cut the network, and heal it.
   await press(page, 'x');
-  await press(page, '1');
+  await press(page, '2');
   await tabTo(page, /^Apply \d/);
   await press(page, 'Enter');
   await page.getByTestId('wall').waitFor({ state: 'attached' });

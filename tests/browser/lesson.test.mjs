@@ -166,6 +166,7 @@ for (const size of [{ width: 1366, height: 680 }, { width: 390, height: 664, has
     const put = page.getByRole('button', { name: 'Write', exact: true });
     const place = await put.boundingBox();
     await page.locator('[data-press=menu-a]').click();
+    assert.deepEqual(await put.boundingBox(), place, 'the menu moves no button');
     assert.equal(await page.getByRole('button', { name: 'Delete' }).count(), 0, 'deleting the key is no solution');
     await put.click();
     await page.locator('.goal[data-reached=true]').waitFor();

@@ -118,6 +118,9 @@ pageTest('a strip tells the stretch that is marked on the timeline, in the words
   await page.mouse.move(area.x - 40, area.y + area.height + 12, { steps: 3 });
   await page.mouse.up();
   await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor();
+  await page.mouse.click(area.x + 60, area.y + area.height + 12);
+  await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor({ state: 'detached' });
+  await page.getByLabel('Start of the time range').press('Home');
   await page.getByLabel('Caption for panel 4').fill('A new <leader> & peace.');
   const timer = () => page.locator('.strip .timer .arc').first().getAttribute('d');
   const before = await timer();

@@ -99,7 +99,7 @@ pageTest('one click writes a value: the client gets OK and all members apply it'
   assert.deepEqual(await values(page), inAllMembers('joe'));
   await assertInViewport(button(page, 'write-a'));
   await page.getByRole('button', { name: 'Write ann with client A' }).click();
-  await page.getByRole('group', { name: 'Client A' }).getByText('✓ OK').waitFor();
+  await page.getByRole('group', { name: 'Client A' }).getByText('✓ OK', { exact: true }).waitFor();
   await until(page, () => [...document.querySelectorAll('#app .applied')].every((one) => one.textContent === 'ann'));
   assert.deepEqual(await values(page), inAllMembers('ann'));
   assert.match(await page.locator('#app .request-row').first().textContent(), /name = ann Committed/);
@@ -399,7 +399,7 @@ async function assertSplitTwoToThree(page) {
   await advanceUntil(page, '.side-label');
   const labels = await page.locator('.side-label').evaluateAll((all) => all.map((one) => `${one.dataset.quorum} ${/\d of 5/.exec(one.textContent)}`));
   assert.deepEqual(labels.sort(), ['false 2 of 5', 'true 3 of 5']);
-  assert.equal(await button(page, 'network').textContent(), 'Heal the network');
+  assert.equal(await button(page, 'network').getAttribute('aria-label'), 'Heal the network');
 }
 
 playgroundTest('dragging a line across the stage partitions the network', {}, async (page) => {
@@ -483,23 +483,23 @@ playgroundTest('a click on a write replays it without sending it again', {}, asy
 playgroundTest("via chooses a client's member, and shows the fail-over when that member crashes", {}, async (page) => {
   const via = page.getByRole('combobox', { name: 'Endpoint for client A' });
   const source = () => page.locator('#app .request-source').first().textContent();
-  assert.equal(await via.inputValue(), `via infra${VIA_A}`);
+  assert.equal(await via.locator(':checked').textContent(), `via infra${VIA_A}`);
   await via.selectOption('via infra1');
   await writeAnn(page);
   assert.match(await source(), /^A via infra1/);
   await power(page, 1).click();
-  const next = await via.inputValue();
+  const next = await via.locator(':checked').textContent();
   assert.match(next, /^via infra[2-5]$/);
   assert.equal(await via.getByRole('option', { name: 'via infra1' }).isDisabled(), true);
   await button(page, 'write-a').click();
   assert.ok((await source()).startsWith(`A ${next}`), await source());
   await button(page, 'reset').click();
-  assert.equal(await via.inputValue(), `via infra${VIA_A}`);
+  assert.equal(await via.locator(':checked').textContent(), `via infra${VIA_A}`);
 });
 
 playgroundTest('the speed menu sets a fixed speed, and Automatic slows down for a write again', {}, async (page) => {
   const [menu, shown] = [page.getByRole('combobox', { name: 'Speed' }), page.getByTestId('speed')];
-  assert.deepEqual([await menu.inputValue(), await shown.textContent()], ['Automatic', '10× slower']);
+  assert.deepEqual([await menu.locator(':checked').textContent(), await shown.textContent()], ['Automatic', '10× slower']);
   await menu.selectOption('real time');
   assert.equal(await shown.textContent(), 'real time');
   const before = await playhead(page);
@@ -509,7 +509,7 @@ playgroundTest('the speed menu sets a fixed speed, and Automatic slows down for 
   await menu.selectOption('Automatic');
   await button(page, 'write-a').click();
   await advanceUntil(page, '[data-testid=speed]', '70× slower');
-  assert.equal(await menu.inputValue(), 'Automatic');
+  assert.equal(await menu.locator(':checked').textContent(), 'Automatic');
 });
 
 // Visibility and motion

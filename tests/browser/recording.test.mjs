@@ -179,7 +179,7 @@ pageTest('a reload continues where the run was: place, branches, pause and speed
   await page.locator('.tl-branch').nth(1).waitFor();
   await page.locator('.member').nth(4).waitFor();
   assert.deepEqual(await seen(page), before);
-  assert.equal(await page.getByTestId('speed').textContent(), '1×');
+  assert.equal(await page.getByTestId('speed').textContent(), 'real time');
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   await play(page);
   await page.waitForFunction((from) => Number.parseFloat(document.querySelector('[data-testid=clock]').textContent) > from + 0.2, before[1]);

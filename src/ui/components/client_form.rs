@@ -108,7 +108,7 @@ impl ClientForm {
                         Some(label(key!("playground.read-label"), key!("playground.read"))), tr!("playground.read").into())}
                     <button type="button" class={classes!("btn", "client-more", serializable.filter(|_| !self.is_menu_open))} data-press={self.button_name("menu")}
                         title={more.clone()} aria-label={more} aria-expanded={self.is_menu_open.to_string()}
-                        onclick={on_click(Navigation::Press(Control::ToggleClientMenu(id)))}>{"…"}</button>
+                        onclick={on_click(Navigation::Press(Control::ToggleClientMenu(id)))}>{tr!("write.menu")}</button>
                 </div>
                 if self.is_menu_open {
                     <div class="client-menu">

@@ -105,7 +105,7 @@ fn view_speed_menu(player: &Player, is_playing: bool, has_lesson: bool) -> Html 
     };
     let current = if is_incident {
         select.label(playback.speed)
-    } else if is_playing {
+    } else if is_playing || !is_automatic {
         playback.actual_speed_label()
     } else {
         tr!("playground.paused").to_owned()

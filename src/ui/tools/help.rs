@@ -29,7 +29,8 @@ fn on_shortcuts_change(event: Event) {
 /// Renders the button that opens the help dialog. Every route that has shortcuts needs it.
 pub fn view_button() -> Html {
     let toggle = Navigation::ToggleView(ViewId::Help);
-    icon_button("help", tr!("top.keys"), html! { "?" }, toggle)
+    // A lesson's prerendered preview has no ids, so the style sheet needs a class.
+    html! { <span class="help-button">{icon_button("help", tr!("top.keys"), html! { "?" }, toggle)}</span> }
 }
 
 /// Renders the help dialog. `can_act` adds a hint about changing the cluster with the mouse, and `has_kubernetes` adds

@@ -60,6 +60,7 @@ fn clicks_and_gestures_edit_the_sides_until_they_are_applied_or_discarded() {
         (&page.text(SIDES)[..], page.player.session.edits()),
         (sides, 0)
     );
+    assert_contains(&page.text(".sides-card"), sides);
     page.send(NETWORK);
     page.press_keys(&["x"]);
     assert_eq!(page.text(SIDES), sides, "it starts from the partition");

@@ -111,7 +111,7 @@ impl PartitionDraft {
         html! {
             <>
                 {dropdown(tr!("cut.fault"), choices, Message::SetFault)}
-                {button("btn primary", tr!("cut.apply", sizes = sizes), Message::PartitionOrHeal)}
+                {button("btn primary", format!("{} {sizes}", tr!("cut.apply")), Message::PartitionOrHeal)}
             </>
         }
     }

@@ -35,7 +35,13 @@ pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
         }
         CommandTarget::Network => {
             title = tr!("cut.title").to_owned();
-            ("", Some(html! { <p>{tr!("cut.hint")}</p> }), &[][..])
+            // The lines alone don't show that members on opposite ends of the ring share a side.
+            let sides = names.partition_announcement(&state.draft.sides.sides());
+            (
+                "",
+                Some(html! { <><p>{tr!("cut.hint")}</p><div class="dim">{sides}</div></> }),
+                &[][..],
+            )
         }
         CommandTarget::Link(from, to) => (
             "",

@@ -28,6 +28,9 @@ use yew::prelude::*;
 /// The minimum height of a cluster diagram that includes Kubernetes components. A shorter diagram is scaled down.
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
 
+/// The minimum height of a cluster diagram on which highlighted messages always have their labels.
+const MIN_LABELLED_HEIGHT_PX: f64 = 195.0;
+
 /// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
 pub(crate) fn zoom_for_size((width, height): (f64, f64), has_kubernetes: bool) -> f64 {
     if has_kubernetes && (1.0..MIN_KUBERNETES_HEIGHT_PX).contains(&height) {
@@ -372,7 +375,8 @@ impl StageDiagram {
             // A lesson that highlights messages means the requests, not the replies.
             let highlight = props.highlights.message_highlight(flight.from, flight.to);
             let highlight = highlight.filter(|is_self| !is_self || is_request(flight));
-            let is_subject = highlight == Some(true);
+            let is_subject =
+                highlight == Some(true) && positions.member_layout.height >= MIN_LABELLED_HEIGHT_PX;
             let path = if is_subject {
                 positions.path_for_card(flight, true)?
             } else {

@@ -2,7 +2,7 @@
 
 use super::fault_badges;
 use super::member_value::KeyValueProps;
-use super::positions::Positions;
+use super::positions::{MIN_TWO_LINE_RADIUS_PX, Positions};
 use crate::ui::components::{
     crash_cross, election_timer_arc, leader_crown, member_shape, on_activation_key, on_click,
     role_attribute, term_style,
@@ -19,8 +19,6 @@ use crate::view::{MemberView, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The minimum radius at which a member's circle fits two lines of text, in pixels.
-pub const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 /// The radius below which a power button would hide its member, in pixels. The card still has *Crash*.
 const MIN_POWER_RADIUS_PX: f64 = 13.0;
 
@@ -141,7 +139,7 @@ impl MemberProps {
                 <title>{label}</title>
                 // A larger target for a finger, which reaches away from the member.
                 <circle class="power-target" cx="-3" cy="-3" r={format_coord(radius + 5.0)} />
-                <circle r={format_coord(radius)} />
+                <circle class="power-ring" r={format_coord(radius)} />
                 <path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" transform={format!("scale({})", format_coord(radius / 12.0))} />
             </g>
         }

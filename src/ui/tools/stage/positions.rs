@@ -1,7 +1,6 @@
 //! The positions of members, clients and messages on the stage, and hit testing for links.
 
 use super::base_layout::{BaseLayout, LayoutInputs};
-use super::member::MIN_TWO_LINE_RADIUS_PX;
 use super::{StageProps, messages};
 use crate::cluster::Address;
 use crate::raft::NodeId;
@@ -18,6 +17,9 @@ use std::rc::Rc;
 /// The point at which a message is dropped on a cut link, as a fraction of the link's length. If a partition line
 /// crosses the link, the crossing point is used instead.
 pub const DEFAULT_CUT_FRACTION: f64 = 0.5;
+
+/// The minimum radius at which a member's circle fits two lines of text, in pixels.
+pub const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 
 /// The width and height of a client's card, in pixels.
 pub const CLIENT_CARD_SIZE: (f64, f64) = (108.0, 36.0);

@@ -246,6 +246,7 @@ impl PartitionLayout {
         /// The length of a client's connection line that leaves space for a request's label, in pixels.
         const WIRE_PX: f64 = 64.0;
         let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.occupied_rects.clone());
+        taken.extend(layout.members.iter().map(|it| layout.power_button_area(it)));
         let place = |id: &NodeId| {
             let (Some(member), Some(region)) = (layout.member(*id), self.side_index(*id)) else {
                 return layout.centre;
