@@ -12,7 +12,8 @@ function focus(page) {
   return page.evaluate(() => {
     const element = document.activeElement;
     if (!element || element === document.body) return { lost: true };
-    const box = element.getBoundingClientRect();
+    // A message's element has no size of its own.
+    const box = (element.matches('.flight') ? element.querySelector('rect') : element).getBoundingClientRect();
     const name = element.getAttribute('aria-label') ?? element.labels?.[0]?.textContent ?? element.textContent;
     const style = getComputedStyle(element);
     // Marks of the stage show the focus by a ring of their own.

@@ -4,6 +4,7 @@ use super::Message;
 use super::positions::{DEFAULT_CUT_FRACTION, Positions};
 use crate::cluster::Address;
 use crate::raft::NodeId;
+use crate::ui::browser::focus;
 use crate::ui::player::{Highlights, dispatcher};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
@@ -243,6 +244,8 @@ pub fn view_partition_lines(
         let on_key = move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
+                // The line is about to disappear.
+                focus("[data-press=network]");
                 let (from, to) = (members.clone(), Vec::new());
                 dispatcher().emit(Message::MovePartitionLine { from_members: from, to_members: to });
             }
