@@ -13,16 +13,22 @@ const RENAMED_KEY_PREFIXES: [(&str, &str); 5] = [
     ("left.", "sidebar."),
 ];
 
+fn entries(file: &str) -> impl Iterator<Item = (&str, &str)> {
+    let lines = file.lines().filter(|line| !line.starts_with('#'));
+    lines.filter_map(|line| line.split_once(" = "))
+}
+
 fn main() -> io::Result<()> {
     let mut english = String::new();
     for file in ["src/en.txt", "src/glossary/en.txt"] {
         println!("cargo::rerun-if-changed={file}");
         english += &fs::read_to_string(file)?;
     }
-    let lines = english.lines().filter(|line| !line.starts_with('#'));
-    let lines = lines.filter_map(|line| line.split_once(" = "));
-    let names: Vec<&str> = lines.clone().map(|(key, _)| key).collect();
-    let table = lines
+    println!("cargo::rerun-if-changed=src/retired.txt");
+    let retired = fs::read_to_string("src/retired.txt")?;
+    let names: Vec<&str> = entries(&english).map(|(key, _)| key).collect();
+    let table = entries(&english)
+        .chain(entries(&retired))
         .zip(0..)
         .map(|((key, text), index)| (key.to_owned(), (index, text)));
     let mut table: Vec<(String, (u16, &str))> = table.collect();

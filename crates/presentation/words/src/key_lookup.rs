@@ -21,6 +21,12 @@ pub(super) const fn lookup_key(key: &str) -> (u16, &'static str) {
     panic_missing_key(key)
 }
 
+/// Returns a key that has the catalogue index `index`.
+pub(super) fn name_at(index: usize) -> Option<&'static str> {
+    let mut keys = SORTED_KEYS.iter();
+    keys.find_map(|(name, (at, _))| (usize::from(*at) == index).then_some(*name))
+}
+
 /// Panics with a message that names the missing key, since the compiler may point at a whole table of keys. The message
 /// is assembled manually because `panic!` can't format several values in a const context.
 const fn panic_missing_key(key: &str) -> ! {

@@ -3,7 +3,8 @@
 //! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
 //! A catalogue is a text file, such as `en.txt`, with one `key = message` line per string. Placeholders are in braces
-//! (`{member}`), and lines that start with `#` are comments. `key!` and `tr!` check keys at compile time.
+//! (`{member}`), and lines that start with `#` are comments. `key!` and `tr!` check keys at compile time. When the
+//! app stops using a released key, move its English line to `retired.txt`.
 //!
 //! **To add a language**, append it to the list in `languages.rs`. Then copy `pt-BR.txt` and `glossary/pt-BR.txt`, name
 //! the copies after the language's BCP 47 tag, and translate them. Missing messages fall back to English;
@@ -63,7 +64,9 @@ impl Catalogue {
     }
 
     fn get(&self, key: Key) -> &'static str {
-        self.by_index[usize::from(key.key_index)].unwrap_or(key.english_text)
+        // A retired key's index is beyond the catalogue.
+        let translated = self.by_index.get(usize::from(key.key_index));
+        translated.copied().flatten().unwrap_or(key.english_text)
     }
 }
 
@@ -157,8 +160,7 @@ pub const fn key_index(key: &str) -> usize {
 
 /// Returns the translated message at a catalogue index from [`key_index`], or `""` if the index is out of range.
 pub fn tr_by_index(index: usize) -> &'static str {
-    let name = key_lookup::KEY_NAMES.lines().nth(index);
-    name.map_or("", |name| tr(Key::named(name)))
+    key_lookup::name_at(index).map_or("", |name| tr(Key::named(name)))
 }
 
 /// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English text is
