@@ -4,7 +4,7 @@ use super::log::OverwrittenEntry;
 use crate::facts::entries::{PutEntry, entries_newest_first};
 use crate::members::{last_index, persisted_index};
 use crate::wording::labels::lossy_text;
-use quorum_cluster::{CallResponseBody, Member, Outcome, TICK_US, TraceEventKind, World};
+use quorum_cluster::{CallResponseBody, Header, Member, Outcome, TICK_US, TraceEventKind, World};
 use quorum_kv::{Request, Response, ResponseBody, Revision, Store};
 use quorum_raft::{Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
@@ -199,8 +199,8 @@ fn discarded_write(member: NodeId, overwritten: &[OverwrittenEntry]) -> Option<U
     })
 }
 
-/// Returns the response time and revision of each recent successful put or delete of `key`.
-fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)> {
+/// Returns the time and header of the response to each recent successful put or delete of `key`.
+fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Header)> {
     let recent = session.operations().iter().rev().take(MAX_SCAN_ITEMS);
     let writes = recent.filter_map(|operation| {
         let Some((at, Outcome::Answered(answer))) = &operation.returned else {
@@ -208,13 +208,13 @@ fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)>
         };
         let request = operation.request().filter(|it| it.key().is_some_and(|it| it == key.as_bytes()))?;
         let has_deleted = matches!(&answer.body, CallResponseBody::Store(Response { body: ResponseBody::DeleteRange(it), .. }) if it.deleted > 0);
-        (has_deleted || matches!(request, Request::Put(_))).then(|| (*at, answer.revision()))
+        (has_deleted || matches!(request, Request::Put(_))).then(|| (*at, answer.header))
     });
     writes.collect()
 }
 
-/// Returns whether a running member has yet to apply one of the `acknowledged` writes, given as
-/// `(response time, revision)`.
+/// Returns whether a running member has yet to apply one of the `acknowledged` writes of its own cluster. A restore
+/// starts a new cluster, which will never get the writes that the backup lacks.
 ///
 /// Followers normally apply a write slightly after it is acknowledged, so they get a grace period of one heartbeat
 /// interval. There is no grace period if the write is also missing from all of `group`, the members connected to
@@ -222,7 +222,7 @@ fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)>
 fn is_stale(
     session: &Session,
     member: &Member,
-    acknowledged: &[(SimTime, Revision)],
+    acknowledged: &[(SimTime, Header)],
     group: &[NodeId],
 ) -> bool {
     let world = session.world();
@@ -232,8 +232,10 @@ fn is_stale(
     };
     let peers = || group.iter().filter_map(|id| revision(world.member(*id)?));
     let grace_us = world.options().raft.heartbeat_interval * TICK_US;
-    acknowledged.iter().any(|(at, written)| {
-        *written > current
-            && (session.now().since(*at) > grace_us || peers().all(|it| it < *written))
+    acknowledged.iter().any(|(at, header)| {
+        let written = Revision(header.revision);
+        header.cluster_id == member.data_dir_owner().cluster
+            && written > current
+            && (session.now().since(*at) > grace_us || peers().all(|it| it < written))
     })
 }

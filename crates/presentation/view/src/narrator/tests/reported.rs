@@ -10,7 +10,7 @@ use quorum_cluster::{
     Action, Certificates, ClientId, DataChange, Links, OperationId, Packet, Workload,
 };
 use quorum_raft::{Index, Message, NodeId, Term, VoteRefusal, VoteVerdict};
-use quorum_script::SCENARIOS;
+use quorum_script::{Runner, SCENARIOS, Script};
 
 /// Options under which only the script starts elections.
 const MANUAL: &str = "with election 20s..30s pre-vote off check-quorum off";
@@ -484,4 +484,21 @@ fn rejected_request_without_entries_is_not_called_entries() {
     let answer =
         run.rewind_to("infra3 rejects infra1's request: it doesn't have entry 3 from term 1.");
     assert!(plain(&answer.text).contains("carries no entries"));
+}
+
+#[test]
+fn restored_member_is_not_stale() {
+    let script = "start 1 member\nwait until leader\nput name joe via infra1\nwait 100ms\n\
+        snapshot save /root/backup.db via infra1\nwait 100ms\nput name ann via infra1\nwait 100ms\n\
+        snapshot restore /root/backup.db to /var/lib/restored\ncrash infra1\n\
+        start-kubeadm infra1 at /var/lib/restored\nwait until leader\nwait 300ms";
+    // The oracle doesn't support restores.
+    let script = Script::parse(script).unwrap();
+    let mut session = script.session(None).unwrap();
+    Runner::new(script).run(&mut session);
+    let value = &ReplicationView::new(&session, KEY, &mut Default::default()).values[0];
+    assert_eq!(
+        (value.applied.as_deref(), value.is_stale),
+        (Some("joe"), false)
+    );
 }
