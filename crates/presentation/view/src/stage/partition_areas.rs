@@ -43,7 +43,7 @@ pub struct PartitionArea {
     /// `None` if no label fits.
     pub label_placement: Option<(Point, bool)>,
     /// The centre of the side's quorum meter (vote counter). `None` for sides after the first `MAX_LABELLED_SIDES`,
-    /// and on the playground if no meter fits.
+    /// and if no meter fits on the playground or among three or more sides.
     pub quorum_meter_centre: Option<Point>,
     /// The largest width and height that the meter may have.
     meter_room: (f64, f64),
@@ -189,7 +189,12 @@ pub(super) fn divide_stage(
             wanted: member_centroid(layout, &region.members),
             taken: &taken,
             links: &link_segments(layout, &region.members, cards),
-            packing,
+            // A small stage has no room for three full-size meters.
+            packing: if count > 2 && packing == Packing::Overlapping {
+                Packing::Roomy
+            } else {
+                packing
+            },
         }));
     }
     let is_roomy = layout.quorum_meter_size(1).has_heading;
@@ -705,6 +710,24 @@ mod tests {
                 }
             }
         });
+    }
+
+    #[test]
+    fn meters_of_three_sides_cover_nothing() {
+        let sides = [1, 2, 3].map(|id| vec![NodeId(id)]);
+        for (size, meters) in [((390.0, 160.0), 0..=3), ((900.0, 500.0), 3..=3)] {
+            let layout = StageLayout::with_large_members(&sides.concat(), size, &[]);
+            let partition = layout_partition(&layout, &sides, &[], &[]);
+            let (members, meters_and_labels) = partition
+                .occupied_rects
+                .split_at(occupied_areas(&layout, &[]).len());
+            let areas = partition.side_areas.iter();
+            let count = areas.filter_map(|it| it.quorum_meter_centre).count();
+            assert!(meters.contains(&count), "{count} meters at {size:?}");
+            for area in &meters_and_labels[..count] {
+                assert_eq!(total_overlap(area, members), 0.0, "{size:?}");
+            }
+        }
     }
 
     #[test]
