@@ -23,7 +23,7 @@ pageTest('name=joe is written through a follower, read from every member, and de
     assert.deepEqual(await untilAnswered(page), { member, outcome: 'done', text: 'joe' });
   }
   await send(page, 'delete', 'name', undefined, 3);
-  assert.deepEqual(await untilAnswered(page), { member: 3, outcome: 'done', text: '1' });
+  assert.deepEqual(await untilAnswered(page), { member: 3, outcome: 'done', text: 'keys deleted: 1' });
   await send(page, 'get', 'name', undefined, leader);
   assert.equal((await untilAnswered(page)).text, 'Key not found');
 });

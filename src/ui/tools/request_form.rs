@@ -12,7 +12,7 @@ use crate::ui::player::{
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::client_views;
 use crate::view::inspector::why::Topic;
-use crate::view::playground::{CLIENT_IDS, ClientCommand, Response, WriteTracker};
+use crate::view::playground::{CLIENT_IDS, ClientCommand, Response, WriteTracker, failover_target};
 use crate::view::request_form::{
     RequestRow, ResponseList, Verb, WriteStates, choose_client, kv_error_text, request,
 };
@@ -46,6 +46,8 @@ pub struct State {
     pub is_menu_open: bool,
     /// The latest requests, newest first.
     pub rows: Vec<RequestRow>,
+    /// The member that the user chose although it was down. The client doesn't fail over from it.
+    stopped_endpoint: Option<NodeId>,
     /// The form's latest request, whose response screen readers announce.
     last_sent: Option<OperationId>,
     cache: RowCache,
@@ -56,6 +58,7 @@ pub struct State {
 struct RowCache {
     /// `Player::run_generation` and the branch.
     run: Option<(u64, BranchId)>,
+    /// Detects a request that has started or completed.
     responses: ResponseList,
     write_states: Option<WriteStates>,
     tracker: WriteTracker,
@@ -68,6 +71,7 @@ impl Default for State {
             value: "joe".to_owned(),
             is_menu_open: false,
             rows: Vec::new(),
+            stopped_endpoint: None,
             last_sent: None,
             cache: RowCache::default(),
         }
@@ -85,7 +89,11 @@ impl Tool for State {
         match message {
             Message::SetKey(text) => self.key = text,
             Message::SetValue(text) => self.value = text,
-            Message::SetEndpoint(member) => player.pin_endpoint(member),
+            Message::SetEndpoint(member) => {
+                self.stopped_endpoint =
+                    failover_target(player.session.world(), member, None).map(|_| member);
+                player.pin_endpoint(member);
+            }
             Message::ToggleMenu => self.is_menu_open = !self.is_menu_open,
             Message::Send(command) => self.send(command, player),
             Message::SkipToResponse(operation) => {
@@ -119,11 +127,11 @@ impl Tool for State {
 
     /// Clears the requests but keeps the form's input.
     fn reset(&mut self) {
-        (self.rows, self.last_sent, self.cache) = Default::default();
+        (self.rows, self.stopped_endpoint, self.last_sent, self.cache) = Default::default();
     }
 
     fn language_changed(&mut self) {
-        self.reset();
+        (self.rows, self.last_sent, self.cache) = Default::default();
     }
 }
 
@@ -131,6 +139,15 @@ impl State {
     /// Fills in the key and value that a lesson step needs.
     pub fn prefill(&mut self, key: String, value: String) {
         (self.key, self.value, self.is_menu_open, self.last_sent) = (key, value, false, None);
+        self.stopped_endpoint = None;
+    }
+
+    /// Returns the member that gets the next request. Unlike the console, the client fails over from one that is down.
+    fn endpoint(&self, player: &Player) -> NodeId {
+        let chosen = player.endpoint;
+        failover_target(player.session.world(), chosen, None)
+            .filter(|_| self.stopped_endpoint != Some(chosen))
+            .unwrap_or(chosen)
     }
 
     fn send(&mut self, command: ClientCommand, player: &mut Player) {
@@ -150,7 +167,7 @@ impl State {
             player.error = Some((ViewId::Write, kv_error_text(error)));
             return player.emit(Effect::Focus("[name=key]"));
         }
-        let member = player.endpoint;
+        let member = self.endpoint(player);
         let client = choose_client(&client_views(&player.session), member);
         if player.try_action(
             Action::Request {
@@ -176,7 +193,7 @@ pub fn view_form(state: &State, player: &Player, offers_delete: bool) -> Html {
         letter: None,
         key: state.key.clone(),
         value: state.value.clone(),
-        endpoint: player.endpoint,
+        endpoint: state.endpoint(player),
         members: ClientForm::list_members(&player.side_panel_frame),
         is_menu_open: state.is_menu_open,
         may_send: player.permits(Permission::Write),

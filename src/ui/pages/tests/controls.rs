@@ -6,7 +6,7 @@ use super::*;
 use crate::cluster::{Action, ClientId};
 use crate::lessons::StepPhase;
 use crate::ui::player::{PauseReason, Permission, Permissions};
-use crate::ui::tools::{cards, lesson};
+use crate::ui::tools::{cards, lesson, request_form};
 
 const NETWORK: Navigation = Navigation::Press(Control::PartitionOrHeal);
 const PLAY: Navigation = Navigation::Press(Control::PlayOrPause);
@@ -252,4 +252,49 @@ fn list_has_console_requests_and_hides_progress_during_a_question() {
     assert_eq!(page.dom().texts(".request-state"), ["✓ OK", "Committed"]);
     assert_eq!(page.dom().texts(".request-output"), ["name joe"]);
     assert!(!dom::render(page.view_client(true, true)).contains("Committed"));
+}
+
+#[test]
+fn client_fails_over_unless_the_user_chose_a_member_that_was_down() {
+    let (mut page, _) = page_after_put(5);
+    let choose = |page: &mut Page| page.send(request_form::Message::SetEndpoint(NodeId(1)));
+    let write = |page: &mut Page| {
+        let shown = page.text(".client-form option[selected]");
+        page.send(Navigation::Press(Control::Send(
+            ClientId(0),
+            ClientCommand::Write,
+        )));
+        page.advance(4_000_000);
+        (shown, page.text(".request-state"))
+    };
+    choose(&mut page);
+    page.send(PlayerMessage::TogglePower(NodeId(1)));
+    page.advance(4_000_000);
+    assert_eq!(write(&mut page), ("via infra2".into(), "Committed".into()));
+    assert_eq!(
+        page.player.endpoint,
+        NodeId(1),
+        "the console keeps its endpoint"
+    );
+    choose(&mut page);
+    assert_eq!(
+        write(&mut page),
+        ("via infra1".into(), "Lost: never reached a leader".into())
+    );
+}
+
+#[test]
+fn list_says_how_many_keys_a_delete_removed() {
+    let (mut page, _) = page_after_put(3);
+    for count in [1, 0] {
+        page.send(Navigation::Press(Control::Send(
+            ClientId(0),
+            ClientCommand::Delete,
+        )));
+        page.advance(500_000);
+        assert_eq!(
+            page.text(".request-output"),
+            format!("keys deleted: {count}")
+        );
+    }
 }

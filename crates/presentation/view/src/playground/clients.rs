@@ -170,24 +170,11 @@ impl ClientSettings {
         }
     }
 
-    /// Reconnects each client that is connected to a stopped member. Picks a running member on the same side of any
-    /// partition, preferring one that the other client isn't using, and then the closest one in the cluster diagram.
+    /// Reconnects each client that is connected to a stopped member, preferably to one that the other client isn't using.
     pub fn fail_over(&mut self, world: &World) {
         for (index, other) in [(0, 1), (1, 0)] {
             let from = self.endpoints[index];
-            if is_running(world, from) {
-                continue;
-            }
-            let size = world.members().count() as u64;
-            let distance = |id: &NodeId| id.0.abs_diff(from.0).min(size - id.0.abs_diff(from.0));
-            let side = connected_groups(world)
-                .into_iter()
-                .find(|group| group.contains(&from));
-            let running = side.into_iter().flatten();
-            let nearest = running
-                .filter(|id| is_running(world, *id))
-                .min_by_key(|id| (*id == self.endpoints[other], distance(id)));
-            if let Some(to) = nearest {
+            if let Some(to) = failover_target(world, from, Some(self.endpoints[other])) {
                 self.endpoints[index] = to;
                 self.failovers[index].push((world.steps(), from));
             }
@@ -305,6 +292,25 @@ fn response_tone(request: &RequestView) -> WriteTone {
             _ => WriteTone::Warning,
         },
     }
+}
+
+/// Returns the member that a client of `from` reconnects to, if `from` is down: the closest running member in the cluster
+/// diagram that is on the same side of any partition. `avoided` is the last choice.
+pub fn failover_target(world: &World, from: NodeId, avoided: Option<NodeId>) -> Option<NodeId> {
+    if is_running(world, from) {
+        return None;
+    }
+    let size = world.members().count() as u64;
+    let distance = |id: &NodeId| {
+        id.0.abs_diff(from.0)
+            .min(size.abs_diff(id.0.abs_diff(from.0)))
+    };
+    let side = connected_groups(world)
+        .into_iter()
+        .find(|group| group.contains(&from))?;
+    side.into_iter()
+        .filter(|id| is_running(world, *id))
+        .min_by_key(|id| (Some(*id) == avoided, distance(id)))
 }
 
 pub(super) fn is_running(world: &World, id: NodeId) -> bool {

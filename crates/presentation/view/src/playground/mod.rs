@@ -17,7 +17,7 @@ mod tour;
 mod writes;
 
 pub use crate::facts::reads::ReadResult;
-pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
+pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS, failover_target};
 pub use event_track::EventTrack;
 pub use faults::{CrashButton, crash_button, crashed_members, is_partitioned, partition_action};
 pub use outcomes::WriteTracker;

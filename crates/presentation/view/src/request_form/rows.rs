@@ -132,7 +132,12 @@ impl RequestRow {
             OutcomeView::Pending => None,
             OutcomeView::Done(lines) if self.read().is_some() || lines[..] == ["OK"] => None,
             OutcomeView::Done(lines) if lines.is_empty() => Some(tr!("write.no-key").to_owned()),
-            OutcomeView::Done(lines) => Some(lines.join(" ")),
+            OutcomeView::Done(lines) => Some(match &lines[..] {
+                [count] if self.write().is_some_and(|it| it.is_delete) => {
+                    tr!("write.deleted", n = count)
+                }
+                _ => lines.join(" "),
+            }),
             OutcomeView::Failed(error) => Some(format!("{error} {}", tr!("write.refused"))),
             OutcomeView::Unknown(error) => Some(format!("{error} {}", tr!("write.unknown"))),
         }
