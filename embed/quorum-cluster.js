@@ -216,7 +216,9 @@ export class QuorumCluster extends Base {
       this.#waiting.splice(0).forEach((message) => this.#post(message));
     }
     // Nothing is cut off, unless the page gives it another least height.
-    if (event === 'height' && detail.height > this.#frame.clientHeight) this.style.setProperty('--quorum-height', `${Math.min(detail.height, MOST)}px`);
+    // On a slide with `display: none`, the iframe measures its content at a default size.
+    const { clientHeight } = this.#frame;
+    if (event === 'height' && clientHeight > 0 && detail.height > clientHeight) this.style.setProperty('--quorum-height', `${Math.min(detail.height, MOST)}px`);
     if (event === 'key') return this.#press(detail);
     if (event === 'loading') {
       this.#acceptsVisible = true;

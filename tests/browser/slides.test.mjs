@@ -160,6 +160,16 @@ for (const name of ['same-origin element', 'cross-origin element']) {
   });
 }
 
+pageTest('a lesson that loads on a later slide keeps the height that the deck gives it', DECK, async (page) => {
+  await page.addInitScript(() => addEventListener('height', ({ target }) => { target.dataset.measured = ''; }, true));
+  const frames = await openDeck(page, KINDS['cross-origin element'], ['playground&poster', 'playground&poster', 'lesson=leader-crashes']);
+  const lesson = page.locator('quorum-cluster[lesson]');
+  await advance(frames[2], 2_000);
+  await expect(lesson).toHaveAttribute('data-measured');
+  for (const slide of [1, 2, 3]) await turn(page, 'PageDown', slide);
+  await expect(lesson).toHaveCSS('height', '680px');
+});
+
 pageTest('a run loads while its slide is hidden', DECK, async (page) => {
   await openDeck(page, KINDS['same-origin element'], ['show=stage&at=3']);
   const [saved, loaded] = await page.locator('quorum-cluster').evaluate(async (cluster) => {
