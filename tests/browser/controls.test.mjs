@@ -109,6 +109,37 @@ for (const size of [laptop, phone]) {
   });
 }
 
+for (const address of ['?lesson=split-network&step=4', '?workbench', '?lesson=stop-five&lang=pt', '?lesson=nobody-helps']) {
+  pageTest(`a phone shows every button of a partitioned member's card in ${address}`, { address: '?poster', ...phone }, async (page) => {
+    await visit(page, address);
+    await page.keyboard.press('x');
+    await find(page, '.member[data-member="3"]').click();
+    await find(page, '.sides-card .primary').click();
+    await find(page, '.member[data-member="2"]').click();
+    const buttons = page.locator('#app .detail-card .btn');
+    await expect.poll(() => buttons.count()).toBeGreaterThanOrEqual(7);
+    for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.9 });
+  });
+}
+
+/** A laptop's window at 200 % zoom. */
+const zoomed = { address: '?poster', width: 640, height: 360 };
+
+pageTest('at 200 % zoom the home page shows rows of the log', zoomed, async (page) => {
+  await visit(page, './');
+  await expect(find(page, '.logrow[data-member="3"] .cell')).toBeInViewport({ ratio: 0.9 });
+});
+
+for (const lang of ['en', 'pt']) {
+  pageTest(`at 200 % zoom a task's speed menu is beside the step button: ${lang}`, zoomed, async (page) => {
+    await visit(page, `?lesson=split-network&step=4&lang=${lang}`);
+    await expect.poll(async () => {
+      const [step, speed] = await Promise.all(['[data-press=step-forward]', '.speed-menu'].map((one) => find(page, one).boundingBox()));
+      return speed.x - step.x - step.width;
+    }).toBeGreaterThanOrEqual(0);
+  });
+}
+
 pageTest('an open card leaves the stage when a paused window becomes small', { paused: true, ...laptop }, async (page) => {
   await find(page, '.member').click();
   await expect(find(page, '.stage .detail-card')).toBeVisible();

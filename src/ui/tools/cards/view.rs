@@ -1,6 +1,7 @@
 //! Renders the open card.
 
 use super::{Message, State};
+use crate::ui::browser::media_matches;
 use crate::ui::components::{
     button, close_button, direction_picker, is_action_bar_command, target_name,
 };
@@ -14,6 +15,9 @@ use yew::prelude::*;
 
 /// The maximum width of a key, a value or a field, in monospace columns.
 const MAX_TEXT_WIDTH: usize = 60;
+
+/// Media query for windows whose card has one row of actions, as in `styles/controls/cards.css`.
+const COMPACT_QUERY: &str = "(width < 40em), (height < 26em)";
 
 /// Renders the open card, if any. `more` has the screen's own buttons.
 pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
@@ -50,13 +54,19 @@ pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
         ),
         CommandTarget::Client(_) => ("", None, &[][..]),
     };
+    let more = Some(more).filter(|_| !state.is_choosing_sides());
+    let (in_head, in_actions) = if media_matches(COMPACT_QUERY) {
+        (more, None)
+    } else {
+        (None, more)
+    };
     Some(html! {
         <section class={classes!("detail-card", state.is_choosing_sides().then_some("sides-card"))} tabindex="-1" aria-label={title.clone()}>
-            <div class="card-head"><h2>{title}</h2><span>{note}</span>{close_button("close-card", Message::Close)}</div>
+            <div class="card-head"><h2>{title}</h2><span>{note}</span>{in_head}{close_button("close-card", Message::Close)}</div>
             // It scrolls if there are many keys.
             if let Some(body) = body { <div class="card-body" tabindex="0">{body}</div> }
             <div class="card-actions">
-                if state.is_choosing_sides() { {state.draft.view_actions(player)} } else { {view_actions(actions, player)}{more} }
+                if state.is_choosing_sides() { {state.draft.view_actions(player)} } else { {view_actions(actions, player)}{in_actions} }
             </div>
         </section>
     })
