@@ -75,9 +75,9 @@ const previewTimeout = 3_000;
 const open = async () => {
   const line = document.getElementById('loading');
   line.hidden = false;
+  const chunks = firstChunks();
   try {
     if (!CSS.supports('width: 1cqw')) throw new Error(say('old'));
-    const chunks = firstChunks();
     // The words are asked for first: on one connection, whatever follows the program waits for much of it.
     const preview = playground ? Promise.resolve() : showPreview(dress());
     // They also appear first. But the line to a far server would be idle for half a second until then.
@@ -103,7 +103,7 @@ const open = async () => {
     line.remove();
     delete document.documentElement.dataset.previewed;
   });
-  if (playground === 'home' && !navigator.connection?.saveData) load('prefetch', ...files(['lesson']).slice(1));
+  if (playground === 'home' && !navigator.connection?.saveData) load('prefetch', ...files([...chunks, 'lesson']).slice(files(chunks).length));
   // An embedding page decides for itself. Local files and addresses without a certificate have no service workers.
   if (self !== parent || !navigator.serviceWorker || navigator.connection?.saveData) return;
   setTimeout(() => navigator.serviceWorker.register('./offline.js').catch(() => {}), keepsAfter);
