@@ -13,6 +13,12 @@ export const axeSource = () => readFileSync(tools.resolve('axe-core/axe.min.js')
 /** Matches once the program has drawn the page, nothing covers it any more, and no button has to wait for a chunk. */
 const drawn = 'html[data-settled] > body:not(:has(> #loading)) > #app > :not([aria-busy])';
 
+/**
+ * Chromium's warning that the app hasn't started a few seconds after the load event. It depends on the machine's speed and ignores a fake
+ * clock, so tests/browser/preload.test.mjs checks instead that each of these files is used.
+ */
+const LATE_PRELOAD = /^The resource \S+\.(wasm|js) was preloaded using link preload but not used within a few seconds/;
+
 /** The flags that Chromium is started with. */
 export const flags = [
   '--no-sandbox',
@@ -46,7 +52,7 @@ export async function open(browser, url, { width = 1440, height = 900, first = (
  * `parts` (what an earlier visit has left open of the workbench: 'left', 'log',
  * 'inspector').
  *
- * The page that is returned carries `problems`: everything that it wrote to the console as a warning or an error,
+ * The page that is returned carries `problems`: everything that it wrote to the console as a warning or an error, except `LATE_PRELOAD`,
  * every exception that it did not catch and every request that failed, from its first moment on.
  */
 export async function show(context, url, { width = 1440, height = 900, theme = 'light', parts = [] } = {}) {
@@ -63,6 +69,7 @@ export async function show(context, url, { width = 1440, height = 900, theme = '
   }, parts);
   page.problems = [];
   page.on('console', (message) => {
+    if (LATE_PRELOAD.test(message.text())) return;
     if (['error', 'warning'].includes(message.type())) page.problems.push(`console.${message.type()}: ${message.text()}`);
   });
   page.on('pageerror', (error) => page.problems.push(`not caught: ${error.message}`));
