@@ -168,3 +168,52 @@ pageTest('forced colours keep committed entries and acknowledgements distinct', 
   }
   await expect(find(page, '.pg-track input')).toHaveCSS('forced-color-adjust', 'none');
 });
+
+for (const [place, address, size] of [
+  ['beside the stage', '?lesson=pods&step=5', laptop],
+  ['on a phone', '?lesson=pods&step=5', phone],
+  ['on the stage', '?playground', { width: 1440, height: 900 }],
+]) {
+  pageTest(`a value follows the end of its long key in a card ${place}`, { address: '?poster', ...size }, async (page) => {
+    await visit(page, address);
+    if (address === '?playground') {
+      await find(page, '[name=key]').fill('/registry/deployments/shop');
+      await press(page, 'write-a');
+      await advanceUntil(page, '.requests li:first-child', 'OK after');
+      await advance(page, 5_000);
+    }
+    await find(page, '.member[data-member="1"]').press('Enter');
+    await expect(find(page, '.card-keys dt')).toContainText('/registry/deployments/');
+    const misplaced = () => page.locator('#app .card-keys dl > div').evaluateAll((rows) => rows.filter((row) => {
+      const [key, value] = [...row.children].map((one) => {
+        const range = document.createRange();
+        range.selectNodeContents(one);
+        return [...range.getClientRects()];
+      });
+      return value[0].top < key.at(-1).top - 2;
+    }).map((row) => row.textContent));
+    await expect.poll(misplaced).toEqual([]);
+  });
+}
+
+pageTest('a card has a shadow while more of it is below the edge', { address: '?poster', ...phone }, async (page) => {
+  await visit(page, '?lesson=pods&step=5');
+  await find(page, '.member[data-member="1"]').press('Enter');
+  const body = find(page, '.card-body');
+  await body.locator('> *').evaluateAll((all) => all.forEach((one) => { one.style.visibility = 'hidden'; }));
+  const { x, y, height } = await body.boundingBox();
+  const lowerEdge = () => page.screenshot({ clip: { x: x + 20, y: y + height - 4, width: 20, height: 3 } });
+  const atStart = await lowerEdge();
+  await body.evaluate((one) => one.scrollTo(0, one.scrollHeight));
+  await expect.poll(async () => atStart.equals(await lowerEdge())).toBe(false);
+});
+
+pageTest('the steps of a lesson leave the label of a leaderless period uncovered', { address: '?poster', ...laptop }, async (page) => {
+  await visit(page, '?lesson=pods&step=5');
+  const label = find(page, '.lesson-line .open span:visible');
+  await expect(label).toBeInViewport({ ratio: 1 });
+  await expect.poll(async () => {
+    const step = await find(page, '.lesson-line .step').boundingBox();
+    return (await label.boundingBox()).y - step.y - step.height;
+  }).toBeGreaterThanOrEqual(0);
+});
