@@ -228,7 +228,7 @@ export async function untilAnswered(page) {
   return (await answers(page)).at(-1);
 }
 
-/** Partitions a healed network by choosing the sides: these members on side Y, all others on side X. */
+/** Partitions a healed network by choosing the sides: these members on one side, all others on the other. */
 export async function cut(page, sideY) {
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('x');

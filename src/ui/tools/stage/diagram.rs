@@ -8,7 +8,7 @@ use super::label_schedule::LabelSchedule;
 use super::member::MemberProps;
 use super::member_value::KeyValueProps;
 use super::messages::{LostMessageProps, MessageProps};
-use super::network::{LinksProps, member_side_letter, view_line, view_partition_lines};
+use super::network::{LinksProps, member_side_number, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
 use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
 use super::{PageKind, StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
@@ -464,7 +464,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             has_power_button: props.has_power_buttons && props.draft_sides().is_none(),
             is_highlighted: is_student || props.highlights.has_member(member.id),
             is_played_by_student: is_student,
-            side_letter: member_side_letter(
+            side_number: member_side_number(
                 props.draft_sides().unwrap_or(&props.frame.partition_sides),
                 member.id,
             ),

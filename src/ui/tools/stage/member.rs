@@ -36,8 +36,8 @@ pub struct MemberProps {
     pub is_highlighted: bool,
     /// Whether the student is playing the role of this member.
     pub is_played_by_student: bool,
-    /// The letter of the member's side of the partition, or `None` if there is no partition.
-    pub side_letter: Option<char>,
+    /// The number of the member's side of the partition, or `None` if there is no partition.
+    pub side_number: Option<usize>,
     /// Whether the member's side of the partition has a quorum. `None` if the side isn't tinted.
     pub side_has_quorum: Option<bool>,
     /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
@@ -146,12 +146,15 @@ impl MemberProps {
     }
 
     fn accessible_name(&self) -> String {
-        let value = self.key_value.as_ref().filter(|v| !v.key.is_empty());
-        let value = value.map(|v| truncate(&v.value.description(&v.key), 200));
-        match (value, &self.member) {
-            (Some(value), member) => format!("{}, {value}", member_label(member, self.side_letter)),
-            (None, member) => member_label(member, self.side_letter),
+        let mut name = member_label(&self.member, None);
+        if let Some(side) = self.side_number {
+            name += &tr!("stage.side", side = side);
         }
+        if let Some(shown) = self.key_value.as_ref().filter(|v| !v.key.is_empty()) {
+            name += ", ";
+            name += &truncate(&shown.value.description(&shown.key), 200);
+        }
+        name
     }
 
     /// Renders the text in a member's circle. The main line is the member's value for the displayed etcd key, or else

@@ -17,21 +17,10 @@ use yew::prelude::*;
 /// The maximum number of faulty links that get text labels. If there are more, none is labelled.
 const MAX_LABELLED_LINKS: usize = 8;
 
-/// Returns the letter of a member's side of the partition, or `None` if there is no partition.
-pub fn member_side_letter(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
-    if sides.len() < 2 {
-        return None;
-    }
-    let side = sides.iter().position(|side| side.contains(&id))?;
-    Some(side_letter(side))
-}
-
-/// Returns the letter that names a side of a partition: X, Y, Z, W, V and so on. A, B, C… are the names of clients.
-pub fn side_letter(side: usize) -> char {
-    char::from(match side as u8 {
-        side @ 0..3 => b'X' + side,
-        side => b'Z' - side,
-    })
+/// Returns the number of a member's side, as in the partition's announcement, or `None` if there is no partition.
+pub fn member_side_number(sides: &[Vec<NodeId>], id: NodeId) -> Option<usize> {
+    let index = sides.iter().position(|side| side.contains(&id))?;
+    (sides.len() > 1).then_some(index + 1)
 }
 
 #[derive(PartialEq)]
