@@ -89,17 +89,19 @@ for (const [device, options, activate] of [
     await page.keyboard.press('Enter');
   }],
 ]) {
-  exploreTest(`with ${device}, each of six tasks takes under a minute at three seconds per press`, options, async (page) => {
-    for (const [name, task] of Object.entries(TASKS)) {
-      const start = await page.evaluate(() => performance.now());
-      await task(page, async (target) => {
-        await advance(page, 3_000);
-        await activate(page, target);
-      });
-      expect(await page.evaluate(() => performance.now()) - start, name).toBeLessThan(60_000);
-      await button(page, await member(page, 6).count() ? 'fewer' : 'reset').click();
-    }
-  });
+  for (let first = 0; first < Object.keys(TASKS).length; first += 3) {
+    exploreTest(`with ${device}, each of tasks ${first + 1} to ${first + 3} takes under a minute at three seconds per press`, options, async (page) => {
+      for (const [name, task] of Object.entries(TASKS).slice(first, first + 3)) {
+        const start = await page.evaluate(() => performance.now());
+        await task(page, async (target) => {
+          await advance(page, 3_000);
+          await activate(page, target);
+        });
+        expect(await page.evaluate(() => performance.now()) - start, name).toBeLessThan(60_000);
+        await button(page, await member(page, 6).count() ? 'fewer' : 'reset').click();
+      }
+    });
+  }
 }
 
 exploreTest('after a click, Space pauses and the arrow keys step, except in a field', {}, async (page) => {
