@@ -1,6 +1,7 @@
 // Shows the prerendered markup of a page until the app has loaded. src/ui/prerender/loading_previews.rs writes the files.
 
 import { courseLink, element } from './dom.js';
+import { coverApp } from './handover.js';
 
 /** @typedef {{ title: string, html: number[], placeholder?: number[], layout?: string }} Step The numbers are indexes of `parts`. */
 /** @typedef {{ widths: number[], heights: number[], rings: number[][][] }} LayoutTable */
@@ -66,6 +67,7 @@ async function showStep({ title, html, placeholder, layout }, parts) {
   document.title = title;
   // Tab must not lead to the links behind the preview.
   element('#welcome-page').inert = true;
+  coverApp(preview);
   document.documentElement.dataset.previewed = '';
   preview.innerHTML = html.map((i) => parts[i]).join('');
   for (const one of preview.querySelectorAll('[data-style]')) /** @type {HTMLElement} */ (one).style.cssText = one.getAttribute('data-style') ?? '';
@@ -110,17 +112,4 @@ export async function showPreview(styleSheet) {
   const step = Math.min(number, loaded.steps.length) - 1;
   preview.dataset.step = String(step);
   void Promise.allSettled([showStep(loaded.steps[step], loaded.parts), loaded.source && preloadSource(loaded.source)]);
-}
-
-/** Gives the preview's focus and scroll position to the app. Waits for a button that is down, so that its click is not lost. */
-export async function leavePreview() {
-  if (preview.querySelector('button:active')) {
-    await new Promise((done) => { for (const kind of ['pointerup', 'pointercancel', 'keyup']) addEventListener(kind, done, { once: true }); });
-    return;
-  }
-  const scrolled = preview.querySelector('.lesson-text')?.scrollTop;
-  if (scrolled) document.querySelector('#app .lesson-text')?.scrollTo(0, scrolled);
-  const focused = document.activeElement?.closest('#preview [data-press]')?.getAttribute('data-press');
-  const selector = focused ? `#app [data-press="${focused}"]` : parameters.has('poster') && '#lesson-next, #app [data-press=play]';
-  if (selector) /** @type {HTMLElement | null} */ (document.querySelector(selector))?.focus({ preventScroll: true });
 }

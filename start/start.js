@@ -4,12 +4,12 @@
 import { filesOf, firstChunks } from './chunks.js';
 import { handleStaticButtons } from './early-press.js';
 import { failed } from './failed.js';
-import { leaveFirstFrame } from './first-frame.js';
 import { followHost } from './follow.js';
+import { coverApp, handOver } from './handover.js';
 import { nameFiles } from './links.js';
 import { handleMenu } from './menu.js';
 import { showPoster } from './poster.js';
-import { leavePreview, showPreview } from './preview.js';
+import { showPreview } from './preview.js';
 import { show } from './welcome.js';
 import { say } from './words.js';
 
@@ -87,9 +87,8 @@ const open = async () => {
     await shown;
     const startsSmall = playground && !chunks.includes('explore') && PROGRAM.chunks.explore && !script.startsWith('data:');
     const [program] = await Promise.all([import(script), startsSmall ? addSheet(playgroundStyle) : dress()]);
-    const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(leavePreview()), { once: true }));
+    const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(handOver()), { once: true }));
     await Promise.all([program.open(chunks, dress), takenOver]);
-    await leaveFirstFrame();
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
@@ -116,7 +115,9 @@ if (playground !== 'home') document.getElementById('welcome-bar').remove();
 addEventListener('click', ({ target }) => {
   if (!location.search && target.closest('#app a[href$="#course"]')) history.replaceState(history.state, '', `?${location.hash}`);
 });
-if (!playground || location.hash.includes('r=')) document.getElementById('first-frame').remove();
+const firstFrame = document.getElementById('first-frame');
+if (!playground || location.hash.includes('r=')) firstFrame.remove();
+else coverApp(firstFrame);
 // The playground is visible before the course below it is laid out.
 if (playground === 'home') seen(show);
 const wishes = new URLSearchParams(location.search);

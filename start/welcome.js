@@ -18,7 +18,7 @@ export function show() {
     root.lang = languages[(languages.indexOf(root.lang) + 1) % languages.length];
     remember('quorum.language', root.lang);
     leadToPages();
-    if (!document.getElementById('first-frame')) press('language');
+    if (element('#app').firstChild) press('language');
   };
   leadToPages();
   showProgress();

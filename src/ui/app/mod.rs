@@ -310,8 +310,9 @@ impl Component for App {
             browser::set_title(&title);
             self.title = Some(title);
         }
-        self.run_post_render_effects();
+        // Until it replaces the preview, the app is inert and cannot take the focus.
         self.replace_preview(ctx);
+        self.run_post_render_effects();
         // If a key press removed the focused element, focus the selected member, or else the stage's view switch.
         if browser::now_ms() - self.last_keydown_ms < REFOCUS_WINDOW_MS && !has_focused_element() {
             let selectors = [".member[aria-pressed=true]", ".switch [aria-pressed=true]"];
