@@ -271,7 +271,7 @@ for (const size of [phone, { width: 700, height: 500 }, { width: 640, height: 36
 
 exploreTest('an embedded experiment at 700×500 has all abilities and stores no run', {}, async (page) => {
   const host = `<!doctype html><html lang="en"><title>Host</title><link rel="icon" href="data:,">
-    <quorum-cluster playground experiment="power-loss" style="width: 700px; height: 500px"></quorum-cluster>
+    <main><h1>A course</h1><quorum-cluster playground experiment="power-loss" style="width: 700px; height: 500px"></quorum-cluster></main>
     <script type="module" src="${new URL('quorum-cluster.js', page.url())}"></script>`;
   await page.goto(await serveSimply('', (_, response) => response.setHeader('content-type', 'text/html').end(host)));
   const frame = await (await page.locator('iframe').elementHandle()).contentFrame();

@@ -66,6 +66,7 @@ pageTest('Course opens the home page from a link that has only a fragment', { pa
   await isThere(page);
   await page.getByRole('link', { name: 'Course', exact: true }).click();
   await expect(page.getByRole('link', { name: 'Start the first lesson' })).toBeInViewport();
+  await isThere(page);
 });
 
 pageTest('without a script, a static page shows its navigation on a phone', { ...phone, address: 'glossary/', javaScriptEnabled: false, alone: true, look: () => {} }, async (page) => {

@@ -167,6 +167,7 @@ pageTest('the first page speaks the language that was chosen for a question', { 
   await page.getByRole('link', { name: 'PT', exact: true }).click();
   await page.getByRole('link', { name: 'Curso' }).click();
   await page.getByRole('link', { name: 'Buscar nas perguntas frequentes' }).waitFor();
+  await isThere(page);
 });
 
 pageTest('a lesson has its words, and starts', { address: 'lessons/leader-crashes/', width: 390, height: 664 }, async (page) => {

@@ -97,6 +97,7 @@ pageTest('whoever has done lessons goes on with the next one', { address }, asyn
   await page.reload();
   await page.locator('#course').getByRole('link', { name: 'Continue with lesson 2' }).waitFor();
   assert.equal(await page.locator('[data-done][data-lesson]').count(), 1);
+  await isThere(page);
 });
 
 pageTest('whoever has done lessons keeps them when a new one comes between them, and is led to that', { address }, async (page) => {
@@ -106,6 +107,7 @@ pageTest('whoever has done lessons keeps them when a new one comes between them,
   await page.locator('#course').getByRole('link', { name: 'Continue with lesson 5' }).waitFor();
   const done = await page.locator('[data-done][data-lesson]').evaluateAll((all) => all.map((one) => one.dataset.lesson));
   assert.deepEqual(done, known);
+  await isThere(page);
 });
 
 pageTest('saved progress can be opened in another browser, and any other file is rejected', { address }, async (page) => {
