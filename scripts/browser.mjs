@@ -74,8 +74,8 @@ export async function show(context, url, { width = 1440, height = 900, theme = '
   });
   page.on('pageerror', (error) => page.problems.push(`not caught: ${error.message}`));
   page.on('requestfailed', (request) => {
-    // A page that is left gives up the chunks that are still on their way.
-    const isGivenUp = request.url().endsWith('.wasm') && request.failure()?.errorText === 'net::ERR_ABORTED';
+    // A page or frame that is replaced cancels its pending requests. An HTTP error is reported on the console.
+    const isGivenUp = request.failure()?.errorText === 'net::ERR_ABORTED';
     if (!isGivenUp) page.problems.push(`request failed: ${request.url()}`);
   });
   await page.goto(url);
