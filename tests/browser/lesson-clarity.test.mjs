@@ -3,6 +3,7 @@
 import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { advanceUntil, installClock } from './clock.mjs';
+import { outOfView } from './look.mjs';
 import { pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
@@ -74,5 +75,18 @@ for (const language of ['en', 'pt']) {
       return hasEnded && [...found];
     });
     expect(clipped).toEqual([]);
+  });
+}
+
+for (const [query, width, height] of [['leader-crashes&step=3', 1355, 555], ['leader-crashes&step=3', 390, 664], ['majority-lost&step=3', 390, 664]]) {
+  pageTest(`an open card leaves the form in view beside a hint: ${query} at ${width}×${height}`, { ...BLANK, width, height, hasTouch: width < 600 }, async (page) => {
+    await openLesson(page, query);
+    await page.locator('.stage .member').first().press('Enter');
+    await advanceUntil(page, '[data-testid=hint]');
+    await expect(page.locator('.client-form .primary')).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => page.evaluate(outOfView)).toEqual([]);
+    await page.getByRole('button', { name: 'Read', exact: true }).click();
+    await expect(page.locator('.request-row').first()).toBeInViewport();
+    await expect(page.locator('.goals')).toBeVisible();
   });
 }

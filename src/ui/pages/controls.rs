@@ -106,7 +106,16 @@ impl Page {
                 self.resolve_control(Navigation::ChooseSides.into())
             }
             Control::PartitionOrHeal => cards::Message::PartitionOrHeal.into(),
-            Control::Send(_, command) => request_form::Message::Send(command).into(),
+            Control::Send(_, command) => {
+                // A lesson's docked card would hide the response.
+                if self.route.is_lesson()
+                    && self.has_docked_card()
+                    && !self.tools.cards.is_choosing_sides()
+                {
+                    self.tools.cards.target = None;
+                }
+                request_form::Message::Send(command).into()
+            }
             Control::ToggleClientMenu(_) => request_form::Message::ToggleMenu.into(),
         }
     }
