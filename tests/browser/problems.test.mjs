@@ -5,8 +5,8 @@ import { pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 const options = { address: '?poster', look: () => {} };
-const append = (page, tag, properties) => page.evaluate(([tag, properties]) => {
-  document.body.append(Object.assign(document.createElement(tag), properties));
+const append = (page, tag, properties) => page.evaluate(([name, values]) => {
+  document.body.append(Object.assign(document.createElement(name), values));
 }, [tag, properties]);
 
 pageTest('a frame that is removed while it loads is no problem', options, async (page) => {
