@@ -83,6 +83,7 @@ for (const [query, width, height] of [['leader-crashes&step=3', 1355, 555], ['le
     await openLesson(page, query);
     await page.locator('.stage .member').first().press('Enter');
     await advanceUntil(page, '[data-testid=hint]');
+    await expect(page.locator('#close-card')).toBeInViewport();
     await expect(page.locator('.client-form .primary')).toBeInViewport({ ratio: 1 });
     await expect.poll(() => page.evaluate(outOfView)).toEqual([]);
     await page.getByRole('button', { name: 'Read', exact: true }).click();
