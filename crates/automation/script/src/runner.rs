@@ -169,7 +169,7 @@ impl Script {
     /// parser validates the options.
     pub fn session(&self, seed: Option<u64>) -> Result<Session, WorldOptionsError> {
         let seed = seed.unwrap_or(self.start.seed);
-        Session::with_etcd_version(self.start.options.clone(), seed, self.etcd_version())
+        Session::with_setup(self.start.options.clone(), seed, self.setup())
     }
 }
 
@@ -457,6 +457,8 @@ impl Runner {
                 Ok(Vec::new())
             }
             &StatementKind::EtcdVersion(version) => Ok(vec![Action::SetEtcdVersion { version }]),
+            StatementKind::PaperPreset if session.world().uses_paper_preset() => Ok(Vec::new()),
+            StatementKind::PaperPreset => Ok(vec![Action::UsePaperPreset]),
             StatementKind::Heal => Ok(vec![Action::Heal]),
             StatementKind::TimeOut(target) => Ok(vec![
                 MemberFault::TimeOut.action(resolver.resolve_target(target)?),

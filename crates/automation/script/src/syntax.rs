@@ -10,6 +10,7 @@ use quorum_cluster::kubernetes::Kubectl;
 use quorum_cluster::{ClientId, EtcdVersion, Signal, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Term};
+use quorum_timeline::Setup;
 
 /// A parsed script: the cluster to start, and the statements to run against it.
 ///
@@ -29,6 +30,14 @@ impl Script {
             Some(StatementKind::EtcdVersion(version)) => *version,
             _ => EtcdVersion::default(),
         }
+    }
+
+    /// Returns the etcd version and the preset that the initial `start` statement selects.
+    pub fn setup(&self) -> Setup {
+        let mut kinds = self.statements.iter().map(|statement| &statement.kind);
+        let first = kinds.find(|kind| !matches!(kind, StatementKind::EtcdVersion(_)));
+        Setup::new(self.etcd_version())
+            .with_paper_preset(matches!(first, Some(StatementKind::PaperPreset)))
     }
 
     /// Returns whether any condition in the script uses the `safe` predicate, as in `expect not safe`. Such a script
@@ -159,6 +168,9 @@ pub enum StatementKind {
     /// `etcd 3.6` among the options of `start`: selects the etcd version of the new cluster. The parser lists it as the
     /// statement that follows that `start`, with the same line number.
     EtcdVersion(EtcdVersion),
+    /// `paper` among the options of `start`: records the preset *Basic Raft (Figure 2)*. The parser lists it after that
+    /// `start` and its etcd version, with the same line number.
+    PaperPreset,
     /// `shop 3 workers 6 pods`: starts the Kubernetes demo, a simulated Kubernetes cluster that stores its state in the
     /// etcd cluster. Its Pods run an example shop, hence the name.
     #[doc(alias = "StartKubernetesDemo")]

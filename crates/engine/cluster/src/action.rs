@@ -363,6 +363,11 @@ pub enum Action {
         /// The path of the file.
         path: String,
     },
+    /// Records that the run uses the preset *Basic Raft (Figure 2)*, so that the app shows its members as S1, S2 and so
+    /// on. It changes no behaviour: [`WorldOptions::with_paper_rules`](crate::WorldOptions::with_paper_rules) does that.
+    ///
+    /// It is [set-up](Action::is_setup), and must come before the first step of a run.
+    UsePaperPreset,
 }
 
 /// A Unix signal that pauses, resumes or kills a client's process. The etcd members aren't told that this has happened.
@@ -422,7 +427,7 @@ impl Action {
     /// Returns whether the action is set-up: like an option, it configures the cluster before the run's first step. It
     /// takes no step and emits no trace event, so it can't be rewound or undone.
     pub fn is_setup(&self) -> bool {
-        matches!(self, Action::SetEtcdVersion { .. })
+        matches!(self, Action::SetEtcdVersion { .. } | Action::UsePaperPreset)
     }
 
     /// Wraps this action in [`Action::During`], so that it is undone after `for_us` microseconds.

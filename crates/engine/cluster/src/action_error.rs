@@ -240,7 +240,7 @@ localized_enums! {
             "{client} is already running; crash it first", client);
         /// The etcd version can't be set, because the run has already begun.
         VersionIsFixed => phrase!("error.version-is-fixed",
-            "the etcd version of a running cluster cannot change; create a new cluster");
+            "the etcd version or preset of a running cluster cannot change; create a new cluster");
     }
 }
 

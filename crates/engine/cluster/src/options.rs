@@ -132,6 +132,26 @@ impl WorldOptions {
         }
     }
 
+    /// Returns these options with the algorithm in Figure 2 of the Raft paper: no pre-vote, CheckQuorum or no-op entry,
+    /// and election timeouts of 150 to 300 ms.
+    #[must_use]
+    pub fn with_paper_rules(mut self) -> WorldOptions {
+        let timers = WorldOptions::default().raft;
+        self.raft = quorum_raft::Options {
+            election_timeout: timers.election_timeout,
+            election_timeout_max: timers.election_timeout_max,
+            heartbeat_interval: timers.heartbeat_interval,
+            pre_vote: false,
+            check_quorum: false,
+            rules: self
+                .raft
+                .rules
+                .without(quorum_raft::rules::Rule::NoopAtStart),
+            ..self.raft
+        };
+        self
+    }
+
     /// Returns options that resemble a real three-member cluster on localhost, with etcd's default timeouts. The
     /// simulated `etcdctl` console uses them.
     pub fn etcd() -> WorldOptions {

@@ -5,12 +5,11 @@ use super::position::Position;
 use super::recording::RecordedAction;
 use super::run_state::{Operations, RunState};
 use super::segment::{CACHED_SEGMENTS, Segment, merge_old_segments};
+use super::setup::Setup;
 use super::step_filter::{StepFilter, StepFilterSet};
 use super::summary::RunSummary;
 use quorum_base::SharedVec;
-use quorum_cluster::{
-    Action, ActionError, EtcdVersion, TraceEvent, WorldOptions, WorldOptionsError,
-};
+use quorum_cluster::{Action, ActionError, TraceEvent, WorldOptions, WorldOptionsError};
 use quorum_sim::SimTime;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -66,10 +65,10 @@ impl BranchHistory {
         })
     }
 
-    /// Selects the etcd version. The branch must have no steps yet.
-    pub fn set_etcd_version(&mut self, version: EtcdVersion) {
-        self.head_state.set_etcd_version(version);
-        Arc::make_mut(&mut self.segments[0].checkpoint).set_etcd_version(version);
+    /// Executes a set-up action. The branch must have no steps yet.
+    pub fn set_up(&mut self, action: Action) {
+        self.head_state.set_up(action.clone());
+        Arc::make_mut(&mut self.segments[0].checkpoint).set_up(action);
     }
 
     /// Returns the run state at the end of the branch.
@@ -218,7 +217,9 @@ impl BranchHistory {
         let (options, seed) = (start.world.options().clone(), start.world.seed());
         let state = RunState::new(options, seed, &mut |event| events.push(event));
         let mut state = state.expect("options were already validated");
-        state.set_etcd_version(start.world.etcd_version());
+        for recorded in Setup::of(&start.world).actions() {
+            state.set_up(recorded.action);
+        }
         (state, events)
     }
 

@@ -68,6 +68,7 @@ mod run_state;
 mod saved;
 mod segment;
 mod session;
+mod setup;
 mod step_filter;
 mod summary;
 mod trace;
@@ -87,6 +88,7 @@ pub use session::{
     BranchError, BranchId, BranchInfo, Comparison, Difference, MemberAttribute, Moment, Session,
     TraceCursor,
 };
+pub use setup::Setup;
 pub use step_filter::StepFilter;
 #[expect(deprecated, reason = "kept for backward compatibility")]
 pub use summary::Vacancy;

@@ -1,6 +1,7 @@
 //! Recordings: the inputs needed to replay a run.
 
 use super::position::Position;
+use super::setup::Setup;
 use quorum_cluster::{Action, EtcdVersion, WorldOptions};
 use quorum_sim::SimTime;
 
@@ -12,8 +13,8 @@ pub struct Recording {
     pub options: WorldOptions,
     /// The seed of the simulation's random number generator.
     pub seed: u64,
-    /// The actions, in execution order. A run with another etcd version than the default begins with a
-    /// [set-up](Action::is_setup) action at [`Position::START`].
+    /// The actions, in execution order. A run with another [`Setup`] than the default begins with
+    /// [set-up](Action::is_setup) actions at [`Position::START`].
     pub actions: Vec<RecordedAction>,
     /// The position at which the run ends, at or after the last action.
     pub end: Position,
@@ -22,12 +23,17 @@ pub struct Recording {
 impl Recording {
     /// Returns the etcd version that the recorded cluster imitates.
     pub fn etcd_version(&self) -> EtcdVersion {
-        split_setup(&self.actions).0
+        self.setup().etcd_version
+    }
+
+    /// Returns the choices that were made before the first step.
+    pub fn setup(&self) -> Setup {
+        Setup::split(&self.actions).0
     }
 
     /// Returns the actions that were executed during the run, which excludes [set-up](Action::is_setup).
     pub fn actions_after_setup(&self) -> &[RecordedAction] {
-        split_setup(&self.actions).1
+        Setup::split(&self.actions).1
     }
 
     /// Returns whether both recordings reach `until` and describe the same run up to that position.
@@ -65,27 +71,41 @@ pub struct RecordedAction {
     pub action: Action,
 }
 
-/// Splits the actions of a run into the etcd version that its set-up selects, and the remaining actions.
-pub(super) fn split_setup(actions: &[RecordedAction]) -> (EtcdVersion, &[RecordedAction]) {
-    if let Some((first, rest)) = actions.split_first()
-        && first.position() == Position::START
-        && let Action::SetEtcdVersion { version } = first.action
-    {
-        return (version, rest);
+impl Setup {
+    /// Splits the actions of a run into its set-up and the rest. The set-up has the order of [`Setup::actions`].
+    pub(super) fn split(mut actions: &[RecordedAction]) -> (Setup, &[RecordedAction]) {
+        let mut setup = Setup::default();
+        if let [first, rest @ ..] = actions
+            && first.position() == Position::START
+            && let Action::SetEtcdVersion { version } = first.action
+        {
+            (setup.etcd_version, actions) = (version, rest);
+        }
+        if let [first, rest @ ..] = actions
+            && first.position() == Position::START
+            && matches!(first.action, Action::UsePaperPreset)
+        {
+            (setup.uses_paper_preset, actions) = (true, rest);
+        }
+        (setup, actions)
     }
-    (EtcdVersion::default(), actions)
+
+    /// Returns the actions that record this set-up. A default needs none.
+    pub(super) fn actions(self) -> impl Iterator<Item = RecordedAction> {
+        let version = self.etcd_version;
+        let actions = [
+            (version != EtcdVersion::default()).then_some(Action::SetEtcdVersion { version }),
+            self.uses_paper_preset.then_some(Action::UsePaperPreset),
+        ];
+        actions.into_iter().flatten().map(|action| RecordedAction {
+            step: 0,
+            time: SimTime::ZERO,
+            action,
+        })
+    }
 }
 
 impl RecordedAction {
-    /// Returns the set-up action that selects `version`. The default version needs none.
-    pub(super) fn setup_for(version: EtcdVersion) -> Option<RecordedAction> {
-        (version != EtcdVersion::default()).then_some(RecordedAction {
-            step: 0,
-            time: SimTime::ZERO,
-            action: Action::SetEtcdVersion { version },
-        })
-    }
-
     /// Returns the position just before the action.
     pub(super) fn position_before(&self) -> Position {
         Position {

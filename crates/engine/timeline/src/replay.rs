@@ -7,9 +7,10 @@
 //! - An action that is invalid at its recorded step ends the replay with an error.
 
 use super::position::Position;
-use super::recording::{RecordedAction, Recording, split_setup};
+use super::recording::{RecordedAction, Recording};
 use super::saved::{Saved, SavedBranch};
 use super::session::{BranchError, BranchId, Session};
+use super::setup::Setup;
 use quorum_base::phrase;
 use quorum_cluster::{ActionError, WorldOptionsError, localized_enums};
 use quorum_sim::SimTime;
@@ -165,7 +166,7 @@ impl SavedBranch {
     /// Returns the actions without the run's set-up, which only the first branch may have.
     pub(super) fn actions_after_setup(&self) -> &[RecordedAction] {
         match self.parent {
-            None => split_setup(&self.actions).1,
+            None => Setup::split(&self.actions).1,
             Some(_) => &self.actions,
         }
     }
@@ -222,8 +223,8 @@ impl Replayer {
     /// Returns an error if the options or positions are invalid, or if a limit is exceeded.
     pub fn new(saved: Saved) -> Result<Replayer, ReplayError> {
         saved.check()?;
-        let (version, _) = split_setup(&saved.branches[0].actions);
-        let session = Session::with_etcd_version(saved.options.clone(), saved.seed, version)?;
+        let (setup, _) = Setup::split(&saved.branches[0].actions);
+        let session = Session::with_setup(saved.options.clone(), saved.seed, setup)?;
         let total = saved.total_steps();
         let mut replayer = Replayer {
             branch_ids: vec![session.current_branch()],

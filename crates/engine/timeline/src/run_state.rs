@@ -4,8 +4,8 @@ use super::certainty::{CertainEntry, Certainty};
 use super::position::Position;
 use quorum_check::Checker;
 use quorum_cluster::{
-    Action, ActionError, EtcdVersion, Operation, TraceEvent, TraceEventKind, Violation, World,
-    WorldOptions, WorldOptionsError,
+    Action, ActionError, Operation, TraceEvent, TraceEventKind, Violation, World, WorldOptions,
+    WorldOptionsError,
 };
 use rpds::VectorSync;
 use std::sync::Arc;
@@ -52,9 +52,9 @@ impl RunState {
         Ok(state)
     }
 
-    /// Selects the etcd version. The run must have no steps yet.
-    pub fn set_etcd_version(&mut self, version: EtcdVersion) {
-        let result = self.world.act(Action::SetEtcdVersion { version });
+    /// Executes a set-up action. The run must have no steps yet.
+    pub fn set_up(&mut self, action: Action) {
+        let result = self.world.act(action);
         assert!(result.is_ok(), "the run already has steps");
     }
 

@@ -66,8 +66,7 @@ impl Session {
         let branches = infos.iter().filter_map(|info| {
             let history = self.branch_history(info.id).ok()?;
             let before = history.count_actions_until(info.fork.step);
-            let setup = RecordedAction::setup_for(self.etcd_version());
-            let setup = setup.filter(|_| info.parent.is_none()).into_iter();
+            let setup = self.setup().actions().filter(|_| info.parent.is_none());
             Some(SavedBranch {
                 name: info.name.clone(),
                 parent: info.parent.and_then(index_of),

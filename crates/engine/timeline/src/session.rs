@@ -12,8 +12,9 @@ pub use moment::{Moment, TraceCursor};
 
 use super::history::{BranchHistory, SeekTarget};
 use super::position::Position;
-use super::recording::{RecordedAction, Recording};
+use super::recording::Recording;
 use super::run_state::{Operations, RunState};
+use super::setup::Setup;
 use super::summary::RunSummary;
 use super::trace::{SegmentPrefix, Trace};
 use branches::Branches;
@@ -72,8 +73,22 @@ impl Session {
         seed: u64,
         version: EtcdVersion,
     ) -> Result<Session, WorldOptionsError> {
+        Session::with_setup(options, seed, Setup::new(version))
+    }
+
+    /// Starts a new run at time 0, with the given set-up.
+    ///
+    /// # Errors
+    /// Returns an error if the options are invalid.
+    pub fn with_setup(
+        options: WorldOptions,
+        seed: u64,
+        setup: Setup,
+    ) -> Result<Session, WorldOptionsError> {
         let mut history = BranchHistory::new(options, seed)?;
-        history.set_etcd_version(version);
+        for recorded in setup.actions() {
+            history.set_up(recorded.action);
+        }
         Ok(Session {
             branches: Branches::new(history),
             rewound: None,
@@ -100,6 +115,11 @@ impl Session {
     /// Returns the etcd version that the cluster imitates.
     pub fn etcd_version(&self) -> EtcdVersion {
         self.world().etcd_version()
+    }
+
+    /// Returns the choices that were made before the first step.
+    pub fn setup(&self) -> Setup {
+        Setup::of(self.world())
     }
 
     /// Returns the simulated time at the [playhead](Session).
@@ -191,7 +211,7 @@ impl Session {
 
     /// Returns a recording that reproduces the current branch up to its end.
     pub fn recording(&self) -> Recording {
-        let setup = RecordedAction::setup_for(self.etcd_version()).into_iter();
+        let setup = self.setup().actions();
         Recording {
             options: self.options().clone(),
             seed: self.seed(),
@@ -209,8 +229,8 @@ impl Session {
     /// # Errors
     /// Returns an error if the action is invalid in the current state. The session is then unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
-        if let Action::SetEtcdVersion { version } = action {
-            return self.set_etcd_version(version);
+        if action.is_setup() {
+            return self.set_up(action);
         }
         match &self.rewound {
             None => self
@@ -227,15 +247,13 @@ impl Session {
         Ok(())
     }
 
-    fn set_etcd_version(&mut self, version: EtcdVersion) -> Result<(), ActionError> {
+    fn set_up(&mut self, action: Action) -> Result<(), ActionError> {
         if self.end().step > 0 || self.branches().count() > 1 {
             return Err(ActionError::VersionIsFixed);
         }
-        self.branches
-            .current_history_mut()
-            .set_etcd_version(version);
+        self.branches.current_history_mut().set_up(action.clone());
         if let Some(rewound) = &mut self.rewound {
-            rewound.state.set_etcd_version(version);
+            rewound.state.set_up(action);
         }
         Ok(())
     }

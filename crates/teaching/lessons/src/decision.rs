@@ -80,8 +80,7 @@ impl RuleOffRun {
         let recording = original.recording().truncated_to(stop);
         let mut options = recording.options.clone();
         options.raft.rules = options.raft.rules.without(rule);
-        let mut session =
-            Session::with_etcd_version(options, recording.seed, recording.etcd_version()).ok()?;
+        let mut session = Session::with_setup(options, recording.seed, recording.setup()).ok()?;
         for RecordedAction { step, time, action } in recording.actions_after_setup().iter().cloned()
         {
             let step = step - 1;

@@ -63,7 +63,7 @@ impl LineParser {
                     "the first statement must start a cluster: start 5 members seed 7".to_owned();
                 return Err(error);
             }
-            let (start, version_statement) =
+            let (start, setup_statements) =
                 start::parse_start(&mut cursor, number, context.default_edition)?;
             context.member_count = start.options.members as u64;
             match self.start {
@@ -74,7 +74,7 @@ impl LineParser {
                     kind: StatementKind::Start(Box::new(start)),
                 }),
             }
-            self.statements.extend(version_statement);
+            self.statements.extend(setup_statements);
             return Ok(());
         }
         let kind = parse_statement(&mut cursor, context)?;

@@ -10,12 +10,12 @@ use quorum_raft::rules::Rule;
 
 /// Parses the rest of `start NUMBER members [seed NUMBER] [with OPTION { OPTION }]`, and validates the options.
 ///
-/// Also returns the statement that stands for the option `etcd`, if there is one.
+/// Also returns the statements that stand for the options `etcd` and `paper`, in that order.
 pub(super) fn parse_start(
     cursor: &mut Cursor<'_>,
     line: usize,
     edition: u64,
-) -> ParseResult<(Start, Option<Statement>)> {
+) -> ParseResult<(Start, Vec<Statement>)> {
     let span = cursor.peek_span();
     let count = cursor.expect_number("the number of members", 0, u64::MAX)?;
     let members = usize::try_from(count).unwrap_or(usize::MAX);
@@ -35,7 +35,7 @@ pub(super) fn parse_start(
         edition,
         ..WorldOptions::with_members(members)
     };
-    let mut version_statement = None;
+    let (mut version_statement, mut paper_statement) = (None, None);
     if cursor.eat_keyword("with") {
         let first = cursor.token_index();
         while cursor.token_index() == first || !cursor.at_end() {
@@ -45,6 +45,14 @@ pub(super) fn parse_start(
                         line,
                         text: format!("etcd {version}"),
                         kind: StatementKind::EtcdVersion(version),
+                    });
+                }
+                None if cursor.eat_keyword("paper") => {
+                    options = options.with_paper_rules();
+                    paper_statement = Some(Statement {
+                        line,
+                        text: "paper".to_owned(),
+                        kind: StatementKind::PaperPreset,
                     });
                 }
                 None => parse_option(cursor, &mut options)?,
@@ -61,7 +69,13 @@ pub(super) fn parse_start(
         options,
         seed: seed.unwrap_or(1),
     };
-    Ok((start, version_statement))
+    Ok((
+        start,
+        version_statement
+            .into_iter()
+            .chain(paper_statement)
+            .collect(),
+    ))
 }
 
 /// Parses the version in the option `etcd 3.6`.
@@ -121,8 +135,12 @@ fn parse_option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> ParseRes
     } else if cursor.eat_keyword("edition") {
         options.edition = cursor.expect_number("an edition", 0, EDITION)?;
     } else if cursor.eat_keyword("rule") {
-        options.raft.rules = options.raft.rules.without(parse_raft_rule(cursor)?);
-        cursor.expect_keyword("off")?;
+        let (rules, rule) = (options.raft.rules, parse_raft_rule(cursor)?);
+        options.raft.rules = if parse_on_off(cursor)? {
+            rules.with(rule)
+        } else {
+            rules.without(rule)
+        };
     } else {
         return Err(cursor.unexpected_token());
     }

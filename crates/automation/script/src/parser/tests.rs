@@ -128,3 +128,33 @@ fn unknown_etcd_version_lists_the_known_ones() {
         );
     }
 }
+
+#[test]
+fn paper_preset_is_explicit_and_later_options_override_it() {
+    let start = |options: &str| {
+        let session = Script::parse(&format!("start 3 members with {options}"))
+            .unwrap()
+            .session(None)
+            .unwrap();
+        let raft = &session.options().raft;
+        (
+            session.setup().uses_paper_preset,
+            raft.pre_vote,
+            raft.check_quorum,
+            raft.rules.all_on(),
+            raft.election_timeout,
+        )
+    };
+    assert_eq!(
+        start("election 1s..2s paper etcd 3.6"),
+        (true, false, false, false, 150)
+    );
+    assert_eq!(
+        start("paper pre-vote on rule noop-at-start on election 1s..2s"),
+        (true, true, false, true, 1_000)
+    );
+    assert_eq!(
+        start("pre-vote off check-quorum off rule noop-at-start off"),
+        (false, false, false, false, 150)
+    );
+}

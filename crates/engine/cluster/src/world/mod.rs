@@ -83,6 +83,7 @@ pub struct World {
     added_member_names: SmallMap<String, String>,
     kubernetes: Option<Box<KubernetesState>>,
     etcd_version: EtcdVersion,
+    uses_paper_preset: bool,
     host_files: HostFiles,
 }
 
@@ -111,6 +112,7 @@ impl Clone for World {
             added_member_names: self.added_member_names.clone(),
             kubernetes: self.kubernetes.clone(),
             etcd_version: self.etcd_version,
+            uses_paper_preset: self.uses_paper_preset,
             host_files: self.host_files.clone(),
         }
     }
@@ -142,6 +144,7 @@ impl World {
             added_member_names: SmallMap::default(),
             kubernetes: None,
             etcd_version: EtcdVersion::default(),
+            uses_paper_preset: false,
             host_files: HostFiles::default(),
             options,
         };
@@ -162,6 +165,11 @@ impl World {
     /// Returns the etcd version that the cluster imitates.
     pub fn etcd_version(&self) -> EtcdVersion {
         self.etcd_version
+    }
+
+    /// Returns whether the run began with [`Action::UsePaperPreset`](crate::Action::UsePaperPreset).
+    pub fn uses_paper_preset(&self) -> bool {
+        self.uses_paper_preset
     }
 
     /// Returns the random seed that the simulation was created with.

@@ -92,7 +92,7 @@ impl World {
             }
             Action::OpenShop { workers, pods } => self.check_start_kubernetes(*workers, *pods),
             Action::RestartWorker { client } => self.check_worker_state(*client, false),
-            Action::SetEtcdVersion { .. } => {
+            Action::SetEtcdVersion { .. } | Action::UsePaperPreset => {
                 require(self.steps() == 0, ActionError::VersionIsFixed)
             }
             Action::SetKubelet { machine, .. } => self.check_set_kubelet(*machine),

@@ -36,6 +36,14 @@ impl Rules {
         }
     }
 
+    /// Returns a copy of this set with `rule` enabled.
+    #[must_use]
+    pub const fn with(self, rule: Rule) -> Rules {
+        Rules {
+            disabled_mask: self.disabled_mask & !(1 << rule as u8),
+        }
+    }
+
     /// Returns whether `rule` is enabled.
     pub const fn is_on(self, rule: Rule) -> bool {
         self.disabled_mask & (1 << rule as u8) == 0

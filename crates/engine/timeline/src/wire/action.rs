@@ -75,6 +75,7 @@ action_tags! {
     50 => SetKubelet { machine: NodeId(0), kubelet: Box::default() },
     51 => MoveDataDir { member: NodeId(0), to: String::new() },
     52 => SaveSnapshot { member: NodeId(0), path: String::new() },
+    53 => UsePaperPreset {},
 }
 
 /// Reads or writes an action.
@@ -248,7 +249,7 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
             coder.visit_u64(1, number);
             visit_action(coder, inner);
         }
-        // `Heal` and `ResetNetwork` have no fields.
+        // `Heal`, `ResetNetwork` and `UsePaperPreset` have no fields.
         _ => {}
     }
 }

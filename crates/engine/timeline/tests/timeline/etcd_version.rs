@@ -1,4 +1,4 @@
-//! The etcd version is set-up: it holds at every position of every branch, and isn't a step of the run.
+//! The etcd version and the preset are set-up: they hold at every position of every branch, and aren't steps of the run.
 
 use super::crash;
 use crate::support::files;
@@ -89,4 +89,23 @@ fn stored_link_keeps_its_version() {
     let link = text.lines().next().unwrap();
     let session = Saved::from_text(link).unwrap().replay().unwrap();
     assert_eq!(session.etcd_version(), VERSION);
+}
+
+#[test]
+fn paper_preset_survives_rewinding_and_saving_with_either_version() {
+    for version in [EtcdVersion::V3_5, VERSION] {
+        let mut session = session(3, 1);
+        session.act(Action::UsePaperPreset).unwrap();
+        session.act(Action::SetEtcdVersion { version }).unwrap();
+        session.advance(SECOND);
+        assert!(session.act(Action::UsePaperPreset).is_err());
+        session.seek_position(Position::START);
+        session.act(crash(1)).unwrap();
+        let restored = Saved::from_text(&session.save().to_file())
+            .unwrap()
+            .replay()
+            .unwrap();
+        assert!(restored.world().uses_paper_preset() && restored.etcd_version() == version);
+        assert_eq!(restored.recording().actions_after_setup().len(), 1);
+    }
 }

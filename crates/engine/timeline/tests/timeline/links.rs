@@ -291,6 +291,7 @@ fn every_action() -> Vec<Action> {
         Action::SetEtcdVersion {
             version: quorum_cluster::EtcdVersion::V3_6,
         },
+        Action::UsePaperPreset,
         Action::SetKubelet {
             machine: member,
             kubelet: {

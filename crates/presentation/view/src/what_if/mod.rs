@@ -254,12 +254,7 @@ impl WhatIf {
         let (options, seed) = &self.settings_by_side[side];
         let is_same = (seed_offset, side) == (0, 0);
         let seed = seed.wrapping_add(seed_offset);
-        ScheduleReplay::new(
-            options.clone(),
-            seed,
-            self.recording.etcd_version(),
-            is_same,
-        )
+        ScheduleReplay::new(options.clone(), seed, self.recording.setup(), is_same)
     }
 
     /// Returns whether both runs have finished for the first seed. Web Workers can then take over the remaining seeds.

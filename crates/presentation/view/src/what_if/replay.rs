@@ -2,10 +2,10 @@
 
 use super::member_map::MemberMap;
 use super::metrics::{MessageCounter, RunMetrics};
-use quorum_cluster::{Action, ActionError, EtcdVersion, Packet, TraceEventKind, WorldOptions};
+use quorum_cluster::{Action, ActionError, Packet, TraceEventKind, WorldOptions};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session};
+use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session, Setup};
 
 /// The timed actions of a simulation run, and the time at which the run ended.
 #[derive(Debug)]
@@ -83,11 +83,11 @@ impl ScheduleReplay {
     pub fn new(
         options: WorldOptions,
         seed: u64,
-        version: EtcdVersion,
+        setup: Setup,
         is_original: bool,
     ) -> Option<ScheduleReplay> {
         Some(ScheduleReplay {
-            session: Session::with_etcd_version(options, seed, version).ok()?,
+            session: Session::with_setup(options, seed, setup).ok()?,
             has_original_settings: is_original,
             member_map: MemberMap::default(),
             next_action: 0,
@@ -218,8 +218,8 @@ mod tests {
         session.act(Action::Crash { member: leader }).unwrap();
         session.advance(2_345_678);
         let schedule = ActionSchedule::from_session(&session);
-        let (options, version) = (session.options().clone(), session.etcd_version());
-        let mut replay = ScheduleReplay::new(options, session.seed(), version, true).unwrap();
+        let (options, setup) = (session.options().clone(), session.setup());
+        let mut replay = ScheduleReplay::new(options, session.seed(), setup, true).unwrap();
         while !replay.advance(&schedule, 100) {}
         assert_eq!(replay.session.trace_hash(), session.trace_hash());
         let finished = replay.finish();
