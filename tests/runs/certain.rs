@@ -302,9 +302,7 @@ expect not safe",
 #[test]
 fn older_term_entry_on_a_majority_is_not_yet_certain() {
     let script_text = scenario_script("figure-8");
-    let (until_copied, _) = script_text
-        .split_once("wait 200ms\nexpect not entry 2")
-        .unwrap();
+    let (until_copied, _) = script_text.split_once("# (c)").unwrap();
     let entry = (Index(2), Term(2));
     let outcome = |script: &str| {
         let session = run_script(script);
@@ -314,10 +312,7 @@ fn older_term_entry_on_a_majority_is_not_yet_certain() {
     };
     assert_eq!(outcome(until_copied), EntryOutcome::Open);
     assert!(matches!(outcome(script_text), EntryOutcome::Gone(_)));
-    let broken = until_copied.replace(
-        "noop-at-start off",
-        "noop-at-start off rule commit-own-term off",
-    );
+    let broken = until_copied.replace("with paper", "with paper rule commit-own-term off");
     let broken = format!("{broken}\nwait until entry 2 is committed at infra1\nexpect safe");
     assert_eq!(
         outcome(&broken),

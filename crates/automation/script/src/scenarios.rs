@@ -119,6 +119,7 @@ define_scenarios! {
         "two-writes-at-once", "scenario.two-writes-at-once.title", "scenario.two-writes-at-once.text", "scenario.two-writes-at-once.words";
         "figure-7", "scenario.figure-7.title", "scenario.figure-7.text", "scenario.figure-7.words";
         "figure-8", "scenario.figure-8.title", "scenario.figure-8.text", "scenario.figure-8.words";
+        "figure-8e", "scenario.figure-8e.title", "scenario.figure-8e.text", "scenario.figure-8.words";
         "away-too-long", "scenario.away-too-long.title", "scenario.away-too-long.text", "scenario.away-too-long.words";
         "stale-read", "scenario.stale-read.title", "scenario.stale-read.text", "scenario.stale-read.words";
         "slow-disk-leader", "scenario.slow-disk-leader.title", "scenario.slow-disk-leader.text", "scenario.slow-disk-leader.words";

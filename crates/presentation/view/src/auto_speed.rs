@@ -10,7 +10,7 @@ use crate::packets::{classify_vote_message, is_heartbeat_or_redundant};
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Envelope, Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{MemberStatus, Session};
+use quorum_timeline::{MarkerKind, MemberStatus, Session};
 
 /// The maximum number of simulation steps that [`next_speed_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
@@ -28,6 +28,8 @@ pub enum SpeedLevel {
     /// The speed used while the cluster has no work in progress and no timeout to wait for.
     #[default]
     Idle,
+    /// The speed at which the Raft paper's election timers take several seconds to expire.
+    TimerRace,
 }
 
 impl SpeedLevel {
@@ -35,6 +37,7 @@ impl SpeedLevel {
     pub fn slowdown(self) -> u32 {
         match self {
             SpeedLevel::SlowMotion => 70,
+            SpeedLevel::TimerRace => 25,
             SpeedLevel::RealTime => 1,
             SpeedLevel::SlowIo | SpeedLevel::Idle => 10,
         }
@@ -147,10 +150,17 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     if has_load && world.is_write_available() {
         return SpeedLevel::SlowMotion;
     }
+    let repeats_elections = |id: NodeId| world.uses_paper_preset() && futile.contains(&id);
     let matters = |ends: (Address, Address), packet: &Packet| match packet {
         Packet::Raft(envelope) => match envelope.message {
             Message::PreVoteRequest { .. } => !futile.contains(&envelope.from),
             Message::PreVoteResponse { .. } => !futile.contains(&envelope.to),
+            // Without pre-vote, a minority repeats its elections several times per second.
+            Message::VoteRequest { .. } | Message::VoteResponse { .. }
+                if repeats_elections(envelope.from) =>
+            {
+                false
+            }
             // During an outage under load, only the election is worth slow motion.
             _ if has_load => classify_vote_message(&envelope.message).is_some(),
             _ if is_futile_read_retry(world, envelope) => false,
@@ -166,7 +176,7 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     let is_busy = has_load || world.has_kubernetes();
     let disks = world
         .members()
-        .filter(|m| !is_busy && is_running_unpaused(m));
+        .filter(|m| !is_busy && is_running_unpaused(m) && !repeats_elections(m.id()));
     let syncs = disks.filter_map(|member| Some(member.disk().next_sync()?.since(world.now())));
     let durations = flights.map(|f| f.arrives.since(f.departs)).chain(syncs);
     if let Some(shortest_us) = durations.min() {
@@ -174,6 +184,14 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     }
     if is_busy {
         return SpeedLevel::RealTime;
+    }
+    if has_paper_timers(world) && !world.is_write_available() {
+        if running_nodes(world).any(|node| reaches_quorum(world, node)) {
+            return SpeedLevel::TimerRace;
+        }
+        if world.pending_operations().next().is_none() {
+            return SpeedLevel::Idle;
+        }
     }
     // Once every member without a quorum is a pre-candidate, further timeouts change nothing.
     let may_change = |node: &Node| node.role() != Role::PreCandidate || reaches_quorum(world, node);
@@ -186,7 +204,12 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     }
 }
 
-/// Returns whether a message repeats an attempt to confirm a read, although its leader is unreachable or has no quorum.
+fn has_paper_timers(world: &World) -> bool {
+    world.uses_paper_preset() && world.options().raft.election_timeout_max <= 300
+}
+
+/// Returns whether a message repeats an attempt to confirm a read, although its leader is unreachable, has no quorum or
+/// has no entry from its term.
 fn is_futile_read_retry(world: &World, sent: &Envelope) -> bool {
     /// Long enough for the first attempt.
     const FIRST_ATTEMPT_US: u64 = 50_000;
@@ -198,7 +221,11 @@ fn is_futile_read_retry(world: &World, sent: &Envelope) -> bool {
         _ => return false,
     };
     let can_confirm = world.connected(sent.from, sent.to)
-        && leaders(world).any(|it| it.id() == leader && reaches_quorum(world, it));
+        && leaders(world).any(|it| {
+            it.id() == leader
+                && reaches_quorum(world, it)
+                && it.term_at(it.last_index()) == Some(it.term())
+        });
     !can_confirm
         && world
             .pending_operations()
@@ -226,5 +253,24 @@ fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
                     && session.now().since(current.from.time) > round_trip_us
             })
     });
-    if has_tried { outnumbered } else { Vec::new() }
+    // Without pre-vote, each attempt is a new campaign in a new term.
+    let newest = session
+        .summary()
+        .markers()
+        .iter()
+        .filter(|it| it.at.step <= session.steps())
+        .filter_map(|it| match it.what {
+            MarkerKind::Elected(_, term) => Some(term),
+            _ => None,
+        });
+    let has_repeated = world.uses_paper_preset() && {
+        let first_attempt = newest.max().unwrap_or_default().0 + 1;
+        running_nodes(world)
+            .any(|node| outnumbered.contains(&node.id()) && node.term().0 > first_attempt)
+    };
+    if has_tried || has_repeated {
+        outnumbered
+    } else {
+        Vec::new()
+    }
 }

@@ -64,7 +64,7 @@ pub struct Vitals {
     pub reachable: usize,
     /// The highest revision of any member's store.
     pub revision: u64,
-    /// The names of the Raft rules that are disabled in this simulation run.
+    /// The names of the Raft rules that are disabled in this simulation run, other than by its preset.
     #[doc(alias = "disabled_rules")]
     pub modified: Vec<&'static str>,
     /// Whether a safety violation was detected.

@@ -7,7 +7,7 @@ use super::flights::{MessageLabeller, default_label, labelled_flight, recent_los
 use super::frame::*;
 use super::inspector::member::first_keys;
 use super::log::build_matrix;
-use super::member_names::Names;
+use super::member_names::{Names, display_name};
 use super::members::{
     connected_groups, last_index, leader_node, main_cluster_leader, persisted_index, voters,
 };
@@ -127,7 +127,7 @@ fn cluster_vitals(world: &World) -> Vitals {
         voters: voters.len(),
         reachable,
         revision: revisions.max().unwrap_or(1),
-        modified: super::settings::disabled_rule_names(world.options()),
+        modified: super::settings::modified_rule_names(world),
         violated: false,
     }
 }
@@ -136,7 +136,7 @@ fn member_view(world: &World, member: &Member) -> MemberView {
     let id = member.id();
     let mut view = MemberView {
         id,
-        name: member.name(),
+        name: display_name(world, member),
         address: strip_scheme(member.client_url()),
         role: RoleView::Crashed,
         term: member.persistent_state().hard_state.term,

@@ -39,6 +39,8 @@ pub mod inspector;
 pub mod knowledge;
 pub mod kubernetes;
 pub mod log;
+pub mod log_columns;
+pub mod logs_view;
 pub mod narrator;
 pub mod planner;
 pub mod playground;

@@ -1,7 +1,7 @@
 //! The display names of members, and their abbreviations.
 
 use quorum_base::CollectByInsert;
-use quorum_cluster::{World, default_name};
+use quorum_cluster::{Member, World, default_name};
 use quorum_raft::NodeId;
 use std::collections::BTreeSet;
 
@@ -23,8 +23,11 @@ impl Names {
     }
 
     /// Returns the names that the members of a simulated cluster were launched with, as etcd's tools report them.
+    /// With the preset *Basic Raft (Figure 2)*, a default name is shown as in the paper: S1 for `infra1`.
     pub fn from_world(world: &World) -> Names {
-        let started = world.members().map(|member| (member.id(), member.name()));
+        let started = world
+            .members()
+            .map(|member| (member.id(), display_name(world, member)));
         let added = world.unstarted_members().into_iter();
         Names::new(started.chain(added.map(|(id, _)| (id, UNSTARTED_NAME.to_owned()))))
     }
@@ -56,6 +59,15 @@ impl Names {
             }
         });
         names.collect()
+    }
+}
+
+pub(crate) fn display_name(world: &World, member: &Member) -> String {
+    let name = member.name();
+    if world.uses_paper_preset() && name == default_name(member.id()) {
+        format!("S{}", member.id())
+    } else {
+        name
     }
 }
 

@@ -33,6 +33,8 @@ pub enum UiPart {
     Worker(ClientId),
     /// `milestones`: the times at which the latest write became durable, was committed and was acknowledged.
     WriteMilestones,
+    /// `logs-view`: the *Logs* view, which takes the place of the cluster diagram and of `log`.
+    LogsView,
 }
 
 /// An unresolved highlight target in a lesson's text. Names such as `leader` are resolved against the cluster's state

@@ -121,7 +121,7 @@ fn log_axis_gives_early_events_space_and_is_invertible() {
 fn old_term_entry_becomes_certain_with_later_entry() {
     let mut scenarios = SCENARIOS.iter();
     let source = scenarios.find(|it| it.name == "figure-8").unwrap().script;
-    let (copied, _) = source.split_once("# That is a majority").unwrap();
+    let (copied, _) = source.split_once("# (c)").unwrap();
     let script = format!("{copied}put v 1 via infra1\nwait until entry 3 is committed at infra1");
     let script = Script::parse(&script).unwrap();
     let mut session = script.session(None).unwrap();

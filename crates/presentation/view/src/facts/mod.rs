@@ -7,6 +7,7 @@ pub(crate) mod quorum_meter;
 pub(crate) mod reachability;
 pub(crate) mod readiness;
 pub(crate) mod reads;
+pub(crate) mod receipts;
 pub(crate) mod shown_key;
 pub(crate) mod sides;
 pub(crate) mod write_state;

@@ -2,11 +2,13 @@
 
 use super::member::disk_view;
 use super::message::{MessageView, message_view};
+use super::receiver_checks::{ReceiverChecks, find_receipt, rules_for};
+use crate::facts::receipts::recent_receipts;
 use crate::frame::{KeyView, MemberView, RoleView};
 use crate::member_moves::move_member_action;
 use crate::member_names::Names;
 use crate::members::connected_groups;
-use crate::wording::describe::entry_range_text;
+use crate::wording::describe::{HEADLINE_VISIBLE_US, entry_range_text};
 use crate::wording::labels::format_call;
 use crate::wording::text_width::truncate;
 use quorum_cluster::{Action, Packet};
@@ -38,12 +40,13 @@ pub struct MemberCard {
     pub actions: Vec<CardAction>,
 }
 
-/// A message in flight, and the action that drops it.
+/// A message, its receiver's checks, and the action that drops it.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct MessageCard {
     pub message: MessageView,
     pub sentence: String,
+    pub checks: Option<ReceiverChecks>,
     pub actions: Vec<CardAction>,
 }
 
@@ -108,22 +111,41 @@ fn member_actions(session: &Session, view: &MemberView) -> Vec<CardAction> {
 }
 
 impl MessageCard {
-    /// Returns the card of a message, or `None` unless it is in flight.
+    /// Returns the card of a message in flight, or of a Raft message that was recently delivered.
     pub fn new(session: &Session, id: FlightId) -> Option<MessageCard> {
-        let (_, flight) = session.world().messages_in_flight().find(|it| it.0 == id)?;
-        let message = message_view(session, id)?;
+        let (message, names) = (
+            message_view(session, id)?,
+            Names::from_world(session.world()),
+        );
+        let flight = session.world().messages_in_flight().find(|it| it.0 == id);
+        let drop =
+            flight.map(|_| CardAction::new(tr!("card.drop"), Action::DropMessage { flight: id }));
         Some(MessageCard {
-            sentence: describe(
-                &flight.payload,
-                &message,
-                &Names::from_world(session.world()),
-            ),
+            sentence: match flight {
+                Some((_, flight)) => describe(&flight.payload, &message, &names),
+                None => describe(
+                    &Packet::Raft(find_receipt(session, id)?.sent.clone()),
+                    &message,
+                    &names,
+                ),
+            },
+            checks: ReceiverChecks::new(session, id),
             message,
-            actions: vec![CardAction::new(
-                tr!("card.drop"),
-                Action::DropMessage { flight: id },
-            )],
+            actions: drop.into_iter().collect(),
         })
+    }
+
+    /// Returns the card of the AppendEntries or RequestVote message that was just delivered. Like the narrator, it
+    /// prefers one that was rejected or that truncated a log.
+    pub fn just_delivered(session: &Session) -> Option<MessageCard> {
+        let mut receipts = recent_receipts(session, HEADLINE_VISIBLE_US);
+        receipts.retain(|it| rules_for(&it.sent.message).is_some());
+        let notable = receipts.iter().find(|it| {
+            it.is_rejected()
+                || it.truncation().is_some()
+                || matches!(it.verdict(), Some(VoteVerdict::Refused(_)))
+        });
+        MessageCard::new(session, notable.or(receipts.first())?.flight)
     }
 }
 

@@ -6,4 +6,5 @@ pub mod keys;
 pub mod member;
 pub mod message;
 pub mod operations;
+pub mod receiver_checks;
 pub mod why;

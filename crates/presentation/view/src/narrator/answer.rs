@@ -171,6 +171,7 @@ fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
         Claim::Read { read, .. }
         | Claim::ConfirmsRead { read, .. }
         | Claim::ReadWithoutQuorum { read, .. }
+        | Claim::ReadAwaitsCommit { read, .. }
         | Claim::ReadReturned { read, .. } => Some(Topic::Operation(read.id)),
         Claim::Elected { leader: id, .. } | Claim::Leads { leader: id, .. }
             if leader == Some(id) =>

@@ -108,6 +108,8 @@ pub(super) fn template_for(claim: &Claim, is_safe: bool) -> Option<AnswerTemplat
         Claim::GaveUp(_) =>
             template!("answer.gave-up?", "answer.gave-up", CLIENT, ANY_MEMBER),
         Claim::ConfirmsRead { .. } => template!("answer.read-confirming?", "answer.read-confirming", Raft(Rule::ReadFreshRound), OLD_READS),
+        Claim::ReadAwaitsCommit { .. } =>
+            template!("answer.read-no-commit?", "answer.read-no-commit", Raft(Rule::ReadAfterOwnCommit), STORED_IS_NOT_COMMITTED),
         Claim::ReadWithoutQuorum { .. } => template!("answer.read-blocked?", "answer.read-blocked", Raft(Rule::ReadFreshRound), OLD_READS),
         Claim::Read { is_serializable: true, .. } | Claim::ReadReturned { is_serializable: true, .. } =>
             template!("answer.read?", "answer.serializable", CLIENT, OLD_READS),

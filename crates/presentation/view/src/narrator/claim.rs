@@ -102,6 +102,13 @@ pub(super) enum Claim {
         read: ClientRequest,
         has_timed_out: bool,
     },
+    /// The leader has no entry from its `term`, so it can't serve the read, which is pending or has just timed out.
+    ReadAwaitsCommit {
+        read: ClientRequest,
+        leader: NodeId,
+        term: Term,
+        has_timed_out: bool,
+    },
     /// A read of one key has just returned `result`.
     ReadReturned {
         read: ClientRequest,
@@ -131,6 +138,8 @@ pub(super) enum Claim {
         term: Term,
         entry: EntryId,
         own: Option<(Index, Tally)>,
+        /// Whether a majority has acknowledged the entry itself, as in Figure 8 (c) of the Raft paper.
+        has_majority: bool,
     },
     /// The entry is not committed, and no leader has it. `holders` have persisted it.
     Uncommitted {

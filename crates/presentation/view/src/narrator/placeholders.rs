@@ -165,6 +165,9 @@ impl<'a> Placeholders<'a> {
             | Claim::AwaitsLeader(write)
             | Claim::GaveUp(write) => self.request(*write),
             Claim::Read { read, .. } | Claim::ReadWithoutQuorum { read, .. } => self.request(*read),
+            Claim::ReadAwaitsCommit {
+                read, leader, term, ..
+            } => self.request(*read).leader(*leader).text("term", term),
             Claim::ConfirmsRead { read, leader, acks } => {
                 self.request(*read).leader(*leader).tally(acks)
             }
@@ -188,6 +191,7 @@ impl<'a> Placeholders<'a> {
                 term,
                 entry,
                 own,
+                ..
             } => {
                 if let Some((index, acks)) = own {
                     self.text("last", index).tally(acks);

@@ -2,6 +2,7 @@
 
 use super::choose::choose_claim;
 use super::claim::Claim;
+use super::sentence::is_campaign_start;
 use crate::auto_speed::has_workload;
 use quorum_raft::VoteRefusal;
 use quorum_sim::SimTime;
@@ -35,6 +36,14 @@ impl Gist {
             Claim::AppendRejected { index, .. }
             | Claim::BacksUp { next: index, .. }
             | Claim::Truncated { from: index, .. } => index.0,
+            Claim::Campaign {
+                pre: false, votes, ..
+            } if is_campaign_start(session, votes) => 2,
+            Claim::EarlierTerm {
+                own: None,
+                has_majority,
+                ..
+            } => 1 + u64::from(*has_majority),
             Claim::Campaign { pre: flag, .. }
             | Claim::Rivals { is_split: flag, .. }
             | Claim::Uncommitted {
@@ -50,7 +59,8 @@ impl Gist {
                 entry.index.0
             }
             Claim::ConfirmsRead { acks, .. } => u64::from(acks.missing() == 0),
-            Claim::ReadWithoutQuorum { has_timed_out, .. } => u64::from(*has_timed_out),
+            Claim::ReadWithoutQuorum { has_timed_out, .. }
+            | Claim::ReadAwaitsCommit { has_timed_out, .. } => u64::from(*has_timed_out),
             Claim::ReadReturned { read, .. } if !is_burst => read.id.0,
             Claim::VoteDenied { reason, .. } => match reason {
                 VoteRefusal::LogBehind { .. } => 1,

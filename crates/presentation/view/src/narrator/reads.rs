@@ -9,8 +9,9 @@ use crate::facts::reads::{read_result, single_key_read};
 use crate::members::node_of;
 use crate::operation_lookup::find_operation;
 use crate::packets::carries_operation;
-use quorum_cluster::{ClientError, Operation, Outcome};
-use quorum_raft::ReadMode;
+use quorum_cluster::{ClientError, Operation, Outcome, TraceEventKind};
+use quorum_raft::rules::Rule;
+use quorum_raft::{Event, Node, ReadMode};
 use quorum_sim::SimTime;
 
 impl Facts<'_> {
@@ -42,7 +43,7 @@ impl Facts<'_> {
         Some((claim, until))
     }
 
-    /// Reports a read's result, or the lack of a quorum that prevents one.
+    /// Reports a read's result, or the reason why it has none.
     pub fn read_outcome(&self, operation: &Operation) -> Option<Claim> {
         let (read, is_serializable) = (
             ClientRequest::new(operation),
@@ -81,9 +82,53 @@ impl Facts<'_> {
             && !world
                 .messages_in_flight()
                 .any(|(_, it)| carries_operation(&it.payload, read.id));
-        is_blocked.then_some(Claim::ReadWithoutQuorum {
+        if is_blocked {
+            return Some(Claim::ReadWithoutQuorum {
+                read,
+                has_timed_out,
+            });
+        }
+        let leader = self
+            .leader_without_own_entry(operation)
+            .filter(|it| !is_serializable && side.contains(&it.id()))?;
+        Some(Claim::ReadAwaitsCommit {
             read,
+            leader: leader.id(),
+            term: leader.term(),
             has_timed_out,
         })
+    }
+
+    /// Returns the leader on which a read depends, if it has no entry from its own term. A no-op entry prevents that.
+    fn leader_without_own_entry(&self, read: &Operation) -> Option<&Node> {
+        let leader = self
+            .leader
+            .filter(|it| it.term_at(it.last_index()) != Some(it.term()))?;
+        // An earlier leader may have confirmed the read.
+        let mut since_call = self
+            .session
+            .trace()
+            .iter()
+            .rev()
+            .take_while(|it| it.time >= read.called);
+        let waits = self
+            .world
+            .options()
+            .raft
+            .rules
+            .is_on(Rule::ReadAfterOwnCommit)
+            && node_of(self.world, read.member)?
+                .leader()
+                .is_none_or(|id| id == leader.id())
+            && !since_call.any(|it| {
+                matches!(
+                    it.fact,
+                    TraceEventKind::Learned {
+                        event: Event::ReadConfirmed { .. },
+                        ..
+                    }
+                )
+            });
+        waits.then_some(leader)
     }
 }

@@ -168,6 +168,7 @@ impl<'a> Facts<'a> {
                     term,
                     entry,
                     own,
+                    has_majority: acks.missing() == 0,
                 })
             }
             _ => None,

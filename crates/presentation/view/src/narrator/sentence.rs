@@ -2,6 +2,7 @@
 
 use super::claim::{Blocker, Claim, Health, QuorumLoss};
 use super::placeholders::Placeholders;
+use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::{DropCause, WriteTone};
 use crate::frame::TextSpan;
 use crate::inspector::checks::describe_violation;
@@ -69,6 +70,11 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
             ..
         } => key!("status.read-timed-out"),
         Claim::ReadWithoutQuorum { .. } => key!("status.read-blocked"),
+        Claim::ReadAwaitsCommit {
+            has_timed_out: true,
+            ..
+        } => key!("status.read-no-commit-timed-out"),
+        Claim::ReadAwaitsCommit { .. } => key!("status.read-no-commit"),
         Claim::ReadReturned { result, .. } => match (&result.value, result.is_stale) {
             (Some(_), false) => key!("status.read-value"),
             (Some(_), true) => key!("status.read-stale"),
@@ -83,6 +89,11 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
             is_durable: true, ..
         } => key!("status.no-majority-durable"),
         Claim::CannotCommit { .. } => key!("status.no-majority"),
+        Claim::EarlierTerm {
+            own: None,
+            has_majority: true,
+            ..
+        } => key!("status.earlier-term-majority"),
         Claim::EarlierTerm { own: None, .. } => key!("status.earlier-term"),
         Claim::EarlierTerm { .. } => key!("status.earlier-term-counting"),
         Claim::Uncommitted {
@@ -101,6 +112,9 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
         Claim::Discarded(_) => key!("status.discarded"),
 
         Claim::Campaign { pre: true, .. } => key!("status.pre-vote"),
+        Claim::Campaign { votes, .. } if is_campaign_start(session, votes) => {
+            key!("status.campaign-start")
+        }
         Claim::Campaign { .. } => key!("status.vote"),
         Claim::Rivals { candidates, .. } if candidates.len() > MAX_LISTED_CANDIDATES => {
             key!("status.many-rivals")
@@ -142,11 +156,18 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
     Placeholders::new(session, claim).fill(key)
 }
 
+/// Returns whether a candidate's own vote is still on its way to disk, and gets a sentence. With pre-vote, an election
+/// has enough sentences already.
+pub(super) fn is_campaign_start(session: &Session, votes: &Tally) -> bool {
+    session.world().uses_paper_preset() && votes.counted_voters.is_empty()
+}
+
 pub(super) fn tone(claim: &Claim) -> WriteTone {
     match claim {
         Claim::Committed { .. } => WriteTone::Good,
         Claim::Lost { .. }
         | Claim::ReadWithoutQuorum { .. }
+        | Claim::ReadAwaitsCommit { .. }
         | Claim::ReadReturned { .. }
         | Claim::CannotCommit { .. }
         | Claim::NoQuorum { .. }

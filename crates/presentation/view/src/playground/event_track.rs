@@ -18,7 +18,7 @@ pub struct EventTrack {
     knots: Vec<[f64; 2]>,
     /// The bands on the track, in drawing order: first the leaders' terms, then the outages.
     pub segments: Vec<TrackSegment>,
-    /// The places of the actions after the first.
+    /// The places of the user's actions.
     pub action_marks: Vec<f64>,
 }
 
@@ -57,13 +57,13 @@ impl EventTrack {
             *place = 100.0 * *place / length.max(1) as f64;
         }
         track.segments = track_segments(session, &|time| track.percent_at(time));
-        // The wait for the first election is not worth a warning, and the first write is not the user's.
+        // The wait for the first election is not worth a warning, and the default cluster's first write is not the user's.
         track
             .segments
             .retain(|it| it.start_percent > 0.0 || it.term.is_some());
         track.action_marks = actions
             .iter()
-            .skip(1)
+            .skip(usize::from(!session.world().uses_paper_preset()))
             .map(|it| track.percent_at(it.time))
             .collect();
         track.action_marks.dedup();

@@ -32,10 +32,10 @@ use crate::auto_speed::has_workload;
 use crate::frame::{LinkView, MemberView};
 use crate::replication::{Cache, ReplicationView};
 use crate::settings::Preset;
-use quorum_cluster::{Action, EtcdVersion, Member, World};
+use quorum_cluster::{Action, EtcdVersion, Member, World, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{ConfState, NodeId};
-use quorum_timeline::Session;
+use quorum_timeline::{Session, Setup};
 use quorum_words::tr;
 use std::ops::RangeInclusive;
 
@@ -77,6 +77,15 @@ pub fn new_cluster_with_version(members: usize, version: EtcdVersion) -> Session
     assert!(result.is_ok(), "the first write is invalid");
     settle(&mut session);
     session
+}
+
+/// Returns a session with the preset *Basic Raft (Figure 2)*, before its first election. `members` is clamped to
+/// [`CLUSTER_SIZES`].
+pub fn new_paper_cluster(members: usize) -> Session {
+    let members = members.clamp(*CLUSTER_SIZES.start(), *CLUSTER_SIZES.end());
+    let options = WorldOptions::with_members(members).with_paper_rules();
+    let setup = Setup::new(EtcdVersion::LATEST).with_paper_preset(true);
+    Session::with_setup(options, SEED, setup).expect("the preset's options are valid")
 }
 
 /// Returns the key of the latest request before the playhead, which the playground's members show.

@@ -7,7 +7,7 @@ use crate::facts::readiness::will_commit_writes;
 use crate::frame::OutcomeView;
 use crate::members::leader_node;
 use crate::playground::{WriteState, WriteTracker, WriteView};
-use crate::settings::disabled_rule_names;
+use crate::settings::modified_rule_names;
 use quorum_cluster::{Operation, OperationId};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -27,7 +27,7 @@ impl WriteStates {
     pub fn new(session: &Session, tracker: &mut WriteTracker) -> WriteStates {
         let world = session.world();
         // The states rely on Raft's safety properties.
-        if !disabled_rule_names(world.options()).is_empty() {
+        if !modified_rule_names(world).is_empty() {
             return WriteStates::default();
         }
         // A rejected write already shows its error, and a workload has too many writes to track.

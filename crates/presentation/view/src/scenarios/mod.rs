@@ -7,19 +7,25 @@
 //! compare the result with the recording.
 
 mod keyword_search;
+mod paper;
 
 #[expect(deprecated, reason = "a released name, for programs that use it")]
 pub use keyword_search::found;
+pub use paper::PaperOpening;
 
 use crate::wording::Wording;
 use quorum_script::{SCENARIOS, Scenario, Theme};
 use quorum_timeline::{BranchId, Position, Saved, Session};
-use quorum_words::translation_or_english;
+use quorum_words::{Key, key, translation_or_english};
 
 /// The names of the scenarios that the app lists. The others are unlisted because lessons and FAQ pages cover their
 /// topics. They open only when a saved simulation run refers to them.
-const LISTED_NAMES: [&str; 9] = [
+const LISTED_NAMES: [&str; 13] = [
+    "first-election",
+    "split-vote",
     "figure-7",
+    "figure-8",
+    "figure-8e",
     "slow-disk-power-failure",
     "one-disk-lost",
     "removed-member",
@@ -38,6 +44,16 @@ pub fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)
         (theme, listed.collect())
     });
     themes.filter(|(_, listed): &(_, Vec<_>)| !listed.is_empty())
+}
+
+/// Returns the headings and scenarios of the app's list: those from the Raft paper, and then the others by theme.
+pub fn listed_groups() -> Vec<(Key, Vec<&'static Scenario>)> {
+    let mut groups = vec![(key!("scenario.theme.paper"), paper::paper_scenarios())];
+    for (theme, mut scenarios) in listed_by_theme() {
+        scenarios.retain(|it| !groups[0].1.contains(it));
+        groups.extend((!scenarios.is_empty()).then_some((theme.name(), scenarios)));
+    }
+    groups
 }
 
 /// A statement of a scenario's script, and the position in the run at which it starts.
@@ -205,6 +221,10 @@ mod tests {
         let (mut lines, mut before) = (Vec::new(), Position::START);
         loop {
             let progress = runner.next(&mut session, SimTime(u64::MAX));
+            // `with paper` is a statement on the line of `start`.
+            if matches!(progress, Progress::Began { line } if line == runner.script().start.line) {
+                continue;
+            }
             let position = session.position();
             if !matches!(progress, Progress::Moved | Progress::Paused) {
                 let (steps, time) = (position.step - before.step, position.time.0 - before.time.0);

@@ -271,6 +271,13 @@ pub fn disabled_rule_names(options: &WorldOptions) -> Vec<&'static str> {
     off.map(|rule: Rule| rule.info().name).collect()
 }
 
+/// Returns the names of the Raft rules that are disabled in a run, other than by its preset.
+pub(crate) fn modified_rule_names(world: &quorum_cluster::World) -> Vec<&'static str> {
+    let mut names = disabled_rule_names(world.options());
+    names.retain(|name| !(world.uses_paper_preset() && *name == Rule::NoopAtStart.info().name));
+    names
+}
+
 quorum_base::deprecated_aliases! {
     "FieldInput" => pub use self::FieldInput as Input;
     "OneWayLatencies" => pub type Distances = OneWayLatencies;

@@ -153,7 +153,11 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
         branches: branches(session, window, width),
         ..lay_out(session.summary(), window, width, end, &labels)
     };
-    if view.has_marks && requests::is_mostly_kubernetes_traffic(session) {
+    // The writes that build a figure of the Raft paper are not about latency.
+    const MAX_FIGURE_REQUESTS: usize = 50;
+    let is_figure = session.world().uses_paper_preset()
+        && session.branch_operations().len() <= MAX_FIGURE_REQUESTS;
+    if view.has_marks && (is_figure || requests::is_mostly_kubernetes_traffic(session)) {
         (view.has_marks, view.requests) = (false, Vec::new());
     }
     view

@@ -12,7 +12,7 @@ use std::ops::Range;
 /// The maximum number of highlights that a lesson may show at once.
 pub const MAX_HIGHLIGHTS: usize = 3;
 
-const UI_PART_NAMES: [(&str, UiPart); 7] = [
+const UI_PART_NAMES: [(&str, UiPart); 8] = [
     ("write", UiPart::Write),
     ("log", UiPart::Log),
     ("keys", UiPart::Keys),
@@ -20,6 +20,7 @@ const UI_PART_NAMES: [(&str, UiPart); 7] = [
     ("console", UiPart::Console),
     ("futures", UiPart::Futures),
     ("milestones", UiPart::WriteMilestones),
+    ("logs-view", UiPart::LogsView),
 ];
 
 /// The UI parts that a lesson can highlight only if it uses the Kubernetes demo. Worker nodes are parsed separately.

@@ -3,9 +3,11 @@
 mod experiments;
 mod fork;
 mod labels;
+mod log_notes;
 mod oracle;
 mod random;
 mod reads;
+mod receiver_checks;
 mod reported;
 mod stepping;
 mod truth;

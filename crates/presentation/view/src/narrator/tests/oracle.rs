@@ -237,6 +237,12 @@ impl Oracle<'_> {
                 assert!(self.operation(read).returned.is_none());
                 self.check_confirmations(leader, read.id, acks);
             }
+            Claim::ReadAwaitsCommit {
+                read,
+                leader,
+                term,
+                has_timed_out,
+            } => self.check_read_awaits_commit(self.operation(read), leader, term, has_timed_out),
             Claim::ReadWithoutQuorum {
                 read,
                 has_timed_out,
@@ -282,7 +288,13 @@ impl Oracle<'_> {
                 term,
                 entry,
                 ref own,
+                has_majority,
             } => {
+                let acked = acks(node(world, leader), entry.index);
+                assert_eq!(
+                    has_majority,
+                    2 * voters.iter().filter(|it| acked.contains(it)).count() > voters.len()
+                );
                 self.assert_uncommitted_at(leader, entry);
                 assert!(entry.term < term && is_leader_of(world, leader, term));
                 if let Some((index, acks)) = own {

@@ -9,7 +9,8 @@ use crate::narrator::choose::choose_claim;
 use crate::narrator::claim::Claim;
 use crate::narrator::{answer, narrate};
 use crate::playground::{
-    ClientSettings, KEY, RequestView, WriteTracker, is_partitioned, new_cluster, partition_action,
+    ClientSettings, KEY, RequestView, WriteTracker, is_partitioned, new_cluster, new_paper_cluster,
+    partition_action,
 };
 use crate::replication::{Cache, ReplicationView};
 use crate::test_support::Xorshift;
@@ -101,6 +102,8 @@ impl CheckedRun {
         if session.checker().is_violated() {
             return;
         }
+        oracle.check_receiver_checks();
+        oracle.check_log_notes();
         let view = ReplicationView::new(session, "", &mut self.caches.0);
         view.partition_sides
             .iter()
@@ -429,7 +432,9 @@ fn workbench_run(seed: u64, random: &mut Xorshift) -> CheckedRun {
 fn run_seed(seed: u64) -> BTreeSet<String> {
     let mut random = Xorshift::new(seed);
     let is_playground = seed.is_multiple_of(2);
-    let mut run = if is_playground {
+    let mut run = if seed % 10 == 6 {
+        CheckedRun::new(new_paper_cluster(1 + (seed / 2 % 9) as usize))
+    } else if is_playground {
         CheckedRun::replay(new_cluster(1 + (seed / 2 % 9) as usize))
     } else {
         workbench_run(seed, &mut random)
@@ -521,6 +526,29 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
         "side CannotCommit",
         "meter EarlierTerm",
         "meter Confirmed",
+        "note Crashed",
+        "note Paused",
+        "note CutOff",
+        "note Campaigns",
+        "note Votes",
+        "note HasVoted",
+        "note Counts",
+        "note Committed",
+        "note Rejects",
+        "note Accepts",
+        "note InFlight",
+        "note Snapshot",
+        "note Matches",
+        "append 1 Failed",
+        "append 2 Failed",
+        "append 2 NotNeeded",
+        "append 3 Passed",
+        "append 4 Passed",
+        "append 5 Passed",
+        "vote 1 Failed",
+        "vote 2 Failed",
+        "vote 3 Failed",
+        "vote 3 Passed",
         "stale true",
         "stale false",
         "write Discarded",

@@ -5,9 +5,9 @@ use super::truth::*;
 use crate::playground::ReadResult;
 use crate::replication::Tally;
 use crate::wording::labels::{lossy_text, response_lines};
-use quorum_cluster::{Operation, OperationId, Outcome, Packet, TraceEventKind};
+use quorum_cluster::{Operation, OperationId, Outcome, Packet, TraceEventKind, World};
 use quorum_kv::Request;
-use quorum_raft::{Event, Message, NodeId};
+use quorum_raft::{Event, Message, NodeId, Term};
 use std::collections::BTreeMap;
 
 impl Oracle<'_> {
@@ -60,6 +60,36 @@ impl Oracle<'_> {
         ));
         self.predict(("read", read.member), |fork| {
             fork.assert_read_is_not_confirmed(read.member)
+        });
+    }
+
+    /// Checks that the read gets no result for as long as `leader` leads `term` without committing in it.
+    pub fn check_read_awaits_commit(
+        &self,
+        read: &Operation,
+        leader: NodeId,
+        term: Term,
+        has_timed_out: bool,
+    ) {
+        let is_waiting = |world: &World| {
+            is_leader_of(world, leader, term)
+                && nodes(world).all(|it| it.term_at(it.commit_index()) < Some(term))
+        };
+        assert!(is_waiting(self.world));
+        assert!(matches!(read.request(), Some(Request::Range(it)) if !it.serializable));
+        assert_eq!(read.returned.is_some(), has_timed_out);
+        self.predict(("no commit", read.id), |_| {
+            let mut future = self.session.clone();
+            for _ in 0..200 {
+                if !future.step() || !is_waiting(future.world()) {
+                    break;
+                }
+                let later = future.operations().iter().find(|it| it.id == read.id);
+                assert!(!matches!(
+                    later.unwrap().returned,
+                    Some((_, Outcome::Answered(_)))
+                ));
+            }
         });
     }
 

@@ -32,7 +32,8 @@ fn plain(spans: &[crate::TextSpan]) -> String {
 
 impl CheckedRun {
     fn sentence(&self) -> String {
-        plain(&narrate(&self.session).without_emphasis())
+        Names::from_world(self.session.world())
+            .plain_text(&narrate(&self.session).without_emphasis())
     }
 
     /// Rewinds to the last sentence that contains `text`, and returns its answer.
@@ -180,11 +181,11 @@ fn missing_quorum_is_explained_while_there_is_still_a_leader() {
 #[test]
 fn figure_7_narrates_the_repair_and_cites_the_election_restriction() {
     let mut run = scenario("figure-7");
-    let answer = run.rewind_to("infra7 rejects the entries: its entry 10 is from term 3, not 6.");
+    let answer = run.rewind_to("S7 rejects S1's request: it doesn't have entry 10 from term 6.");
     assert_eq!(answer.rule, "Log Matching · Raft paper §5.3");
-    run.rewind_to("After infra7's rejection, infra1 goes back and retries from entry 4.");
-    run.rewind_to("infra7 discards its entries 4–11 to match infra1's log.");
-    let answer = run.rewind_to("denies infra1 its vote: its own log is more up to date.");
+    run.rewind_to("After S7's rejection, S1 goes back and retries from entry 4.");
+    run.rewind_to("S7 discards its entries 4–11 to match S1's log.");
+    let answer = run.rewind_to("denies S1 its vote: its own log is more up to date.");
     assert!(answer.rule.ends_with("§5.4.1"));
 
     run.session.advance(7_000);
@@ -197,7 +198,9 @@ fn figure_7_narrates_the_repair_and_cites_the_election_restriction() {
 
 #[test]
 fn figure_8_cites_the_rule_for_entries_from_earlier_terms() {
-    let answer = scenario("figure-8").rewind_to("is from term 2, so it");
+    let answer =
+        scenario("figure-8").rewind_to("A majority has y = 1, but it is from term 2, so it");
+    scenario("figure-8e").rewind_to("S5 rejects the entries: its entry 2 is from term 3, not 2.");
     assert!(answer.rule.ends_with("§5.4.2, Figure 8"));
 }
 
