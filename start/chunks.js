@@ -11,7 +11,7 @@ export function firstChunks() {
   const isLesson = hash.startsWith('#l=') || (wishes.has('lesson') && !hash.includes('r='));
   const shown = wishes.get('show');
   let names = tools;
-  if (document.documentElement.dataset.playground) names = wishes.has('experiment') ? ['playground', 'explore'] : ['playground'];
+  if (document.documentElement.dataset.playground) names = wishes.has('experiment') || wishes.has('view') ? ['playground', 'explore'] : ['playground'];
   else if (wishes.has('incident')) names = [...tools, 'incident'];
   else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'teacher'] : ['teacher'];
   else if (isLesson) names = ['lesson'];

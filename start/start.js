@@ -116,7 +116,7 @@ addEventListener('click', ({ target }) => {
   if (!location.search && target.closest('#app a[href$="#course"]')) history.replaceState(history.state, '', `?${location.hash}`);
 });
 const firstFrame = document.getElementById('first-frame');
-if (!playground || location.hash.includes('r=')) firstFrame.remove();
+if (!playground || location.hash.includes('r=') || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
 else coverApp(firstFrame);
 // The playground is visible before the course below it is laid out.
 if (playground === 'home') seen(show);

@@ -125,6 +125,8 @@ const views = {
     if (!(await page.locator('#left').count())) await page.locator('#open-left').click();
     if (await page.locator('.scenario-all').count()) await page.locator('.scenario-all').click();
     await page.locator('.scenario[data-scenario=figure-7]').click();
+    await page.locator('.logs-view').waitFor();
+    if (!(await page.locator('#left').count())) await page.locator('#open-left').click();
     await page.getByTestId('scenario').waitFor();
   },
   'the sequence': async (page) => page.keyboard.press('s'),

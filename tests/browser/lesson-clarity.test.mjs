@@ -88,6 +88,7 @@ for (const [query, width, height] of [['leader-crashes&step=3', 1355, 555], ['le
     await expect.poll(() => page.evaluate(outOfView)).toEqual([]);
     await page.getByRole('button', { name: 'Read', exact: true }).click();
     await expect(page.locator('.request-row').first()).toBeInViewport();
+    await expect(page.getByRole('button', { name: 'Read', exact: true })).toBeFocused();
     await expect(page.locator('.goals')).toBeVisible();
   });
 }

@@ -66,14 +66,14 @@ pageTest('a write that is repeated through another member is told apart from the
   await expect(app.locator('.request-command')).toHaveText(['name = ann (attempt 2)', 'name = ann (attempt 1)', 'name = joe']);
 });
 
-pageTest('Why? scrolls the log to the entry that it explains, until it is closed', { address: '?poster' }, async (page) => {
+pageTest('Why? marks the entry that it explains in a long log, until it is closed', { address: '?poster' }, async (page) => {
   const app = await openWithClock(page);
   for (let i = 0; i < 8; i++) await app.locator('[data-press=write-a]').click();
   await advanceUntil(page, '.meter[data-shown=true]', '2 of 5');
   const row = app.locator('.logrow[data-member="3"]');
   await app.getByRole('button', { name: 'Why?' }).click();
   await expect(row.locator('.asked')).toBeInViewport({ ratio: 0.9 });
-  await expect(row.locator('.cell').last()).not.toBeInViewport();
+  await expect(row.locator('.cell').last()).toBeInViewport();
   await app.locator('#lesson-why-close').click();
   await expect(row.locator('.asked')).toHaveCount(0);
   await expect(row.locator('.cell').last()).toBeInViewport();

@@ -197,7 +197,7 @@ export async function log(page, id) {
       index: Number(cell.dataset.index),
       term: Number(cell.dataset.term),
       state: cell.dataset.state,
-      label: cell.textContent,
+      label: cell.querySelector('.cell-value')?.textContent,
     })));
   return cells.filter((cell) => cell.state !== 'missing');
 }

@@ -126,8 +126,9 @@ pageTest('under a load the latest answers are there while the run plays, all of 
   await pause(page);
   assert.equal((await answers(page)).length, 60);
   const left = () => page.locator('.scroller').evaluate((one) => [one.scrollLeft, one.scrollWidth - one.clientWidth - one.scrollLeft]);
-  const [before, rest] = await left();
-  assert.ok(before > 1000 && rest < 59, `${rest} px from the end`);
+  assert.deepEqual(await left(), [0, 0]);
+  await page.locator('.logrow[data-member] .collapsed').first().click();
+  await until(page, () => document.querySelector('.scroller').scrollLeft > 1000);
   // Whoever looks at an older entry is left there.
   await page.locator('.scroller').evaluate((one) => { one.scrollLeft = 300; });
   await play(page);

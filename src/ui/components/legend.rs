@@ -76,7 +76,7 @@ impl LegendSymbol {
         };
         let disc = || html! { <circle class="disc" r="13" /> };
         let cell = |state: &'static str| {
-            html! { <i class="cell" data-state={state} style="--term:var(--t1)">{EXAMPLE_VALUE}</i> }
+            html! { <i class="cell" data-state={state} style="--term:var(--t1)"><b class="cell-term">{1}</b><span class="cell-value">{EXAMPLE_VALUE}</span></i> }
         };
         let message = |class: &'static str, text: &'static str| {
             html! { <i class={classes!("message", class)} style="--term:var(--t1)">{text}</i> }

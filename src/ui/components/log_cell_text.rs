@@ -3,6 +3,7 @@
 use crate::cluster::kubernetes::is_lease_key;
 use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, tr, tr_with};
+use yew::prelude::*;
 
 /// The label that a [`LogCell`] has for the no-op entry that starts a term.
 const RAW_NO_OP_LABEL: &str = "∅";
@@ -17,6 +18,16 @@ pub fn cell_text(cell: &LogCell) -> String {
         _ => shorten_label(&cell.label),
     };
     text.to_owned()
+}
+
+/// Renders the inside of a log cell: the entry's term, and `text` unless it is empty.
+pub fn view_cell_content(cell: &LogCell, text: String) -> Html {
+    html! {
+        <>
+            if cell.term.0 > 0 { <b class="cell-term">{cell.term.0}</b> }
+            if !text.is_empty() { {" "}<span class="cell-value">{text}</span> }
+        </>
+    }
 }
 
 /// Returns the `data-state` attribute of a log cell, for CSS and tests.

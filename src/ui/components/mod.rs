@@ -15,6 +15,7 @@ mod member;
 mod member_select;
 mod playback_bar;
 mod pod;
+mod receiver_checks;
 mod request_list;
 mod server_render;
 mod sheet;
@@ -47,7 +48,7 @@ pub use glossary_tooltip::{
     DefinitionTooltip, close_glossary_tooltip, glossary_term_button, with_glossary_tooltip,
 };
 pub use legend::{LegendSymbol, legend_button, view_legend, view_symbols};
-pub use log_cell_text::{cell_aria_label, cell_state_attribute, cell_text};
+pub use log_cell_text::{cell_aria_label, cell_state_attribute, cell_text, view_cell_content};
 pub use member::{
     crash_cross, election_timer_arc, leader_crown, member_shape, member_view_button,
     role_attribute, view_centred_rect,
@@ -55,6 +56,7 @@ pub use member::{
 pub use member_select::{endpoint_select, member_select};
 pub(crate) use playback_bar::PlaybackBar;
 pub use pod::{customer_icon, pod_icon};
+pub(crate) use receiver_checks::view_receiver_checks;
 pub(crate) use request_list::view_request_list;
 pub(crate) use server_render::render_to_string;
 pub use sheet::sheet_header;

@@ -68,6 +68,9 @@ impl Layout {
                 self.sidebar_open &= !(self.is_phone && view == ViewId::SideBySide);
             }
             PageArea::Log => {
+                if self.stage_view == ViewId::Logs {
+                    self.stage_view = ViewId::Stage;
+                }
                 self.log_open = true;
                 self.sheet_area = Some(PageArea::Log);
             }
@@ -95,7 +98,7 @@ impl Layout {
     pub fn is_open(&self, view: ViewId) -> bool {
         match view.info().area {
             PageArea::Stage => self.stage_view == view,
-            PageArea::Log => self.log_open,
+            PageArea::Log => self.log_open && self.stage_view != ViewId::Logs,
             PageArea::Dock => self.dock_view == view,
             PageArea::Inspector => self.inspector_tab == view && self.inspector_open,
             PageArea::Sidebar => self.sidebar_open && self.sidebar_tab == view,

@@ -10,10 +10,15 @@ use crate::ui::tools::{Message, console, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
-/// The UI panels that can open without waiting for a lazily loaded Wasm chunk. The console does need a chunk, but shows
-/// its own placeholder while that loads.
-pub(super) const CORE_VIEWS: [ViewId; 4] =
-    [ViewId::Stage, ViewId::Log, ViewId::Write, ViewId::Console];
+/// The UI panels that can open without waiting for a lazily loaded Wasm chunk. The console and the *Logs* view do need
+/// a chunk, but show a placeholder while that loads.
+pub(super) const CORE_VIEWS: [ViewId; 5] = [
+    ViewId::Stage,
+    ViewId::Logs,
+    ViewId::Log,
+    ViewId::Write,
+    ViewId::Console,
+];
 
 /// The messages that are waiting for a Wasm chunk, and the chunks that failed to load.
 #[derive(Default)]
@@ -59,6 +64,8 @@ impl Page {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
             TargetRoute::Unavailable => &[][..],
             _ if view == ViewId::Embed => &[Chunk::Workbench, Chunk::Teacher],
+            // Its styles come with the chunk.
+            _ if view == ViewId::Logs && self.is_playground() => &[Chunk::Explore],
             TargetRoute::Workbench => Chunk::FOR_WORKBENCH,
             TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
             _ => &[],

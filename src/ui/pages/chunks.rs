@@ -114,6 +114,7 @@ chunk! { playground with the tools of Chunk::Playground {
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.advance_timers(wall_us, &mut page.player) }
     fn redirect(page: &Page, message: Message) -> Option<Message> { PlaygroundRoute::redirect(page, message) }
     fn react(page: &mut Page) { PlaygroundRoute::react(page) }
+    fn start_paper_cluster(page: &mut Page) { page.start_paper_cluster() }
     fn adopt_run(page: &mut Page) -> bool { page.adopt_run() }
     fn save(page: &Page) -> Option<(String, SavedState)> { page.save_playground() }
     fn restore(page: &mut Page, run: String, state: SavedState) -> bool { page.restore_playground(run, state) }
@@ -136,6 +137,8 @@ chunk! { explore with the tools of Chunk::Explore {
 
 chunk! { controls with the tools of Chunk::Controls {
     fn view_card(page: &Page) -> Option<Html> { page.view_card() }
+    fn view_logs(page: &Page) -> Html { page.view_logs(false) }
+    fn view_latest_checks(page: &Page) -> Html { page.view_latest_checks() }
     fn view_embed(page: &Page) -> Html { EmbedRoute::view(page) }
 }}
 
@@ -170,6 +173,7 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.select_and_reveal(id, &page.player) }
     fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
     fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write_certainty(&page.player) }
+    fn restore_scenario(page: &mut Page, saved: tools::scenarios::SavedScenario) { page.tools.scenarios.restore(saved, &mut page.player) }
     fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
     /// See [`lesson::link_controls`].
     fn link_controls() { controls::LOADED.set(Some(controls::CODE)) }

@@ -8,10 +8,13 @@ use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::image_export::ImageSource;
 use crate::ui::tools::stage::PageKind;
 use crate::ui::tools::{
-    branches, help, image_export, request_form, sequence, share, stage, status_line,
+    branches, help, image_export, log, request_form, sequence, share, stage, status_line,
 };
 use crate::words::{language, tr};
 use yew::prelude::*;
+
+/// The width and the row height of a saved image of the logs.
+const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
 
 impl Page {
     pub fn view(&self) -> Html {
@@ -87,6 +90,15 @@ impl Page {
         match self.layout.stage_view {
             _ if shows_summary || self.route.viewed_member(self).is_some() => {
                 ImageSource::Unavailable
+            }
+            _ if self.shows_logs_view() => {
+                let has_question = is_lesson && self.tools.lesson.is_asking(&self.player);
+                ImageSource::Logs(log::enlarged::view_still(
+                    &self.tools.log,
+                    &self.player,
+                    LOGS_IMAGE_SIZE,
+                    has_question,
+                ))
             }
             ViewId::Sequence if !is_lesson => {
                 ImageSource::Svg(sequence::export_svg(&self.tools.sequence, &self.player))

@@ -35,10 +35,20 @@ impl Page {
             {
                 self.control_message(Control::Step(forward))
             }
+            // A lecturer moves through a run from the Raft paper with the arrow keys or a clicker.
+            Message::Timeline(
+                timeline::Message::Step(StepFilter::Step, forward)
+                | timeline::Message::SeekByTenthOfWindow(forward),
+            ) if has_cards && self.player.session.world().uses_paper_preset() => {
+                self.control_message(Control::Step(forward))
+            }
             _ if !has_cards => message,
             Message::Navigate(Navigation::ChooseSides) => {
                 // The members must be in view, and on a phone the card needs the inspector's place.
-                (self.layout.stage_view, self.layout.sheet_area) = (ViewId::Stage, None);
+                self.layout.sheet_area = None;
+                if self.layout.stage_view != ViewId::Logs {
+                    self.layout.stage_view = ViewId::Stage;
+                }
                 Toggle(CommandTarget::Network, true).into()
             }
             Message::Navigate(Navigation::Select(target, by_keyboard)) => match target {
@@ -138,7 +148,9 @@ impl Page {
         let has_actions = match target {
             CommandTarget::Client(id) if id.is_kubernetes_client() => target.is_worker_node(),
             CommandTarget::Client(id) => world.has_process(id) || world.workload_of(id).is_some(),
-            CommandTarget::Message(id) => world.messages_in_flight().any(|it| it.0 == id),
+            CommandTarget::Message(id) => {
+                self.shows_logs_view() || world.messages_in_flight().any(|it| it.0 == id)
+            }
             _ => true,
         };
         let shows_inspector = if media_matches("(width < 75em)") {
@@ -157,6 +169,8 @@ impl Page {
             target == CommandTarget::Network
                 || self.player.kubernetes.is_some()
                 || self.layout.stage_view != ViewId::Stage
+                || self.shows_logs_view()
+                || self.tools.cards.has_checks()
                 || self.route.is_lesson() && self.tools.lesson.shows_ui_part(UiPart::Console)
                 || media_matches(if is_stage_alone {
                     SMALL_WINDOW_QUERY

@@ -13,7 +13,10 @@ pub struct EmbedRoute;
 impl EmbedRoute {
     pub(super) fn view(page: &Page) -> Html {
         let player = &page.player;
-        let shows = |view| page.layout.embed_views.contains(&view);
+        let shows = |view| {
+            page.layout.embed_views.contains(&view)
+                && !(view == ViewId::Log && page.shows_logs_view())
+        };
         let parts = [
             (ViewId::Log, "has-log"),
             (ViewId::Write, "has-form"),
@@ -38,7 +41,7 @@ impl EmbedRoute {
             <>
                 <main>
                     <h1 class="visually-hidden">{tr!("top.brand")}</h1>
-                    {page.view_stage_grid(html! { <div class="stagewrap">{page.view_stage(stage::PageKind::Embed)}</div> }, classes.collect(), panels)}
+                    {page.view_stage_grid(html! { <div class="stagewrap">{page.view_logs_or(|| page.view_stage(stage::PageKind::Embed))}</div> }, classes.collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }

@@ -36,7 +36,7 @@ impl LessonRoute {
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
                         {lesson::view_text_pane(state, page.view_input_panel(UiPart::Write, Page::view_lesson_client))}
                         if is_why_open { {page.view_inline_explanation()} }
-                        {page.view_docked_card()}
+                        {page.view_docked_card().unwrap_or_default()}
                         {lesson::view_exploring_notice(state)}
                     </section>
                     {lesson::view_footer(state)}
@@ -91,6 +91,7 @@ impl Route for LessonRoute {
             is_about_console.then_some("about-console"),
             page.player.kubernetes.is_some().then_some("with-shop"),
             page.has_docked_card().then_some("with-card"),
+            page.shows_logs_view().then_some("with-logs-view"),
             state.shows_rules_table().then_some("with-morals"),
         )
     }
@@ -178,7 +179,11 @@ impl Page {
                         {lesson::view_rules_table(state)}
                     } else {
                         <div class="stagewrap">
-                            if state.guide().is_some() { {stage::view(player, stage::PageKind::Lesson, self.card_for_stage(), state.is_asking(player))} }
+                            if self.shows_logs_view() {
+                                {self.view_logs(state.is_asking(player))}
+                            } else if state.guide().is_some() {
+                                {stage::view(player, stage::PageKind::Lesson, self.card_for_stage(), state.is_asking(player))}
+                            }
                             {lesson::view_reveal_animation(state)}
                         </div>
                     }

@@ -10,6 +10,7 @@ mod hidden_scene;
 mod host_api;
 mod incident;
 mod lesson;
+mod logs_view;
 mod member;
 mod page;
 mod playground;

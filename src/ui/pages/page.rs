@@ -200,6 +200,7 @@ impl Page {
                     self.layout.close(ViewId::Why);
                     chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
                 }
+                Effect::SetStageView(view) => self.layout.stage_view = view,
                 Effect::ShowLessonOnly => self.set_lesson_only(true),
                 Effect::ShowIncident(incident) => chunks::incident::show(self, incident),
                 Effect::ResumeSession(session) => self.resume_saved_run(*session),
@@ -375,6 +376,9 @@ impl Page {
             layout::Message::ToggleTheme => self.is_dark = !self.is_dark,
             layout::Message::SetLanguage(language) => self.set_language(language),
             layout::Message::OpenInNewTab => match self.player.share_fragment() {
+                Ok(link) if self.shows_logs_view() => self
+                    .effects
+                    .push(Effect::OpenInNewTab(format!("?view=logs{link}"))),
                 Ok(link) => self.effects.push(Effect::OpenInNewTab(link)),
                 Err(error) => self.player.status = Some(error),
             },

@@ -2,9 +2,9 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::cluster::EtcdVersion;
-use crate::ui::components::view_request_list;
+use crate::ui::components::{on_click, view_request_list};
 use crate::ui::layout;
-use crate::ui::player::{Chunk, PlaybackHold, ViewId};
+use crate::ui::player::{Chunk, Navigation, PlaybackHold, ViewId};
 use crate::ui::tools::{Message, experiments, log, playground, share, stage};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version};
 use crate::view::request_form::RequestRow;
@@ -22,10 +22,12 @@ impl PlaygroundRoute {
             member: card.via,
             is_waiting: card.is_waiting() && card.pending_at.is_none(),
         });
+        let ring = || {
+            stage::view_for_playground(&page.player, links.collect(), page.card_for_stage(), None)
+        };
         html! {
             <>
-                {page.view_playground(stage::view_for_playground(&page.player, links.collect(), page.card_for_stage(), None), page.view_docked_card())}
-                {log::view_tooltip(&page.tools.log)}
+                {page.view_playground(page.view_logs_or(ring), page.view_docked_card())}
                 {page.view_overlays()}
             </>
         }
@@ -87,7 +89,7 @@ impl Route for PlaygroundRoute {
     /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
         match view {
-            ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
+            ViewId::Logs | ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
             _ if page.is_embedded => TargetRoute::Unavailable,
             _ => TargetRoute::Workbench,
         }
@@ -149,28 +151,37 @@ impl Page {
         let share = self
             .is_embedded
             .then(|| share::view_panel_toggle(self.layout.is_open(ViewId::Share)));
+        let uses_paper_preset = player.session.world().uses_paper_preset();
         let class = classes!(
             "pg",
+            self.shows_logs_view().then_some("with-logs-view"),
             (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
         );
         html! {
             <main {class} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
                 if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
-                <div class="pg-stage">{playground::view_client_cards(state, player, suggested)}{stage}</div>
+                <div class="pg-stage">
+                    {playground::view_client_cards(state, player, suggested)}
+                    if self.shows_logs_view() { <button type="button" class="btn" id="show-ring" onclick={on_click(Navigation::CloseView(ViewId::Logs))}>{tr!("logs.shrink")}</button> }
+                    {stage}
+                </div>
                 {playground::view_status_line(player, &self.announcement)}
                 {playground::view_playback_bar(state, player, suggested, share.unwrap_or_default())}
                 <div class="pg-side">
                     if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
-                    if experiment.is_list_open || experiment.active_name(player).is_some() {
+                    if uses_paper_preset {
+                        <p class="pg-preset"><b>{tr!("preset.basic-raft")}</b>{" "}<span>{tr!("preset.basic-raft-note")}</span></p>
+                    } else if experiment.is_list_open || experiment.active_name(player).is_some() {
                         {self.view_when_loaded(Chunk::Explore, chunks::explore::view_experiments)}
                     } else {
                         {playground::view_tour(state, player, experiments::view_list_button("pg-link", tr!("tour.experiments")))}
                     }
                     if let Some(card) = card { {card} }
                     {playground::view_notice(state)}
-                    {log::view_with_values(player)}
+                    if !self.shows_logs_view() { {log::view_with_values(player)} }
                     {view_request_list(&mut state.requests.iter().map(|it| (RequestRow::from_request(it), Html::default())), player)}
-                    if !self.is_embedded {
+                    if self.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(self)} }
+                    if !self.is_embedded && !uses_paper_preset {
                         <div class="pg-guides">
                             {experiments::view_list_button("btn ghost", tr!("experiment.title"))}
                             {playground::view_restart_tour_button(state)}
@@ -178,6 +189,7 @@ impl Page {
                     }
                     {playground::view_cluster_size(player)}
                 </div>
+                {log::view_tooltip(&self.tools.log)}
             </main>
         }
     }

@@ -2,10 +2,10 @@
 
 use super::{Page, chunks};
 use crate::timeline::Saved;
-use crate::ui::player::Chunk;
+use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::playground::{Notice, SavedState};
 use crate::ui::tools::{experiments, share};
-use crate::view::playground::supports_session;
+use crate::view::playground::{TOUR_CLUSTER_SIZE, new_paper_cluster, supports_session};
 use crate::words::tr;
 
 impl Page {
@@ -16,6 +16,9 @@ impl Page {
             let mut saved = SavedState::capture(state, player);
             if let Some(name) = self.tools.experiments.active_name(player) {
                 saved.set("experiment", &name);
+            }
+            if self.layout.is_open(ViewId::Logs) {
+                saved.set("view", &"logs");
             }
             (player.session.save_branch().to_base64url(), saved)
         })
@@ -29,6 +32,11 @@ impl Page {
         }
         // The parameters describe the start of the visit.
         self.url_parameters = None;
+        self.layout.stage_view = if saved.get("view") == Some("logs") {
+            ViewId::Logs
+        } else {
+            ViewId::Stage
+        };
         self.tools.playground.pending_state = Some(saved);
         self.update(share::Message::OpenRun(run).into());
         true
@@ -49,6 +57,17 @@ impl Page {
             .get("experiment")
             .map(|name| (name.to_owned(), player.run_generation));
         true
+    }
+
+    /// Replaces the playground's first cluster with one that has the preset *Basic Raft (Figure 2)*.
+    pub(super) fn start_paper_cluster(&mut self) {
+        self.player
+            .replace_session(new_paper_cluster(TOUR_CLUSTER_SIZE), true);
+        self.tools
+            .playground
+            .init_for_session(&mut self.player, false);
+        // A reload shows the first election again. The home page has to keep the run, because it clears its URL.
+        self.tools.playground.is_edited = !self.is_embedded;
     }
 
     /// Starts the experiment that the URL names, or reports why it can't.

@@ -18,10 +18,11 @@ use yew::prelude::*;
 const STEP_STAGE_SIZE: (f64, f64) = (440.0, 340.0);
 /// The width and height in pixels of a cluster diagram that is printed at full page width.
 const FULL_STAGE_SIZE: (f64, f64) = (672.0, 440.0);
-/// The number of Raft log entries that fit beside a lesson step's printed diagram.
-const STEP_LOG_ENTRIES: u64 = 4;
-/// The number of Raft log entries that fit across a printed page.
-const FULL_LOG_ENTRIES: u64 = 10;
+/// The width and the row height of the logs below a lesson step's text.
+const STEP_LOGS_SIZE: (f64, f64) = (330.0, 26.0);
+/// The width and the row height of the logs below a diagram, and in its place.
+const SMALL_LOGS_SIZE: (f64, f64) = (672.0, 26.0);
+const FULL_LOGS_SIZE: (f64, f64) = (672.0, 64.0);
 /// The maximum number of key events listed in a run's printout.
 const MAX_EVENTS: usize = 10;
 
@@ -83,12 +84,14 @@ impl Page {
                 <figure class="across">
                     if self.layout.stage_view == ViewId::Sequence {
                         <img src={svg_data_url(&sequence::export_svg(&self.tools.sequence, &self.player))} alt={tr!("sequence.title")} />
+                    } else if self.shows_logs_view() {
+                        {log::enlarged::view_still(&self.tools.log, &player, FULL_LOGS_SIZE, false)}
                     } else {
                         {stage::view_static(&player, FULL_STAGE_SIZE)}
                     }
                     <figcaption>{view_status_line(&player)}</figcaption>
                 </figure>
-                {log::view_print_table(&player, FULL_LOG_ENTRIES)}
+                if !self.shows_logs_view() { {log::enlarged::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
                 if !events.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for events}</table></section> }
             </>
         }
@@ -127,7 +130,9 @@ fn view_step(step: &PrintedStep) -> Html {
             let tables = html! {
                 <>
                     {narrow}
-                    if step.ui_parts.contains(&UiPart::Log) { {log::view_print_table(player, STEP_LOG_ENTRIES)} }
+                    if step.ui_parts.iter().any(|it| matches!(it, UiPart::Log | UiPart::LogsView)) {
+                        {log::enlarged::view_still(&log::State::default(), player, STEP_LOGS_SIZE, step.has_question)}
+                    }
                 </>
             };
             let stage = stage::view_static_step(player, (width, height), step.has_question);

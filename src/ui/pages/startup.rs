@@ -1,12 +1,13 @@
 //! App startup: applies the URL parameters and restores the simulation run saved on the last visit.
 
 use super::url_parameters::invalid_step_error;
-use super::{Page, SavedPosition, TargetRoute, decode_saved_run};
+use super::{Page, SavedPosition, TargetRoute, chunks, decode_saved_run};
 use crate::cluster::EtcdVersion;
 use crate::timeline::Session;
 use crate::ui::player::{FastForwardTarget, Speed, ViewId};
 use crate::ui::tools::{lesson, what_if};
 use crate::view::settings::Preset;
+use crate::words::tr;
 
 /// The cluster size and seed of the workbench on a first visit.
 const DEFAULT_MEMBERS_AND_SEED: (usize, u64) = (5, 7);
@@ -37,6 +38,19 @@ impl Page {
         let Some(parameters) = self.url_parameters.take() else {
             return;
         };
+        if parameters.uses_paper_preset && !self.player.session.world().uses_paper_preset() {
+            if self.is_playground()
+                && self.player.run_generation == 0
+                && parameters.experiment.is_none()
+            {
+                chunks::playground::start_paper_cluster(self);
+            } else {
+                self.url_errors.push(tr!("embed.paper-alone").to_owned());
+            }
+        }
+        if parameters.shows_logs_view {
+            self.layout.stage_view = ViewId::Logs;
+        }
         if let Some(name) = parameters.experiment {
             self.open_experiment(name);
         }
@@ -112,7 +126,7 @@ impl Page {
                 None => self.player.playback.enable_auto_speed(),
             }
             if let Some((watched, open)) = position.scenario.filter(|_| is_same_run) {
-                self.tools.scenarios.restore(watched, &self.player);
+                chunks::workbench::restore_scenario(self, watched);
                 self.layout.sidebar_open = open;
             }
         }

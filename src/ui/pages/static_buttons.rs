@@ -27,6 +27,7 @@ pub fn button_message(name: &str) -> Option<Message> {
         "fewer" => GrowOrShrinkCluster(false).into(),
         "more" => GrowOrShrinkCluster(true).into(),
         "share" => Navigation::ToggleView(ViewId::Share).into(),
+        "enlarge" => Navigation::OpenView(ViewId::Logs).into(),
         "workbench" => Navigation::OpenView(ViewId::Stage).into(),
         "next" => lesson::Message::Next.into(),
         "back" => lesson::Message::Back.into(),

@@ -22,13 +22,17 @@ pub struct UrlParameters {
     pub opens_scenarios: bool,
     /// The name of the playground's experiment to start.
     pub(crate) experiment: Option<String>,
+    /// Whether the playground starts with the preset *Basic Raft (Figure 2)*.
+    pub(crate) uses_paper_preset: bool,
+    /// Whether the stage shows the *Logs* view.
+    pub(crate) shows_logs_view: bool,
     pub permissions: Permissions,
     /// One message per invalid parameter, each with an example of a valid value.
     pub errors: Vec<String>,
 }
 
 /// All known parameter names, including those that other modules parse.
-const KNOWN_PARAMETERS: [&str; 19] = [
+const KNOWN_PARAMETERS: [&str; 21] = [
     "lesson",
     "step",
     "at",
@@ -48,6 +52,8 @@ const KNOWN_PARAMETERS: [&str; 19] = [
     "workbench",
     "proofs",
     "incident",
+    "paper",
+    "view",
 ];
 
 impl UrlParameters {
@@ -92,6 +98,10 @@ impl UrlParameters {
             "poster" => self.started_from_poster = true,
             "workbench" => self.opens_scenarios = value == "scenarios",
             "experiment" => self.experiment = Some(value.to_owned()),
+            "paper" if ["", "yes", "true", "1"].contains(&value) => self.uses_paper_preset = true,
+            "paper" => return Err("playground&paper".to_owned()),
+            "view" if ["ring", "logs"].contains(&value) => self.shows_logs_view = value == "logs",
+            "view" => return Err("view=ring, view=logs".to_owned()),
             "compare" => self.what_if_code = Some(value.to_owned()),
             "show" => self.embedded_views = Some(parse_list(name, value, &ViewId::EMBEDDABLE)?),
             "allow" if value == "all" => self.permissions = Permissions::default(),

@@ -18,7 +18,8 @@ impl WorkbenchRoute {
         let (player, layout, tools) = (&page.player, &page.layout, &page.tools);
         let has_console = layout.dock_view == ViewId::Console;
         let classes = classes!(
-            layout.log_open.then_some("has-log"),
+            layout.is_open(ViewId::Log).then_some("has-log"),
+            page.shows_logs_view().then_some("has-logs-view"),
             if has_console {
                 "has-console"
             } else {
@@ -27,8 +28,9 @@ impl WorkbenchRoute {
         );
         let panels = html! {
             <>
-                if layout.log_open { {log::view(player, log::MatrixStyle::Standard)} }
+                if layout.is_open(ViewId::Log) { {log::view(player, log::MatrixStyle::Standard)} }
                 {page.render_slots.render_or_cached(Slot::WriteForm, || page.view_dock())}
+                {page.view_latest_checks()}
             </>
         };
         html! {
@@ -76,6 +78,7 @@ impl Route for WorkbenchRoute {
             (layout.sheet_area == Some(PageArea::Inspector)).then_some("with-member"),
             timeline.has_marks.then_some("under-load"),
             (layout.stage_view == ViewId::Storyboard).then_some("with-strip"),
+            page.shows_logs_view().then_some("with-logs-view"),
         )
     }
 
@@ -93,7 +96,7 @@ impl Route for WorkbenchRoute {
 }
 
 impl Page {
-    /// Renders the workbench's central area. It shows the cluster diagram, the sequence diagram, two runs side by side,
+    /// Renders the workbench's central area. It shows the ring, the logs, the sequence diagram, two runs side by side,
     /// or the editor for exporting a storyboard (a series of stills).
     pub(super) fn view_stage_area(&self) -> Html {
         let shown = self.layout.stage_view;
@@ -102,7 +105,10 @@ impl Page {
                 stage::view_static(player, image_export::PANEL_SIZE_PX)
             });
         }
-        let switch = [ViewId::Stage, ViewId::Sequence];
+        // Server logs don't reveal the Raft logs.
+        let switch = [ViewId::Stage, ViewId::Logs, ViewId::Sequence]
+            .into_iter()
+            .filter(|view| *view != ViewId::Logs || self.route.shows_run());
         let switch = switch.map(|view| view_panel_button(view, view == shown, "btn"));
         html! {
             <div class="stagewrap">
@@ -110,14 +116,30 @@ impl Page {
                 {match shown {
                     ViewId::Sequence => sequence::view(&self.tools.sequence, &self.player),
                     ViewId::SideBySide => self.view_compared_stages(),
-                    _ => self.view_stage(stage::PageKind::Workbench),
+                    _ => self.view_logs_or(|| self.view_stage(stage::PageKind::Workbench)),
                 }}
+                if self.shows_logs_view() { <p class="logs-caption">{self.logs_caption()}</p> }
                 if shown == ViewId::Stage {
                     <button type="button" class="btn ghost ask-marks"
                         onclick={on_click(Navigation::ToggleView(ViewId::Help))}>{tr!("marks.title")}</button>
                 }
             </div>
         }
+    }
+
+    /// Returns the text above the *Logs* view: a scenario's caption unless the sidebar shows it, or else the preset.
+    fn logs_caption(&self) -> Option<&'static str> {
+        let caption = self
+            .tools
+            .scenarios
+            .current_caption()
+            .filter(|_| !self.layout.is_open(ViewId::Scenarios));
+        caption.or(self
+            .player
+            .session
+            .world()
+            .uses_paper_preset()
+            .then(|| tr!("preset.basic-raft")))
     }
 
     /// Renders the timeline. While the user edits a storyboard (a series of stills to export), adds drag handles
@@ -146,7 +168,7 @@ impl Page {
             <>
                 <div class="parts" role="group" aria-label={tr!("top.parts")}>
                     {view_scenarios_toggle("open-left", "btn part open-left", layout.sidebar_open)}
-                    {toggle("open-log", ViewId::Log, layout.log_open, tr!("play.sheet-log"))}
+                    {toggle("open-log", ViewId::Log, layout.is_open(ViewId::Log), tr!("play.sheet-log"))}
                     {toggle("open-inspector", layout.inspector_tab, layout.inspector_open, tr!("top.inspector"))}
                 </div>
                 <div class="anchor">

@@ -9,8 +9,8 @@ pub enum Chunk {
     Playground,
     /// The playground's experiments and stepping. It loads once the playground responds.
     Explore,
-    /// The cards, the request form, the timeline's state and the embed route. It is part of the explore, lesson and
-    /// workbench chunks.
+    /// The cards, the *Logs* view, the request form, the timeline's state and the embed route. It is part of the
+    /// explore, lesson and workbench chunks.
     Controls,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,

@@ -1,7 +1,7 @@
 //! Effects: side effects that a tool's `update` requests with [`Player::emit`](super::Player::emit). `pages::Page`
 //! applies them afterwards, and leaves those that need browser APIs to the root component.
 
-use super::{Dispatch, Navigation, dispatcher};
+use super::{Dispatch, Navigation, ViewId, dispatcher};
 use crate::cluster::WorldOptions;
 use crate::timeline::Session;
 use crate::view::commands::CommandTarget;
@@ -21,6 +21,8 @@ pub enum Effect {
     SessionReplaced(Option<Box<Session>>),
     /// Reports that the playground has started a new cluster, which resets the tools (UI panels).
     ClusterRestarted,
+    /// Selects the ring or the *Logs* view, without moving the focus or changing the route.
+    SetStageView(ViewId),
     /// Switches from the full simulator to showing the lesson on its own.
     ShowLessonOnly,
     /// Shows an incident (a replay of real etcd logs) instead of the simulation, or the simulation again for `None`.

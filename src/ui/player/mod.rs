@@ -233,6 +233,13 @@ impl Player {
         saved.to_link().map_err(|error| error.wording())
     }
 
+    /// Returns the URL parameter with which a link opens in the current view, unless that is the default.
+    pub fn view_parameter(&self) -> Option<(&'static str, String)> {
+        self.open_views
+            .contains(&ViewId::Logs)
+            .then(|| ("view", "logs".to_owned()))
+    }
+
     /// Replaces the session and returns the old one. Keeps the speed, the permissions and [`Player::status`], which the
     /// caller may have set to describe the replacement.
     pub fn replace_session(&mut self, session: Session, plays: bool) -> Session {

@@ -93,6 +93,8 @@ register_tools! {
         // view    area      title              tab id         focus selector     opener selector
         /// The cluster diagram, with the members arranged in a ring.
         Stage      Stage     "sequence.ring"    ""             ""                 ""
+        /// The members' logs, enlarged.
+        Logs       Stage     "logs.title"       ""             ":focus, #show-ring" "[data-press=enlarge], .pg"
         /// The sequence diagram of messages over time.
         Sequence   Stage     "sequence.title"   ""             ""                 ""
         /// Two cluster diagrams side by side: the current run, and a what-if run with other settings.

@@ -284,7 +284,12 @@ impl Fuzzer {
             term: Term(self.below(5)),
             anchor_position: (9, 9),
         };
-        log::Message::Hover(self.flip().then_some(hovered))
+        match self.index(6) {
+            0 => log::Message::Resized(self.index(2_000) as u32, self.index(1_200) as u32),
+            1 => log::Message::Scrolled(self.index(1_000) as u32),
+            2 => log::Message::MoveTo(self.flip().then_some(hovered.index.0)),
+            _ => log::Message::Hover(self.flip().then_some(hovered)),
+        }
     }
 
     fn write_message(&mut self) -> request_form::Message {

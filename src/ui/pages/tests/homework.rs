@@ -165,7 +165,7 @@ fn handout_has_space_for_the_explanation_and_printing_keeps_the_step() {
     assert_eq!(dom.texts(".printout .step h2"), headings);
     let prompt = dom.text(".printout .to-explain");
     assert!(prompt.starts_with("Only one of the two"));
-    let leaders = dom.count(".printout .member[data-role=leader]");
+    let leaders = dom.count(".printout .stage .member[data-role=leader]");
     assert_eq!(leaders, 4, "two in the last step");
     assert_eq!((page.position(), page.phase()), before);
 }

@@ -152,7 +152,7 @@ fn kubectl_shows_only_the_state_stored_in_etcd() {
 fn log_abbreviates_routine_entries() {
     let mut page = demo_page();
     page.send(Navigation::OpenView(ViewId::Log));
-    let cells = page.dom().texts(".cell").concat();
+    let cells = page.dom().texts(".cell-value").concat();
     assert!(cells.contains("··") && cells.contains("worker1"), "{cells}");
 }
 

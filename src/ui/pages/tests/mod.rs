@@ -16,6 +16,7 @@ mod kubernetes;
 mod lesson;
 mod lesson_files;
 mod lesson_sharing;
+mod logs_view;
 mod majority;
 mod member_view;
 mod new_cluster;

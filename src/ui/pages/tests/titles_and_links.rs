@@ -87,7 +87,7 @@ fn scenario_list_is_short_and_links_to_the_faq() {
     let mut page = new_page(5);
     page.send(Navigation::OpenView(ViewId::Scenarios));
     let dom = page.dom();
-    assert_eq!(dom.count(".scenario"), 9);
+    assert_eq!(dom.count(".scenario"), 13);
     let more = dom.find("#left .sect > p a");
     let url = "https://example.org/quorum/questions/";
     assert_eq!(more.attr("href"), Some(url));

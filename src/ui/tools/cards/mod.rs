@@ -4,10 +4,11 @@
 mod partition;
 mod view;
 
-pub use view::view;
+pub use view::{view, view_just_delivered};
 
 use crate::cluster::Action;
 use crate::raft::NodeId;
+use crate::timeline::Position;
 use crate::ui::player::{
     Chunk, Effect, Permission, Player, PlayerMessage, RefreshFrequency, Tool, ViewId,
 };
@@ -42,6 +43,8 @@ pub struct State {
     pub target: Option<CommandTarget>,
     member: Option<MemberCard>,
     message: Option<MessageCard>,
+    /// The position at which the card was opened.
+    opened_at: Option<Position>,
     draft: PartitionDraft,
 }
 
@@ -99,6 +102,9 @@ impl Tool for State {
             {
                 self.draft = PartitionDraft::new(player)
             }
+            None if player.open_views.contains(&ViewId::Logs) && !player.playback.is_playing => {
+                self.message = MessageCard::just_delivered(&player.session)
+            }
             _ => {}
         }
     }
@@ -114,6 +120,11 @@ impl State {
         self.target == Some(CommandTarget::Network)
     }
 
+    /// Returns whether the card lists a receiver's checks, which make it too tall for the stage.
+    pub fn has_checks(&self) -> bool {
+        self.message.as_ref().is_some_and(|it| it.checks.is_some())
+    }
+
     /// Returns the sides of the partition that is being prepared, if any.
     pub fn draft_sides(&self) -> Option<Vec<Vec<NodeId>>> {
         self.is_choosing_sides().then(|| self.draft.sides.sides())
@@ -126,7 +137,8 @@ impl State {
         } else {
             player.select(target)
         };
-        self.target = is_valid.then_some(target);
+        (self.target, self.opened_at) =
+            (is_valid.then_some(target), Some(player.session.position()));
         player.playback.is_playing &= !matches!(target, CommandTarget::Message(_));
         if by_keyboard {
             player.emit(Effect::Focus(".detail-card, .inspector-body .btn"));
@@ -141,15 +153,16 @@ impl State {
         }
     }
 
-    /// Closes a message's card once playback resumes or the message is no longer in flight.
+    /// Closes a message's card once playback resumes or moves to where the message is not in flight.
     pub fn close_if_outdated(&mut self, player: &mut Player) {
         if let Some(CommandTarget::Message(id)) = self.target
             && (player.playback.is_playing
-                || player
-                    .session
-                    .world()
-                    .messages_in_flight()
-                    .all(|it| it.0 != id))
+                || self.opened_at != Some(player.session.position())
+                    && player
+                        .session
+                        .world()
+                        .messages_in_flight()
+                        .all(|it| it.0 != id))
         {
             self.close(player);
         }

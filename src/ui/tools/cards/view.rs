@@ -4,6 +4,7 @@ use super::{Message, State};
 use crate::ui::browser::media_matches;
 use crate::ui::components::{
     button, close_button, direction_picker, is_action_bar_command, target_name,
+    view_receiver_checks,
 };
 use crate::ui::player::Player;
 use crate::view::RoleView;
@@ -127,13 +128,32 @@ fn view_member(card: &MemberCard, player: &Player) -> Html {
     }
 }
 
+/// Renders the message that was just delivered while playback is paused, unless a card is open.
+pub fn view_just_delivered(state: &State, player: &Player) -> Html {
+    let Some(card) = state.message.as_ref().filter(|_| state.target.is_none()) else {
+        return Html::default();
+    };
+    let [from, to] =
+        [card.message.from, card.message.to].map(|it| player.frame.names.address_name(it));
+    html! {
+        <section class="just-delivered card-body" tabindex="0" aria-label={card.message.kind}>
+            <h2>{card.message.kind}<span>{format!("{from} → {to}")}</span></h2>
+            {view_fields_and_checks(card)}
+        </section>
+    }
+}
+
 fn view_message(card: &MessageCard) -> Html {
+    html! { <><p>{card.sentence.clone()}</p>{view_fields_and_checks(card)}</> }
+}
+
+fn view_fields_and_checks(card: &MessageCard) -> Html {
     let fields = card
         .message
         .fields
         .iter()
         .map(|(name, value)| view_row(name, value.clone()));
-    html! { <><p>{card.sentence.clone()}</p><dl>{for fields}</dl></> }
+    html! { <><dl>{for fields}</dl>{card.checks.as_ref().map(view_receiver_checks)}</> }
 }
 
 fn view_row(name: &str, value: String) -> Html {

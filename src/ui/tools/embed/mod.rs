@@ -39,6 +39,7 @@ pub enum Message {
     /// Sets whether the embed shows a static poster image until the visitor clicks it.
     SetPosterEnabled(bool),
     SetStartsPaused(bool),
+    SetShowsLogsView(bool),
     /// Selects the snippet's format: iframe, custom element or Markdown.
     SetFormat(EmbedFormat),
     /// Reports whether the snippet was copied to the clipboard.
@@ -83,6 +84,7 @@ pub struct State {
     theme: String,
     skips_poster: bool,
     starts_paused: bool,
+    shows_logs_view: bool,
     format: EmbedFormat,
     copied: Option<bool>,
     scorm_export_result: Option<Result<(), String>>,
@@ -112,6 +114,7 @@ impl Tool for State {
             Message::SetTheme(theme) => self.theme = theme,
             Message::SetPosterEnabled(poster) => self.skips_poster = !poster,
             Message::SetStartsPaused(paused) => self.starts_paused = paused,
+            Message::SetShowsLogsView(shows) => self.shows_logs_view = shows,
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
             Message::ScormExportFinished(result) => self.scorm_export_result = Some(result),
@@ -129,6 +132,7 @@ impl State {
     pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
         self.run_fragment = Some(player.share_fragment());
         self.embeds_run = embeds_run;
+        self.shows_logs_view = player.view_parameter().is_some();
         self.fits_playground = supports_session(&player.session);
         let now = frame(&player.session);
         (self.poster_param, self.poster_svg) = (roles_url_value(&now.members), poster_svg(&now));
@@ -187,6 +191,7 @@ impl State {
                 }
                 EmbedLayout::Workbench => {}
             }
+            parameters.extend(self.shows_logs_view.then(|| ("view", "logs".to_owned())));
             // No `play` is needed for the playground, which autoplays, or with a poster, which plays when clicked.
             if self.skips_poster
                 && !self.starts_paused

@@ -104,6 +104,7 @@ impl State {
                         <div class="segments">{for pages}</div>
                         if !self.fits_playground { <p class="dim">{tr!("embed.no-playground")}</p> }
                         if self.effective_layout() == EmbedLayout::CustomPanels { {for panels} }
+                        {checkbox(tr!("embed.logs-view"), self.shows_logs_view, Message::SetShowsLogsView(!self.shows_logs_view))}
                     </fieldset>
                 }
                 <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset>

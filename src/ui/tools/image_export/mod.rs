@@ -119,6 +119,8 @@ impl State {
 #[derive(Clone, PartialEq)]
 pub enum ImageSource {
     Stage,
+    /// A still of the *Logs* view, which has all rows and a white background in either theme.
+    Logs(Html),
     /// A view that supplies its own SVG document.
     Svg(String),
     /// A view that cannot be exported as an image.
@@ -130,9 +132,19 @@ pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
     let has_image = source != ImageSource::Unavailable;
     let name = format!("quorum-{}", names::format_seconds(player.session.now()));
     let title = player.status_line_text();
+    let still = match &source {
+        ImageSource::Logs(still) => html! { <div class="image-source">{still.clone()}</div> },
+        _ => Html::default(),
+    };
     let save = move |extension: &str| {
         let svg = match &source {
             ImageSource::Svg(svg) => Some(svg.clone()),
+            ImageSource::Logs(_) => capture_svgs(".image-source > *", EXCLUDED_SELECTOR)
+                .pop()
+                .map(|mut drawing| {
+                    drawing.ground = "white".to_owned();
+                    single_image_svg(&drawing, &title)
+                }),
             _ => capture_svgs(".page .stagewrap", EXCLUDED_SELECTOR)
                 .first()
                 .map(|drawing| single_image_svg(drawing, &title)),
@@ -148,6 +160,7 @@ pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
                 {button("btn", tr!("picture.strip"), Navigation::OpenView(ViewId::Storyboard))}
             }
             {button("btn", tr!("picture.print"), layout::Message::Print)}
+            {still}
         </div>
     }
 }

@@ -2,8 +2,11 @@
 
 use super::fault_form::view_form;
 use crate::cluster::LossReason;
-use crate::ui::components::{button, error_alert, term_style, view_action_bar};
+use crate::ui::components::{
+    button, error_alert, term_style, view_action_bar, view_receiver_checks,
+};
 use crate::ui::player::{Navigation, Player, ViewId};
+use crate::view::inspector::receiver_checks::ReceiverChecks;
 use crate::view::inspector::why::Topic;
 use crate::view::{MessageState, names::format_seconds};
 use crate::words::{key, tr, tr_with};
@@ -18,6 +21,10 @@ pub fn view(player: &Player) -> Html {
         html! { <><dt>{*name}</dt><dd data-field={*name}>{value.clone()}</dd></> }
     });
     let lost = matches!(message.state, MessageState::Lost(..));
+    // Finding them replays part of the run, which is too slow for every frame.
+    let checks = (!player.playback.is_playing)
+        .then(|| ReceiverChecks::new(&player.session, message.id))
+        .flatten();
     let why = Navigation::Explain(Some(Topic::Message(message.id)));
     html! {
         <div class="sect" data-testid="message" style={message.term.map_or("", term_style)}>
@@ -29,6 +36,7 @@ pub fn view(player: &Player) -> Html {
             {button("btn", tr!("why.page.ask"), why)}
             {error_alert("message-error", player.error_for_view(ViewId::Selected))}
             <dl class="fields">{for fields}</dl>
+            if let Some(checks) = &checks { {view_receiver_checks(checks)} }
             if !player.selection.commands.is_empty() { {view_form(player)} }
         </div>
     }

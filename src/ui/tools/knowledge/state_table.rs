@@ -3,7 +3,9 @@
 use super::diagram::view_term_colored_sentence;
 use super::{CROWDED_MEMBER_COUNT, Message, State};
 use crate::raft::Index;
-use crate::ui::components::{button, cell_aria_label, cell_state_attribute, cell_text, term_style};
+use crate::ui::components::{
+    button, cell_aria_label, cell_state_attribute, cell_text, term_style, view_cell_content,
+};
 use crate::view::LogCell;
 use crate::view::knowledge::{Knowledge, Peer};
 use crate::words::tr;
@@ -52,8 +54,8 @@ fn view_own_log(known: &Knowledge, me: &Peer) -> Html {
     let entry = |(index, cell): &(Index, LogCell)| {
         html! {
             <span class="entry" style={term_style(cell.term)} role="img" aria-label={cell_aria_label(index.0, cell)}>
-                <span class="index">{index.to_string()}if cell.term.0 > 0 { <b>{format!(" T{}", cell.term)}</b> }</span>
-                <span class="cell" data-state={cell_state_attribute(cell.state)}>{cell_text(cell)}</span>
+                <span class="index">{index.to_string()}</span>
+                <span class="cell" data-state={cell_state_attribute(cell.state)}>{view_cell_content(cell, cell_text(cell))}</span>
             </span>
         }
     };

@@ -54,6 +54,8 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
     let mut nodes = world.members().map(|member| Some(member.server()?.node()));
     let logs = parts.contains(&UiPart::Log);
     match symbol {
+        // The *Logs* view has its own legend.
+        _ if parts.contains(&UiPart::LogsView) => false,
         LegendSymbol::Leader | LegendSymbol::Term => world.leader().is_some(),
         LegendSymbol::Follower | LegendSymbol::Timer => {
             nodes.flatten().any(|node| node.role() == Role::Follower)

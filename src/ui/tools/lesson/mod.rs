@@ -391,7 +391,9 @@ impl State {
             }
             _ => !CERTAINTY_UI_PARTS.contains(&part),
         });
+        let is_enlarged = part == UiPart::Log && self.step_mentions_ui_part(UiPart::LogsView);
         !self.shows_rules_table()
+            && !is_enlarged
             && (self.step_mentions_ui_part(part) || is_kept && self.has_introduced_ui_part(part))
     }
 

@@ -1,5 +1,5 @@
 //! Mouse and keyboard handlers of the log matrix. Hovering or focusing a cell shows its entry's tooltip, and a click
-//! opens the entry's *Why?* explanation.
+//! opens the entry's *Why?* explanation. A click on a collapsed range expands it.
 //!
 //! There are many cells, so the listeners are on the matrix (event delegation).
 
@@ -30,17 +30,33 @@ fn parse_attribute(element: &Element, name: &str) -> Option<u64> {
     element.get_attribute(name)?.parse().ok()
 }
 
-/// Returns the message that opens the *Why?* panel for a log entry. `target` is a DOM node in the entry's cell.
-fn explain_entry_message(target: Option<EventTarget>) -> Option<Navigation> {
-    let entry = entry_at_event_target(target)?;
-    let topic = Topic::Entry(entry.index, entry.term);
-    Some(Navigation::Explain(Some(topic)))
+/// Opens *Why?* for the entry at an event's target, or passes the last index of a collapsed range to `expand`. Returns
+/// `None` if the target is in neither.
+fn activate(event: &Event, expand: &Callback<u64>) -> Option<()> {
+    if let Some(entry) = entry_at_event_target(event.target()) {
+        dispatcher().emit(Navigation::Explain(Some(Topic::Entry(
+            entry.index,
+            entry.term,
+        ))));
+        return Some(());
+    }
+    let range = event
+        .target_dyn_into::<Element>()?
+        .closest(".collapsed")
+        .ok()??;
+    // The range is about to leave the DOM.
+    focus(&range.closest(".scroller").ok()??);
+    expand.emit(parse_attribute(&range, "data-index")?);
+    Some(())
 }
 
-pub fn handle_click(event: MouseEvent) {
-    if let Some(message) = explain_entry_message(event.target()) {
-        dispatcher().emit(message);
-    }
+fn focus(element: &Element) {
+    // An SVG element has the same method, and focusing doesn't fail.
+    let _ = element.unchecked_ref::<HtmlElement>().focus();
+}
+
+pub fn on_click(expand: Callback<u64>) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| _ = activate(&event, &expand))
 }
 
 pub fn handle_hover(event: MouseEvent) {
@@ -57,12 +73,9 @@ pub fn handle_mouse_leave(_: MouseEvent) {
 
 /// Handles a key press in the log matrix: arrows move the focus, Enter and Space open *Why?*, Escape closes the
 /// tooltip.
-pub fn handle_key_down(event: &KeyboardEvent, selected: NodeId) {
+pub fn handle_key_down(event: &KeyboardEvent, selected: NodeId, expand: &Callback<u64>) {
     match &event.key()[..] {
-        "Enter" | " " => match explain_entry_message(event.target()) {
-            Some(message) => dispatcher().emit(message),
-            None => return,
-        },
+        "Enter" | " " if activate(event, expand).is_some() => {}
         // No `prevent_default`: the app also handles Escape, to close other things.
         "Escape" => return dispatcher().emit(Message::Hover(None)),
         key @ ("ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown") => {
@@ -70,7 +83,7 @@ pub fn handle_key_down(event: &KeyboardEvent, selected: NodeId) {
                 return;
             };
             // The browser scrolls to the focused cell by itself.
-            let _ = cell.focus();
+            focus(&cell);
         }
         _ => return,
     }
@@ -78,21 +91,25 @@ pub fn handle_key_down(event: &KeyboardEvent, selected: NodeId) {
 }
 
 /// Returns the cell that an arrow key moves to. If no cell has the focus, returns the `selected` member's last cell.
-fn adjacent_cell(event: &KeyboardEvent, key: &str, selected: NodeId) -> Option<HtmlElement> {
+fn adjacent_cell(event: &KeyboardEvent, key: &str, selected: NodeId) -> Option<Element> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
-    let Ok(Some(cell)) = target.closest(".cell") else {
-        let last = format!(".logrow[data-member=\"{selected}\"] .cell:last-child");
+    let Ok(Some(cell)) = target.closest("[data-index]") else {
+        let last = format!(".logrow[data-member=\"{selected}\"] [data-index]:last-child");
         let matrix = target.closest(".scroller").ok()??;
-        return matrix.query_selector(&last).ok()??.dyn_into().ok();
+        // That member's row may be out of view.
+        return matrix
+            .query_selector(&last)
+            .ok()?
+            .or(matrix.query_selector(".cell").ok()?);
+    };
+    let row = cell.closest(".logrow").ok()??;
+    let row = match key {
+        "ArrowLeft" => return cell.previous_element_sibling(),
+        "ArrowRight" => return cell.next_element_sibling(),
+        "ArrowUp" => row.previous_element_sibling()?,
+        _ => row.next_element_sibling()?,
     };
     let index = parse_attribute(&cell, "data-index")?;
-    let row = cell.closest(".logrow").ok()??;
-    let (row, index) = match key {
-        "ArrowLeft" => (row, index.checked_sub(1)?),
-        "ArrowRight" => (row, index + 1),
-        "ArrowUp" => (row.previous_element_sibling()?, index),
-        _ => (row.next_element_sibling()?, index),
-    };
-    let selector = format!("[data-index=\"{index}\"]");
-    row.query_selector(&selector).ok()??.dyn_into().ok()
+    row.query_selector(&format!("[data-index=\"{index}\"]"))
+        .ok()?
 }

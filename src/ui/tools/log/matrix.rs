@@ -1,29 +1,28 @@
 //! The log matrix: a grid of Raft log entries with one row per member and one column per log index.
 //!
-//! Scrolling is virtualized: only the columns in or near the viewport are in the DOM.
+//! Columns collapse to fit its width. A click on a collapsed range shows them all, until the user scrolls back to the end.
 
 use super::cell_events;
-use super::row::{LogRowProps, cells_style};
+use super::matrix_columns::{MatrixColumns, MatrixContent};
+use super::row::LogRowProps;
 use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeObserver;
-use crate::ui::player::Player;
+use crate::ui::components::on_click;
+use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
+use crate::view::log_columns::common_prefix_len;
 use crate::view::{CellState, LogRow, MemberView};
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The number of extra columns rendered beyond each edge of the viewport.
-const OVERSCAN_COLUMNS: usize = 4;
-/// The default width of a log matrix column, including the gap between columns, in CSS pixels.
-const COLUMN_PX: u32 = 59;
-const WIDE_COLUMN_PX: u32 = 84;
-/// The minimum width at which the log matrix can use `WIDE_COLUMN_PX`: room for the row headers and five wide columns.
-const MIN_WIDE_LAYOUT_PX: i32 = 92 + 5 * 84;
-/// The width of the row headers (member names) in the log matrix variant whose cells show written values. This width
-/// and `MIN_VALUE_COLUMN_PX` must match the style sheet.
-const VALUE_ROW_HEADER_PX: i32 = 52;
-const MIN_VALUE_COLUMN_PX: i32 = 44;
+/// The least and the greatest width of a column with values, including the gap between columns, in CSS pixels.
+const COLUMN_PX: (u32, u32) = (74, 80);
+const WIDE_COLUMN_PX: (u32, u32) = (74, 104);
+/// The least width of a column in the playground, whose cells leave out the usual key.
+const MIN_VALUE_COLUMN_PX: u32 = 54;
+/// The width that is assumed for the cells until it has been measured.
+const INITIAL_WIDTH_PX: u32 = 1_200;
 
 #[derive(Properties, PartialEq)]
 struct LogMatrixProps {
@@ -39,7 +38,8 @@ struct LogMatrixProps {
     pub explained_index: Option<Index>,
     /// The log entries that the lesson or *Why?* highlights. See [`LogRowProps::highlighted_entries`].
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
-    /// Whether to use wide columns if at least five fit.
+    pub has_load: bool,
+    /// Whether to use wide columns if they fit.
     pub prefers_wide: bool,
     /// Whether each cell shows the value that its log entry writes. See [`view_with_values`].
     #[prop_or_default]
@@ -49,45 +49,22 @@ struct LogMatrixProps {
     pub overwritten_cells: Vec<(NodeId, Index)>,
 }
 
-/// The half-open range of columns that are in the DOM, counted from the first column of the log matrix.
-#[derive(Clone, Copy, PartialEq)]
-struct ColumnRange {
-    start_column: usize,
-    end_column: usize,
-}
-
-impl ColumnRange {
-    /// Returns the columns to render for a scroll offset (`left`), viewport `width` and `column` width, in pixels.
-    fn new(left: f64, width: f64, column: u32) -> ColumnRange {
-        let first = (left / f64::from(column)) as usize;
-        let count = (width / f64::from(column)) as usize + 1;
-        // Round, so that the matrix doesn't re-render on every pixel of scrolling.
-        let from = first.saturating_sub(OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
-        let to = (first + count + 2 * OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
-        ColumnRange {
-            start_column: from,
-            end_column: to,
-        }
-    }
-}
-
 enum MatrixMessage {
     Scrolled,
-    /// The matrix or its scroll container was resized. Also sent when the highlighted entries change.
     Resized,
+    /// Shows all columns, and scrolls to this index.
+    Expand(u64),
 }
 
 struct LogMatrix {
     scroller_ref: NodeRef,
-    grid_ref: NodeRef,
-    rendered_columns: ColumnRange,
-    column_width: u32,
-    /// Whether the matrix scrolls automatically to keep the latest entries visible.
-    follows_tail: bool,
-    /// The scroll container's `scrollWidth` at the last resize, in pixels.
-    content_width: i32,
-    client_width: i32,
-    resize_observers: Option<[SizeObserver; 2]>,
+    /// The width that is left for the cells.
+    width: u32,
+    /// The scroll offset while all columns are shown.
+    scroll_left: Option<u32>,
+    /// Whether `scroll_left` has yet to be applied to the DOM.
+    needs_scroll: bool,
+    resize_observer: Option<SizeObserver>,
 }
 
 /// The variant of the log matrix to render.
@@ -112,7 +89,8 @@ pub fn view(player: &Player, style: MatrixStyle) -> Html {
     };
     html! {
         <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member}
-            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide={wide} />
+            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide={wide}
+            has_load={frame.clients.iter().any(|it| it.load.is_some())} />
     }
 }
 
@@ -123,7 +101,7 @@ pub fn view_with_values(player: &Player) -> Html {
     let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
         <LogMatrix index_range={frame.log_range} last_certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
-            selected_member={player.selected_member} explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide=false shows_values=true overwritten_cells={overwritten} />
+            selected_member={player.selected_member} explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} has_load=false prefers_wide=false shows_values=true overwritten_cells={overwritten} />
     }
 }
 
@@ -131,7 +109,7 @@ pub fn view_with_values(player: &Player) -> Html {
 /// member, the term comes from that member's log. Otherwise it is `None`, which matches any entry at the index.
 ///
 /// While *Why?* explains a sentence about an entry, only that entry is highlighted.
-fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
+pub(super) fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
     let is_explained = player.explains_status_line && player.is_why_open;
     if let Some((index, term)) = player.narration.entry.filter(|_| is_explained) {
         return vec![(index, Some(term))];
@@ -157,13 +135,10 @@ impl Component for LogMatrix {
     fn create(_: &Context<Self>) -> Self {
         LogMatrix {
             scroller_ref: NodeRef::default(),
-            grid_ref: NodeRef::default(),
-            rendered_columns: ColumnRange::new(0.0, 1200.0, COLUMN_PX),
-            column_width: COLUMN_PX,
-            follows_tail: true,
-            content_width: 0,
-            client_width: 0,
-            resize_observers: None,
+            width: INITIAL_WIDTH_PX,
+            scroll_left: None,
+            needs_scroll: false,
+            resize_observer: None,
         }
     }
 
@@ -171,60 +146,54 @@ impl Component for LogMatrix {
         let Some(element) = self.scroller_ref.cast::<Element>() else {
             return false;
         };
-        let available = element.client_width();
+        let before = self.columns(ctx.props());
         match event {
             MatrixMessage::Resized => {
-                (self.content_width, self.client_width) = (element.scroll_width(), available);
-                // Once the whole log fits, as at the start of a run, follow new entries again.
-                self.follows_tail |= self.content_width <= available;
-                self.auto_scroll(ctx.props(), &element);
+                let header = element.query_selector("[role=rowheader]").ok().flatten();
+                self.width = (element.client_width() - header.map_or(0, |it| it.client_width()))
+                    .max(0) as u32;
             }
-            // The scroll to a highlighted entry came from `auto_scroll`, not from the user.
-            MatrixMessage::Scrolled if !ctx.props().highlighted_entries.is_empty() => {}
-            // The browser scrolled because of a resize. `Resized` follows.
-            MatrixMessage::Scrolled
-                if (element.scroll_width(), available)
-                    != (self.content_width, self.client_width) => {}
             MatrixMessage::Scrolled => {
-                self.follows_tail = self.content_width - element.scroll_left() - available
-                    < self.column_width as i32;
+                let is_at_end =
+                    element.scroll_left() + element.client_width() + 1 >= element.scroll_width();
+                self.scroll_left = self
+                    .scroll_left
+                    .and((!is_at_end).then(|| element.scroll_left().max(0) as u32));
+            }
+            MatrixMessage::Expand(index) => {
+                let content = self.content(ctx.props());
+                let right = (index + 1).min(content.last).saturating_sub(content.first) as u32
+                    * content.value_widths.1;
+                (self.scroll_left, self.needs_scroll) =
+                    (Some(right.saturating_sub(self.width)), true);
             }
         }
-        let column = if ctx.props().shows_values {
-            // Five columns fill the width, or fewer if five don't fit.
-            let cells = (available - VALUE_ROW_HEADER_PX).max(MIN_VALUE_COLUMN_PX);
-            (cells / (cells / MIN_VALUE_COLUMN_PX).min(5)) as u32
-        } else if ctx.props().prefers_wide && available >= MIN_WIDE_LAYOUT_PX {
-            WIDE_COLUMN_PX
-        } else {
-            COLUMN_PX
-        };
-        let left = f64::from(element.scroll_left());
-        let view = ColumnRange::new(left, f64::from(available), column);
-        let changed = (view, column) != (self.rendered_columns, self.column_width);
-        (self.rendered_columns, self.column_width) = (view, column);
-        changed
+        self.columns(ctx.props()) != before
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &LogMatrixProps) -> bool {
-        if ctx.props().highlighted_entries != before.highlighted_entries {
-            ctx.link().send_message(MatrixMessage::Resized);
+        let props = ctx.props();
+        if props.highlighted_entries != before.highlighted_entries
+            || props.index_range.1 < before.index_range.1
+        {
+            self.scroll_left = None;
         }
         true
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        if !first {
+        let Some(element) = self.scroller_ref.cast::<Element>() else {
             return;
-        }
-        // Reading the width here would force a synchronous layout. A `ResizeObserver` reports it after layout.
-        let observe = |node: &NodeRef| {
-            let link = ctx.link().clone();
-            let on_resize = move |_, _| link.send_message(MatrixMessage::Resized);
-            Some(SizeObserver::new(node.cast::<Element>()?, on_resize))
         };
-        let observers = observe(&self.grid_ref).zip(observe(&self.scroller_ref));
-        self.resize_observers = observers.map(<[SizeObserver; 2]>::from);
+        if std::mem::take(&mut self.needs_scroll) {
+            element.set_scroll_left(self.scroll_left.unwrap_or(0) as i32);
+        }
+        if first {
+            let link = ctx.link().clone();
+            self.resize_observer = Some(SizeObserver::new(element, move |_, _| {
+                link.send_message(MatrixMessage::Resized)
+            }));
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -235,16 +204,25 @@ impl Component for LogMatrix {
         } else {
             "logs"
         };
+        let (columns, expand) = (
+            self.columns(props),
+            ctx.link().callback(MatrixMessage::Expand),
+        );
         let head = html! { <><h2>{tr!("log.title")}</h2><span class="legend">{tr!("value.log-legend")}</span></> };
         html! {
-            <section class={classes!(class, dense.then_some("dense"))} id="sheet-log"
-                style={format!("--column:{}px", self.column_width)} aria-label={tr!("log.title")}>
-                if props.shows_values { {head} } else { <div class="sheet-head">{head}</div> }
+            <section class={classes!(class, dense.then_some("dense"), (!columns.has_values).then_some("terms-only"))} id="sheet-log"
+                style={format!("--column:{}px", columns.column_width)} aria-label={tr!("log.title")}>
+                if props.shows_values {
+                    {head}
+                    <button type="button" class="pg-link" data-press="enlarge" onclick={on_click(Navigation::OpenView(ViewId::Logs))}>{tr!("log.enlarge")}</button>
+                } else {
+                    <div class="sheet-head">{head}</div>
+                }
                 <div class="scroller" ref={&self.scroller_ref} tabindex="0" role="group"
                     aria-label={tr!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
-                    onclick={cell_events::handle_click} onmouseover={cell_events::handle_hover} onfocusin={cell_events::handle_focus} onmouseleave={cell_events::handle_mouse_leave}
-                    onkeydown={move |event| cell_events::handle_key_down(&event, selected)}>
-                    {self.view_grid(props)}
+                    onclick={cell_events::on_click(expand.clone())} onmouseover={cell_events::handle_hover} onfocusin={cell_events::handle_focus} onmouseleave={cell_events::handle_mouse_leave}
+                    onkeydown={move |event| cell_events::handle_key_down(&event, selected, &expand)}>
+                    {LogMatrix::view_grid(props, &columns)}
                 </div>
             </section>
         }
@@ -252,35 +230,44 @@ impl Component for LogMatrix {
 }
 
 impl LogMatrix {
-    /// Scrolls to the first highlighted entry, or else to the latest entries if `follows_tail` is set.
-    fn auto_scroll(&self, props: &LogMatrixProps, element: &Element) {
-        let end = self.content_width - element.client_width();
-        let first = props
+    fn content(&self, props: &LogMatrixProps) -> MatrixContent {
+        let (first, last) = (props.index_range.0.0, props.index_range.1.0);
+        let rows: Vec<&LogRow> = props.rows.iter().map(|row| &**row).collect();
+        let highlighted = props
             .highlighted_entries
             .iter()
-            .map(|(index, _)| index)
-            .min();
-        let target = first.map(|entry| entry.0.saturating_sub(props.index_range.0.0) as i32);
-        match target.map(|offset| offset * self.column_width as i32) {
-            Some(left) => element.set_scroll_left(left.min(end)),
-            None if self.follows_tail => element.set_scroll_left(end),
-            None => {}
+            .map(|(index, _)| *index)
+            .chain(props.explained_index);
+        MatrixContent {
+            first,
+            last,
+            first_difference: first + common_prefix_len(&rows) as u64,
+            highlighted: highlighted.min().map(|index| index.0),
+            value_widths: match (props.shows_values, props.prefers_wide) {
+                // `start/welcome.css` has the same greatest width.
+                (true, _) => (
+                    MIN_VALUE_COLUMN_PX,
+                    (self.width / 5).max(MIN_VALUE_COLUMN_PX + 6),
+                ),
+                (_, true) => WIDE_COLUMN_PX,
+                _ => COLUMN_PX,
+            },
+            has_load: props.has_load,
+            width: self.width,
         }
     }
 
-    fn view_grid(&self, props: &LogMatrixProps) -> Html {
+    fn columns(&self, props: &LogMatrixProps) -> MatrixColumns {
+        let content = self.content(props);
+        self.scroll_left
+            .map_or_else(|| content.fitted(), |left| content.scrolled_to(left))
+    }
+
+    fn view_grid(props: &LogMatrixProps, columns: &MatrixColumns) -> Html {
         let (first, last) = (props.index_range.0.0, props.index_range.1.0);
         let count = (last + 1).saturating_sub(first) as usize;
-        let (from, to) = (
-            self.rendered_columns.start_column.min(count),
-            self.rendered_columns.end_column.min(count),
-        );
         let head = HeaderProps {
-            first_index: first,
-            start_column: from,
-            end_column: to,
-            column_count: count,
-            column_width: self.column_width,
+            columns: columns.clone(),
             // Clamped, so that a change beyond the last column doesn't re-render the header.
             last_certain_index: props.last_certain_index.min(props.index_range.1),
         };
@@ -292,8 +279,7 @@ impl LogMatrix {
                 term: member.term,
                 role: member.role,
                 first_index: first,
-                rendered_columns: (from, to),
-                column_width: self.column_width,
+                columns: columns.clone(),
                 is_selected: props.selected_member == row.member,
                 explained_index: props.explained_index,
                 highlighted_entries: props.highlighted_entries.clone(),
@@ -305,7 +291,7 @@ impl LogMatrix {
             keyed_memo(row.member.0, row_props)
         });
         html! {
-            <div class="matrix" ref={&self.grid_ref} role="grid" aria-label={tr!("log.title")}
+            <div class="matrix" role="grid" aria-label={tr!("log.title")}
                 aria-colcount={(count + 1).to_string()}>
                 {memo(head)}
                 {for rows}
@@ -317,18 +303,17 @@ impl LogMatrix {
 /// Props of the log matrix's header row, which shows the log indexes.
 #[derive(PartialEq)]
 struct HeaderProps {
-    first_index: u64,
-    start_column: usize,
-    end_column: usize,
-    column_count: usize,
-    column_width: u32,
+    columns: MatrixColumns,
     last_certain_index: Index,
 }
 
 impl Memo for HeaderProps {
     fn view(&self) -> Html {
-        let numbers = (self.start_column..self.end_column).map(|i| {
-            let index = self.first_index + i as u64;
+        let numbers = self.columns.rendered.iter().map(|column| {
+            let index = column.first;
+            if column.is_collapsed {
+                return html! { <span class="collapsed" role="columnheader" key={index} data-index={column.last.to_string()}>{"…"}</span> };
+            }
             let is_certain = index <= self.last_certain_index.0;
             html! {
                 <span class="index" role="columnheader" key={index} data-certain={is_certain.then_some("true")}
@@ -338,10 +323,10 @@ impl Memo for HeaderProps {
         html! {
             <div class="logrow head" role="row">
                 <span class="rowname" role="columnheader">{tr!("look.member")}</span>
-                if self.column_count == 0 {
+                if self.columns.rendered.is_empty() {
                     <span class="empty" role="columnheader">{tr!("log.empty")}</span>
                 } else {
-                    <div class="cells" style={cells_style(self.start_column, self.column_count, self.column_width)}>{for numbers}</div>
+                    <div class="cells" style={self.columns.style.clone()}>{for numbers}</div>
                 }
             </div>
         }
@@ -355,13 +340,6 @@ mod tests {
     use crate::lessons::Highlight;
     use crate::timeline::Session;
     use crate::ui::player::Highlights;
-
-    #[test]
-    fn only_visible_columns_are_rendered() {
-        let view = ColumnRange::new(59.0 * 1000.0, 590.0, 59);
-        assert!(view.start_column <= 1000 && view.start_column >= 990);
-        assert!(view.end_column >= 1011 && view.end_column <= 1025);
-    }
 
     #[test]
     fn highlighting_an_entry_and_a_member_selects_that_members_term() {
@@ -384,10 +362,5 @@ mod tests {
         let entries = highlight(vec![member.clone(), first]);
         assert_eq!(entries, [(Index(1), Some(Term(1)))]);
         assert_eq!(highlight(vec![member]), []);
-    }
-
-    #[test]
-    fn scrolling_one_pixel_keeps_the_column_range() {
-        assert!(ColumnRange::new(100.0, 590.0, 59) == ColumnRange::new(101.0, 590.0, 59));
     }
 }

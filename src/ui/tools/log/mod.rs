@@ -1,9 +1,12 @@
 //! The log tool: the Raft logs of all members, one row each. Hovering or focusing an entry shows its history in a
 //! tooltip; a click opens the *Why?* explanation of whether it is committed.
+//!
+//! `matrix` is the small table beside the stage. `enlarged` is the *Logs* view, which takes the stage's place.
 
 mod cell_events;
+pub mod enlarged;
 mod matrix;
-mod print_table;
+mod matrix_columns;
 mod row;
 mod tooltip;
 
@@ -12,7 +15,6 @@ use crate::ui::player::{Chunk, Player, Tool};
 use crate::ui::scheduler::{Shared, memo};
 use crate::view::inspector::why::entry_history;
 pub use matrix::{MatrixStyle, view, view_with_values};
-pub use print_table::view_print_table;
 use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 
@@ -20,6 +22,12 @@ use yew::prelude::*;
 pub enum Message {
     /// Shows the tooltip of a log entry. `None` closes the tooltip.
     Hover(Option<HoveredEntry>),
+    /// Reports the width and height of the *Logs* view.
+    Resized(u32, u32),
+    /// Reports the vertical scroll offset of the *Logs* view.
+    Scrolled(u32),
+    /// Moves the *Logs* view to an index, or back to the latest entries.
+    MoveTo(Option<u64>),
 }
 
 /// The log entry whose cell is hovered or focused.
@@ -36,14 +44,22 @@ pub struct HoveredEntry {
 pub struct State {
     hovered: Option<HoveredEntry>,
     tooltip_props: Option<Shared<EntryTooltipProps>>,
+    enlarged: enlarged::ViewState,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Core;
 
-    fn update(&mut self, Message::Hover(hovered): Message, _: &mut Player) {
-        self.hovered = hovered;
+    fn update(&mut self, message: Message, _: &mut Player) {
+        match message {
+            Message::Hover(hovered) => self.hovered = hovered,
+            Message::Resized(width, height) => {
+                self.enlarged.size = Some((width.into(), height.into()))
+            }
+            Message::Scrolled(top) => self.enlarged.scroll_top = top,
+            Message::MoveTo(index) => self.enlarged.anchor = index,
+        }
     }
 
     fn refresh(&mut self, player: &Player) {
@@ -56,7 +72,7 @@ impl Tool for State {
     }
 
     fn reset(&mut self) {
-        *self = State::default();
+        (self.hovered, self.tooltip_props, self.enlarged.anchor) = (None, None, None);
     }
 }
 

@@ -1,23 +1,18 @@
 //! One member's row of the log matrix.
 
+use super::matrix_columns::MatrixColumns;
 use crate::raft::{Index, Term};
 use crate::ui::components::{
-    cell_aria_label, cell_state_attribute, cell_text, role_attribute, term_style,
+    cell_aria_label, cell_state_attribute, cell_text, role_attribute, term_style, view_cell_content,
 };
 use crate::ui::scheduler::{Memo, Shared};
+use crate::view::log_columns::Column;
 use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The length above which a value gets a smaller font, so that an entry such as `age=ann` fits into its cell.
-const MAX_SHORT_VALUE_BYTES: usize = 5;
-
-/// Returns the inline CSS for a row of `count` cells, each `column` pixels wide. The first `from` cells are not
-/// rendered, so left padding takes their place.
-pub fn cells_style(from: usize, count: usize, column: u32) -> String {
-    let (left, width) = (from * column as usize, count * column as usize);
-    format!("padding-left:{left}px;width:{width}px")
-}
+const MAX_SHORT_VALUE_BYTES: usize = 4;
 
 #[derive(PartialEq)]
 pub struct LogRowProps {
@@ -25,11 +20,9 @@ pub struct LogRowProps {
     pub name: String,
     pub term: Term,
     pub role: RoleView,
-    /// The log index of the first column.
+    /// The log index of the first of `row`'s cells.
     pub first_index: u64,
-    /// The half-open range of columns to render, counted from the first column.
-    pub rendered_columns: (usize, usize),
-    pub column_width: u32,
+    pub columns: MatrixColumns,
     pub is_selected: bool,
     /// The index of the log entry whose *Why?* explanation is open.
     pub explained_index: Option<Index>,
@@ -44,11 +37,14 @@ pub struct LogRowProps {
 impl Memo for LogRowProps {
     fn view(&self) -> Html {
         let cells = &self.row.cells;
-        let (from, to) = (
-            self.rendered_columns.0,
-            self.rendered_columns.1.min(cells.len()),
-        );
-        let shown = (from..to).map(|i| self.view_cell(self.first_index + i as u64, &cells[i]));
+        let shown = self.columns.rendered.iter().map(|column| {
+            let cell = &cells[(column.first - self.first_index) as usize];
+            if column.is_collapsed {
+                view_collapsed(column, cell)
+            } else {
+                self.view_cell(column.first, cell)
+            }
+        });
         let crashed = (self.role == RoleView::Crashed).then_some("crashed");
         html! {
             <div class={classes!("logrow", crashed, self.is_selected.then_some("selected"))} role="row" data-role={role_attribute(self.role)} data-member={self.row.member.to_string()}>
@@ -56,7 +52,7 @@ impl Memo for LogRowProps {
                     <b>{self.name.clone()}</b>{" "}
                     <span class="term" style={term_style(self.term)}>{format!("T{}", self.term)}</span>
                 </span>
-                <div class="cells" style={cells_style(from.min(cells.len()), cells.len(), self.column_width)}>{for shown}</div>
+                <div class="cells" style={self.columns.style.clone()}>{for shown}</div>
             </div>
         }
     }
@@ -73,16 +69,32 @@ impl LogRowProps {
         let emphasis =
             (is_highlighted || self.explained_index == Some(Index(index))).then_some("asked");
         let is_overwritten = self.overwritten_indexes.contains(&Index(index));
-        let label = if is_overwritten {
-            tr!("value.overwritten", index = index, label = cell.label)
-        } else {
-            cell_aria_label(index, cell)
-        };
         let has_value = self.shows_values && cell.state != CellState::Snapshot;
-        let text = if has_value {
+        let text = if !self.columns.has_values {
+            String::new()
+        } else if has_value {
             cell.label.clone()
         } else {
             cell_text(cell)
+        };
+        let label = if is_overwritten {
+            tr!(
+                "log.cell-overwritten",
+                index = index,
+                term = cell.term,
+                label = cell.label
+            )
+        } else if text != cell.label && !text.is_empty() && cell.label.ends_with(&text) {
+            // An accessible name has to contain the visible text, which leaves out the key.
+            cell_aria_label(
+                index,
+                &LogCell {
+                    label: format!("{text} ({})", cell.label),
+                    ..*cell
+                },
+            )
+        } else {
+            cell_aria_label(index, cell)
         };
         let is_no_op = text == tr!("value.no-op");
         let class = classes!(
@@ -95,7 +107,16 @@ impl LogRowProps {
         html! {
             <span {class} role="gridcell" key={index} style={term_style(cell.term)}
                 tabindex="-1" data-index={index.to_string()} data-state={cell_state_attribute(cell.state)}
-                data-term={cell.term.to_string()} aria-label={label}>{text}</span>
+                data-term={cell.term.to_string()} aria-label={label}>{view_cell_content(cell, text)}</span>
         }
+    }
+}
+
+fn view_collapsed(column: &Column, first: &LogCell) -> Html {
+    let label = tr!("log.collapsed", first = column.first, last = column.last);
+    html! {
+        <span class="collapsed" role="gridcell" key={column.first} tabindex="-1" data-index={column.last.to_string()} title={label.clone()} aria-label={label}>
+            if first.state != CellState::Missing { {"…"} }
+        </span>
     }
 }

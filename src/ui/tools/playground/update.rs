@@ -133,8 +133,13 @@ impl State {
     fn start_new_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
         let initial = self.initial_session.as_deref();
         let initial = initial.filter(|s| s.options().members == members).cloned();
-        let session = initial
-            .unwrap_or_else(|| playground::new_cluster_with_version(members, EtcdVersion::LATEST));
+        let session = initial.unwrap_or_else(|| {
+            if player.session.world().uses_paper_preset() && !with_tour {
+                playground::new_paper_cluster(members)
+            } else {
+                playground::new_cluster_with_version(members, EtcdVersion::LATEST)
+            }
+        });
         player.replace_session(session, player.playback.is_playing);
         self.init_for_session(player, with_tour);
         player.emit(Effect::ClusterRestarted);

@@ -6,12 +6,17 @@ mod tests;
 
 use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
-use crate::ui::player::{Effect, Player, Tool};
+use crate::ui::browser::media_matches;
+use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId};
 use crate::view::scenarios::{
-    ScriptProgress, ScriptTimeline, load_recording, script_progress, script_timeline,
+    PaperOpening, ScriptProgress, ScriptTimeline, load_recording, script_progress, script_timeline,
+    translate_comment,
 };
 use crate::words::tr;
 use yew::Html;
+
+/// Media query for windows in which a figure of logs needs the sidebar's place. Its captions then appear above it.
+const NO_ROOM_FOR_FIGURE_QUERY: &str = "(width < 100em)";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
@@ -138,16 +143,37 @@ impl State {
         self.active.is_some() && !self.shows_list
     }
 
+    /// Returns the script's comment at the playhead, unless the user has left the scripted run.
+    pub fn current_caption(&self) -> Option<&'static str> {
+        let active = self.active.as_ref().filter(|it| !it.progress.is_own)?;
+        let steps = active.script_steps().steps;
+        let current = steps.get(active.progress.done).or(steps.last())?;
+        let lines = active.scenario.script.lines().zip(1..=current.line);
+        let (english, line) = lines
+            .filter_map(|(text, line)| Some((text.strip_prefix("# ")?, line)))
+            .last()?;
+        Some(translate_comment(active.scenario, line, english))
+    }
+
     fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {
-        let session = match load_recording(scenario) {
+        let mut session = match load_recording(scenario) {
             Ok((session, _)) => session,
             Err(error) => return player.emit(Effect::ShowOpenError(error)),
         };
         self.pending_scenario = Some(ActiveScenario::new(scenario, session.current_branch()));
         let title = tr(scenario.title);
         player.status = Some(tr!("scenario.opened", title = title));
-        player.emit(Effect::ReplaceSession(Box::new(session), true));
-        player.emit(Effect::Focus("#scenario-next"));
+        let opening = PaperOpening::of(scenario);
+        if let Some(opening) = opening {
+            session.seek_position(opening.position);
+            player.status = Some(tr!("scenario.step-keys").to_owned());
+        }
+        player.emit(Effect::ReplaceSession(Box::new(session), opening.is_none()));
+        select_view(opening, player);
+        if opening.is_some_and(|it| it.shows_logs) && media_matches(NO_ROOM_FOR_FIGURE_QUERY) {
+            player.emit(Navigation::CloseView(ViewId::Scenarios));
+        }
+        player.emit(Effect::Focus("#scenario-next, [data-press=step-forward]"));
     }
 
     fn move_to_step(
@@ -186,13 +212,30 @@ impl State {
     }
 
     /// Reactivates a saved scenario after its run has been restored into `player`.
-    pub fn restore(&mut self, saved: SavedScenario, player: &Player) {
+    pub fn restore(&mut self, saved: SavedScenario, player: &mut Player) {
+        let opening = PaperOpening::of(saved.scenario);
+        // Earlier releases recorded these scenarios without the preset. Such a run plays, but today's script isn't its own.
+        if opening.is_some() && !player.session.world().uses_paper_preset() {
+            return;
+        }
+        select_view(opening, player);
         let branch = saved.branch_number.checked_sub(1);
         let branch = branch.and_then(|index| player.session.branches().nth(index));
         // No branch has this id, so a deleted branch is never the current one.
         let branch = branch.map_or(BranchId(u32::MAX), |branch| branch.id);
         self.active = Some(ActiveScenario::new(saved.scenario, branch));
         self.shows_list = saved.shows_list;
+    }
+}
+
+fn select_view(opening: Option<PaperOpening>, player: &mut Player) {
+    let shows_logs = opening.is_some_and(|it| it.shows_logs);
+    if opening.is_some() || player.open_views.contains(&ViewId::Logs) {
+        player.emit(Effect::SetStageView(if shows_logs {
+            ViewId::Logs
+        } else {
+            ViewId::Stage
+        }));
     }
 }
 

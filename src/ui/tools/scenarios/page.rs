@@ -6,7 +6,7 @@ use crate::ui::browser::{reveal_in_container, static_pages_url};
 use crate::ui::components::{button, on_click};
 use crate::view::lesson::faq_url;
 use crate::view::names::format_seconds;
-use crate::view::scenarios::{ScriptProgress, Step, listed_by_theme, translate_comment};
+use crate::view::scenarios::{ScriptProgress, Step, listed_groups, translate_comment};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -30,10 +30,10 @@ fn view_list() -> Html {
             </li>
         }
     };
-    let themes = listed_by_theme().map(|(theme, scenarios)| {
+    let themes = listed_groups().into_iter().map(|(heading, scenarios)| {
         html! {
             <section>
-                <h2>{tr(theme.name())}</h2>
+                <h2>{tr(heading)}</h2>
                 <ul class="scenarios">{for scenarios.iter().map(view_item)}</ul>
             </section>
         }

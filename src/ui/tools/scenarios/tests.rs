@@ -66,7 +66,7 @@ impl Fixture {
         let mut fresh = Fixture::new();
         fresh.load_session(self.player.session.save().replay().unwrap(), false);
         if let Some(saved) = saved {
-            fresh.state.restore(saved, &fresh.player);
+            fresh.state.restore(saved, &mut fresh.player);
             fresh.send(Message::ToggleScript);
         }
         fresh.state.refresh(&fresh.player);

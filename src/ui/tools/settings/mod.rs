@@ -11,7 +11,7 @@ use crate::base::CollectByInsert;
 use crate::cluster::{EtcdVersion, WorldOptions};
 use crate::raft::rules::{Rule, Rules};
 use crate::sim::LinkOptions;
-use crate::timeline::Session;
+use crate::timeline::{Session, Setup};
 use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId};
 use crate::view::Wording;
 use crate::view::commands::CommandTarget;
@@ -36,6 +36,8 @@ pub enum Message {
     SetRandomSeed(Option<u64>),
     /// Selects a preset and discards the edited options.
     SetPreset(Preset),
+    /// Selects the preset *Basic Raft (Figure 2)*, which also changes the rules and the members' names.
+    SetPaperPreset,
     SetEtcdVersion(EtcdVersion),
     SetField(Field, String),
     /// Toggles a boolean option.
@@ -66,6 +68,8 @@ pub struct State {
     seed_input: NumberInputState,
     /// The preset that supplies the value of every option without an override.
     preset: Preset,
+    /// Whether *Basic Raft (Figure 2)* is selected. It builds on [`Preset::Paper`].
+    uses_paper_preset: bool,
     /// The etcd version that the user has chosen, if any. See [`State::etcd_version`].
     chosen_version: Option<EtcdVersion>,
     /// The text of each option that the user has edited or that was loaded from the current run.
@@ -137,13 +141,8 @@ impl Tool for State {
             Message::SetRandomSeed(None) => {
                 self.seed_input.error = Some(tr!("new.no-randomness").to_owned());
             }
-            Message::SetPreset(preset) => {
-                self.preset = preset;
-                self.overrides.clear();
-                if self.placement.is_some() {
-                    self.use_intra_region_latency();
-                }
-            }
+            Message::SetPreset(preset) => self.set_preset(preset, false),
+            Message::SetPaperPreset => self.set_preset(Preset::Paper, true),
             Message::SetEtcdVersion(version) => self.chosen_version = Some(version),
             Message::SetField(field, text) => {
                 if field == Field::ElectionLeast {
@@ -196,7 +195,8 @@ impl State {
     /// chose it here: scenarios, lessons and old links use 3.5 merely because they name no version.
     pub fn load_from_run(&mut self, player: &Player) {
         let options = player.session.options();
-        let preset = Preset::from_options(options);
+        let uses_paper_preset = player.session.world().uses_paper_preset();
+        let preset = Preset::from_options(options).filter(|_| !uses_paper_preset);
         let mut typed = match preset {
             Some(_) => BTreeMap::new(),
             None => field_texts(options),
@@ -207,7 +207,12 @@ impl State {
         *self = State {
             member_count_input: NumberInputState::from_number(options.members),
             seed_input: NumberInputState::from_number(player.session.seed()),
-            preset: preset.unwrap_or_default(),
+            preset: if uses_paper_preset {
+                Preset::Paper
+            } else {
+                preset.unwrap_or_default()
+            },
+            uses_paper_preset,
             chosen_version: self
                 .chosen_version
                 .filter(|chosen| *chosen == player.session.etcd_version()),
@@ -217,6 +222,28 @@ impl State {
             has_kubernetes_demo: player.kubernetes.is_some(),
             ..State::default()
         };
+    }
+
+    fn set_preset(&mut self, preset: Preset, uses_paper_preset: bool) {
+        if uses_paper_preset {
+            self.rules = self.rules.without(Rule::NoopAtStart);
+        } else if self.uses_paper_preset {
+            self.rules = self.rules.with(Rule::NoopAtStart);
+        }
+        (self.preset, self.uses_paper_preset) = (preset, uses_paper_preset);
+        self.overrides.clear();
+        if self.placement.is_some() {
+            self.use_intra_region_latency();
+        }
+    }
+
+    fn preset_options(&self) -> WorldOptions {
+        let options = self.preset.options();
+        if self.uses_paper_preset {
+            options.with_paper_rules()
+        } else {
+            options
+        }
     }
 
     /// Returns the etcd version of the new cluster: the latest, unless the user has chosen another.
@@ -263,7 +290,8 @@ impl State {
     }
 
     fn build_session(&self, options: WorldOptions, seed: u64) -> Result<Session, String> {
-        let session = Session::with_etcd_version(options, seed, self.etcd_version());
+        let setup = Setup::new(self.etcd_version()).with_paper_preset(self.uses_paper_preset);
+        let session = Session::with_setup(options, seed, setup);
         let mut session = session.map_err(|error| error.wording())?;
         if self.uses_kubeadm {
             set_up_by_kubeadm(&mut session).map_err(|error| error.wording())?;
@@ -350,13 +378,20 @@ impl State {
         let distances = distances.unwrap_or_else(|_| OneWayLatencies::uniform(options));
         let has_regions = self.placement.is_some() && !self.uses_kubeadm;
         let too_short = timer_warning(options, &distances).filter(|_| has_regions);
-        let others = warnings_with_latencies(options, &distances);
+        let mut options = options.clone();
+        if self.uses_paper_preset {
+            // The preset leaves these out on purpose.
+            let raft = &mut options.raft;
+            (raft.pre_vote, raft.check_quorum, raft.rules) =
+                (true, true, raft.rules.with(Rule::NoopAtStart));
+        }
+        let others = warnings_with_latencies(&options, &distances);
         too_short.into_iter().chain(others).collect()
     }
 
     /// Parses the form into options and per-field errors. An invalid field keeps the preset's value.
     fn parse_options(&self) -> (WorldOptions, FieldErrors) {
-        let mut options = self.preset.options();
+        let mut options = self.preset_options();
         options.members = parse_members(&self.member_count_input.text).unwrap_or(options.members);
         options.raft.rules = self.rules;
         let typed = self.overrides.iter();
@@ -379,12 +414,12 @@ impl State {
 
     fn field_text(&self, field: Field) -> String {
         let typed = self.overrides.get(&field).cloned();
-        typed.unwrap_or_else(|| field.format_value(&self.preset.options()))
+        typed.unwrap_or_else(|| field.format_value(&self.preset_options()))
     }
 
     /// Returns whether any option in a section differs from the preset.
     fn is_section_changed(&self, section: Section) -> bool {
-        let defaults = self.preset.options();
+        let defaults = self.preset_options();
         let mut fields = section.fields().iter();
         fields.any(|field| {
             let typed = self.overrides.get(field);
@@ -400,11 +435,9 @@ fn field_texts(options: &WorldOptions) -> BTreeMap<Field, String> {
 }
 
 fn toggle_rule(rules: Rules, rule: Rule) -> Rules {
-    let others = rules.switched_off().filter(|other| *other != rule);
-    let with = others.fold(Rules::all(), Rules::without);
     if rules.is_on(rule) {
-        with.without(rule)
+        rules.without(rule)
     } else {
-        with
+        rules.with(rule)
     }
 }

@@ -82,7 +82,7 @@ fn view_rules(state: &State) -> Html {
     let all_on = state.rules.all_on();
     html! {
         <details>
-            {view_section_heading(tr!("set.rules"), !all_on)}
+            {view_section_heading(tr!("set.rules"), state.rules != state.preset_options().raft.rules)}
             <div class="options rules">
                 <p class="faint">{tr!("set.rules-note")}</p>
                 if !all_on { {button("btn ghost", tr!("set.all-rules"), Message::EnableAllRules)} }

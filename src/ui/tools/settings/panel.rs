@@ -68,6 +68,7 @@ impl Memo for PanelProps {
                     <span id="preset">{tr!("set.preset")}</span>
                     {self.view_presets()}
                 </div>
+                if state.uses_paper_preset { <p class="dim">{tr!("preset.basic-raft-note")}</p> }
                 {view_version_select(state.etcd_version())}
                 <label class="switch">
                     <input type="checkbox" checked={state.has_kubernetes_demo} onclick={on_click(Message::ToggleKubernetesDemo)} />
@@ -101,10 +102,15 @@ impl Memo for PanelProps {
 impl PanelProps {
     fn view_presets(&self) -> Html {
         let buttons = Preset::ALL.map(|preset| {
-            let is_chosen = preset == self.state.preset;
+            let is_chosen = preset == self.state.preset && !self.state.uses_paper_preset;
             segment_button(tr(preset.name()), is_chosen, Message::SetPreset(preset))
         });
-        html! { <div class="segments" role="group" aria-labelledby="preset">{for buttons}</div> }
+        let paper = segment_button(
+            tr!("preset.basic-raft"),
+            self.state.uses_paper_preset,
+            Message::SetPaperPreset,
+        );
+        html! { <div class="segments" role="group" aria-labelledby="preset">{for buttons}{paper}</div> }
     }
 }
 

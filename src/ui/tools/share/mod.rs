@@ -265,6 +265,9 @@ impl State {
                 self.link_parameters.push(("play", "no".to_owned()));
             }
         }
+        if self.lesson_to_share().is_none() {
+            self.link_parameters.extend(player.view_parameter());
+        }
         self.link_target = Some(match self.lesson_to_share() {
             Some(lesson) => lesson.content_at_step(1),
             None => player.share_fragment().map(EmbedContent::Run),

@@ -47,8 +47,8 @@ impl PageKind {
                 };
                 return playground_layout::client_card_areas(size, zoom).to_vec();
             }
-            PageKind::Workbench if size.0 < NARROW_WIDTH_PX => (4.0, [(92.0, 46.0), (92.0, 46.0)]),
-            PageKind::Workbench => (8.0, [(160.0, 70.0), (100.0, 50.0)]),
+            PageKind::Workbench if size.0 < NARROW_WIDTH_PX => (4.0, [(132.0, 46.0), (92.0, 46.0)]),
+            PageKind::Workbench => (8.0, [(206.0, 70.0), (100.0, 50.0)]),
         };
         let area = |start: f64, (width, height): (f64, f64)| Rect {
             left: start,

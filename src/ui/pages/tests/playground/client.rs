@@ -60,7 +60,7 @@ fn members_show_the_last_used_key_and_count_the_others() {
         ["age =", "9", "+1 key"]
     );
     assert_eq!(
-        visit.dom.texts("[data-member='1'] .cell")[..3],
+        visit.dom.texts("[data-member='1'] .cell-value")[..3],
         ["no-op", "joe", "age=9"]
     );
     visit.click("read-b");
@@ -113,7 +113,10 @@ fn value_with_an_equals_sign_is_never_shown_as_another_key() {
     visit.assert_shows(".pg-notice", "sent as part of the value");
     visit.assert_shows(STATUS_LINE, "name = age=10");
     visit.wait_for(".pg-response", "name = age=10: ✓ OK");
-    assert_eq!(visit.dom.texts(".cell[data-index='3']"), ["name=age=10"; 5]);
+    assert_eq!(
+        visit.dom.texts(".cell[data-index='3'] .cell-value"),
+        ["name=age=10"; 5]
+    );
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod cards;
 mod client;
 mod experiments;
+mod paper;
 mod playback;
 mod saved_runs;
 
@@ -329,7 +330,10 @@ fn markup_in_a_value_stays_text() {
     visit.wait_for(STATUS_LINE, "it is committed");
     assert_eq!(visit.dom.text("[data-testid=status] code"), value);
     visit.wait(3.0);
-    assert_eq!(visit.dom.texts(".cell[data-index='3']"), [value; 5]);
+    assert_eq!(
+        visit.dom.texts(".cell[data-index='3'] .cell-value"),
+        [value; 5]
+    );
     assert_eq!(visit.dom.texts(".applied title"), [value; 5]);
     assert!(!visit.dom.has("code i, .cell i, .pg-status a"));
 }

@@ -1,0 +1,47 @@
+//! Places the *Logs* view, which any route can show instead of the ring.
+
+use super::{Page, chunks};
+use crate::lessons::UiPart;
+use crate::ui::player::{Chunk, ViewId};
+use crate::ui::tools::{cards, log};
+use crate::view::commands::CommandTarget;
+use yew::prelude::*;
+
+impl Page {
+    /// Returns whether the *Logs* view has the stage. The ring returns while the user chooses the sides of a partition.
+    pub(super) fn shows_logs_view(&self) -> bool {
+        let is_selected = if self.route.is_lesson() {
+            self.tools.lesson.step_mentions_ui_part(UiPart::LogsView)
+        } else {
+            self.layout.stage_view == ViewId::Logs
+        };
+        is_selected && self.route.shows_run() && !self.tools.cards.is_choosing_sides()
+    }
+
+    /// Renders the *Logs* view if it has the stage, and otherwise `ring`.
+    pub(super) fn view_logs_or(&self, ring: impl FnOnce() -> Html) -> Html {
+        let chunk = if self.is_playground() {
+            Chunk::Explore
+        } else {
+            Chunk::Controls
+        };
+        if self.shows_logs_view() {
+            self.view_when_loaded(chunk, chunks::controls::view_logs)
+        } else {
+            ring()
+        }
+    }
+
+    pub(super) fn view_logs(&self, has_question: bool) -> Html {
+        let open_member = match self.tools.cards.target {
+            Some(CommandTarget::Member(id)) => Some(id),
+            _ => None,
+        };
+        log::enlarged::view(&self.tools.log, &self.player, open_member, has_question)
+    }
+
+    /// Renders the checks of the message that was just delivered, for which the small log has made room.
+    pub(super) fn view_latest_checks(&self) -> Html {
+        cards::view_just_delivered(&self.tools.cards, &self.player)
+    }
+}

@@ -1,0 +1,112 @@
+//! A cell of the *Logs* view.
+
+use super::{view_lines, view_rect, view_text};
+use crate::ui::components::{cell_aria_label, cell_state_attribute, cell_text, term_style};
+use crate::view::logs_view::{Cell, Layout};
+use crate::view::replication::truncate;
+use crate::view::{CellState, LogCell};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The width of a character of a value.
+const CHAR_WIDTH: f64 = 6.7;
+
+pub fn view_cell(cell: &Cell, position: usize, layout: &Layout, is_highlighted: bool) -> Html {
+    let (column, entry) = (cell.column, &cell.entry);
+    let (left, top, centre, middle) = (
+        layout.column_left(position),
+        layout.cell_top,
+        layout.column_centre(position),
+        layout.cell_middle(),
+    );
+    let (width, height) = (layout.cell_width, layout.cell_height);
+    let corner = width.min(height) / if cell.is_configuration { 2.0 } else { 7.0 };
+    let frame = view_rect(
+        "",
+        (left + 1.0, top + 1.0),
+        (width - 2.0, height - 2.0),
+        corner,
+    );
+    let view_term = |y: f64, text: String| {
+        view_text("cell-term", (centre, y), Some(layout.term_font_size), text)
+    };
+    let (mut class, mut term, mut label) =
+        ("cell", entry.term, cell_aria_label(column.first, entry));
+    let content = if column.is_collapsed {
+        (class, label) = (
+            "collapsed",
+            tr!("log.collapsed", first = column.first, last = column.last),
+        );
+        html! { if entry.state != CellState::Missing { {view_term(middle, "…".to_owned())} } }
+    } else if let Some(deleted) = cell.deleted_term {
+        (class, term, label) = (
+            "cell deleted",
+            deleted,
+            tr!("logs.deleted", index = column.first, term = deleted),
+        );
+        html! { <>{view_lines("strike", &[&[(left + 1.0, top + height - 1.0), (left + width - 1.0, top + 1.0)]])}{view_term(middle, deleted.to_string())}</> }
+    } else if term.0 == 0 {
+        Html::default()
+    } else if layout.stacks_values {
+        let value = fitted_value(entry, width - 6.0);
+        html! { <>{view_term(middle - 6.0, term.to_string())}{view_text("cell-value", (centre, middle + 0.4 * layout.term_font_size + 2.0), None, value)}</> }
+    } else if layout.shows_values {
+        let term_width = 0.65 * layout.term_font_size * term.to_string().len() as f64 + 8.0;
+        let value = fitted_value(entry, width - term_width - 3.0);
+        html! {
+            <>
+                {view_text("cell-term", (left + term_width / 2.0 + 1.0, middle), Some(layout.term_font_size), term.to_string())}
+                {view_text("cell-value", (centre + term_width / 2.0 - 1.0, middle), None, value)}
+            </>
+        }
+    } else {
+        view_term(middle, term.to_string())
+    };
+    html! {
+        <g class={classes!(class, is_highlighted.then_some("asked"), cell.is_configuration.then_some("configuration"))} role="gridcell" tabindex="-1" style={term_style(term)}
+            data-index={column.last.to_string()} data-state={cell_state_attribute(entry.state)} data-term={term.to_string()}>
+            <title>{label}</title>{frame}{content}
+        </g>
+    }
+}
+
+/// Shortens an entry's label to `width` pixels. The key goes first, so that writes to one key still look different.
+fn fitted_value(entry: &LogCell, width: f64) -> String {
+    let limit = (width / CHAR_WIDTH) as usize;
+    let text = match entry.state {
+        CellState::Unsynced => cell_text(&LogCell {
+            state: CellState::Stored,
+            ..entry.clone()
+        }),
+        _ => cell_text(entry),
+    };
+    let value = text
+        .split_once('=')
+        .filter(|it| text.chars().count() > limit && !it.1.is_empty());
+    truncate(value.map_or(&text, |it| it.1), limit)
+}
+
+/// Renders one bar behind the cells that a snapshot has replaced.
+pub fn view_snapshot(cells: &[Cell], layout: &Layout) -> Html {
+    let covered = || {
+        cells
+            .iter()
+            .take_while(|it| it.entry.state == CellState::Snapshot)
+    };
+    let Some(last) = covered().count().checked_sub(1) else {
+        return Html::default();
+    };
+    let is_blank = |cell: &Cell| !cell.column.is_collapsed && cell.entry.term.0 == 0;
+    let start = covered().position(is_blank).unwrap_or(0);
+    let blank_width =
+        covered().skip(start).take_while(|it| is_blank(it)).count() as f64 * layout.column_width;
+    let width = last as f64 * layout.column_width + layout.cell_width;
+    html! {
+        <>
+            {view_rect("snapshot", (layout.cells_left + 1.0, layout.cell_top + 1.0), (width - 2.0, layout.cell_height - 2.0), 2.0)}
+            if blank_width >= 52.0 && !(layout.shows_values && cells[last].entry.term.0 > 0) {
+                {view_text("snapshot-label", (layout.column_left(start) + blank_width / 2.0, layout.cell_middle()), None, tr!("log.snap").to_owned())}
+            }
+        </>
+    }
+}
