@@ -10,12 +10,14 @@ export function firstChunks() {
   const wishes = new URLSearchParams(search);
   const isLesson = hash.startsWith('#l=') || (wishes.has('lesson') && !hash.includes('r='));
   const shown = wishes.get('show');
+  const showsLogs = wishes.get('view') === 'logs';
   let names = tools;
-  if (document.documentElement.dataset.playground) names = wishes.has('experiment') || wishes.has('view') ? ['playground', 'explore'] : ['playground'];
+  if (document.documentElement.dataset.playground) names = wishes.has('experiment') || showsLogs ? ['playground', 'explore'] : ['playground'];
   else if (wishes.has('incident')) names = [...tools, 'incident'];
   else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'teacher'] : ['teacher'];
   else if (isLesson) names = ['lesson'];
   else if (shown !== null) names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
+  if (showsLogs) names = [...names, 'logs'];
   return document.documentElement.lang === 'en' ? names : [...names, 'translations'];
 }
 

@@ -57,7 +57,7 @@ pageTest('a lesson can be used with its first chunks, and what needs more says s
   await page.keyboard.press('Escape');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0);
-  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'teacher', 'console'], 'each once, and neither logs nor translations');
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'teacher', 'console', 'logs'], 'each once, and neither the log analysis nor translations');
 
   await page.locator('.topbar-toggle').click();
   await page.locator('#language').click();

@@ -95,7 +95,7 @@ function texts(page) {
 const same = new RegExp(`^(${[
   'Playground', 'FAQ', 'Menu', // Portuguese has the same words.
   'Quorum', 'OK', '\\? Error: .*', // What etcd says.
-  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'etcdctl', 'match · next',
+  'main', 'evento?', 'log', 'Log', 'Logs', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'etcdctl', 'match · next',
   'T\\d+', '[\\d.,]+ (s|ms)', '[\\d/]+×', 'link', 'put .*', 'get .*', 'del .*', '127\\.0.*', 'Ctrl-C', 'ctrl [ZY]', 'esc', 'space',
   'home', 'end', 'page (up|down)', 'shift.*', 'infra.*↔.*', 'sync.*', 'Snapshots', 'name', 'joe', 'append.*', 'commit \\d+', 'I am .*',
   '[a-z]+(-[a-z]+)+', // The names of rules.

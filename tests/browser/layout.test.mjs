@@ -59,7 +59,7 @@ for (const size of sizes) {
       await page.locator('[data-press=network]').click();
       const controls = [...await boxes(page, '.stagebar .btn'), ...await boxes(page, '.stagewrap > .switch .btn')];
       // A narrow stage shows only the view that it can switch to.
-      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 2 : 3);
+      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 3 : 4);
       const members = await boxes(page, '.member .disc');
       const cards = await boxes(page, '.client rect');
       for (const [i, one] of controls.entries()) {

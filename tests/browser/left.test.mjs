@@ -22,7 +22,7 @@ for (const [width, height, isOpen] of [[1440, 900, true], [1366, 641, true], [12
     // In a small window, the log beside the stage takes up to a third of it.
     assert.ok(stage.width >= Math.min(0.66 * width, 600), `the stage is ${stage.width} px wide`);
     if (!isOpen) return;
-    assert.equal(await page.locator('.scenario').count(), 9);
+    assert.equal(await page.locator('.scenario').count(), 13);
     // Beside the stage, not over it.
     const left = await panel(page).boundingBox();
     assert.ok(left.x === 0 && left.x + left.width <= stage.x + 1);

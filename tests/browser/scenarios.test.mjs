@@ -32,7 +32,7 @@ const toTheEnd = async (page) => {
 for (const [width, height] of sizes) {
   pageTest(`a scenario is opened with one click and played at ${width}x${height}`, { soak: width !== 390, width, height }, async (page) => {
     await open(page);
-    assert.equal(await page.locator('.scenario').count(), 9);
+    assert.equal(await page.locator('.scenario').count(), 13);
     await scenario(page, 'removed-member');
     await pause(page);
     assert.match(await page.getByTestId('scenario').textContent(), /A removed member returns/);
@@ -159,7 +159,7 @@ pageTest('the panel is used with the keyboard alone', { paused: true }, async (p
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await page.getByTestId('scenario').waitFor();
-  assert.equal(await page.getByTestId('scenario').getAttribute('data-scenario'), 'slow-disk-power-failure');
+  assert.equal(await page.getByTestId('scenario').getAttribute('data-scenario'), 'split-vote');
   await until(page, (id) => document.activeElement.id === id, 'scenario-next');
   await page.keyboard.press('Enter');
   await until(page, (id) => document.activeElement.id === id, 'scenario-next');

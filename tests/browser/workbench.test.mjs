@@ -30,7 +30,7 @@ pageTest('the workbench begins with ring, sentence, log, form and timeline; the 
 
 pageTest('the scenarios have groups, and lead to the questions', { ...small, address: '?workbench=scenarios' }, async (page) => {
   await page.locator('.scenario').first().waitFor();
-  assert.deepEqual(await page.locator('#left section h2').allTextContents(), ['Writes and reads', 'Operations and recovery']);
+  assert.deepEqual(await page.locator('#left section h2').allTextContents(), ['From the Raft paper', 'Writes and reads', 'Operations and recovery']);
   const questions = page.getByRole('link', { name: 'More in the FAQ' });
   assert.equal(await questions.evaluate((link) => link.href), new URL('questions/', page.url()).href);
 });

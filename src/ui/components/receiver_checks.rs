@@ -9,13 +9,12 @@ pub fn view_receiver_checks(checks: &ReceiverChecks) -> Html {
         <div class="receiver-checks">
             <p><b>{checks.title.clone()}</b><span>{tr!("receiver.source")}</span></p>
             if let Some(remark) = &checks.remark { <p>{remark.clone()}</p> }
-            <ol>{for checks.checks.iter().zip(1..).map(view_check)}</ol>
+            <ol>{for checks.checks.iter().map(view_check)}</ol>
         </div>
     }
 }
 
-/// Renders a rule with its number. A CSS counter inside a query container would make Chromium repeat its layout.
-fn view_check((check, number): (&Check, u32)) -> Html {
+fn view_check(check: &Check) -> Html {
     let (outcome, symbol, name) = match check.outcome {
         CheckOutcome::Passed => ("passed", "✓", tr!("receiver.passed")),
         CheckOutcome::Failed => ("failed", "✕", tr!("receiver.failed")),
@@ -24,7 +23,7 @@ fn view_check((check, number): (&Check, u32)) -> Html {
     };
     html! {
         <li data-outcome={outcome}>
-            <i role="img" aria-label={name}>{symbol}</i><span>{format!("{number}. {}", check.rule)}</span>{" "}<small>{check.detail.clone()}</small>
+            <i role="img" aria-label={name}>{symbol}</i><span>{check.rule}</span>{" "}<small>{check.detail.clone()}</small>
         </li>
     }
 }

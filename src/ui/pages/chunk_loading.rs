@@ -10,8 +10,8 @@ use crate::ui::tools::{Message, console, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
-/// The UI panels that can open without waiting for a lazily loaded Wasm chunk. The console and the *Logs* view do need
-/// a chunk, but show a placeholder while that loads.
+/// The UI panels that can open without the workbench's Wasm chunk. The console and the *Logs* view have chunks of their
+/// own, and show a placeholder while those load.
 pub(super) const CORE_VIEWS: [ViewId; 5] = [
     ViewId::Stage,
     ViewId::Logs,
@@ -64,8 +64,7 @@ impl Page {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
             TargetRoute::Unavailable => &[][..],
             _ if view == ViewId::Embed => &[Chunk::Workbench, Chunk::Teacher],
-            // Its styles come with the chunk.
-            _ if view == ViewId::Logs && self.is_playground() => &[Chunk::Explore],
+            TargetRoute::ThisRoute if view == ViewId::Logs => &[Chunk::Logs],
             TargetRoute::Workbench => Chunk::FOR_WORKBENCH,
             TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
             _ => &[],
@@ -87,6 +86,7 @@ impl Page {
             Message::Navigate(Navigation::ToggleMemberView) if self.is_workbench() => {
                 Chunk::FOR_WORKBENCH
             }
+            Message::Layout(layout::Message::Print) => &[Chunk::Workbench, Chunk::Logs],
             Message::Layout(layout::Message::ToggleSidebar) => for_view(self.layout.sidebar_tab),
             Message::Layout(layout::Message::SetLessonOnly(false)) => Chunk::FOR_WORKBENCH,
             Message::Layout(layout::Message::SetLessonOnly(true)) => &[Chunk::Lesson],
@@ -109,7 +109,7 @@ impl Page {
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],
                 Chunk::Incident => Chunk::FOR_INCIDENT,
-                Chunk::Core | Chunk::Jq | Chunk::Translations => &[],
+                Chunk::Core | Chunk::Logs | Chunk::Jq | Chunk::Translations => &[],
             },
         }
     }
@@ -150,6 +150,7 @@ impl Page {
             (console, Chunk::Console),
             (workbench, Chunk::Workbench),
             (self.is_playground(), Chunk::Explore),
+            (self.shows_logs_view(), Chunk::Logs),
             // The embed dialog is one click away.
             (self.layout.is_open(ViewId::Share), Chunk::Teacher),
         ];

@@ -137,9 +137,17 @@ chunk! { explore with the tools of Chunk::Explore {
 
 chunk! { controls with the tools of Chunk::Controls {
     fn view_card(page: &Page) -> Option<Html> { page.view_card() }
-    fn view_logs(page: &Page) -> Html { page.view_logs(false) }
     fn view_latest_checks(page: &Page) -> Html { page.view_latest_checks() }
     fn view_embed(page: &Page) -> Html { EmbedRoute::view(page) }
+}}
+
+chunk! { logs {
+    fn view(page: &Page, has_question: bool) -> Html { page.view_logs(has_question) }
+    fn view_still(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
+        tools::log::enlarged::view_still(state, player, size, has_question)
+    }
+    /// Keeps the code that this chunk shares with the cards in their file. It is never called.
+    fn link_controls() { std::hint::black_box(controls::CODE); }
 }}
 
 chunk! { lesson with the tools of Chunk::Lesson {
@@ -221,6 +229,7 @@ impl Chunk {
             Chunk::Playground => playground::LOADED.get().is_some(),
             Chunk::Explore => explore::LOADED.get().is_some(),
             Chunk::Controls => controls::LOADED.get().is_some(),
+            Chunk::Logs => logs::LOADED.get().is_some(),
             Chunk::Teacher => teacher::LOADED.get().is_some(),
             Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
@@ -238,6 +247,7 @@ impl Chunk {
             Chunk::Playground => playground::load().await,
             Chunk::Explore => explore::load().await,
             Chunk::Controls => controls::load().await,
+            Chunk::Logs => logs::load().await,
             Chunk::Teacher => teacher::load().await,
             Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
@@ -262,6 +272,7 @@ impl Chunk {
         playground::LOADED.take();
         explore::LOADED.take();
         controls::LOADED.take();
+        logs::LOADED.take();
         teacher::LOADED.take();
         lesson::LOADED.take();
         workbench::LOADED.take();
@@ -285,7 +296,7 @@ impl Page {
             Chunk::Workbench => workbench::update(tools, message, player),
             Chunk::Console => console::update(tools, message, player),
             Chunk::Incident => incident::update(tools, message, player),
-            Chunk::Core | Chunk::Jq | Chunk::Translations => {
+            Chunk::Core | Chunk::Logs | Chunk::Jq | Chunk::Translations => {
                 return tools.update::<CORE_CHUNK_ID>(message, player);
             }
         }

@@ -8,7 +8,7 @@ use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::image_export::ImageSource;
 use crate::ui::tools::stage::PageKind;
 use crate::ui::tools::{
-    branches, help, image_export, log, request_form, sequence, share, stage, status_line,
+    branches, help, image_export, request_form, sequence, share, stage, status_line,
 };
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -91,9 +91,10 @@ impl Page {
             _ if shows_summary || self.route.viewed_member(self).is_some() => {
                 ImageSource::Unavailable
             }
+            _ if self.shows_logs_view() && !Chunk::Logs.is_loaded() => ImageSource::Unavailable,
             _ if self.shows_logs_view() => {
                 let has_question = is_lesson && self.tools.lesson.is_asking(&self.player);
-                ImageSource::Logs(log::enlarged::view_still(
+                ImageSource::Logs(chunks::logs::view_still(
                     &self.tools.log,
                     &self.player,
                     LOGS_IMAGE_SIZE,

@@ -180,7 +180,7 @@ impl Page {
                     } else {
                         <div class="stagewrap">
                             if self.shows_logs_view() {
-                                {self.view_logs(state.is_asking(player))}
+                                {self.view_when_loaded(Chunk::Logs, |page| chunks::logs::view(page, page.tools.lesson.is_asking(&page.player)))}
                             } else if state.guide().is_some() {
                                 {stage::view(player, stage::PageKind::Lesson, self.card_for_stage(), state.is_asking(player))}
                             }

@@ -20,13 +20,8 @@ impl Page {
 
     /// Renders the *Logs* view if it has the stage, and otherwise `ring`.
     pub(super) fn view_logs_or(&self, ring: impl FnOnce() -> Html) -> Html {
-        let chunk = if self.is_playground() {
-            Chunk::Explore
-        } else {
-            Chunk::Controls
-        };
         if self.shows_logs_view() {
-            self.view_when_loaded(chunk, chunks::controls::view_logs)
+            self.view_when_loaded(Chunk::Logs, |page| chunks::logs::view(page, false))
         } else {
             ring()
         }

@@ -58,6 +58,10 @@ impl PlaygroundRoute {
     pub(super) fn react(page: &mut Page) {
         let tools = &mut page.tools;
         if tools.playground.after_update(&mut page.player) {
+            // The hint is about gestures on the ring.
+            tools.playground.notice.take_if(|it| {
+                *it == playground::Notice::PartitionHint && page.layout.is_open(ViewId::Logs)
+            });
             page.layout.close(ViewId::Why);
             // On a phone, the card would cover the notice.
             if tools.playground.notice.is_some() {
@@ -181,9 +185,9 @@ impl Page {
                     if !self.shows_logs_view() { {log::view_with_values(player)} }
                     {view_request_list(&mut state.requests.iter().map(|it| (RequestRow::from_request(it), Html::default())), player)}
                     if self.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(self)} }
-                    if !self.is_embedded && !uses_paper_preset {
+                    if !self.is_embedded {
                         <div class="pg-guides">
-                            {experiments::view_list_button("btn ghost", tr!("experiment.title"))}
+                            if !uses_paper_preset { {experiments::view_list_button("btn ghost", tr!("experiment.title"))} }
                             {playground::view_restart_tour_button(state)}
                         </div>
                     }

@@ -78,6 +78,7 @@ impl Route for WorkbenchRoute {
             (layout.sheet_area == Some(PageArea::Inspector)).then_some("with-member"),
             timeline.has_marks.then_some("under-load"),
             (layout.stage_view == ViewId::Storyboard).then_some("with-strip"),
+            (page.has_docked_card() && page.tools.cards.has_checks()).then_some("shows-checks"),
             page.shows_logs_view().then_some("with-logs-view"),
         )
     }

@@ -9,9 +9,11 @@ pub enum Chunk {
     Playground,
     /// The playground's experiments and stepping. It loads once the playground responds.
     Explore,
-    /// The cards, the *Logs* view, the request form, the timeline's state and the embed route. It is part of the
-    /// explore, lesson and workbench chunks.
+    /// The cards, the request form, the timeline's state and the embed route. It is part of the explore, lesson and
+    /// workbench chunks.
     Controls,
+    /// The *Logs* view, which printouts use too.
+    Logs,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All routes and tools that are in no other chunk.
@@ -33,7 +35,8 @@ impl Chunk {
     /// The chunks that the log analysis route needs. They include the full simulator's, because the route links to it.
     pub const FOR_INCIDENT: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Incident];
     /// The chunks that load in the background, in order.
-    pub const PREFETCHED: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Console];
+    pub const PREFETCHED: &[Chunk] =
+        &[Chunk::Lesson, Chunk::Workbench, Chunk::Console, Chunk::Logs];
 
     /// Parses a chunk name as used in `start/chunks.js`.
     pub fn from_name(name: &str) -> Option<Chunk> {
@@ -41,6 +44,7 @@ impl Chunk {
             "playground" => Chunk::Playground,
             "explore" => Chunk::Explore,
             "controls" => Chunk::Controls,
+            "logs" => Chunk::Logs,
             "teacher" => Chunk::Teacher,
             "lesson" => Chunk::Lesson,
             "workbench" => Chunk::Workbench,

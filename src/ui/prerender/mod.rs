@@ -75,6 +75,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
     let needed = [
         Chunk::Playground,
         Chunk::Teacher,
+        Chunk::Logs,
         Chunk::Console,
         Chunk::Translations,
     ];

@@ -77,14 +77,23 @@ fn lesson_plays_the_same_without_other_chunks() {
 }
 
 #[test]
-fn only_workbench_and_console_chunks_are_prefetched() {
+fn only_workbench_console_and_logs_chunks_are_prefetched() {
     let mut page = cold_lesson("leader-crashes");
-    for chunk in [Chunk::Workbench, Chunk::Console] {
+    for chunk in [Chunk::Workbench, Chunk::Console, Chunk::Logs] {
         assert_eq!(page.chunks_to_load(), [chunk], "one after the other");
         assert!(page.loading_note().is_empty(), "prefetching is silent");
         page.load_chunk(chunk);
     }
     assert_eq!(page.chunks_to_load(), []);
+}
+
+#[test]
+fn lesson_that_starts_in_the_logs_view_loads_it_first() {
+    let mut page = cold_lesson("different-logs");
+    assert_eq!(page.chunks_to_load(), [Chunk::Logs]);
+    assert!(page.dom().has(".stagewrap .chunk-place"));
+    page.load_chunk(Chunk::Logs);
+    assert!(page.dom().has(".logs-view .cell") && !page.dom().has(".logs, .stage"));
 }
 
 #[test]
@@ -184,6 +193,7 @@ fn failed_chunk_is_retried_only_on_user_request() {
     let mut page = cold_lesson("leader-crashes");
     page.on_chunk_settled(Chunk::Workbench);
     page.on_chunk_settled(Chunk::Console);
+    page.on_chunk_settled(Chunk::Logs);
     assert_eq!(page.chunks_to_load(), []);
     assert!(page.loading_note().is_empty());
     page.send(toggle(ViewId::Share));

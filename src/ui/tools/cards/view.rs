@@ -62,7 +62,7 @@ pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
         (None, more)
     };
     Some(html! {
-        <section class={classes!("detail-card", state.is_choosing_sides().then_some("sides-card"))} tabindex="-1" aria-label={title.clone()}>
+        <section class={classes!("detail-card", state.is_choosing_sides().then_some("sides-card"), state.has_checks().then_some("with-checks"))} tabindex="-1" aria-label={title.clone()}>
             <div class="card-head"><h2>{title}</h2><span>{note}</span>{in_head}{close_button("close-card", Message::Close)}</div>
             // It scrolls if there are many keys.
             if let Some(body) = body { <div class="card-body" tabindex="0">{body}</div> }

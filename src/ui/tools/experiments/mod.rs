@@ -52,6 +52,8 @@ impl Tool for State {
                     player.playback.enable_auto_speed();
                     self.started = Some((name, player.run_generation));
                     player.emit(Effect::ClusterRestarted);
+                    // The prompts refer to the ring.
+                    player.emit(Effect::SetStageView(ViewId::Stage));
                     player.emit(Effect::Focus(".pg-experiment .btn, .pg-experiment"));
                 }
             }

@@ -16,10 +16,12 @@ use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The least and the greatest width of a column with values, including the gap between columns, in CSS pixels.
-const COLUMN_PX: (u32, u32) = (74, 80);
-const WIDE_COLUMN_PX: (u32, u32) = (74, 104);
-/// The least width of a column in the playground, whose cells leave out the usual key.
+/// The greatest widths of a column with values, including the gap between columns, in CSS pixels.
+const COLUMN_PX: u32 = 80;
+const WIDE_COLUMN_PX: u32 = 104;
+/// The least width of a column with labels such as `name=joe`.
+const MIN_LABEL_COLUMN_PX: u32 = 74;
+/// The least width of a column with labels of up to five characters. The playground's leave out the usual key.
 const MIN_VALUE_COLUMN_PX: u32 = 54;
 /// The width that is assumed for the cells until it has been measured.
 const INITIAL_WIDTH_PX: u32 = 1_200;
@@ -64,6 +66,8 @@ struct LogMatrix {
     scroll_left: Option<u32>,
     /// Whether `scroll_left` has yet to be applied to the DOM.
     needs_scroll: bool,
+    /// The number of rows when `width` was measured. More rows can add a scroll bar.
+    measured_rows: usize,
     resize_observer: Option<SizeObserver>,
 }
 
@@ -138,6 +142,7 @@ impl Component for LogMatrix {
             width: INITIAL_WIDTH_PX,
             scroll_left: None,
             needs_scroll: false,
+            measured_rows: 0,
             resize_observer: None,
         }
     }
@@ -187,6 +192,10 @@ impl Component for LogMatrix {
         };
         if std::mem::take(&mut self.needs_scroll) {
             element.set_scroll_left(self.scroll_left.unwrap_or(0) as i32);
+        }
+        let rows = ctx.props().rows.len();
+        if std::mem::replace(&mut self.measured_rows, rows) != rows && !first {
+            ctx.link().send_message(MatrixMessage::Resized);
         }
         if first {
             let link = ctx.link().clone();
@@ -238,6 +247,15 @@ impl LogMatrix {
             .iter()
             .map(|(index, _)| *index)
             .chain(props.explained_index);
+        let has_long_label = rows
+            .iter()
+            .flat_map(|row| &row.cells)
+            .any(|cell| cell.label.len() > 5);
+        let narrowest = if has_long_label {
+            MIN_LABEL_COLUMN_PX
+        } else {
+            MIN_VALUE_COLUMN_PX
+        };
         MatrixContent {
             first,
             last,
@@ -249,8 +267,8 @@ impl LogMatrix {
                     MIN_VALUE_COLUMN_PX,
                     (self.width / 5).max(MIN_VALUE_COLUMN_PX + 6),
                 ),
-                (_, true) => WIDE_COLUMN_PX,
-                _ => COLUMN_PX,
+                (_, true) => (narrowest, WIDE_COLUMN_PX),
+                _ => (narrowest, COLUMN_PX),
             },
             has_load: props.has_load,
             width: self.width,
@@ -321,7 +339,7 @@ impl Memo for HeaderProps {
             }
         });
         html! {
-            <div class="logrow head" role="row">
+            <div class={classes!("logrow", "head", self.columns.rendered.is_empty().then_some("without-entries"))} role="row">
                 <span class="rowname" role="columnheader">{tr!("look.member")}</span>
                 if self.columns.rendered.is_empty() {
                     <span class="empty" role="columnheader">{tr!("log.empty")}</span>

@@ -42,6 +42,7 @@ pub struct ReceiverChecks {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Check {
+    /// The rule, with its number in the figure.
     pub rule: &'static str,
     pub outcome: CheckOutcome,
     /// The numbers behind the outcome, such as `entry 10: term 3 ≠ 6`.

@@ -71,7 +71,7 @@ impl Layout {
             (false, false) => 104.0,
         };
         let beside_notes = (width - cells_left - NOTE_WIDTH) / usual;
-        let note_place = match (beside_notes, row_height >= 46.0) {
+        let note_place = match (beside_notes, row_height >= 43.0) {
             (30.0.., _) | (26.0.., false) => NotePlace::Beside,
             (_, true) => NotePlace::Below,
             (_, false) => NotePlace::Hidden,
@@ -115,7 +115,7 @@ impl Layout {
             cell_width,
             cell_height,
             marks_height,
-            term_font_size: (0.76 * term_height)
+            term_font_size: (0.8 * term_height)
                 .min(0.72 * cell_width)
                 .min(1.5 * term_width)
                 .floor()

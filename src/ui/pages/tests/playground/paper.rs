@@ -61,3 +61,20 @@ fn paper_with_an_experiment_is_an_error() {
     let page = embed(&[("paper", ""), ("experiment", "unknown")]);
     assert_contains(&page.url_errors[0], "Try ?playground&paper.");
 }
+
+#[test]
+fn tour_leads_from_a_shared_run_back_to_the_usual_home_page() {
+    let mut visit = Harness::new();
+    visit.page.start_paper_cluster();
+    visit.click("enlarge");
+    assert_eq!(visit.dom.count(".pg-guides button"), 1);
+    visit.send(Play::RestartTour);
+    assert!(visit.dom.has(".pg-tour") && !visit.dom.has(".pg-preset"));
+    visit.click("network");
+    assert_eq!(
+        visit.page.tools.playground.notice, None,
+        "the logs have no line to draw"
+    );
+    visit.send(tools::experiments::Message::Start("race".to_owned()));
+    assert!(visit.dom.has(".stage"));
+}
