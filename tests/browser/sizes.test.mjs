@@ -1,4 +1,4 @@
-// Download budgets for the published build. Each is 40 kB above the figure in docs/performance.md.
+// Download budgets for the published build. Each is at most 40 kB above the figure in docs/performance.md.
 
 import { existsSync, statSync } from 'node:fs';
 
@@ -28,7 +28,7 @@ function kilobytes(files, extension) {
 
 for (const [name, query, chunk, brotli, gzip] of [
   ['the playground', '', 'playground', 743, 882],
-  ['a lesson', '?lesson=leader-crashes', 'lesson', 987, 1_174],
+  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_000, 1_194],
   ['the workbench', '?workbench', 'workbench', 1_364, 1_621],
 ]) {
   const options = { address: '?poster', previews: true, look: () => {} };

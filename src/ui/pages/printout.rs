@@ -72,7 +72,13 @@ impl Page {
             return html! { <>{view_header(tr!("picture.cluster"), None)}{figures}</> };
         }
         let player = Player::new_paused(session.clone());
-        let events = notable_event_positions(session, MAX_EVENTS).into_iter().map(|at| {
+        // The logs stand alone, as on an exam sheet.
+        let limit = if self.shows_logs_view() {
+            0
+        } else {
+            MAX_EVENTS
+        };
+        let events = notable_event_positions(session, limit).into_iter().map(|at| {
             let mut past = session.clone();
             past.seek_position(at);
             html! { <tr><th scope="row">{at.time.to_string()}</th><td>{crate::view::image_export::caption(&past)}</td></tr> }

@@ -113,6 +113,7 @@ fn link_embed_and_printout_keep_the_view() {
     page.send(toggle(ViewId::Embed));
     assert_contains(&page.dom().find("dialog").html(), "view=logs");
     page.set_printing(true);
+    assert!(!page.dom().has(".printout .turns"));
     assert_eq!(
         page.dom()
             .texts(".printout [data-member='7'] .cell-term")

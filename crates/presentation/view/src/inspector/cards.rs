@@ -165,8 +165,12 @@ fn describe(packet: &Packet, view: &MessageView, names: &Names) -> String {
         Packet::Response { .. } => (key!("card.error"), none()),
         Packet::Raft(sent) => match &sent.message {
             Message::AppendRequest {
-                entries, commit, ..
+                entries,
+                commit,
+                prev_index,
+                ..
             } => match &entries[..] {
+                [] if prev_index > commit => (key!("card.probe"), prev_index.to_string()),
                 [] => (key!("card.commit"), commit.to_string()),
                 [entry] => (
                     key!("card.append"),

@@ -118,6 +118,10 @@ fn steps_of_figure_7_show_votes_rejection_retry_truncation_and_commit() {
         "entry 10: term 3 ≠ 6"
     );
     assert!(card.actions.is_empty());
+    assert!(
+        card.sentence
+            .starts_with("S1 checks that S7's log matches up to entry 10")
+    );
 
     let view = step_until(
         session,
