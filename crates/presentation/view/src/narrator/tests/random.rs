@@ -495,8 +495,21 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
     let first = setting("QUORUM_NARRATOR_SEED", 0);
     let seeds = first..first + setting("QUORUM_NARRATOR_RUNS", 72);
     let (mut seen, mut failed) = (BTreeSet::new(), Vec::new());
-    for seed in seeds.chain(REGRESSION_SEEDS) {
-        match std::panic::catch_unwind(|| run_seed(seed)) {
+    let seeds: Vec<u64> = seeds.chain(REGRESSION_SEEDS).collect();
+    let run_all = |seeds: &[u64]| -> Vec<_> {
+        seeds
+            .iter()
+            .map(|seed| std::panic::catch_unwind(|| run_seed(*seed)))
+            .collect()
+    };
+    // This is the crate's longest test, so it uses a second core.
+    let (left, right) = seeds.split_at(seeds.len() / 2);
+    let results = std::thread::scope(|scope| {
+        let other = scope.spawn(|| run_all(right));
+        [run_all(left), other.join().unwrap()]
+    });
+    for (seed, result) in seeds.iter().zip(results.into_iter().flatten()) {
+        match result {
             Ok(kinds) => seen.extend(kinds),
             Err(_) => {
                 println!("seed {seed} failed");
