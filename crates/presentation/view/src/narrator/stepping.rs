@@ -112,6 +112,9 @@ impl Scanner {
                 .is_some_and(|it| next.is_none_or(|at| it.time <= at));
             if is_action {
                 session.redo();
+            } else if next? <= session.now() && session.is_live() {
+                // The run ends between two events of the same moment, and advancing by no time would not run the second.
+                session.step().then_some(())?;
             } else {
                 session.advance(next?.since(session.now()));
             }

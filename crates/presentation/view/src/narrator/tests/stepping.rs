@@ -5,6 +5,7 @@ use crate::member_names::Names;
 use crate::narrator::{narrate, step_to_next_sentence, step_to_previous_sentence};
 use crate::playground::{KEY, new_cluster, supports_session};
 use crate::test_support::{Xorshift, send};
+use quorum_cluster::WorldOptions;
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -64,4 +65,17 @@ fn steps_back_retrace_the_steps_forward_in_random_runs() {
         session.seek_position(end);
         assert_eq!(session.trace_hash(), hash);
     }
+}
+
+#[test]
+fn steps_end_when_the_run_stops_between_two_events_of_one_moment() {
+    let mut options = WorldOptions::with_members(3);
+    options.network.jitter_us = 0;
+    let mut session = Session::new(options, 1).unwrap();
+    while session.world().next_time() != Some(session.now()) {
+        assert!(session.step());
+    }
+    let (start, mut forward) = (session.position(), session.clone());
+    assert!(step_to_next_sentence(&mut forward) && forward.position() > start);
+    assert!(step_to_previous_sentence(&mut session) && session.position() < start);
 }
