@@ -142,7 +142,7 @@ export async function look(stands) {
   if (last && isDrawn(last)) {
     const [inner, outer] = [last.getBoundingClientRect(), scroller.getBoundingClientRect()];
     // An entry that the words speak of comes first, if there is no room for all from it on.
-    const [spoken, names] = ['.cell.asked', '.rowname'].map((part) => scroller.querySelector(part)?.getBoundingClientRect());
+    const [spoken, names] = ['.cell.asked', '[role=rowheader]'].map((part) => scroller.querySelector(part)?.getBoundingClientRect());
     const fits = !spoken || inner.right - spoken.left <= outer.right - names.right;
     if (fits && (inner.right > outer.right + 4 || inner.left < outer.left)) faults.add(`entry ${told(last)} is beside the log, at ${Math.round(inner.left - outer.left)} of ${Math.round(outer.width)}`);
   }

@@ -55,7 +55,8 @@ pageTest('on a phone the members are large beside a scenario', { width: 390, hei
   await page.locator('#scenario-next').waitFor();
 });
 
-pageTest('every scenario comes to its end with everything as expected', { soak: true }, async (page) => {
+// In a narrower window, a figure from the Raft paper takes the place of the script.
+pageTest('every scenario comes to its end with everything as expected', { soak: true, width: 1680 }, async (page) => {
   await open(page);
   const names = await page.locator('.scenario').evaluateAll((all) => all.map((one) => one.dataset.scenario));
   for (const name of names) {
