@@ -62,7 +62,7 @@ pageTest('a lesson can be used with its first chunks, and what needs more says s
   await page.locator('.topbar-toggle').click();
   await page.locator('#language').click();
   await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
-  assert.deepEqual(chunks.slice(5), ['translations']);
+  assert.deepEqual(chunks.slice(6), ['translations']);
 });
 
 test('the first chunk has no Markdown, script parser or playground', async () => {
@@ -187,7 +187,7 @@ pageTest('from a far server the program is asked for right after the first words
   assert.deepEqual(order, ['style', 'en.json', 'script', 'program']);
   go();
   await isThere(page);
-  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console']);
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console', 'logs']);
 });
 
 pageTest('from a near server the words are drawn before the program is asked for', { address, previews: true }, async (page) => {
