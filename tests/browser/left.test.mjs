@@ -68,7 +68,7 @@ pageTest('in a frame of another page it is closed, however wide that is', {}, as
   });
   await frame.locator('.member').first().waitFor();
   await page.locator('iframe').evaluate((one) => one.contentWindow.location.reload());
-  await frame.locator('.client-form').waitFor();
+  await frame.locator('#app .client-form').waitFor();
   await until(page, () => document.querySelector('iframe').contentDocument.querySelector('.member'));
   assert.equal(await frame.locator('#left').count(), 0);
   await frame.locator('footer').getByRole('button', { name: 'Pause' }).click();
