@@ -94,6 +94,10 @@ pageTest('pending operations of several clients wait side by side', { width: 128
   await twoAreInSight(page);
   await play(page);
   await until(page, () => document.querySelectorAll('[data-outcome=done]').length === 3);
+  // Beside the inspector, the log has room only for its last entries.
+  await until(page, () => document.querySelectorAll('.cell[data-index="4"][data-state=committed]').length === 5);
+  await page.locator('.logrow[data-member] .collapsed').first().press('Enter');
+  await page.locator('.cell[data-index="1"]').first().waitFor();
   const entries = (await log(page, leader)).map((cell) => cell.label);
   for (const entry of ['a=1', 'b=2', 'c=3']) assert.ok(entries.includes(entry), `${entry} in ${entries}`);
   await twoAreInSight(page);
