@@ -1,0 +1,86 @@
+//! The reasons why logs are impossible, and the checks that need no search.
+
+use super::logs::{EntryId, GivenLogs, common_length};
+
+/// The reason why no run ends in the given logs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Impossibility {
+    /// The entry at `index` has a lower term than the one before it.
+    DecreasingTerms { member: usize, index: usize },
+    /// Two logs have `entry`, but differ at an earlier index.
+    LogMatching {
+        members: [usize; 2],
+        entry: EntryId,
+        differs_at: usize,
+    },
+    /// The entries of `term` start at different indexes in two logs.
+    TwoLeaders {
+        members: [usize; 2],
+        term: u8,
+        starts: [usize; 2],
+    },
+    /// No sequence of elections leads there. Working backwards, the election of `entry`'s term lacks a majority.
+    /// `entry` is the first of its term.
+    NoElections { entry: EntryId },
+}
+
+impl Impossibility {
+    /// Returns whether `cell`, in the log of `row`, is one of the offending entries.
+    pub fn marks(self, row: usize, cell: EntryId) -> bool {
+        match self {
+            Self::DecreasingTerms { member, index } => {
+                row == member && (index - 1..=index).contains(&cell.index)
+            }
+            Self::LogMatching {
+                members,
+                entry,
+                differs_at,
+            } => members.contains(&row) && (cell == entry || cell.index == differs_at),
+            Self::TwoLeaders {
+                members, starts, ..
+            } => members
+                .into_iter()
+                .zip(starts)
+                .any(|it| it == (row, cell.index)),
+            Self::NoElections { entry } => cell == entry,
+        }
+    }
+}
+
+/// Returns a reason that one or two logs give by themselves. If there is none, an [`EntryId`] identifies the whole log
+/// up to that entry.
+pub(super) fn find_contradiction(logs: &GivenLogs) -> Option<Impossibility> {
+    let decreasing = logs.members().find_map(|member| {
+        let index = 2 + logs.rows[member].windows(2).position(|it| it[0] > it[1])?;
+        Some(Impossibility::DecreasingTerms { member, index })
+    });
+    let pairs = || logs.members().flat_map(|b| (0..b).map(move |a| [a, b]));
+    decreasing
+        .or_else(|| pairs().find_map(|members| log_matching(logs, members)))
+        .or_else(|| pairs().find_map(|members| two_leaders(logs, members)))
+}
+
+fn log_matching(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {
+    let [a, b] = members.map(|member| &logs.rows[member]);
+    let common = common_length(a, b);
+    let shared = (common..a.len().min(b.len())).find(|at| a[*at] == b[*at])?;
+    Some(Impossibility::LogMatching {
+        members,
+        entry: EntryId::last_of(&a[..=shared]),
+        differs_at: common + 1,
+    })
+}
+
+fn two_leaders(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {
+    let [a, b] = members.map(|member| &logs.rows[member]);
+    a.iter().find_map(|&term| {
+        let start = |log: &[u8]| Some(1 + log.iter().position(|it| *it == term)?);
+        let starts = [start(a)?, start(b)?];
+        (starts[0] != starts[1]).then_some(Impossibility::TwoLeaders {
+            members,
+            term,
+            starts,
+        })
+    })
+}

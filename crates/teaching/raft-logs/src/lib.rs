@@ -1,0 +1,25 @@
+//! Answers for a picture of Raft logs: whether it is possible, who can be elected, and which entries survive.
+//!
+//! This crate is internal, and may change at any time.
+//!
+//! | module | job |
+//! |---|---|
+//! | `input` | parses typed or pasted logs |
+//! | `analysis` | computes the answers from the terms alone, without the engine |
+//! | `replay` | plays a history on the engine, using ordinary actions |
+//! | [`text`] | puts the answers into words |
+//!
+//! Members are numbered from 0 here, and shown as S1, S2 and so on.
+
+mod analysis;
+mod input;
+mod replay;
+#[cfg(test)]
+mod tests;
+pub mod text;
+
+pub use analysis::{
+    EntryFate, EntryId, Feasibility, GivenLogs, Impossibility, LeaderTerm, LogHistory, WatchGoal,
+};
+pub use input::{LogInput, MAX_INPUT_BYTES};
+pub use replay::{Demonstration, ReplayFailure};
