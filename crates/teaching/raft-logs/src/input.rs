@@ -53,10 +53,7 @@ impl LogInput {
         let text = text
             .replace(['\u{feff}', '\u{200b}', '"', '\'', '“', '”'], "")
             .replace("\r\n", "\n");
-        let lines = (1..).zip(
-            text.split(['\n', '\r'])
-                .map(|line| line.split('#').next().unwrap_or_default().trim()),
-        );
+        let lines = (1..).zip(text.split(['\n', '\r']).map(without_comment));
         let lines: Vec<(usize, &str)> = lines.filter(|(_, line)| !is_decoration(line)).collect();
         let mut rows = Vec::new();
         for &(line, text) in &lines {
@@ -150,6 +147,16 @@ fn format_log(log: &[u8], separator: &str) -> String {
     }
 }
 
+/// Removes a `#` comment, but not a spreadsheet's error such as `#REF!`.
+fn without_comment(line: &str) -> &str {
+    let line = line.trim();
+    if line.starts_with("# ") {
+        ""
+    } else {
+        line.split(" # ").next().unwrap_or_default()
+    }
+}
+
 /// Returns whether a line is blank, a code fence, a table's rule, or the outer bracket of a list of logs.
 fn is_decoration(line: &str) -> bool {
     let is_rule = line.contains("---") && line.chars().all(|c| "-+|: ".contains(c));
@@ -202,7 +209,15 @@ fn split_logs(line: &str, is_only_line: bool) -> Result<Vec<&str>, String> {
 }
 
 fn parse_row(line: usize, text: &str) -> Result<Row, String> {
+    // The corner of a table's header row is empty too, and `check_first_row` reports that.
+    let starts_empty = line > 1 && text.starts_with([',', ';']);
     let (label, text) = split_label(text.trim_matches(is_separator));
+    if starts_empty && label.is_empty()
+        || [",,", ";;"].iter().any(|it| text.starts_with(it))
+        || text.starts_with("\t\t") && !text.contains(' ')
+    {
+        return Err(tr!("given.error.gap").to_owned());
+    }
     let label: String = label
         .chars()
         .filter(|c| c.is_alphanumeric() || " -_".contains(*c))
@@ -264,7 +279,7 @@ fn split_label(text: &str) -> (&str, &str) {
         return (word, rest.trim_start_matches([')', '.']));
     }
     // In `Server 1,1,2`, the first number may be a term. A table's other separators leave no doubt.
-    let (cell, rest) = text.split_once(CELL_SEPARATORS).unwrap_or((text, ""));
+    let (cell, rest) = text.split_at(text.find(CELL_SEPARATORS).unwrap_or(text.len()));
     let is_label =
         is_name(cell) && (words(cell).len() == 1 || is_member_name(cell) && !text.contains(','));
     if is_label { (cell, rest) } else { ("", text) }
@@ -297,7 +312,8 @@ fn parse_term(word: &str) -> Result<u8, String> {
         .filter(|c| !c.is_control())
         .take(MAX_QUOTED_CHARS)
         .collect();
-    match word.parse() {
+    // A data frame with rows of different lengths exports its integers as floats.
+    match word.strip_suffix(".0").unwrap_or(word).parse() {
         Ok(term @ 1..=MAX_TERM) => Ok(term),
         Ok(0) => Err(tr!("given.error.zero").to_owned()),
         _ if EMPTY_MARKS.contains(&word) => Err(tr!("given.error.gap").to_owned()),

@@ -145,8 +145,6 @@ impl Driver<'_> {
         self.wait_until(&|world| {
             node(world, term.leader).is_some_and(|it| it.role() == Role::Leader)
         })?;
-        // Let the other votes arrive. No entry can reach a follower this soon.
-        self.pause(network.latency_us)?;
         Ok(start)
     }
 
@@ -178,6 +176,8 @@ impl Driver<'_> {
 
     /// Makes the leader append its entries, and gives each follower exactly its part of the leader's log.
     fn replicate(&mut self, term: &LeaderTerm) -> ReplayResult {
+        // Let the other votes arrive. No entry can reach a follower this soon.
+        self.pause(self.session.options().network.latency_us)?;
         let (rows, log) = (&term.logs.rows, &term.logs.rows[term.leader]);
         let mut length = log.partition_point(|it| *it < term.term);
         loop {
@@ -190,8 +190,7 @@ impl Driver<'_> {
             };
             self.disconnect_finished(term, &log[..end])?;
             for _ in length..end {
-                let value = self.session.operations().len() + 1;
-                let request = Request::put("x", value.to_string());
+                let request = Request::put("x", nth_value(self.session.operations().len()));
                 self.act(Action::Request {
                     client: ClientId(0),
                     member: node_id(term.leader),
@@ -301,6 +300,14 @@ impl Driver<'_> {
     fn act(&mut self, action: Action) -> ReplayResult {
         self.session.act(action).map_err(|_| ReplayFailure)
     }
+}
+
+/// Returns `a` to `z`, then `aa` and so on. A number could be mistaken for a term or an index.
+fn nth_value(n: usize) -> String {
+    let letters = (n / 26).checked_sub(1).into_iter().chain([n]);
+    letters
+        .map(|it| char::from(b'a' + (it % 26) as u8))
+        .collect()
 }
 
 fn node_id(member: usize) -> NodeId {

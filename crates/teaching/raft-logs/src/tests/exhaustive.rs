@@ -120,13 +120,16 @@ fn verdicts_match_the_enumeration() {
         (2, 3, 4, 1),
         (3, 3, 5, 1),
         (4, 2, 5, 1),
-        (5, 2, 4, 0),
+        (5, 2, 5, 0),
+        (6, 2, 3, 0),
+        (6, 1, 5, 0),
+        (7, 1, 5, 0),
     ];
     let count: usize = sizes
         .map(|(members, entries, highest, extra)| check_verdicts(members, entries, highest, extra))
         .iter()
         .sum();
-    assert_eq!(count, 53_775);
+    assert_eq!(count, 101_536);
 }
 
 #[test]

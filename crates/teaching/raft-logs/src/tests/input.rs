@@ -5,6 +5,7 @@ fn common_notations_give_the_same_logs() {
     for text in [
         "1 1 2\n1 3\n-",
         "1,1,2/1,3/-",
+        "S1,1.0,1.0,2.0\nS2,1.0,3.0,\nS3,,,",
         "\u{feff}1, 1, 2\r\n\r\n1, 3\r\n-\r\n",
         "1;1;2\r1;3;\r-;;\r;;",
         "S1\t1\t1\t2\nS2\t1\t3\t\nS3\t\t\t",
@@ -51,6 +52,10 @@ fn bad_or_ambiguous_input_says_what_to_change() {
         ("Logs:\nS1: 1", "Line 1: A log has no terms"),
         ("1/1/", "extra /"),
         ("1,,2", "gap"),
+        ("S1,,2", "gap"),
+        ("alice\t\t2", "gap"),
+        ("1,2\n,2", "gap"),
+        ("S1,1,#REF!", "“#REF!” is not a term"),
         ("1 - 2", "gap"),
         ("1 2; 1 2; 1", "ambiguous"),
         ("1,2;1", "ambiguous"),

@@ -180,6 +180,11 @@ fn figures_and_special_cases_play_as_promised() {
         "- / 1 1 / 1 2 / 1 2 / 3",
         "1 5 / 1 2 6 / 1 5 / 1 / 3",
         "1 2 / 1 3 / 1 3 / 1 3 / 4",
+        "3 5 5 / 7 / 3 5 / 3 5 5 / 3 3 4 4",
+        "1 3 3 / 1 2 / 1 3 3 4 / 1 3 3 / 1 / 5",
+        "1 5 / 6 / 1 5 5 / 1 2 4 4 / 1 5 / -",
+        // This needs three terms after the highest one.
+        "1 / 1 / 2 / 2 / 3 / 3",
     ] {
         check_all_runs(&parse(text));
     }
