@@ -32,6 +32,7 @@ pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
         "fault-messages"
         "fault-processes"
         "first-election"
+        "given-logs"
         "members"
         "nine-members"
         "no-pre-vote"

@@ -227,7 +227,7 @@ impl Runner {
     }
 
     /// Performs one step of the script: begins a statement, executes it, or runs one simulation event while the
-    /// statement waits. The session's clock never advances past `limit`.
+    /// statement waits. The session's clock never advances past `limit`, except in [`StatementKind::ProduceLogs`].
     pub fn next(&mut self, session: &mut Session, limit: SimTime) -> Progress {
         if let Some(verdict) = &self.verdict {
             return Progress::Finished(verdict.clone());
@@ -312,6 +312,13 @@ impl Runner {
                 let started = Session::new(start.options.clone(), start.seed);
                 *session = started.map_err(|error| cannot_execute_error(error.to_string()))?;
                 self.names.clear();
+                Ok(StepOutcome::StatementDone)
+            }
+            (StatementKind::ProduceLogs(history), _) => {
+                let reason = "the options after `with` prevent these logs; remove them";
+                history
+                    .replay(session)
+                    .map_err(|_| cannot_execute_error(reason.to_owned()))?;
                 Ok(StepOutcome::StatementDone)
             }
             (StatementKind::Expect(condition), _) => {
@@ -477,6 +484,7 @@ impl Runner {
             | StatementKind::WaitUntil { .. }
             | StatementKind::Step(_)
             | StatementKind::Start(_)
+            | StatementKind::ProduceLogs(_)
             | StatementKind::Expect(_) => Ok(Vec::new()),
         }
     }

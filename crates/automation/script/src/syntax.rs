@@ -10,6 +10,7 @@ use quorum_cluster::kubernetes::Kubectl;
 use quorum_cluster::{ClientId, EtcdVersion, Signal, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Term};
+use quorum_raft_logs::LogHistory;
 use quorum_timeline::Setup;
 
 /// A parsed script: the cluster to start, and the statements to run against it.
@@ -171,6 +172,9 @@ pub enum StatementKind {
     /// `paper` among the options of `start`: records the preset *Basic Raft (Figure 2)*. The parser lists it after that
     /// `start` and its etcd version, with the same line number.
     PaperPreset,
+    /// `start logs 1 2 / 1 / -`: plays a history that produces these logs. The parser lists it after that `start` and
+    /// its preset, with the same line number. The whole history plays at once, whatever the caller's time limit.
+    ProduceLogs(Box<LogHistory>),
     /// `shop 3 workers 6 pods`: starts the Kubernetes demo, a simulated Kubernetes cluster that stores its state in the
     /// etcd cluster. Its Pods run an example shop, hence the name.
     #[doc(alias = "StartKubernetesDemo")]

@@ -7,53 +7,35 @@ use super::{duration_us_from_str, parse_duration};
 use quorum_cluster::{EDITION, EtcdVersion, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
+use quorum_raft_logs::{Feasibility, LogHistory, LogInput, text};
 
-/// Parses the rest of `start NUMBER members [seed NUMBER] [with OPTION { OPTION }]`, and validates the options.
+/// Parses the rest of `start (NUMBER members | logs LOGS) [seed NUMBER] [with OPTION { OPTION }]`, and validates the
+/// options.
 ///
-/// Also returns the statements that stand for the options `etcd` and `paper`, in that order.
+/// Also returns the statements that stand for the options `etcd` and `paper` and for the logs, in that order.
 pub(super) fn parse_start(
     cursor: &mut Cursor<'_>,
     line: usize,
     edition: u64,
 ) -> ParseResult<(Start, Vec<Statement>)> {
-    let span = cursor.peek_span();
-    let count = cursor.expect_number("the number of members", 0, u64::MAX)?;
-    let members = usize::try_from(count).unwrap_or(usize::MAX);
-    if !(1..=MAX_MEMBERS).contains(&members) {
-        let error = WorldOptionsError::Members(members);
-        return Err(cursor.error_at(span, error.to_string()));
-    }
-    let has_members_keyword =
-        cursor.eat_keyword("members") || (count == 1 && cursor.eat_keyword("member"));
-    if !has_members_keyword {
-        return Err(cursor.unexpected_token());
-    }
+    let history = cursor.parse_after_keyword("logs", parse_logs)?;
+    let mut options = match &history {
+        Some(history) => history.options(),
+        None => WorldOptions::with_members(parse_member_count(cursor)?),
+    };
+    options.edition = edition;
     let seed = cursor.parse_after_keyword("seed", |cursor| {
         cursor.expect_number("the seed", 0, u64::MAX)
     })?;
-    let mut options = WorldOptions {
-        edition,
-        ..WorldOptions::with_members(members)
-    };
-    let (mut version_statement, mut paper_statement) = (None, None);
+    let (mut version, mut uses_paper_preset) = (None, history.is_some());
     if cursor.eat_keyword("with") {
         let first = cursor.token_index();
         while cursor.token_index() == first || !cursor.at_end() {
             match cursor.parse_after_keyword("etcd", parse_etcd_version)? {
-                Some(version) => {
-                    version_statement = Some(Statement {
-                        line,
-                        text: format!("etcd {version}"),
-                        kind: StatementKind::EtcdVersion(version),
-                    });
-                }
+                Some(chosen) => version = Some(chosen),
                 None if cursor.eat_keyword("paper") => {
                     options = options.with_paper_rules();
-                    paper_statement = Some(Statement {
-                        line,
-                        text: "paper".to_owned(),
-                        kind: StatementKind::PaperPreset,
-                    });
+                    uses_paper_preset = true;
                 }
                 None => parse_option(cursor, &mut options)?,
             }
@@ -69,13 +51,61 @@ pub(super) fn parse_start(
         options,
         seed: seed.unwrap_or(1),
     };
-    Ok((
-        start,
-        version_statement
-            .into_iter()
-            .chain(paper_statement)
-            .collect(),
-    ))
+    let statements = [
+        version.map(|it| (format!("etcd {it}"), StatementKind::EtcdVersion(it))),
+        uses_paper_preset.then(|| ("paper".to_owned(), StatementKind::PaperPreset)),
+        history.map(|it| {
+            (
+                cursor.text_since(0),
+                StatementKind::ProduceLogs(Box::new(it)),
+            )
+        }),
+    ];
+    let statements = statements
+        .into_iter()
+        .flatten()
+        .map(|(text, kind)| Statement { line, text, kind });
+    Ok((start, statements.collect()))
+}
+
+fn parse_member_count(cursor: &mut Cursor<'_>) -> ParseResult<usize> {
+    let span = cursor.peek_span();
+    let count = cursor.expect_number("the number of members", 0, u64::MAX)?;
+    let members = usize::try_from(count).unwrap_or(usize::MAX);
+    if !(1..=MAX_MEMBERS).contains(&members) {
+        let error = WorldOptionsError::Members(members);
+        return Err(cursor.error_at(span, error.to_string()));
+    }
+    let has_members_keyword =
+        cursor.eat_keyword("members") || (count == 1 && cursor.eat_keyword("member"));
+    if !has_members_keyword {
+        return Err(cursor.unexpected_token());
+    }
+    Ok(members)
+}
+
+/// Parses logs such as `1 2 / 1 / -`, and finds a history that produces them.
+fn parse_logs(cursor: &mut Cursor<'_>) -> ParseResult<LogHistory> {
+    let first = cursor.token_index();
+    while cursor
+        .peek_word()
+        .is_some_and(|word| !["seed", "with"].contains(&word))
+    {
+        cursor.advance();
+    }
+    if cursor.token_index() == first || cursor.peek_word().is_none() && !cursor.at_end() {
+        cursor.record_expected("the terms of each log (1 2 / 1 / -)");
+        return Err(cursor.unexpected_token());
+    }
+    let error = |message: String| cursor.error_at(cursor.span_since(first), message);
+    let logs = LogInput::parse(&cursor.text_since(first))
+        .map_err(error)?
+        .logs;
+    match logs.feasibility() {
+        Feasibility::Possible(history) => Ok(history),
+        other => Err(error(text::verdict(&other).to_owned())
+            .with_help(text::reason(&logs, &other).unwrap_or_default())),
+    }
 }
 
 /// Parses the version in the option `etcd 3.6`.

@@ -158,3 +158,77 @@ fn paper_preset_is_explicit_and_later_options_override_it() {
         (false, false, false, false, 150)
     );
 }
+
+fn run(text: &str) -> (crate::Verdict, quorum_timeline::Session) {
+    let script = Script::parse(text).unwrap();
+    let mut session = script.session(None).unwrap();
+    (crate::Runner::new(script).run(&mut session), session)
+}
+
+/// Homework submissions replay on top of these runs, so a change needs a new edition.
+#[test]
+fn start_logs_produces_pinned_runs() {
+    let hashes = [
+        "1 2 4 / 1 2 / 1 2 / 1 / 1 3",
+        "1 1 1 4 4 5 5 6 6 6 / 1 1 1 4 4 5 5 6 6 / 1 1 1 4 / 1 1 1 4 4 5 5 6 6 6 6 / 1 1 1 4 4 5 5 6 6 6 7 7 / 1 1 1 4 4 4 4 / 1 1 1 2 2 2 3 3 3 3 3",
+        "3 / 3 3 4 / 3 3 5 seed 9",
+        "- / 1 1 / 1 2 / 1 2 / 3",
+        "1 1 / 1 / 2",
+        "1 / 1 / 2 / 3 / 5 6 / 5 7 / 5",
+    ]
+    .map(|logs| {
+        let (verdict, session) = run(&format!("start logs {logs} with edition 5\nexpect no leader"));
+        assert_eq!(verdict, crate::Verdict::Passed, "{logs}");
+        format!("{:016x}", session.trace_hash())
+    });
+    assert_eq!(
+        hashes,
+        [
+            "be41a82a396a7be1",
+            "2ef58e2690537bfc",
+            "ff86d9606c26ce0a",
+            "9168fd16b3b0cfce",
+            "dfb275fa484b95b5",
+            "b8b60472e9e79784"
+        ]
+    );
+}
+
+#[test]
+fn script_continues_from_the_given_logs() {
+    for options in [
+        "",
+        "seed 5",
+        "with election 20s..30s etcd 3.6",
+        "with latency 1ms",
+        "with latency 30ms sync 10ms",
+    ] {
+        let (verdict, session) = run(&format!(
+            "start logs 1 2 4 / 1 2 / 1 2 / - / 1 3 {options} # Figure 8
+             expect last = 0 at infra4 and entry 3 of term 4 is synced at infra1
+             time-out infra5
+             wait until entry 2 of term 3 is synced at all"
+        ));
+        assert_eq!(verdict, crate::Verdict::Passed, "{options}");
+        assert!(session.setup().uses_paper_preset);
+    }
+}
+
+#[test]
+fn start_logs_reports_bad_logs_and_options() {
+    for (text, expected) in [
+        ("start logs", "the terms of each log"),
+        ("start logs 1 | 1", "the terms of each log"),
+        ("start logs 112 / 1", "above the highest term"),
+        ("start logs 1 / 2 / 3", "No sequence of elections"),
+        ("start logs 1 / 1\ncrash infra3", "infra3"),
+    ] {
+        let error = Script::parse(text).unwrap_err().render("test");
+        assert!(error.contains(expected), "{error}");
+    }
+    let (verdict, _) = run("start logs 1 / 1 / - with rule noop-at-start on");
+    assert!(
+        format!("{verdict:?}").contains("prevent these logs"),
+        "{verdict:?}"
+    );
+}
