@@ -10,6 +10,7 @@ mod kubernetes;
 mod leader_removal;
 mod nesting;
 mod pasted;
+mod raft_logs;
 mod restore_drill;
 mod runbooks;
 mod script_language;

@@ -19,6 +19,7 @@ mod glossary_order;
 mod incident;
 mod lesson;
 mod package;
+mod raft_logs;
 mod rules;
 mod run;
 
@@ -65,6 +66,9 @@ enum CliCommand {
     /// Analyse the logs of a real etcd cluster
     #[command(after_long_help = incident::HELP)]
     Incident(incident::IncidentOptions),
+    /// Decide whether Raft logs are possible, who can be elected, and which entries survive
+    #[command(after_long_help = raft_logs::HELP)]
+    RaftLogs(raft_logs::RaftLogsOptions),
     /// Disable each Raft rule in turn and report the violations
     #[command(after_long_help = rules::HELP)]
     Rules(rules::RulesOptions),
@@ -149,6 +153,7 @@ pub fn execute(
         CliCommand::Chaos(options) => chaos::run(options, out),
         CliCommand::CheckHistory(options) => check_history::run(options, input, out),
         CliCommand::Incident(options) => incident::run(options, input, out),
+        CliCommand::RaftLogs(options) => raft_logs::run(options, input, out, err),
         CliCommand::Rules(options) => rules::run(options, out),
         CliCommand::Bench(options) => bench::run(options, out),
         CliCommand::Etcdctl(options) => etcdctl::run(options, input, out, err),
