@@ -41,6 +41,8 @@ export interface QuorumStep {
  * `allow`, `theme` and `lang` apply to it. With `recording`, it starts at that moment if it can continue the run.
  * `experiment` starts one of its experiments, and `paper` the preset *Basic Raft (Figure 2)*. `view="logs"` shows the logs
  * instead of the ring. `lesson` and `show` take precedence over `playground`.
+ *
+ * `logs="1,2/1/1,3"` shows *Edit logs* with these logs, and `answers="hidden"` hides its answers until they are clicked.
  */
 export class QuorumCluster extends HTMLElement {
   play(): Promise<void>;

@@ -10,7 +10,7 @@ import { isShown, watchShown } from '../start/shown.js';
 /** The version of the messages. */
 const VERSION = 1;
 /** The attributes that become parameters of the address. */
-const PARAMETERS = ['playground', 'experiment', 'paper', 'view', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
+const PARAMETERS = ['playground', 'experiment', 'paper', 'view', 'logs', 'answers', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
 /** It makes itself so high at most, in pixels. */
 const MOST = 1_200;
 /** The fraction of the window that Page Up and Page Down scroll. */

@@ -64,6 +64,7 @@ async function weigh({ files, chunks, script, style, playgroundStyle }) {
     [afterLesson('translations'), 'more in another language'],
     [afterLesson('console'), 'more with the console'],
     [of('jq').filter((address) => !of('lesson', 'console').includes(address)), 'more with jq'],
+    [[...core, ...of('editor')], 'Edit logs'],
     [[...core, ...of('lesson', 'workbench')], 'the workbench'],
     [[...core, ...of('lesson', 'workbench', 'incident')], 'the logs of a real cluster'],
   ]) table += `${await kB(addresses)} kB  ${what}\n`;

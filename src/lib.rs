@@ -40,6 +40,7 @@ pub mod view {
 
 // crates/teaching
 pub use quorum_lessons as lessons;
+pub use quorum_raft_logs as raft_logs;
 
 // crates/operations
 pub use quorum_etcdctl as etcdctl;

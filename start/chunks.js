@@ -16,6 +16,7 @@ export function firstChunks() {
   else if (wishes.has('incident')) names = [...tools, 'incident'];
   else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'teacher'] : ['teacher'];
   else if (isLesson) names = ['lesson'];
+  else if (wishes.has('logs') && !hash.includes('r=')) names = ['editor'];
   else if (shown !== null) names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
   if (showsLogs) names = [...names, 'logs'];
   return document.documentElement.lang === 'en' ? names : [...names, 'translations'];

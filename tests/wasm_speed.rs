@@ -99,3 +99,65 @@ pub fn memory_and_seek_time() {
     print_result("seek in 10 simulated minutes", "us", &runs);
     log(&format!("longest: {} us", runs.iter().max().unwrap_or(&0)));
 }
+
+/// Returns up to 7 logs of up to 12 entries. They obey Log Matching, so each input needs the search, but any member
+/// may lead any term, so some are impossible.
+fn random_logs(seed: u64) -> String {
+    let mut state = seed;
+    let mut below = |limit: usize| {
+        state = state
+            .wrapping_mul(6_364_136_223_846_793_005)
+            .wrapping_add(1);
+        (state >> 33) as usize % limit
+    };
+    let mut logs: Vec<Vec<usize>> = vec![Vec::new(); 3 + below(5)];
+    let (mut term, largest_gap) = (0, 1 + below(6));
+    for _ in 0..=below(16) {
+        term += 1 + below(largest_gap);
+        let leader = below(logs.len());
+        let length = (logs[leader].len() + below(5)).min(12);
+        logs[leader].resize(length, term);
+        for follower in 0..logs.len() {
+            let sent = logs[leader][..below(length + 1)].to_vec();
+            if below(3) == 0 && !logs[follower].starts_with(&sent) {
+                logs[follower] = sent;
+            }
+        }
+    }
+    format!("{logs:?}")
+}
+
+/// Measures the time from typed logs to all answers, including their sentences.
+#[wasm_bindgen]
+pub fn given_logs_latency() {
+    use quorum::raft_logs::{Feasibility, LogInput, text};
+    let (mut durations, mut verdicts) = (Vec::new(), [0; 3]);
+    for input in (0..10_000).map(random_logs) {
+        let started = now();
+        let logs = LogInput::parse(&input).unwrap().logs;
+        let feasibility = logs.feasibility();
+        let (verdict, lines) = match &feasibility {
+            Feasibility::Possible(history) => (0, text::history_lines(history)),
+            Feasibility::Impossible(_) => (1, Vec::new()),
+            _ => (2, Vec::new()),
+        };
+        std::hint::black_box((
+            lines,
+            text::reason(&logs, &feasibility),
+            logs.electable(),
+            logs.fates(),
+        ));
+        durations.push(((now() - started) * 1_000.0) as u64);
+        verdicts[verdict] += 1;
+    }
+    durations.sort_unstable();
+    for (name, rank) in [("median", 4_999), ("p99", 9_899), ("slowest", 9_999)] {
+        print_result(&format!("given logs, {name}"), "µs", &[durations[rank]]);
+    }
+    for (name, count) in ["possible", "impossible", "not decided"]
+        .into_iter()
+        .zip(verdicts)
+    {
+        print_result(&format!("given logs, {name}"), "inputs", &[count]);
+    }
+}

@@ -7,6 +7,7 @@ mod autosave;
 mod effects;
 mod home;
 mod keyboard;
+mod log_editor_url;
 mod playground_storage;
 mod preferences;
 mod url;
@@ -86,6 +87,8 @@ pub struct App {
     announce_timer: Option<(Timeout, bool)>,
     /// Whether the URL still encodes a shared simulation run. `clear_stale_link` removes the run from the URL.
     has_run_link: bool,
+    /// The editor's query when the URL was last updated, or `None` if *Edit logs* was closed then.
+    logs_query: Option<Option<String>>,
     preferences: preferences::PreferenceWriter,
     autosave: Autosave,
     autosave_timer: Option<Timeout>,
@@ -135,6 +138,7 @@ impl Component for App {
             background_timer: None,
             announce_timer: None,
             has_run_link: false,
+            logs_query: None,
             preferences: preferences::PreferenceWriter::default(),
             autosave: Autosave::new(lesson.is_some()),
             autosave_timer: None,
@@ -149,7 +153,7 @@ impl Component for App {
             app.page.tools.share.set_previous_run(previous);
         }
         // These routes don't show the workbench's run.
-        let mut others = ["proofs", "incident"].into_iter();
+        let mut others = ["proofs", "incident", "logs"].into_iter();
         let shows_run =
             !app.page.is_playground() && !others.any(|name| browser::query_param(name).is_some());
         if link.is_none() && lesson.is_none() && saved.is_none() && !app.page.is_playground() {
@@ -182,8 +186,10 @@ impl Component for App {
             app.page.set_route(&LessonRoute);
             app.page.update(lesson::Message::Open(lesson).into());
         }
+        app.follow_logs_url();
         app.handle_static_click();
         app.run_effects();
+        app.update_logs_url();
         app.clear_stale_link();
         app.remove_static_home();
         app.preferences = preferences::PreferenceWriter::new(app.page);
@@ -236,7 +242,10 @@ impl Component for App {
                 true
             }
             AppMessage::StaticClick => self.handle_static_click(),
-            AppMessage::UrlChanged => self.open_url(),
+            AppMessage::UrlChanged => {
+                let was_editor = self.page.is_log_editor();
+                self.follow_logs_url() || self.open_url() || was_editor
+            }
             AppMessage::SetPrinting(is_printing) => {
                 self.page.set_printing(is_printing);
                 true
@@ -281,6 +290,7 @@ impl Component for App {
         self.clear_stale_link();
         self.page.process_host_calls();
         self.run_effects();
+        self.update_logs_url();
         self.remove_static_home();
         self.notify_host();
         self.schedule_background(ctx);

@@ -25,7 +25,7 @@ pub fn playground_url_kind() -> Option<PlaygroundUrlKind> {
     if query.is_empty() && ["", "#course"].contains(&&fragment[..]) && !is_in_iframe() {
         return Some(PlaygroundUrlKind::Home);
     }
-    let mut others = ["show", "workbench", "proofs", "incident"].into_iter();
+    let mut others = ["show", "workbench", "proofs", "incident", "logs"].into_iter();
     let asks_for_other =
         linked_lesson().is_some() || others.any(|name| query_param(name).is_some());
     match query_param("playground")

@@ -96,7 +96,9 @@ impl HostPage {
 
     /// Sends the height that the iframe needs to show everything without scrolling, if it has changed.
     pub fn send_height(&mut self) {
-        const SCROLL_CONTAINERS: [&str; 4] = [
+        const SCROLL_CONTAINERS: [&str; 6] = [
+            ".given",
+            ".given-figure",
             ".lesson-text",
             ".playground",
             ".embedded .desk",

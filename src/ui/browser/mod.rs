@@ -43,7 +43,7 @@ pub use url::{
     linked_incident, linked_lesson, linked_run, linked_submission, open_app_in_new_tab, push_query,
     query_param, query_params, static_pages_url,
 };
-pub(crate) use url::{clear_query_and_fragment, reload};
+pub(crate) use url::{clear_query_and_fragment, reload, replace_state};
 pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
 pub(crate) use web_animations::request_animation_frame;
 pub use web_animations::{LinearMotion, animate, with_view_transition};

@@ -50,7 +50,8 @@ pub(crate) fn clear_query_and_fragment() {
     replace_state(&base_url());
 }
 
-fn replace_state(url: &str) {
+/// Replaces the URL without adding a history entry.
+pub(crate) fn replace_state(url: &str) {
     if let Ok(history) = window().history() {
         // Fails only for pages that have no history.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(url));
@@ -76,6 +77,7 @@ pub fn clear_linked_run() {
         for name in STARTUP_PARAMS {
             parameters.delete(name);
         }
+        parameters.delete("logs");
         parameters.set("workbench", "");
         let query = String::from(parameters.to_string());
         replace_state(&format!("{}?{query}", base_url()));

@@ -6,7 +6,7 @@ use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
-use crate::ui::tools::{Message, console, share};
+use crate::ui::tools::{Message, console, log_editor, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
@@ -37,7 +37,11 @@ fn filter_unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
 fn is_navigation(message: &Message) -> bool {
     matches!(
         message,
-        Message::Navigate(_) | Message::Layout(_) | Message::Cards(_) | Message::Experiments(_)
+        Message::Navigate(_)
+            | Message::Layout(_)
+            | Message::Cards(_)
+            | Message::Experiments(_)
+            | Message::LogEditor(log_editor::Message::Open | log_editor::Message::Run(_))
     )
 }
 
@@ -90,6 +94,16 @@ impl Page {
             Message::Layout(layout::Message::ToggleSidebar) => for_view(self.layout.sidebar_tab),
             Message::Layout(layout::Message::SetLessonOnly(false)) => Chunk::FOR_WORKBENCH,
             Message::Layout(layout::Message::SetLessonOnly(true)) => &[Chunk::Lesson],
+            // The run must not play before it can be seen.
+            Message::LogEditor(log_editor::Message::Run(_)) if self.is_embedded => {
+                &[Chunk::LogEditor, Chunk::Controls, Chunk::Logs]
+            }
+            Message::LogEditor(log_editor::Message::Run(_)) => &[
+                Chunk::LogEditor,
+                Chunk::Lesson,
+                Chunk::Workbench,
+                Chunk::Logs,
+            ],
             // `Page::redirect_file_message` opens a script as a lesson.
             Message::Share(share::Message::FileRead(Ok(text))) if is_script(text) => {
                 &[Chunk::Lesson]
@@ -105,6 +119,7 @@ impl Page {
                 Chunk::Controls if self.is_playground() => &[Chunk::Explore],
                 Chunk::Controls => &[Chunk::Controls],
                 Chunk::Teacher => &[Chunk::Teacher],
+                Chunk::LogEditor => &[Chunk::LogEditor],
                 Chunk::Lesson => &[Chunk::Lesson],
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],
@@ -169,7 +184,9 @@ impl Page {
             .chain(self.host_calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
         // An embed can't open the workbench, and compiling it would make the playground stutter.
-        if wanted.is_empty() && self.route.name() != EmbedRoute.name() && !self.is_playground() {
+        let is_embed =
+            self.route.name() == EmbedRoute.name() || self.is_embedded && self.is_log_editor();
+        if wanted.is_empty() && !is_embed && !self.is_playground() {
             wanted.extend(Chunk::PREFETCHED.iter().copied().find(is_due));
         }
         wanted

@@ -8,8 +8,8 @@
 //! `chunk_loading.rs`). Other callers check [`Chunk::is_loaded`] if they can do without the chunk.
 
 use super::{
-    EmbedRoute, IncidentRoute, LessonRoute, MemberRoute, Page, PlaygroundRoute, SubmissionsRoute,
-    WorkbenchRoute,
+    EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, Page, PlaygroundRoute,
+    SubmissionsRoute, WorkbenchRoute,
 };
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
@@ -150,6 +150,12 @@ chunk! { logs {
     fn link_controls() { std::hint::black_box(controls::CODE); }
 }}
 
+chunk! { editor with the tools of Chunk::LogEditor {
+    fn view(page: &Page) -> Html { LogEditorRoute::view(page) }
+    /// See [`workbench::link_lesson`]. The script language needs the analysis too.
+    fn link_lesson() { keep_lesson_chunk_unsplit() }
+}}
+
 chunk! { lesson with the tools of Chunk::Lesson {
     fn view(page: &Page) -> Html { LessonRoute::view(page) }
     /// Advances the open lesson by `wall_us` of real time. Returns whether its state changed.
@@ -231,6 +237,7 @@ impl Chunk {
             Chunk::Controls => controls::LOADED.get().is_some(),
             Chunk::Logs => logs::LOADED.get().is_some(),
             Chunk::Teacher => teacher::LOADED.get().is_some(),
+            Chunk::LogEditor => editor::LOADED.get().is_some(),
             Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
             Chunk::Console => console::LOADED.get().is_some(),
@@ -249,6 +256,7 @@ impl Chunk {
             Chunk::Controls => controls::load().await,
             Chunk::Logs => logs::load().await,
             Chunk::Teacher => teacher::load().await,
+            Chunk::LogEditor => editor::load().await,
             Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
             Chunk::Console => console::load().await,
@@ -274,6 +282,7 @@ impl Chunk {
         controls::LOADED.take();
         logs::LOADED.take();
         teacher::LOADED.take();
+        editor::LOADED.take();
         lesson::LOADED.take();
         workbench::LOADED.take();
         console::LOADED.take();
@@ -292,6 +301,7 @@ impl Page {
             Chunk::Explore => explore::update(tools, message, player),
             Chunk::Controls => controls::update(tools, message, player),
             Chunk::Teacher => teacher::update(tools, message, player),
+            Chunk::LogEditor => editor::update(tools, message, player),
             Chunk::Lesson => lesson::update(tools, message, player),
             Chunk::Workbench => workbench::update(tools, message, player),
             Chunk::Console => console::update(tools, message, player),
@@ -330,7 +340,7 @@ macro_rules! tool_hooks {
 
 /// The entry points of each Wasm chunk that contains tools (UI panels). Callers skip unloaded chunks: their tools are
 /// still in the initial state, so they need no lifecycle events.
-const TOOL_HOOKS: [ToolHooks; 9] = [
+const TOOL_HOOKS: [ToolHooks; 10] = [
     ToolHooks {
         chunk: Chunk::Core,
         apply_lifecycle: Tools::apply_lifecycle::<CORE_CHUNK_ID>,
@@ -342,6 +352,7 @@ const TOOL_HOOKS: [ToolHooks; 9] = [
     tool_hooks!(Chunk::Lesson, lesson),
     tool_hooks!(Chunk::Workbench, workbench),
     tool_hooks!(Chunk::Teacher, teacher),
+    tool_hooks!(Chunk::LogEditor, editor),
     tool_hooks!(Chunk::Console, console),
     tool_hooks!(Chunk::Incident, incident),
 ];

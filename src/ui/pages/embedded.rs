@@ -31,6 +31,14 @@ impl EmbedRoute {
                 if shows(ViewId::Console) { <div class="write console-dock">{page.view_console()}</div> }
             </>
         };
+        let editor = &page.tools.log_editor;
+        let has_caption = editor.owns_run(player) && page.shows_logs_view();
+        let stage = html! {
+            <div class={classes!("stagewrap", has_caption.then_some("with-caption"))}>
+                {page.view_logs_or(|| page.view_stage(stage::PageKind::Embed))}
+                if has_caption { <p class="logs-caption">{editor.caption.clone()}</p>{page.view_edit_logs_button()} }
+            </div>
+        };
         let open = button(
             "btn ghost",
             tr!("embed.full"),
@@ -41,7 +49,7 @@ impl EmbedRoute {
             <>
                 <main>
                     <h1 class="visually-hidden">{tr!("top.brand")}</h1>
-                    {page.view_stage_grid(html! { <div class="stagewrap">{page.view_logs_or(|| page.view_stage(stage::PageKind::Embed))}</div> }, classes.collect(), panels)}
+                    {page.view_stage_grid(stage, classes.chain(has_caption.then_some("has-caption")).collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }

@@ -2,9 +2,11 @@
 
 use super::{Page, chunks};
 use crate::lessons::UiPart;
+use crate::ui::components::on_click;
 use crate::ui::player::{Chunk, ViewId};
-use crate::ui::tools::{cards, log};
+use crate::ui::tools::{cards, log, log_editor};
 use crate::view::commands::CommandTarget;
+use crate::words::tr;
 use yew::prelude::*;
 
 impl Page {
@@ -33,6 +35,10 @@ impl Page {
             _ => None,
         };
         log::enlarged::view(&self.tools.log, &self.player, open_member, has_question)
+    }
+
+    pub(super) fn view_edit_logs_button(&self) -> Html {
+        html! { <button type="button" class="btn" id="edit-logs" onclick={on_click(log_editor::Message::Open)}>{tr!("given.title")}</button> }
     }
 
     /// Renders the checks of the message that was just delivered, for which the small log has made room.

@@ -5,7 +5,8 @@ use super::hidden_scene::HiddenScene;
 use super::host_api::HostCallQueue;
 use super::url_parameters::UrlParameters;
 use super::{
-    IncidentRoute, LessonRoute, Route, SavedPosition, TargetRoute, WorkbenchRoute, chunks,
+    IncidentRoute, LessonRoute, LogEditorRoute, Route, SavedPosition, TargetRoute, WorkbenchRoute,
+    chunks,
 };
 use crate::lessons::is_script;
 use crate::raft::Term;
@@ -145,7 +146,7 @@ impl Page {
             }
             // etcd log files were dropped onto the page.
             Message::Incident(incident::Message::ReadStarted(..)) => {
-                if self.route.shows_run() {
+                if self.route.shows_run() || self.is_log_editor() {
                     let back = if self.is_playground() {
                         self.simulation_route()
                     } else {
@@ -201,6 +202,8 @@ impl Page {
                     chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
                 }
                 Effect::SetStageView(view) => self.layout.stage_view = view,
+                Effect::ShowLogEditor => self.set_route(&LogEditorRoute),
+                Effect::PlayTo(position) => self.player.play_to(position),
                 Effect::ShowLessonOnly => self.set_lesson_only(true),
                 Effect::ShowIncident(incident) => chunks::incident::show(self, incident),
                 Effect::ResumeSession(session) => self.resume_saved_run(*session),

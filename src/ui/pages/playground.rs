@@ -182,7 +182,7 @@ impl Page {
                     }
                     if let Some(card) = card { {card} }
                     {playground::view_notice(state)}
-                    if !self.shows_logs_view() { {log::view_with_values(player)} }
+                    if !self.shows_logs_view() { {log::view_with_values(player)} } else if !self.is_embedded { {self.view_edit_logs_button()} }
                     {view_request_list(&mut state.requests.iter().map(|it| (RequestRow::from_request(it), Html::default())), player)}
                     if self.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(self)} }
                     if !self.is_embedded {

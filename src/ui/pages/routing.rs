@@ -25,7 +25,9 @@ impl Page {
             self.player.playback.is_playing = false;
         }
         let shows_incident = self.player.incident.is_some();
-        if shows_incident == shows_run && (shows_incident || self.hidden_scene.incident.is_some()) {
+        if shows_incident == (shows_run || self.is_log_editor())
+            && (shows_incident || self.hidden_scene.incident.is_some())
+        {
             self.swap_run_and_incident();
             // Suspend playback again if a *Why?* explanation is still open.
             route.after_update(self);
@@ -73,7 +75,7 @@ impl Page {
     }
 
     /// Returns the route for showing a simulation run: the iframe route if embedded, otherwise the full simulator.
-    pub(super) fn simulation_route(&self) -> &'static dyn Route {
+    pub(crate) fn simulation_route(&self) -> &'static dyn Route {
         if self.is_embedded {
             &EmbedRoute
         } else {

@@ -32,7 +32,7 @@ pub struct UrlParameters {
 }
 
 /// All known parameter names, including those that other modules parse.
-const KNOWN_PARAMETERS: [&str; 21] = [
+const KNOWN_PARAMETERS: [&str; 23] = [
     "lesson",
     "step",
     "at",
@@ -54,6 +54,8 @@ const KNOWN_PARAMETERS: [&str; 21] = [
     "incident",
     "paper",
     "view",
+    "logs",
+    "answers",
 ];
 
 impl UrlParameters {
@@ -102,6 +104,9 @@ impl UrlParameters {
             "paper" => return Err("playground&paper".to_owned()),
             "view" if ["ring", "logs"].contains(&value) => self.shows_logs_view = value == "logs",
             "view" => return Err("view=ring, view=logs".to_owned()),
+            "answers" if !["hidden", "shown"].contains(&value) => {
+                return Err("answers=hidden, answers=shown".to_owned());
+            }
             "compare" => self.what_if_code = Some(value.to_owned()),
             "show" => self.embedded_views = Some(parse_list(name, value, &ViewId::EMBEDDABLE)?),
             "allow" if value == "all" => self.permissions = Permissions::default(),

@@ -106,20 +106,16 @@ impl Page {
                 stage::view_static(player, image_export::PANEL_SIZE_PX)
             });
         }
-        // Server logs don't reveal the Raft logs.
-        let switch = [ViewId::Stage, ViewId::Logs, ViewId::Sequence]
-            .into_iter()
-            .filter(|view| *view != ViewId::Logs || self.route.shows_run());
-        let switch = switch.map(|view| view_panel_button(view, view == shown, "btn"));
         html! {
             <div class="stagewrap">
-                <div class="switch" role="group" aria-label={tr!("sequence.views")}>{for switch}</div>
+                // Server logs don't reveal the Raft logs.
+                {view_stage_switch(shown, self.route.shows_run())}
                 {match shown {
                     ViewId::Sequence => sequence::view(&self.tools.sequence, &self.player),
                     ViewId::SideBySide => self.view_compared_stages(),
                     _ => self.view_logs_or(|| self.view_stage(stage::PageKind::Workbench)),
                 }}
-                if self.shows_logs_view() { <p class="logs-caption">{self.logs_caption()}</p> }
+                if self.shows_logs_view() { <p class="logs-caption">{self.logs_caption()}</p>{self.view_edit_logs_button()} }
                 if shown == ViewId::Stage {
                     <button type="button" class="btn ghost ask-marks"
                         onclick={on_click(Navigation::ToggleView(ViewId::Help))}>{tr!("marks.title")}</button>
@@ -128,14 +124,14 @@ impl Page {
         }
     }
 
-    /// Returns the text above the *Logs* view: a scenario's caption unless the sidebar shows it, or else the preset.
-    fn logs_caption(&self) -> Option<&'static str> {
+    /// Returns the text above the *Logs* view: the run's caption unless the sidebar shows it, or else the preset.
+    fn logs_caption(&self) -> Option<&str> {
         let caption = self
             .tools
             .scenarios
             .current_caption()
             .filter(|_| !self.layout.is_open(ViewId::Scenarios));
-        caption.or(self
+        caption.or(self.tools.log_editor.caption.as_deref()).or(self
             .player
             .session
             .world()
@@ -262,6 +258,15 @@ impl Page {
             </nav>
         }
     }
+}
+
+/// Renders the buttons that choose between the ring, the logs and the sequence diagram.
+pub(super) fn view_stage_switch(shown: ViewId, has_logs: bool) -> Html {
+    let views = [ViewId::Stage, ViewId::Logs, ViewId::Sequence]
+        .into_iter()
+        .filter(|view| *view != ViewId::Logs || has_logs);
+    let buttons = views.map(|view| view_panel_button(view, view == shown, "btn"));
+    html! { <div class="switch" role="group" aria-label={tr!("sequence.views")}>{for buttons}</div> }
 }
 
 /// Renders a toggle button that opens `view` (a panel or tab). The button appears pressed if `shown` is set.

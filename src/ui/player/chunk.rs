@@ -14,6 +14,8 @@ pub enum Chunk {
     Controls,
     /// The *Logs* view, which printouts use too.
     Logs,
+    /// *Edit logs*.
+    LogEditor,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All routes and tools that are in no other chunk.
@@ -45,6 +47,7 @@ impl Chunk {
             "explore" => Chunk::Explore,
             "controls" => Chunk::Controls,
             "logs" => Chunk::Logs,
+            "editor" => Chunk::LogEditor,
             "teacher" => Chunk::Teacher,
             "lesson" => Chunk::Lesson,
             "workbench" => Chunk::Workbench,

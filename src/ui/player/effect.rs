@@ -3,7 +3,7 @@
 
 use super::{Dispatch, Navigation, ViewId, dispatcher};
 use crate::cluster::WorldOptions;
-use crate::timeline::Session;
+use crate::timeline::{Position, Session};
 use crate::view::commands::CommandTarget;
 use crate::view::incident::IncidentPlayback;
 use serde_json::Value;
@@ -23,6 +23,10 @@ pub enum Effect {
     ClusterRestarted,
     /// Selects the ring or the *Logs* view, without moving the focus or changing the route.
     SetStageView(ViewId),
+    /// Switches to *Edit logs*.
+    ShowLogEditor,
+    /// Plays up to a position, and pauses there.
+    PlayTo(Position),
     /// Switches from the full simulator to showing the lesson on its own.
     ShowLessonOnly,
     /// Shows an incident (a replay of real etcd logs) instead of the simulation, or the simulation again for `None`.

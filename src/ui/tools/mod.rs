@@ -31,6 +31,7 @@ pub mod inspector;
 pub mod knowledge;
 pub mod lesson;
 pub mod log;
+pub mod log_editor;
 pub mod planner;
 pub mod playground;
 mod register_macro;
@@ -79,6 +80,7 @@ register_tools! {
         Sequence(sequence)
         Knowledge(knowledge)
         Log(log)
+        LogEditor(log_editor)
         Write(request_form)
         Console(console)
         Timeline(timeline)

@@ -378,3 +378,20 @@ fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
 fn call_into_a_missing_chunk_panics() {
     _ = crate::ui::pages::chunks::workbench::view(&cold_embed());
 }
+
+#[test]
+fn watched_run_waits_for_the_chunks_that_show_it() {
+    use crate::ui::tools::log_editor::{Message::*, RunKind};
+    let mut page = cold_embed();
+    page.send(OpenUrl {
+        logs: "1/1/-".to_owned(),
+        hides_answers: false,
+    });
+    assert_eq!(page.chunks_to_load(), [Chunk::LogEditor]);
+    page.load_chunk(Chunk::LogEditor);
+    assert_eq!(page.chunks_to_load(), []);
+    page.send(Run(RunKind::History));
+    assert!(page.dom().has(".given") && !page.player.playback.is_playing);
+    page.load_chunk(Chunk::Logs);
+    assert!(page.dom().has(".embedded .logs-view") && page.player.playback.is_playing);
+}

@@ -16,6 +16,7 @@ mod kubernetes;
 mod lesson;
 mod lesson_files;
 mod lesson_sharing;
+mod log_editor;
 mod logs_view;
 mod majority;
 mod member_view;

@@ -131,20 +131,10 @@ impl EmbedOptions {
 
     /// Returns the HTML or Markdown to paste into the host page. `home` is the app's base URL.
     pub fn to_snippet(&self, format: EmbedFormat, home: &str) -> String {
-        let url = escape_markup(&self.url(home));
         let title = escape_markup(&self.title);
         let (width, height) = (self.width, self.height);
         match format {
-            EmbedFormat::Frame => {
-                let width = match width {
-                    0 => "100%".to_owned(),
-                    width => width.to_string(),
-                };
-                // React-based sites such as Docusaurus reject a string `style` attribute.
-                format!(
-                    r#"<iframe src="{url}" title="{title}" width="{width}" height="{height}" frameborder="0"></iframe>"#
-                )
-            }
+            EmbedFormat::Frame => iframe_snippet(&self.url(home), &self.title, width, height),
             EmbedFormat::Element => {
                 let (folder, file) = home.split_at(home.rfind('/').map_or(0, |slash| slash + 1));
                 let mut text = format!(
@@ -180,6 +170,19 @@ impl EmbedOptions {
             }
         }
     }
+}
+
+/// Returns the HTML of an iframe. A `width` of 0 fills the container.
+pub fn iframe_snippet(url: &str, title: &str, width: u32, height: u32) -> String {
+    let (url, title) = (escape_markup(url), escape_markup(title));
+    let width = match width {
+        0 => "100%".to_owned(),
+        width => width.to_string(),
+    };
+    // React-based sites such as Docusaurus reject a string `style` attribute.
+    format!(
+        r#"<iframe src="{url}" title="{title}" width="{width}" height="{height}" frameborder="0"></iframe>"#
+    )
 }
 
 /// The file name of the poster image that the Markdown snippet refers to.

@@ -1,0 +1,220 @@
+//! Tests of *Edit logs*. The answers themselves are tested in `quorum-raft-logs`.
+
+use super::reload::reloaded;
+use super::*;
+use crate::raft_logs::{EntryId, GivenLogs, WatchGoal};
+use crate::ui::tools::log_editor::{Message as Edit, Question, RunKind};
+
+const FIGURE_8: &str = "1,2,4/1,2/1,2/1/1,3";
+
+fn editor(logs: &str, hides_answers: bool) -> Page {
+    let mut page = Page::default_workbench();
+    page.send(Edit::OpenUrl {
+        logs: logs.to_owned(),
+        hides_answers,
+    });
+    page
+}
+
+fn cluster_logs(page: &Page) -> String {
+    GivenLogs::from_world(page.player.session.world())
+        .unwrap()
+        .to_text()
+        .replace(' ', ",")
+        .replace('\n', "/")
+}
+
+fn query(page: &Page) -> &str {
+    page.tools.log_editor.query.as_deref().unwrap()
+}
+
+/// Plays until playback pauses by itself, and returns the captions on the way.
+fn play_to_end(page: &mut Page) -> Vec<String> {
+    let mut captions = Vec::new();
+    for _ in 0..1_000 {
+        captions.extend(page.tools.log_editor.caption.clone());
+        if !page.player.playback.is_playing {
+            captions.dedup();
+            return captions;
+        }
+        page.frame_after(200_000);
+    }
+    panic!("the run never pauses");
+}
+
+#[test]
+fn answers_follow_the_text() {
+    let mut page = editor(FIGURE_8, false);
+    let dom = page.dom();
+    assert_eq!(
+        dom.texts(".given-tally"),
+        [
+            "Yes: 5 of 5",
+            "Yes: 3 of 5",
+            "Yes: 3 of 5",
+            "No: 1 of 5",
+            "Yes: 4 of 5"
+        ]
+    );
+    assert_eq!(
+        dom.attributes(".given-logs tr:first-child .given-mark", "data-mark"),
+        ["durable", "undecided", "undecided"]
+    );
+    assert_contains(&dom.text(".given-legend"), "no member is leader now");
+    page.send(Edit::SetText("1 2\n2".to_owned()));
+    assert_contains(&page.text("#given-verdict"), "Two leaders in one term");
+    assert_eq!(page.dom().texts(".offending b"), ["2", "2"]);
+    assert!(!page.dom().has(".given-votes, .given-history"));
+    page.send(Edit::SetText("1 <img>".to_owned()));
+    assert_contains(&page.text("#given-error"), "“<img>” is not a term");
+    assert!(!page.dom().has(".given table, .given h3, .given img"));
+}
+
+#[test]
+fn only_open_outcomes_can_be_watched() {
+    let mut page = editor("1,2/1,3/1,3,3", false);
+    for (question, buttons) in [
+        (Question::Entry(EntryId::new(2, 3)), vec![]),
+        (Question::Entry(EntryId::new(2, 2)), vec![]),
+        (
+            Question::Entry(EntryId::new(3, 3)),
+            vec!["Watch it commit", "Watch it be overwritten"],
+        ),
+        (Question::Election(0), vec![]),
+        (Question::Election(1), vec!["Watch it win"]),
+    ] {
+        page.send(Edit::Select(question));
+        assert_eq!(
+            page.dom().texts(".given-detail .btn"),
+            buttons,
+            "{question:?}"
+        );
+    }
+}
+
+#[test]
+fn undecided_search_offers_no_run() {
+    let mut page = editor(
+        "5,11,11,13/5/5,5,8,8/5,5,6,7,7/5,5,6,7,7/5,11,11,12,12,14,14",
+        false,
+    );
+    page.send(Edit::Select(Question::Election(5)));
+    assert_contains(&page.text("#given-verdict"), "Not decided");
+    assert!(
+        !page
+            .dom()
+            .has(".given-history, .given-detail .btn, .offending")
+    );
+}
+
+#[test]
+fn hidden_answers_appear_one_at_a_time() {
+    const ANSWERS: &str =
+        ".given table :is(.given-mark, .yes, .no), .given h3[data-mark], .given-history";
+    let mut page = editor(FIGURE_8, true);
+    assert_eq!(query(&page), format!("?logs={FIGURE_8}&answers=hidden"));
+    assert!(!page.dom().has(ANSWERS));
+    for (question, count) in [
+        (
+            Question::Vote {
+                voter: 0,
+                candidate: 1,
+            },
+            1,
+        ),
+        (Question::Election(1), 6),
+        (Question::Entry(EntryId::new(2, 2)), 9),
+        (Question::Verdict, 11),
+    ] {
+        page.send(Edit::Select(question));
+        assert_eq!(page.dom().count(ANSWERS), count, "{question:?}");
+    }
+    page.send(Edit::SetText("1 / 2 / 3".to_owned()));
+    assert!(!page.dom().has(ANSWERS) && page.dom().has(".given-votes"));
+    page.send(Edit::Select(Question::Election(0)));
+    assert_contains(&page.text("#given-verdict"), "impossible");
+}
+
+#[test]
+fn watch_it_happen_tells_each_term_and_pauses_at_the_logs() {
+    let mut page = editor(FIGURE_8, false);
+    page.send(Edit::Run(RunKind::History));
+    assert_eq!(cluster_logs(&page), "-/-/-/-/-");
+    let captions = play_to_end(&mut page);
+    let starts: Vec<&str> = captions.iter().map(|it| &it[..10]).collect();
+    assert_eq!(
+        starts,
+        [
+            "Term 1: S1",
+            "Term 2: S1",
+            "Term 3: S5",
+            "Term 4: S1",
+            "The member"
+        ]
+    );
+    assert_eq!(page.text(".logs-caption"), captions[4]);
+    assert_eq!(cluster_logs(&page), FIGURE_8);
+}
+
+#[test]
+fn watched_future_starts_at_the_logs_and_pauses_at_its_outcome() {
+    let mut page = editor(FIGURE_8, false);
+    for (goal, caption, logs) in [
+        (WatchGoal::Win(1), "S2 has won", FIGURE_8.to_owned()),
+        (
+            WatchGoal::Commit(EntryId::new(2, 2)),
+            "is committed",
+            ["1,2,4,5"; 5].join("/"),
+        ),
+        (
+            WatchGoal::Overwrite(EntryId::new(2, 2)),
+            "is gone",
+            ["1,3,5"; 5].join("/"),
+        ),
+    ] {
+        page.send(Edit::Run(RunKind::Future(goal)));
+        assert_eq!(cluster_logs(&page), FIGURE_8);
+        assert_contains(play_to_end(&mut page).last().unwrap(), caption);
+        assert_eq!(cluster_logs(&page), logs);
+        page.send(Edit::Open);
+        assert_eq!(query(&page), format!("?logs={FIGURE_8}"));
+    }
+}
+
+#[test]
+fn run_from_here_is_an_ordinary_paused_run() {
+    // The second needs one entry per message.
+    for logs in [FIGURE_8, "1,1/1/2", "-/-/-"] {
+        let mut page = editor(logs, false);
+        page.send(Edit::Run(RunKind::FromHere));
+        assert!(!page.player.playback.is_playing && page.dom().has(".logs-view"));
+        assert_eq!(cluster_logs(&reloaded(&page)), logs);
+        page.advance(600_000);
+        assert!(page.player.session.world().leader().is_some());
+        assert_eq!(page.text(".logs-caption"), "Basic Raft (Figure 2)");
+    }
+}
+
+#[test]
+fn caption_ends_when_the_user_interferes() {
+    let mut page = editor(FIGURE_8, false);
+    page.send(Edit::Run(RunKind::History));
+    page.cut_off(vec![NodeId(1)]);
+    assert_eq!(page.text(".logs-caption"), "Basic Raft (Figure 2)");
+}
+
+#[test]
+fn editor_starts_from_the_cluster_and_keeps_typed_text() {
+    let mut page = new_page(3);
+    page.advance(3_000_000);
+    let (logs, position) = (cluster_logs(&page), page.position());
+    page.send(Edit::Open);
+    assert_eq!(query(&page), format!("?logs={logs}"));
+    page.send(Edit::SetText("7".to_owned()));
+    page.send(Edit::UseExample("1".to_owned()));
+    assert!(page.dom().has_text("option", "Your logs"));
+    page.send(Navigation::OpenView(ViewId::Logs));
+    assert!(page.dom().has("#edit-logs") && page.position() == position);
+    page.send(Edit::Open);
+    assert_eq!(query(&page), "?logs=7");
+}

@@ -1,0 +1,288 @@
+//! *Edit logs*: takes one line of terms per member, answers as the user types, and opens runs that prove the answers.
+
+mod caption;
+mod detail;
+mod figure;
+mod panel;
+
+pub use detail::view as view_detail;
+pub use figure::view as view_figure;
+pub use panel::view as view_panel;
+
+use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, WatchGoal};
+use crate::timeline::Position;
+use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
+use crate::words::tr;
+use caption::Captions;
+
+/// The figures of the Raft paper, by number.
+const FIGURES: [(&str, &str); 6] = [
+    (
+        "7",
+        "S1: 1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n(d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3",
+    ),
+    ("8 (a)", "1 2\n1 2\n1\n1\n1"),
+    ("8 (b)", "1 2\n1 2\n1\n1\n1 3"),
+    ("8 (c)", DEFAULT_TEXT),
+    ("8 (d)", "1 3\n1 3\n1 3\n1 3\n1 3"),
+    ("8 (e)", "1 2 4\n1 2 4\n1 2 4\n1\n1 3"),
+];
+const DEFAULT_TEXT: &str = "1 2 4\n1 2\n1 2\n1\n1 3";
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Message {
+    /// Opens the editor from the *Logs* view.
+    Open,
+    /// Opens the editor with the value of the URL parameter `logs`.
+    OpenUrl {
+        logs: String,
+        hides_answers: bool,
+    },
+    SetText(String),
+    /// Replaces the text with an example. The user's own text stays in the list of examples.
+    UseExample(String),
+    Select(Question),
+    ToggleHiding,
+    Run(RunKind),
+    Copy(CopyFormat),
+    Copied(bool),
+}
+
+/// A part of the answer that the user can select, and thereby reveal.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Question {
+    Verdict,
+    Entry(EntryId),
+    Election(usize),
+    Vote { voter: usize, candidate: usize },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum RunKind {
+    /// Plays from empty logs to the given ones.
+    History,
+    /// Waits at the given logs.
+    FromHere,
+    /// Plays from the given logs to the goal.
+    Future(WatchGoal),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum CopyFormat {
+    Link,
+    Iframe,
+}
+
+struct Answers {
+    input: LogInput,
+    feasibility: Feasibility,
+    /// Empty if the logs are impossible.
+    fates: Vec<(EntryId, EntryFate)>,
+}
+
+impl Answers {
+    fn new(input: LogInput) -> Answers {
+        let mut answers = Answers {
+            feasibility: input.logs.feasibility(),
+            fates: Vec::new(),
+            input,
+        };
+        if !answers.is_impossible() {
+            answers.fates = answers.input.logs.fates();
+        }
+        answers
+    }
+
+    fn is_impossible(&self) -> bool {
+        matches!(self.feasibility, Feasibility::Impossible(_))
+    }
+
+    fn fate(&self, entry: EntryId) -> Option<EntryFate> {
+        self.fates.iter().find(|it| it.0 == entry).map(|it| it.1)
+    }
+}
+
+#[derive(Default)]
+pub struct State {
+    text: String,
+    /// The text that the user last typed or opened by URL.
+    own_text: Option<String>,
+    /// The logs of the run from which the editor was opened, if they are within the limits.
+    cluster_text: Option<String>,
+    answers: Option<Answers>,
+    error: Option<String>,
+    selected: Option<Question>,
+    hides_answers: bool,
+    revealed: Vec<Question>,
+    /// The format that the user has asked to copy, and whether that succeeded.
+    copy: Option<(CopyFormat, Option<bool>)>,
+    /// The captions of the latest run that the editor has opened.
+    captions: Option<Captions>,
+    /// The text above the *Logs* view at the playhead.
+    pub(crate) caption: Option<String>,
+    /// The URL query that opens these logs. `None` while the text is invalid.
+    pub(crate) query: Option<String>,
+}
+
+impl Tool for State {
+    type Message = Message;
+    const CHUNK: Chunk = Chunk::LogEditor;
+    const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
+
+    fn update(&mut self, message: Message, player: &mut Player) {
+        let copy = self.copy.take();
+        match message {
+            Message::Open => self.open_from_run(player),
+            Message::OpenUrl {
+                logs,
+                hides_answers,
+            } => {
+                self.open_url(logs);
+                self.hides_answers = hides_answers;
+                player.emit(Effect::ShowLogEditor);
+            }
+            Message::SetText(text) => {
+                self.own_text = Some(text.clone());
+                self.set_text(text);
+            }
+            Message::UseExample(text) => self.set_text(text),
+            Message::Select(question) => self.select(question, player),
+            Message::ToggleHiding => {
+                (self.hides_answers, self.selected, self.revealed) =
+                    (!self.hides_answers, None, Vec::new())
+            }
+            Message::Run(kind) => self.open_run(kind, player),
+            Message::Copy(format) => self.copy = Some((format, None)),
+            Message::Copied(succeeded) => {
+                self.copy = copy.map(|(format, _)| (format, Some(succeeded)))
+            }
+        }
+        let hiding = if self.hides_answers {
+            "&answers=hidden"
+        } else {
+            ""
+        };
+        self.query = self
+            .answers
+            .as_ref()
+            .map(|it| format!("?logs={}{hiding}", it.input.to_url_value()));
+    }
+
+    fn refresh(&mut self, player: &Player) {
+        self.caption = self.captions.as_ref().and_then(|it| it.at_playhead(player));
+    }
+
+    fn language_changed(&mut self) {
+        self.analyse();
+    }
+}
+
+impl State {
+    /// Returns whether the editor has opened the player's run.
+    pub(crate) fn owns_run(&self, player: &Player) -> bool {
+        self.captions
+            .as_ref()
+            .is_some_and(|it| it.run_generation == player.run_generation)
+    }
+
+    fn open_from_run(&mut self, player: &mut Player) {
+        let logs = GivenLogs::from_world(player.session.world())
+            .filter(|it| it.rows().iter().any(|log| !log.is_empty()));
+        let input = logs.and_then(|it| LogInput::parse(&it.to_text()).ok());
+        self.cluster_text = input.map(|it| it.to_text());
+        if !self.owns_run(player) {
+            let text = self.own_text.as_ref().or(self.cluster_text.as_ref());
+            self.set_text(text.map_or(DEFAULT_TEXT, String::as_str).to_owned());
+        }
+        player.emit(Effect::ShowLogEditor);
+        player.emit(Effect::Focus(
+            ".given [aria-pressed=true][data-question], #given-title",
+        ));
+    }
+
+    fn open_url(&mut self, logs: String) {
+        if logs.trim().is_empty() {
+            return self.set_text(DEFAULT_TEXT.to_owned());
+        }
+        let text = LogInput::parse(&logs).map_or(logs, |it| it.to_text());
+        // The browser's *Back* returns to the text as it was typed.
+        if self
+            .answers
+            .as_ref()
+            .is_none_or(|it| it.input.to_text() != text)
+        {
+            self.own_text = Some(text.clone());
+            self.set_text(text);
+        }
+    }
+
+    fn set_text(&mut self, text: String) {
+        (self.text, self.selected, self.revealed) = (text, None, Vec::new());
+        self.analyse();
+    }
+
+    fn analyse(&mut self) {
+        (self.answers, self.error) = match LogInput::parse(&self.text) {
+            Ok(input) => (Some(Answers::new(input)), None),
+            Err(error) => (None, Some(error)),
+        };
+    }
+
+    fn select(&mut self, question: Question, player: &mut Player) {
+        // Impossible logs have no other answer.
+        let question = if self.answers.as_ref().is_some_and(Answers::is_impossible) {
+            Question::Verdict
+        } else {
+            question
+        };
+        if !self.shows(question) {
+            self.revealed.push(question);
+        }
+        if question == Question::Verdict {
+            player.emit(Effect::Focus("#given-verdict"));
+        } else {
+            self.selected = Some(question).filter(|it| self.selected != Some(*it));
+            // *Why?* disappears when it is pressed.
+            player.emit(Effect::Focus(
+                ".given table :focus, .given-tally[aria-pressed=true]",
+            ));
+        }
+    }
+
+    fn shows(&self, question: Question) -> bool {
+        !self.hides_answers
+            || self.revealed.contains(&question)
+            || matches!(question, Question::Vote { candidate, .. } if self.shows(Question::Election(candidate)))
+    }
+
+    fn open_run(&mut self, kind: RunKind, player: &mut Player) {
+        let Some(Feasibility::Possible(history)) = self.answers.as_ref().map(|it| &it.feasibility)
+        else {
+            return;
+        };
+        let goal = if let RunKind::Future(goal) = kind {
+            Some(goal)
+        } else {
+            None
+        };
+        let Some(run) = history.demonstrate(goal) else {
+            return self.error = Some(tr!("given.replay-failed").to_owned());
+        };
+        self.captions = Some(Captions::new(&run, goal, player.run_generation + 1));
+        let mut session = run.session;
+        session.seek_position(if kind == RunKind::History {
+            Position::START
+        } else {
+            run.given_at
+        });
+        let end = Some(session.end()).filter(|end| *end != session.position());
+        player.status = Some(tr!("scenario.step-keys").to_owned());
+        player.emit(Effect::ReplaceSession(Box::new(session), false));
+        player.emit(Effect::SetStageView(ViewId::Logs));
+        player.effects.extend(end.map(Effect::PlayTo));
+        player.emit(Effect::Focus("[data-press=play]"));
+    }
+}
