@@ -40,7 +40,7 @@ fn view_field(state: &State) -> Html {
             <h2 id="given-title" tabindex="-1">{tr!("given.title")}</h2>
             {view_examples(state)}
             <textarea id="given-text" rows={rows.to_string()} wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
-                aria-labelledby="given-title" aria-describedby="given-hint given-error" aria-invalid={state.answers.is_none().to_string()}
+                aria-label={tr!("logs.title")} aria-invalid={state.answers.is_none().to_string()}
                 value={state.text.clone()} oninput={on_input(Message::SetText)} />
             <p id="given-hint">{tr!("given.hint")}</p>
             <p id="given-error" role="status" data-warning={state.error.is_none().to_string()}>{state.error.clone().or(warning)}</p>
@@ -55,17 +55,14 @@ fn view_examples(state: &State) -> Html {
         .extend(FIGURES.map(|(name, text)| (tr!("given.figure", name = name), text.to_owned())));
     let others = [
         (tr!("given.from-run"), &state.cluster_text),
-        (
-            tr!("given.own-text"),
-            &state.own_text.clone().filter(|it| *it != state.text),
-        ),
+        (tr!("given.own-text"), &state.own_text),
     ];
     examples.extend(
         others
             .into_iter()
             .filter_map(|(name, text)| Some((name.to_owned(), text.clone()?))),
     );
-    let selected = (1..examples.len())
+    let selected = (1..=FIGURES.len())
         .find(|it| examples[*it].1 == state.text)
         .unwrap_or(0);
     let names: Vec<(String, bool)> = examples
