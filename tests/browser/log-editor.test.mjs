@@ -34,6 +34,7 @@ for (const size of [laptop, phone]) {
     }
     await expect(examples).toHaveValue('Examples');
     await examples.selectOption('Figure 7');
+    await expect(examples).toHaveValue('Figure 7');
     await expect(all(page, '.given-logs thead th').nth(12)).toBeInViewport({ ratio: 0.95 });
     await all(page, '.given-vote').nth(3).click();
     await expect(all(page, '.given-detail')).toContainText("S4 denies S1 its vote: both logs end in term 6, and S1's is shorter (10 < 11).");
@@ -97,4 +98,14 @@ pageTest('the copied embed code hides the answers, and plays inside its iframe',
     await press(frame, 'Edit logs');
     await expect(all(frame, '#given-verdict')).toContainText('These logs are possible');
   }
+});
+
+pageTest('the task of Reading Raft logs can be solved on a first visit', { address: '?poster', ...laptop }, async (page) => {
+  await installClock(page);
+  await page.goto(new URL('?lesson=reading-logs&step=5', page.url()).href);
+  await all(page, '.member[data-member="2"]').click();
+  await press(page, 'Force election timeout');
+  await advanceUntil(page, '.member[data-role=leader]');
+  await press(page, 'Write');
+  await advanceUntil(page, '.lesson-text', 'The election decided which survived');
 });

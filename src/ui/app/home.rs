@@ -74,7 +74,9 @@ impl App {
     /// Replaces the prerendered HTML shown during startup with the live app. Does so only once, and not before the
     /// initial lesson, if any, has loaded.
     pub(super) fn replace_preview(&mut self, ctx: &Context<Self>) {
-        if !self.page.tools.lesson.is_awaiting_lesson()
+        // The preview would cover the notice that a lesson's chunk has failed.
+        if (!self.page.tools.lesson.is_awaiting_lesson()
+            || self.page.has_chunk_failed(Chunk::LogEditor))
             && !std::mem::replace(&mut self.has_replaced_preview, true)
         {
             ctx.link().send_message(AppMessage::StaticClick);

@@ -6,7 +6,7 @@ use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
-use crate::ui::tools::{Message, console, log_editor, share};
+use crate::ui::tools::{Message, console, lesson, log_editor, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
@@ -68,6 +68,9 @@ impl Page {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
             TargetRoute::Unavailable => &[][..],
             _ if view == ViewId::Embed => &[Chunk::Workbench, Chunk::Teacher],
+            _ if view == ViewId::ClusterExport => {
+                &[Chunk::Lesson, Chunk::Workbench, Chunk::Teacher]
+            }
             TargetRoute::ThisRoute if view == ViewId::Logs => &[Chunk::Logs],
             TargetRoute::Workbench => Chunk::FOR_WORKBENCH,
             TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
@@ -147,12 +150,17 @@ impl Page {
         None
     }
 
-    /// Returns the unloaded Wasm chunks that the current route or a deferred message needs.
+    /// Returns the unloaded Wasm chunks that the current route, a deferred message or a deferred lesson needs.
     fn blocking_chunks(&self) -> Vec<Chunk> {
         let deferred = self.chunk_queue.deferred_messages.iter();
         let per_message = deferred.map(|message| self.chunks_for_message(message));
         let needed = std::iter::once(self.route.required_chunks()).chain(per_message);
-        needed.flat_map(filter_unloaded).collect()
+        let for_lesson = self
+            .tools
+            .lesson
+            .has_deferred_lesson()
+            .then_some(&[Chunk::LogEditor][..]);
+        needed.chain(for_lesson).flat_map(filter_unloaded).collect()
     }
 
     /// Returns the Wasm chunks needed by the UI panels that the lesson step, embed or playground shows. During a
@@ -166,6 +174,7 @@ impl Page {
             (workbench, Chunk::Workbench),
             (self.is_playground(), Chunk::Explore),
             (self.shows_logs_view(), Chunk::Logs),
+            (self.layout.is_open(ViewId::ClusterExport), Chunk::Teacher),
             // The embed dialog is one click away.
             (self.layout.is_open(ViewId::Share), Chunk::Teacher),
         ];
@@ -204,6 +213,9 @@ impl Page {
                 "input:focus, textarea:focus, select:focus, .workbench #console-line",
             ));
         }
+        if chunk == Chunk::LogEditor && self.tools.lesson.has_deferred_lesson() {
+            self.update(lesson::Message::OpenDeferred.into());
+        }
         for message in std::mem::take(&mut self.chunk_queue.deferred_messages) {
             match filter_unloaded(self.chunks_for_message(&message)).next() {
                 Some(_) => self.chunk_queue.deferred_messages.push(message),
@@ -213,7 +225,7 @@ impl Page {
     }
 
     /// Returns whether the last attempt to load `chunk` failed.
-    pub(super) fn has_chunk_failed(&self, chunk: Chunk) -> bool {
+    pub(crate) fn has_chunk_failed(&self, chunk: Chunk) -> bool {
         self.chunk_queue.failed_chunks.contains(&chunk)
     }
 
@@ -277,7 +289,7 @@ impl Page {
             if !chunks.is_empty() {
                 <div class="address-note chunk-note" role="status">
                     {self.view_chunk_status(&chunks)}
-                    if self.is_route_loaded() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
+                    if self.is_route_loaded() && !self.tools.lesson.has_deferred_lesson() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
                 </div>
             }
         }

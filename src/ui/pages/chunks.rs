@@ -152,7 +152,9 @@ chunk! { logs {
 
 chunk! { editor with the tools of Chunk::LogEditor {
     fn view(page: &Page) -> Html { LogEditorRoute::view(page) }
-    /// See [`workbench::link_lesson`]. The script language needs the analysis too.
+    /// Gives scripts their `start logs`.
+    fn link_start_logs() { crate::script::link_start_logs() }
+    /// See [`workbench::link_lesson`].
     fn link_lesson() { keep_lesson_chunk_unsplit() }
 }}
 
@@ -199,6 +201,8 @@ chunk! { workbench with the tools of Chunk::Workbench {
 
 chunk! { teacher with the tools of Chunk::Teacher {
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
+    /// See [`editor::link_start_logs`]. Grading parses any lesson.
+    fn link_start_logs() { crate::script::link_start_logs() }
     fn view_embed_dialog(page: &Page) -> Html { tools::embed::view_dialog(&page.tools.embed) }
     /// See [`workbench::link_lesson`].
     fn link_lesson() { keep_lesson_chunk_unsplit() }
@@ -269,6 +273,8 @@ impl Chunk {
             Chunk::Explore => explore::link_controls(),
             Chunk::Lesson => lesson::link_controls(),
             Chunk::Workbench => workbench::link_controls(),
+            Chunk::LogEditor => editor::link_start_logs(),
+            Chunk::Teacher => teacher::link_start_logs(),
             Chunk::Jq => jq::link(),
             _ => {}
         }

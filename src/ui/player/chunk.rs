@@ -14,13 +14,13 @@ pub enum Chunk {
     Controls,
     /// The *Logs* view, which printouts use too.
     Logs,
-    /// *Edit logs*.
+    /// *Edit logs*, and the script language's `start logs`.
     LogEditor,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All routes and tools that are in no other chunk.
     Workbench,
-    /// The grading route, and the embed dialog with its SCORM export.
+    /// The grading route, the export for real etcd, and the embed dialog with its SCORM export.
     Teacher,
     /// The `etcdctl` console.
     Console,

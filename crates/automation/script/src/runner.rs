@@ -5,6 +5,7 @@ use super::kubernetes;
 use super::member_state::MemberState;
 use super::members::{Group, Members, Target};
 use super::resolver::{MemberResolver, NameBindings, ResolveError};
+use super::start_logs::START_LOGS;
 use super::syntax::{Maintenance, MembershipChange, Script, Statement, StatementKind};
 use quorum_cluster::{
     Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, MemberFault, NewMember,
@@ -316,10 +317,11 @@ impl Runner {
             }
             (StatementKind::ProduceLogs(history), _) => {
                 let reason = "the options after `with` prevent these logs; remove them";
-                history
-                    .replay(session)
-                    .map_err(|_| cannot_execute_error(reason.to_owned()))?;
-                Ok(StepOutcome::StatementDone)
+                if (START_LOGS.get().replay)(history, session) {
+                    Ok(StepOutcome::StatementDone)
+                } else {
+                    Err(cannot_execute_error(reason.to_owned()))
+                }
             }
             (StatementKind::Expect(condition), _) => {
                 let evaluator = self.evaluator(session);

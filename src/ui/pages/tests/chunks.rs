@@ -395,3 +395,22 @@ fn watched_run_waits_for_the_chunks_that_show_it() {
     page.load_chunk(Chunk::Logs);
     assert!(page.dom().has(".embedded .logs-view") && page.player.playback.is_playing);
 }
+
+#[test]
+fn lesson_with_start_logs_waits_for_its_chunk() {
+    let mut page = cold_lesson("keys");
+    page.send(lesson::Message::FileLoaded(Ok(
+        "start logs 1 / 1\nwait 1ms".to_owned(),
+    )));
+    assert_eq!(page.chunks_to_load(), [Chunk::LogEditor]);
+    page.on_chunk_settled(Chunk::LogEditor);
+    assert_eq!(
+        page.dom().count(".chunk-note button"),
+        2,
+        "retry and reload"
+    );
+    assert_ne!(page.player.session.options().members, 2);
+    page.load_chunk(Chunk::LogEditor);
+    assert_eq!(page.player.session.options().members, 2);
+    assert!(!page.tools.lesson.is_loading() && !page.dom().has(".chunk-note"));
+}
