@@ -14,7 +14,7 @@ onmessage = ({ data: [given, work] }) => {
   for (const [name, module] of given) modules.set(name, module);
   globalThis.work = work;
   // An error has to reach the page, but the worker does not report rejected promises.
-  run(['workbench']).catch((error) => setTimeout(() => { throw error; }));
+  run(/^play .*start\s+logs/s.test(work) ? ['workbench', 'editor'] : ['workbench']).catch((error) => setTimeout(() => { throw error; }));
 };
 // A browser that cannot hand over a compiled program has no workers for us.
 onmessageerror = () => { throw new Error('The worker could not receive the Wasm module.'); };

@@ -7,7 +7,8 @@ import { pageTest } from './support.mjs';
 
 const file = (name) => readFileSync(new URL(`../scripts/${name}`, import.meta.url), 'utf8');
 
-pageTest('every story makes the same run as natively', { main: true }, async (page) => {
+// `?logs` also loads the chunk that `start logs` needs.
+pageTest('every story makes the same run as natively', { main: true, address: '?logs' }, async (page) => {
   const expected = file('hashes.txt').trim().split('\n');
   const stories = expected.map((line) => line.split(' ')[0]).map((name) => [name, file(`${name}.quorum`)]);
   const seen = await page.evaluate((stories) => Promise.all(stories.map(([name, script]) => new Promise((done) => {
