@@ -15,7 +15,7 @@ use quorum_cluster::{
 use quorum_kv::{CompactionRequest, Request};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::Session;
+use quorum_timeline::{Recording, Session};
 use std::fmt;
 
 /// An interpreter that executes a script step by step.
@@ -32,6 +32,8 @@ pub struct Runner {
     statement_index: usize,
     /// The progress of the current statement; `None` until the statement has begun.
     statement_state: Option<StatementState>,
+    /// The run that produces the logs of `start logs`, while that statement executes.
+    planned_run: Option<Box<Recording>>,
     names: NameBindings,
     verdict: Option<Verdict>,
 }
@@ -182,6 +184,7 @@ impl Runner {
             script,
             statement_index: 0,
             statement_state: None,
+            planned_run: None,
             names: NameBindings::new(),
             verdict: None,
         }
@@ -228,7 +231,7 @@ impl Runner {
     }
 
     /// Performs one step of the script: begins a statement, executes it, or runs one simulation event while the
-    /// statement waits. The session's clock never advances past `limit`, except in [`StatementKind::ProduceLogs`].
+    /// statement waits. The session's clock never advances past `limit`.
     pub fn next(&mut self, session: &mut Session, limit: SimTime) -> Progress {
         if let Some(verdict) = &self.verdict {
             return Progress::Finished(verdict.clone());
@@ -317,11 +320,15 @@ impl Runner {
             }
             (StatementKind::ProduceLogs(history), _) => {
                 let reason = "the options after `with` prevent these logs; remove them";
-                if (START_LOGS.get().replay)(history, session) {
-                    Ok(StepOutcome::StatementDone)
-                } else {
-                    Err(cannot_execute_error(reason.to_owned()))
-                }
+                let planned = self
+                    .planned_run
+                    .take()
+                    .or_else(|| (START_LOGS.get().plan)(history, session));
+                let planned = planned.ok_or_else(|| cannot_execute_error(reason.to_owned()))?;
+                let outcome = follow_recording(&planned, session, limit)?;
+                self.planned_run =
+                    (!matches!(outcome, StepOutcome::StatementDone)).then_some(planned);
+                Ok(outcome)
             }
             (StatementKind::Expect(condition), _) => {
                 let evaluator = self.evaluator(session);
@@ -657,6 +664,30 @@ fn partition_action(
         }
     }
     Ok(Action::Partition { groups: sides })
+}
+
+/// Takes one step of `recording`, up to its last action. The clock never advances past `limit`.
+fn follow_recording(
+    recording: &Recording,
+    session: &mut Session,
+    limit: SimTime,
+) -> Result<StepOutcome, StatementError> {
+    let done = recording
+        .actions
+        .partition_point(|it| it.step <= session.steps());
+    let Some(next) = recording.actions.get(done) else {
+        return Ok(StepOutcome::StatementDone);
+    };
+    if next.step > session.steps() + 1 || next.time > session.now() {
+        match step_simulation(session, next.time, limit) {
+            StepOutcome::StatementDone => {}
+            outcome => return Ok(outcome),
+        }
+    }
+    session
+        .act(next.action.clone())
+        .map_err(|error| cannot_execute_error(error.to_string()))?;
+    Ok(StepOutcome::Advanced)
 }
 
 /// Runs the next simulation event of a waiting statement, or advances the clock if no event is due.

@@ -2,24 +2,21 @@
 //! out of the lesson chunk.
 
 use quorum_raft_logs::{Feasibility, LogHistory, LogInput, text};
-use quorum_timeline::Session;
+use quorum_timeline::{Recording, Session};
 use std::cell::Cell;
 
 #[derive(Clone, Copy)]
 pub(super) struct StartLogs {
     /// Parses logs, and finds a history that produces them.
     pub find_history: fn(&str) -> Result<LogHistory, String>,
-    /// Plays a history, and returns whether that succeeded.
-    pub replay: fn(&LogHistory, &mut Session) -> bool,
+    /// Records a history on a copy of a new session. Returns `None` if the options prevent it.
+    pub plan: fn(&LogHistory, &Session) -> Option<Box<Recording>>,
 }
 
-const LINKED: StartLogs = StartLogs {
-    find_history,
-    replay: |history, session| history.replay(session).is_ok(),
-};
+const LINKED: StartLogs = StartLogs { find_history, plan };
 const NOT_LINKED: StartLogs = StartLogs {
     find_history: |_| Err("`start logs` is not loaded".to_owned()),
-    replay: |_, _| false,
+    plan: |_, _| None,
 };
 
 thread_local! {
@@ -42,4 +39,10 @@ fn find_history(source: &str) -> Result<LogHistory, String> {
             text::reason(&logs, &other).unwrap_or_default()
         )),
     }
+}
+
+fn plan(history: &LogHistory, session: &Session) -> Option<Box<Recording>> {
+    let mut copy = session.clone();
+    history.replay(&mut copy).ok()?;
+    Some(Box::new(copy.recording()))
 }

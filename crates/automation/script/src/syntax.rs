@@ -173,7 +173,7 @@ pub enum StatementKind {
     /// `start` and its etcd version, with the same line number.
     PaperPreset,
     /// `start logs 1 2 / 1 / -`: plays a history that produces these logs. The parser lists it after that `start` and
-    /// its preset, with the same line number. The whole history plays at once, whatever the caller's time limit.
+    /// its preset, with the same line number.
     ProduceLogs(Box<LogHistory>),
     /// `shop 3 workers 6 pods`: starts the Kubernetes demo, a simulated Kubernetes cluster that stores its state in the
     /// etcd cluster. Its Pods run an example shop, hence the name.
