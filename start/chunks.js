@@ -18,7 +18,9 @@ export function firstChunks() {
   else if (isLesson) names = ['lesson'];
   else if (wishes.has('logs') && !hash.includes('r=')) names = ['editor'];
   else if (shown !== null) names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
-  if (showsLogs) names = [...names, 'logs'];
+  // This lesson uses `start logs`. Other such lessons request the chunk once their text has arrived.
+  if (wishes.get('lesson') === 'reading-logs') names = [...names, 'editor', 'logs'];
+  else if (showsLogs) names = [...names, 'logs'];
   return document.documentElement.lang === 'en' ? names : [...names, 'translations'];
 }
 
