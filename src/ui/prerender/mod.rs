@@ -76,6 +76,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
         Chunk::Playground,
         Chunk::Teacher,
         Chunk::Logs,
+        Chunk::LogEditor,
         Chunk::Console,
         Chunk::Translations,
     ];
