@@ -9,8 +9,7 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The maximum number of simplified schedules to consider while shrinking one failure. Later schedules are rejected
-/// even if they reproduce the failure, which ends the search.
+/// The maximum number of schedules to replay while shrinking one failure.
 const MAX_TRIALS: u32 = 600;
 
 /// Searches for a schedule with fewer members, fewer actions and less time that fails in the same way as `failure`.
@@ -24,13 +23,16 @@ pub fn shrink(
 ) -> Option<Outcome> {
     let mut trials = 0;
     let mut fails = |schedule: &FaultSchedule| {
+        if trials == MAX_TRIALS {
+            return None;
+        }
         trials += 1;
         let outcome = play(schedule);
         let same = outcome
             .failure
             .as_ref()
             .is_some_and(|other| other.is_same_kind(failure));
-        (trials <= MAX_TRIALS && same).then_some(outcome)
+        same.then_some(outcome)
     };
     let mut best = fails(schedule)?;
     loop {
@@ -158,6 +160,35 @@ mod tests {
         };
         let smaller = with_member_count(&schedule, 3);
         assert_eq!(smaller.deeds[0].action, groups(&[&[1], &[2, 3]]));
+    }
+
+    #[test]
+    fn shrinking_stops_replaying_at_its_limit() {
+        let case = |seed| Case {
+            seed,
+            members: 4,
+            events: 2000,
+            profile: Profile::Everything,
+            rules: Rules::all().without(Rule::MajorityQuorum),
+        };
+        let mut outcomes = (0..50).map(|seed| play(&case(seed), |_| ()));
+        let mut found = outcomes.find(|it| it.failure.is_some()).unwrap();
+        let heal = TimedAction {
+            time: SimTime::ZERO,
+            action: Action::Heal,
+        };
+        found.story.deeds = vec![heal; MAX_TRIALS as usize];
+        let mut replays = 0;
+        let shrunk = shrink(&found.story, found.failure.as_ref().unwrap(), |schedule| {
+            replays += 1;
+            let failure = found.failure.clone().filter(|_| *schedule == found.story);
+            Outcome {
+                failure,
+                ..found.clone()
+            }
+        });
+        assert_eq!(shrunk.unwrap().story, found.story);
+        assert_eq!(replays, MAX_TRIALS);
     }
 
     #[test]
