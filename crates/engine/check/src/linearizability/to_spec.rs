@@ -3,8 +3,8 @@
 use super::super::spec::{Compare, Input, ObservedRecord, Output, Reply, Span, Target};
 use bytes::Bytes;
 use quorum_kv::{
-    self as kv, CompareTarget, KeyValue, RangeRequest, Request, RequestOp, Response, ResponseBody,
-    SortOrder, SortTarget,
+    self as kv, CompareResult, CompareTarget, KeyValue, RangeRequest, Request, RequestOp, Response,
+    ResponseBody, SortOrder, SortTarget,
 };
 
 /// Converts a request to a [`RequestOp`], the form that it would have inside a transaction. Returns `None` if it isn't
@@ -57,7 +57,7 @@ fn op_to_input(request: &RequestOp) -> Input {
             span: Span::range(&delete.key, &delete.range_end),
         },
         RequestOp::Txn(txn) => Input::Txn {
-            compare: txn.compare.iter().map(to_spec_compare).collect(),
+            compare: txn.compare.iter().filter_map(to_spec_compare).collect(),
             then: branch(&txn.success),
             otherwise: branch(&txn.failure),
         },
@@ -81,12 +81,21 @@ pub(in super::super) fn is_unfiltered_range(range: &RangeRequest) -> bool {
     is_sorted_by_key(range) && !range.count_only && bounds == [0; 4]
 }
 
-fn to_spec_compare(compare: &kv::Compare) -> Compare {
-    // Clamp negative operands to 0. Both are less than the version and revisions of any existing key.
+/// Converts a comparison. Returns `None` if it holds in every state.
+fn to_spec_compare(compare: &kv::Compare) -> Option<Compare> {
+    use CompareTarget::{Create, Mod, Version};
+    // The specification's operands are unsigned. Every version and revision, even the 0 of a missing key, is greater than
+    // a negative operand. So such a comparison always holds, or fails as `< 0` does.
+    let is_negative = matches!(compare.target, Version(..0) | Create(..0) | Mod(..0));
+    let relation = match compare.result {
+        relation if !is_negative => relation,
+        CompareResult::Greater | CompareResult::NotEqual => return None,
+        CompareResult::Equal | CompareResult::Less => CompareResult::Less,
+    };
     let number = |number: i64| u64::try_from(number).unwrap_or(0);
-    Compare {
+    Some(Compare {
         span: Span::range(&compare.key, &compare.range_end),
-        relation: compare.result,
+        relation,
         target: match &compare.target {
             CompareTarget::Version(operand) => Target::Version(number(*operand)),
             CompareTarget::Create(operand) => Target::Created(number(*operand)),
@@ -94,7 +103,7 @@ fn to_spec_compare(compare: &kv::Compare) -> Compare {
             CompareTarget::Value(value) => Target::Value(value.clone()),
             CompareTarget::Lease(lease) => Target::Lease(*lease),
         },
-    }
+    })
 }
 
 fn response_to_output(request: &RequestOp, body: &ResponseBody) -> Option<Output> {
