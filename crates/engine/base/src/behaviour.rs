@@ -156,4 +156,15 @@ behaviour_flags! {
         /// If `false`, it applies only up to the commit index in its WAL, and learns the rest again from a leader.
         restart_keeps_applied_entries,
     }
+    since 6 {
+        /// Returns whether `--force-new-cluster` always discards uncommitted entries. If `false`, they survive when there
+        /// is no other member to remove.
+        force_new_cluster_discards_tail,
+        /// Returns whether an added member that starts without data joins the cluster that added it, even if that was
+        /// restored or bootstrapped later. If `false`, it starts as a member of the run's first cluster.
+        added_member_joins_restored_cluster,
+        /// Returns whether a leader that shuts down gracefully always chooses another voter as its successor. If `false`,
+        /// it may choose itself, and then exits without a leadership transfer.
+        shutdown_transfers_to_another_voter,
+    }
 }

@@ -121,6 +121,16 @@ pub struct Violation {
     pub later: Evidence,
 }
 
+impl Violation {
+    /// Returns whether `other` states the same contradiction, possibly at another time. The checkers find a lasting
+    /// contradiction again whenever they check it.
+    pub fn repeats(&self, other: &Violation) -> bool {
+        self.property == other.property
+            && self.earlier.claim == other.earlier.claim
+            && self.later.claim == other.later.claim
+    }
+}
+
 /// Builds the translatable violation message. Unlike `Display`, it omits the step numbers and times, which the UI
 /// displays separately.
 impl Localize for Violation {

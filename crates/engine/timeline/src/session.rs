@@ -203,6 +203,16 @@ impl Session {
         &self.history().head_state().violations
     }
 
+    /// Returns the world at the end of the current branch. It is unaffected by rewinding.
+    pub fn branch_world(&self) -> &World {
+        &self.history().head_state().world
+    }
+
+    /// Returns the safety checkers at the end of the current branch. They are unaffected by rewinding.
+    pub fn branch_checker(&self) -> &Checker {
+        &self.history().head_state().checker
+    }
+
     /// Returns the state of the safety checkers at the [playhead](Session). The violations that they reported appear in
     /// the trace as [`TraceEventKind::Violated`](quorum_cluster::TraceEventKind::Violated).
     pub fn checker(&self) -> &Checker {

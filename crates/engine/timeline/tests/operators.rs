@@ -425,6 +425,10 @@ fn violation_names_snapshot_restore_as_cause() {
             found.iter().all(|it| is_named(it) == (edition == 3)),
             "{found:?}"
         );
+        assert_eq!(
+            session.checker().discarding_recovery().is_some(),
+            edition == 3
+        );
     }
 }
 

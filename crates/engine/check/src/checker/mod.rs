@@ -8,10 +8,12 @@
 //! | `disks` | each member's persistent state |
 //! | `volatile_state` | each member's in-memory state after a step |
 //! | `clients` | client requests and responses |
+//! | `recovery` | whether a disaster recovery accounts for a violation |
 
 mod clients;
 mod disks;
 mod protocol;
+mod recovery;
 mod volatile_state;
 
 use super::cluster_filter::ClusterFilter;
@@ -62,6 +64,9 @@ pub struct Checker {
     cluster_filter: ClusterFilter,
     /// One checker for each independent cluster that was bootstrapped alongside the original cluster.
     other_cluster_checkers: Vec<Checker>,
+    /// The disaster recovery that accounts for the latest violation, if any.
+    explaining_recovery: Option<RecoveryMethod>,
+    has_unexplained_violation: bool,
 }
 
 /// The state that the checker remembers about one member between steps.
@@ -141,6 +146,13 @@ impl Checker {
             .any(|property| self.count(property).violated > 0)
     }
 
+    /// Returns the disaster recovery whose discarded writes account for every violation so far. The clients' history
+    /// is then not linearizable, although Raft and the operator made no mistake. Returns `None` without a violation.
+    pub fn discarding_recovery(&self) -> Option<RecoveryMethod> {
+        self.explaining_recovery
+            .filter(|_| !self.has_unexplained_violation)
+    }
+
     /// Returns the number of checks that were abandoned without a result.
     ///
     /// Each of these counts as one:
@@ -197,6 +209,10 @@ impl Checker {
         let mut violations = self.report.take_violations();
         for other in &mut self.other_cluster_checkers {
             violations.extend(other.observe(events, world));
+        }
+        for violation in &violations {
+            self.explaining_recovery = recovery::explaining_recovery(violation, world);
+            self.has_unexplained_violation |= self.explaining_recovery.is_none();
         }
         violations
     }

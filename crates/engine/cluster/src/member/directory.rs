@@ -160,6 +160,28 @@ impl Member {
         }
     }
 
+    /// Returns whether the member's data comes from `snapshot restore`, directly or by joining a restored cluster.
+    pub fn has_restored_data(&self) -> bool {
+        let base = &self.base_state.snapshot;
+        base.index > Index(0) || base.conf.voters.is_empty()
+    }
+
+    /// Returns the data directory of a new member of this member's cluster, given its Raft and etcd IDs.
+    pub(crate) fn data_directory_for_joiner(&self, node: NodeId, member: u64) -> Directory {
+        let owner = DataDirOwner {
+            node,
+            member,
+            ..self.data_dir_owner
+        };
+        // The new member starts from the same state as the initial members, and catches up from the log. If the cluster
+        // started from a snapshot, the new member starts empty and is sent a snapshot.
+        let start = match self.base_state.snapshot.index {
+            Index(0) => self.base_state.clone(),
+            _ => PersistentState::new(ConfState::default()),
+        };
+        Directory::new(owner, start)
+    }
+
     /// Returns the index and term of the last entry that the member's key-value store contains.
     pub(super) fn store_position(&self) -> Option<(Index, Term)> {
         let Some(node) = self.server.as_ref().map(Server::node) else {

@@ -6,6 +6,7 @@ use crate::command::ConfChangeContext;
 use crate::environment::{Effect, Effects, MemberTimer};
 use crate::options::WorldOptions;
 use crate::trace::TraceEventKind;
+use quorum_base::Behaviour;
 use quorum_raft::{
     ConfChange, ConfChangeStep, Entry, HardState, Index, Node, Payload, PersistentState,
 };
@@ -30,6 +31,7 @@ impl Member {
     pub(crate) fn start(&mut self, options: &WorldOptions, seed: u64, out: &mut Effects) {
         self.starts += 1;
         self.disk_wiped = false;
+        self.is_shut_down = false;
         out.set_incarnation(self.starts);
         let member = self.id;
         let launch_options = self
@@ -162,9 +164,9 @@ impl Member {
 
     /// Turns the member into a single-member cluster (etcd's `--force-new-cluster`).
     ///
-    /// Overwrites the uncommitted end of the log with entries that remove all other members, and marks these entries as
+    /// Replaces the uncommitted end of the log with entries that remove all other members, and marks these entries as
     /// committed without a quorum.
-    pub(crate) fn force_new_cluster(&mut self) {
+    pub(crate) fn force_new_cluster(&mut self, behaviour: Behaviour) {
         let Ok(mut state) = self.read_disk() else {
             return;
         };
@@ -186,14 +188,20 @@ impl Member {
                 payload: Payload::ConfChange(change.into()),
             }
         });
-        let entries: Vec<Entry> = entries.collect();
+        let mut entries: Vec<Entry> = entries.collect();
         let commit = Index(end.0 + entries.len() as u64);
+        let mut snapshot = None;
+        if entries.is_empty() && last > Some(end) && behaviour.force_new_cluster_discards_tail() {
+            // A WAL record truncates only by overwriting, so repeat the last committed entry, or else the snapshot.
+            entries.extend(state.entry(end).cloned());
+            snapshot = entries.is_empty().then(|| state.snapshot.clone());
+        }
         let record = WalRecord {
             hard_state: Some(HardState {
                 commit,
                 ..state.hard_state
             }),
-            snapshot: None,
+            snapshot,
             entries: entries.into(),
             compaction: None,
         };

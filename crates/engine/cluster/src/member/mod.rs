@@ -45,6 +45,8 @@ pub struct Member {
     pub(super) started_at: SimTime,
     /// Whether the member has exited after learning that it was removed from the cluster.
     removed: bool,
+    /// Whether the last process ended with a graceful shutdown.
+    pub(super) is_shut_down: bool,
     disk: Disk<WalRecord, SyncCompletion>,
     settings: Layered<MemberSettings, MemberFault>,
     clock: Clock,
@@ -95,6 +97,7 @@ impl Member {
             client_url: identity::default_client_url(machine).into(),
             started_at: SimTime::ZERO,
             removed: false,
+            is_shut_down: false,
             disk: Disk::new(options.disk, rng_stream(seed, "disk", [id.0, 0])),
             settings: Layered::new(MemberSettings {
                 disk: options.disk,
@@ -176,6 +179,11 @@ impl Member {
     /// can't be restarted.
     pub fn was_removed(&self) -> bool {
         self.removed
+    }
+
+    /// Returns whether the member is down after a graceful shutdown.
+    pub fn is_shut_down(&self) -> bool {
+        self.is_shut_down
     }
 
     /// Returns the member's disk, which holds both durable records and writes that aren't synced yet.

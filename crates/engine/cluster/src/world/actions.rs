@@ -106,6 +106,7 @@ impl World {
         let name = self.choose_added_member_name(id);
         self.ensure_member(id, machine);
         self.with_member(id, |member, _| member.name = name.into());
+        self.maybe_join_later_cluster(id);
         self.start_member(id);
     }
 
@@ -184,7 +185,9 @@ impl World {
         if self.start_static_pod(id) {
             return;
         }
-        if let Some((machine, launch)) = self.launch_flags_if_data_lost(id) {
+        if !self.maybe_join_later_cluster(id)
+            && let Some((machine, launch)) = self.launch_flags_if_data_lost(id)
+        {
             return self.launch_member(machine, launch);
         }
         self.start_member(id);

@@ -165,9 +165,10 @@ impl World {
     pub(super) fn launch_member(&mut self, machine: NodeId, mut launch: Launch) {
         match self.attach_data_dir(machine, &launch) {
             Ok(id) => {
+                let behaviour = self.options.behaviour();
                 self.with_member(id, |member, _| {
                     if launch.force_new_cluster {
-                        member.force_new_cluster();
+                        member.force_new_cluster(behaviour);
                     }
                     // `--force-new-cluster` applies only to this start, not to later restarts.
                     launch.force_new_cluster = false;
@@ -313,19 +314,36 @@ impl World {
             }
         }
         let (node, member) = local.ok_or_else(|| invalid("member count is unequal"))?;
-        let owner = DataDirOwner {
-            node,
-            member,
-            cluster: peer.data_dir_owner().cluster,
+        Ok(peer.data_directory_for_joiner(node, member))
+    }
+
+    /// Gives member `id` the data directory with which it joins a restored or newly bootstrapped cluster. Does nothing
+    /// unless such a cluster has added the member and is waiting for its first start. Returns whether it is.
+    pub(super) fn maybe_join_later_cluster(&mut self, id: NodeId) -> bool {
+        let joiner = &self.members[id];
+        let has_data =
+            joiner.has_data() || self.detached_data_dirs.get(&joiner.data_dir()).is_some();
+        if has_data
+            || !self
+                .options
+                .behaviour()
+                .added_member_joins_restored_cluster()
+        {
+            return false;
+        }
+        let data = self.members.iter().find_map(|peer| {
+            let info = peer.server()?.membership().get(id)?;
+            let is_later = peer.data_dir_owner().cluster != CLUSTER_ID || peer.has_restored_data();
+            (is_later && info.name.is_empty()).then(|| peer.data_directory_for_joiner(id, info.id))
+        });
+        let Some(data) = data else {
+            return false;
         };
-        // The new member starts from the same state as the initial members, and catches up from the log. If the cluster
-        // started from a snapshot, the new member starts empty and is sent a snapshot.
-        let peer_start = peer.clone_data_directory().base_state;
-        let start = match peer_start.snapshot.index {
-            Index(0) => peer_start,
-            _ => PersistentState::new(ConfState::default()),
-        };
-        Ok(Directory::new(owner, start))
+        self.drop_messages_from(id);
+        self.with_member(id, |member, out| {
+            member.replace_data_directory(out.now, data)
+        });
+        true
     }
 
     /// Returns the first reachable peer listed in `cluster`, with that peer's view of the membership (etcd's

@@ -85,6 +85,8 @@ pub struct World {
     etcd_version: EtcdVersion,
     uses_paper_preset: bool,
     host_files: HostFiles,
+    /// The steps in which a member exited after a graceful shutdown or its removal.
+    shutdown_steps: Vec<u64>,
 }
 
 // Written by hand because a derived `clone` is `#[inline]`. Each calling crate would compile its own copy, about 40 kB
@@ -109,6 +111,7 @@ impl Clone for World {
             detached_data_dirs: self.detached_data_dirs.clone(),
             certs_expired_at: self.certs_expired_at.clone(),
             first_message_after_exit: self.first_message_after_exit.clone(),
+            shutdown_steps: self.shutdown_steps.clone(),
             added_member_names: self.added_member_names.clone(),
             kubernetes: self.kubernetes.clone(),
             etcd_version: self.etcd_version,
@@ -141,6 +144,7 @@ impl World {
             detached_data_dirs: SmallMap::default(),
             certs_expired_at: SmallMap::default(),
             first_message_after_exit: SmallMap::default(),
+            shutdown_steps: Vec::new(),
             added_member_names: SmallMap::default(),
             kubernetes: None,
             etcd_version: EtcdVersion::default(),
@@ -525,11 +529,16 @@ impl World {
                     self.environment.queue.schedule(time, event);
                 }
                 Effect::ExitAfterRemoval => {
+                    self.shutdown_steps.push(self.steps());
                     self.with_member(id, |member, out| member.exit_after_removal(out))
                 }
                 Effect::Shutdown => {
                     if self.members[id].server().is_some() {
-                        self.with_member(id, |member, out| member.crash(false, out));
+                        self.shutdown_steps.push(self.steps());
+                        self.with_member(id, |member, out| {
+                            member.is_shut_down = true;
+                            member.crash(false, out);
+                        });
                     }
                 }
                 Effect::ExitWithError(reason) => {
@@ -537,6 +546,12 @@ impl World {
                 }
             }
         }
+    }
+
+    /// Returns whether a member exited in `step` after a graceful shutdown or its removal. The trace has the same event
+    /// for that as for a crash, [`TraceEventKind::Crashed`].
+    pub fn is_shutdown_step(&self, step: u64) -> bool {
+        self.shutdown_steps.contains(&step)
     }
 
     fn emit(&mut self, kind: TraceEventKind) {

@@ -88,10 +88,15 @@ impl Server {
     pub(in crate::member) fn begin_shutdown(&mut self, out: &mut Effects) {
         self.stopping = true;
         if self.node.role() == Role::Leader {
+            let excludes_self = self
+                .options
+                .behaviour()
+                .shutdown_transfers_to_another_voter();
             let voters = self
                 .connected_peers
                 .iter()
-                .filter(|(id, _)| self.node.conf().is_voter(*id));
+                .filter(|(id, _)| self.node.conf().is_voter(*id))
+                .filter(|(id, _)| !excludes_self || *id != self.node.id());
             if let Some((transferee, _)) = voters.min_by_key(|(_, since)| *since) {
                 self.node.transfer_leader(*transferee);
                 let deadline = out.now.after(self.options.request_timeout_us);
