@@ -11,6 +11,7 @@ mod leader_removal;
 mod nesting;
 mod pasted;
 mod raft_logs;
+mod recovery;
 mod restore_drill;
 mod runbooks;
 mod script_language;

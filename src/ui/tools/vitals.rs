@@ -3,6 +3,7 @@
 use crate::ui::components::{glossary_term_button, on_click, term_style};
 use crate::ui::player::{Navigation, Player, ViewId};
 use crate::ui::scheduler::{Memo, Shared, memo};
+use crate::view::recovery::{DiscardedWrites, discarded_writes};
 use crate::view::{Names, Vitals, WriteAvailability, names::format_duration};
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -11,6 +12,7 @@ pub fn view(player: &Player) -> Html {
     memo(VitalsProps {
         vitals: player.side_panel_frame.vitals.clone(),
         names: player.side_panel_frame.names.clone(),
+        discarded_writes: discarded_writes(player.session.checker()),
     })
 }
 
@@ -18,6 +20,7 @@ pub fn view(player: &Player) -> Html {
 struct VitalsProps {
     vitals: Shared<Vitals>,
     names: Shared<Names>,
+    discarded_writes: Option<DiscardedWrites>,
 }
 
 fn view_stat(name: Html, key: &'static str, value: String) -> Html {
@@ -55,9 +58,15 @@ impl Memo for VitalsProps {
             0 => "–".to_owned(),
             _ => number.to_string(),
         };
+        let notice = match self.discarded_writes {
+            Some(writes) => Some(view_checks_notice("discarded", writes.label.to_owned())),
+            None => vitals
+                .violated
+                .then(|| view_checks_notice("violated", format!("✕ {}", tr!("vital.violated")))),
+        };
         html! {
             <section class="vitals" aria-label={tr!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
-                if vitals.violated { {view_violation()} }
+                {for notice}
                 {view_availability(vitals)}
                 {view_stat(glossary_term_button(key!("word.term"), tr!("vital.term")), "term", display(vitals.term.0))}
                 {view_stat(glossary_term_button(key!("word.revision"), tr!("vital.revision")), "revision", display(vitals.revision))}
@@ -72,11 +81,11 @@ impl Memo for VitalsProps {
     }
 }
 
-/// Renders the safety violation warning. A click opens the list of safety properties.
-fn view_violation() -> Html {
+/// Renders the notice of a safety violation or of discarded writes. A click opens the list of safety properties.
+fn view_checks_notice(kind: &'static str, text: String) -> Html {
     html! {
-        <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={on_click(Navigation::OpenView(ViewId::Checks))}>
-            <b data-vital="violated">{"✕ "}{tr!("vital.violated")}</b>
+        <button type="button" class={classes!("vital", kind)} title={tr!("vital.checks")} onclick={on_click(Navigation::OpenView(ViewId::Checks))}>
+            <b data-vital={kind}>{text}</b>
             <span class="visually-hidden">{", "}{tr!("vital.checks")}</span>
         </button>
     }

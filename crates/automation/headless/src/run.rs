@@ -1,12 +1,13 @@
 //! `quorum-headless run`: runs a `.quorum` script and prints its trace and result.
 
 use super::{ExitResult, TraceLevel, display_name, read_text};
-use quorum_raft::{NodeId, Term};
+use quorum_cluster::TraceEventKind;
 use quorum_script::{MAX_SCRIPT_BYTES, Progress, Runner, Script, Verdict, edition_advice};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_view::Names;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::io::{self, Read, Write};
 use std::path::PathBuf;
 
@@ -56,6 +57,7 @@ pub(super) fn run(
         },
         is_json: options.json,
         printed_events: 0,
+        printed_violations: BTreeSet::new(),
     };
     let verdict = printer.run_script(script, &mut session)?;
     printer.print_result(&session, &verdict)?;
@@ -76,6 +78,8 @@ struct TracePrinter<'a, W> {
     is_json: bool,
     /// Number of trace events already printed or filtered out.
     printed_events: usize,
+    /// The descriptions of the violations so far. The trace repeats a violation whenever it is checked again.
+    printed_violations: BTreeSet<String>,
 }
 
 impl<W: Write> TracePrinter<'_, W> {
@@ -109,16 +113,9 @@ impl<W: Write> TracePrinter<'_, W> {
 
     /// Prints the trace events added since the last call.
     fn print_new_events(&mut self, session: &Session) -> io::Result<()> {
-        let term_of = |id: NodeId| -> Term {
-            let member = session.world().member(id);
-            member.map_or(Term(0), |member| match member.server() {
-                Some(server) => server.node().term(),
-                None => member.persistent_state().hard_state.term,
-            })
-        };
         let names = Names::from_world(session.world());
         for event in session.trace().iter_from(self.printed_events) {
-            let described = names.describe(event, &term_of);
+            let described = names.describe_with_cause(session, event);
             let is_major = described.as_ref().is_some_and(|described| described.major);
             let is_shown =
                 self.level == TraceLevel::All || is_major && self.level == TraceLevel::Story;
@@ -134,7 +131,10 @@ impl<W: Write> TracePrinter<'_, W> {
             } else if let Some(described) = described.filter(|_| !self.is_json && is_shown) {
                 let time = event.time.to_string();
                 let text = names.plain_text(&described.sentence);
-                writeln!(self.out, "{time:>11}   {text}")?;
+                let is_violation = matches!(event.fact, TraceEventKind::Violated(_));
+                if !is_violation || self.printed_violations.insert(text.clone()) {
+                    writeln!(self.out, "{time:>11}   {text}")?;
+                }
             }
         }
         self.printed_events = session.trace().len();

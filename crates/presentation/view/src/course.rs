@@ -44,6 +44,8 @@ pub(crate) const SNAPSHOTS: CourseLesson = ("snapshots", key!("answer.lesson.sna
 pub(crate) const CHANGING_MEMBERS: CourseLesson =
     ("changing-members", key!("answer.lesson.changing-members"));
 pub(crate) const PRE_VOTE: CourseLesson = ("pre-vote", key!("answer.lesson.pre-vote"));
+pub(crate) const MAJORITY_LOST: CourseLesson =
+    ("majority-lost", key!("answer.lesson.majority-lost"));
 pub(crate) const SLOW_DISKS: CourseLesson = ("slow-disks", key!("answer.lesson.slow-disks"));
 pub(crate) const TWO_WRITERS: CourseLesson = ("two-writers", key!("answer.lesson.two-writers"));
 

@@ -67,7 +67,7 @@ pub struct Vitals {
     /// The names of the Raft rules that are disabled in this simulation run, other than by its preset.
     #[doc(alias = "disabled_rules")]
     pub modified: Vec<&'static str>,
-    /// Whether a safety violation was detected.
+    /// Whether a safety violation was detected, other than [writes that a recovery has discarded](crate::recovery).
     pub violated: bool,
 }
 

@@ -54,7 +54,8 @@ pub(crate) fn build_frame_with_labeller(
         step: world.steps(),
         vitals: Vitals {
             writes: write_availability(session),
-            violated: session.checker().is_violated(),
+            violated: session.checker().is_violated()
+                && session.checker().discarding_recovery().is_none(),
             ..cluster_vitals(world)
         },
         members: world
@@ -151,6 +152,8 @@ fn member_view(world: &World, member: &Member) -> MemberView {
     };
     if member.failure().is_some() {
         view.note = tr!("state.refuses-to-start");
+    } else if member.is_shut_down() {
+        view.note = tr!("state.shut-down");
     }
     let last = last_index(member);
     if last > Index(0) {

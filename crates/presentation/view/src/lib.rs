@@ -25,6 +25,7 @@ mod members;
 mod operation_lookup;
 mod packets;
 mod recent_events;
+pub mod recovery;
 mod scene;
 #[cfg(test)]
 mod test_support;

@@ -10,26 +10,29 @@ use quorum_timeline::Session;
 
 const MAX_RECENT_EVENTS: usize = 60;
 
-/// Describes the latest trace events, oldest first. Routine events such as heartbeats are skipped.
+/// Describes the latest trace events, oldest first. Routine events such as heartbeats are skipped, and so are
+/// repetitions of a violation.
 pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent> {
     let trace = session.trace();
-    let numbers = (0..trace.len() as u64).rev();
-    let mut recent: Vec<RecentEvent> = trace
-        .iter()
-        .rev()
-        .zip(numbers)
-        .filter(|(event, _)| !is_routine(&event.fact))
-        .filter_map(|(event, number)| {
-            let described = names.describe_in_session(session, event)?;
-            Some(RecentEvent {
-                number,
-                time: event.time,
-                major: described.major,
-                sentence: described.sentence,
-            })
-        })
-        .take(MAX_RECENT_EVENTS)
-        .collect();
+    let events = trace.iter().rev().zip((0..trace.len() as u64).rev());
+    let mut recent: Vec<RecentEvent> = Vec::new();
+    for (event, number) in events.filter(|(event, _)| !is_routine(&event.fact)) {
+        let Some(described) = names.describe_in_session(session, event) else {
+            continue;
+        };
+        if matches!(event.fact, TraceEventKind::Violated(_)) {
+            recent.retain(|later| later.sentence != described.sentence);
+        }
+        recent.push(RecentEvent {
+            number,
+            time: event.time,
+            major: described.major,
+            sentence: described.sentence,
+        });
+        if recent.len() == MAX_RECENT_EVENTS {
+            break;
+        }
+    }
     recent.reverse();
     recent
 }

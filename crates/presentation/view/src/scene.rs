@@ -4,13 +4,15 @@ use crate::commands::{self, CommandTarget, CommandView, Direction};
 use crate::frame::Frame;
 use crate::frame_builder::build_frame;
 use crate::member_names::Names;
+use crate::recovery::discarded_writes;
 use crate::sequence::TimeWindow;
 use crate::timeline::{
     self, TimelineFormatter, TimelineView, Window, describe_last_action, timeline,
 };
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
-use quorum_timeline::{MarkerKind, Outage, Position, RunSummary, Session, StepFilter};
+use quorum_timeline::{Marker, MarkerKind, Outage, Position, RunSummary, Session, StepFilter};
+use quorum_words::tr;
 
 /// A cluster history with a time axis and a playhead, such as a simulation run or an incident parsed from etcd logs.
 /// Methods describe the moment at the playhead unless noted otherwise.
@@ -83,6 +85,11 @@ pub trait Scene {
         self.names().describe_marker(kind)
     }
 
+    /// Describes a timeline marker like [`Scene::happening_words`], taking its cause into account.
+    fn marker_text(&self, marker: &Marker) -> String {
+        self.happening_words(marker.what)
+    }
+
     /// Returns alternative labels for an outage on the timeline, longest first.
     #[doc(alias = "outage_labels")]
     fn outage_names(&self, outage: &Outage) -> Vec<String> {
@@ -127,13 +134,25 @@ fn with_timeline_formatter<S: Scene + ?Sized>(
 ) -> String {
     f(&TimelineFormatter {
         format_time: &|at| scene.clock(at),
-        describe_marker: &|kind| scene.happening_words(kind),
+        describe_marker: &|marker| scene.marker_text(marker),
         label_outage: &|outage| scene.outage_names(outage),
         end: scene.end().time,
     })
 }
 
 impl Scene for Session {
+    fn marker_text(&self, marker: &Marker) -> String {
+        match marker.what {
+            MarkerKind::Crashed(id) if self.branch_world().is_shutdown_step(marker.at.step) => {
+                tr!("said.shut-down", member = self.names().member(id))
+            }
+            MarkerKind::Violated if let Some(writes) = discarded_writes(self.branch_checker()) => {
+                writes.label.to_owned()
+            }
+            kind => self.happening_words(kind),
+        }
+    }
+
     fn position(&self) -> Position {
         self.position()
     }

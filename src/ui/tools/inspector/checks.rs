@@ -3,21 +3,23 @@
 use crate::cluster::Property;
 use crate::timeline::Position;
 use crate::ui::components::on_click;
-use crate::ui::player::{Navigation, ViewId};
+use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::checks::{
     CheckRow, CheckStatus, ChecksView, DisabledRule, EvidenceView,
 };
-use crate::view::names;
+use crate::view::{names, recovery::discarded_writes};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-pub fn view(view: &ChecksView) -> Html {
+pub fn view(view: &ChecksView, player: &Player) -> Html {
     html! {
         <div class="checks" data-testid="checks">
             <div class="sect">
                 <h2>{tr!("checks.about")}</h2>
                 if view.violated == 0 {
                     <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = group_digits(view.checked))}</p>
+                } else if let Some(writes) = discarded_writes(player.session.checker()) {
+                    <p>{format!("{}. {}", writes.sentence, tr!("checks.discarded"))}</p>
                 } else {
                     <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated))}</p>
                 }

@@ -227,7 +227,10 @@ pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
         (ViewId::Why, _) => return why::view_panel(&state.why, names),
         (ViewId::Keys, _) => return keys::view_panel(&state.keys, names),
         (ViewId::Operations, _) => return operations::view_panel(&state.operations),
-        (ViewId::Checks, _) => return state.checks.as_ref().map(checks::view).unwrap_or_default(),
+        (ViewId::Checks, _) => {
+            let page = state.checks.as_ref().map(|it| checks::view(it, player));
+            return page.unwrap_or_default();
+        }
         (_, CommandTarget::Member(_)) => state.member_state.view(player),
         (_, CommandTarget::Link(from, to)) => link::view(from, to, player),
         (_, CommandTarget::Message(_)) => message::view(player),

@@ -167,6 +167,9 @@ impl State {
         if let Some(opening) = opening {
             session.seek_position(opening.position);
             player.status = Some(tr!("scenario.step-keys").to_owned());
+        } else if scenario.name == "kubeadm" {
+            // Its script is only set-up. A command in the console needs the certificates and keys.
+            session.seek_position(session.end());
         }
         player.emit(Effect::ReplaceSession(Box::new(session), opening.is_none()));
         select_view(opening, player);

@@ -172,3 +172,12 @@ fn steps_are_grouped_by_comment_by_default() {
     page.send(Message::NextStep);
     assert_eq!(page.active().progress.done, 1, "a second click jumps");
 }
+
+#[test]
+fn kubeadm_scenario_opens_with_its_keys() {
+    let mut page = Fixture::new();
+    page.open_with_script("kubeadm");
+    assert!(page.player.session.is_live());
+    let leader = page.player.session.world().leader().unwrap();
+    assert_eq!(leader.server().unwrap().store().iter().count(), 3);
+}

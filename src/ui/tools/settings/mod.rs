@@ -17,7 +17,7 @@ use crate::view::Wording;
 use crate::view::commands::CommandTarget;
 use crate::view::kubernetes;
 use crate::view::settings::{
-    Field, OneWayLatencies, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm,
+    Field, OneWayLatencies, Preset, Section, parse_members, parse_seed, run_kubeadm_startup,
     warnings_with_latencies,
 };
 use crate::view::topology::{
@@ -294,7 +294,7 @@ impl State {
         let session = Session::with_setup(options, seed, setup);
         let mut session = session.map_err(|error| error.wording())?;
         if self.uses_kubeadm {
-            set_up_by_kubeadm(&mut session).map_err(|error| error.wording())?;
+            run_kubeadm_startup(&mut session).map_err(|error| error.wording())?;
         } else if let Some(plan) = &self.placement {
             plan.apply_to_session(&mut session)
                 .map_err(|error| match error {

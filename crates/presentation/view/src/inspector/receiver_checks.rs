@@ -4,7 +4,7 @@
 
 use crate::facts::receipts::{Receipt, recent_receipts};
 use crate::member_names::Names;
-use crate::wording::describe::entry_range_text;
+use crate::wording::names::format_index_range;
 use CheckOutcome::{Failed, NotNeeded, NotReached, Passed};
 use quorum_cluster::{Packet, World};
 use quorum_raft::{Event, Index, Message, Node, Term, VoteRefusal, VoteVerdict};
@@ -230,7 +230,7 @@ fn append_outcomes(node: &Node, receipt: &Receipt) -> Option<Outcomes> {
         _ => None,
     });
     let change = |range: Option<(Index, Index)>| match range {
-        Some(_) => (Passed, entry_range_text(range)),
+        Some((first, last)) => (Passed, format_index_range(first, last)),
         None => (NotNeeded, tr!("receiver.none").to_owned()),
     };
     let commit = match receipt.commit() {

@@ -50,6 +50,7 @@ impl NoteText {
 fn title(note: &Note, names: &Names) -> String {
     let after = |previous: Index, last| entry_range_text(Some((previous.next(), last)));
     match *note {
+        Note::ShutDown => tr!("state.shut-down").to_owned(),
         Note::Crashed => tr!("state.crashed").to_owned(),
         Note::Paused => tr!("state.paused").to_owned(),
         Note::CutOff(leader) => tr!("logs.cut-off", member = names.member(leader)),

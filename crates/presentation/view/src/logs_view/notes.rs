@@ -24,6 +24,7 @@ const RECEIPT_US: u64 = 400_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Note {
     Crashed,
+    ShutDown,
     Paused,
     /// The member and the leader are not connected in both directions.
     CutOff(NodeId),
@@ -161,7 +162,11 @@ impl<'a> Notes<'a> {
 
     pub fn of(&self, member: &Member) -> Option<Note> {
         let Some(node) = node_of(self.world, member.id()) else {
-            return Some(Note::Crashed);
+            return Some(if member.is_shut_down() {
+                Note::ShutDown
+            } else {
+                Note::Crashed
+            });
         };
         match node.role() {
             _ if member.settings().paused => Some(Note::Paused),

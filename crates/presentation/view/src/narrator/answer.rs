@@ -4,7 +4,7 @@ use super::answer_templates::{Source, template_for};
 use super::choose::{choose_claim, is_safe};
 use super::claim::Claim;
 use super::placeholders::Placeholders;
-use crate::course::{CHANGING_MEMBERS, LessonLink, YOU_ARE_INFRA3, lesson_link};
+use crate::course::{CHANGING_MEMBERS, LessonLink, MAJORITY_LOST, YOU_ARE_INFRA3, lesson_link};
 use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::EntryId;
 use crate::frame::TextSpan;
@@ -124,6 +124,9 @@ fn explain_claim(session: &Session, claim: &Claim, voters: &[NodeId]) -> Option<
 fn explain_failure(session: &Session, event: &TraceEvent) -> Option<Answer> {
     let (topic, lesson) = match event.fact {
         TraceEventKind::FailedToStart { member, .. } => (Topic::Start(member), CHANGING_MEMBERS),
+        _ if session.checker().discarding_recovery().is_some() => {
+            (Topic::Violation(event.step), MAJORITY_LOST)
+        }
         _ => (Topic::Violation(event.step), YOU_ARE_INFRA3),
     };
     let mut why = explain(session, topic);

@@ -1,8 +1,8 @@
 //! Sets up a cluster like a kubeadm control plane, with TLS certificates and Kubernetes objects under `/registry`.
 
 use quorum_cluster::{
-    Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, Launch, Program, Security,
-    default_data_dir, default_name, with_tls_prefix,
+    Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, Launch, Member, Program,
+    Security, World, default_data_dir, default_name, with_tls_prefix,
 };
 use quorum_kv::{PutRequest, Request, RequestOp, TxnRequest};
 use quorum_raft::NodeId;
@@ -28,6 +28,9 @@ const SAMPLE_KUBERNETES_OBJECTS: [(&str, &str); 14] = [
     ("/registry/secrets/default/database", "Secret"),
     ("/registry/leases/kube-node-lease/worker-1", "Lease"),
 ];
+
+/// The limit on the steps of the set-up. With some options, the cluster never elects a leader.
+const MAX_SETUP_STEPS: u64 = 20_000;
 
 /// Relaunches the members of a new session as a kubeadm control plane, and writes sample Kubernetes objects.
 ///
@@ -77,6 +80,24 @@ pub fn launch_cluster(session: &mut Session) -> Result<(), ActionError> {
     actions.try_for_each(|action| session.act(action))
 }
 
+/// Sets up a kubeadm control plane, and runs the session until every member has the sample Kubernetes objects, so that
+/// the first command or backup sees them.
+///
+/// # Errors
+/// Returns the error of the first action that fails, which can happen if the session is not new.
+pub fn run_kubeadm_startup(session: &mut Session) -> Result<(), ActionError> {
+    launch_cluster(session)?;
+    let has_objects = |member: &Member| {
+        member
+            .server()
+            .is_some_and(|it| it.store().iter().next().is_some())
+    };
+    let is_ready =
+        |world: &World| world.members().all(has_objects) && world.programs().next().is_none();
+    while !is_ready(session.world()) && session.steps() < MAX_SETUP_STEPS && session.step() {}
+    Ok(())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -87,8 +108,7 @@ mod tests {
     fn every_member_stores_the_objects_after_setup() {
         for members in [1, 3, 7] {
             let mut session = Session::new(WorldOptions::with_members(members), 1).unwrap();
-            launch_cluster(&mut session).unwrap();
-            session.advance(2_000_000);
+            run_kubeadm_startup(&mut session).unwrap();
             let world = session.world();
             let servers = world.members().map(|member| member.server().unwrap());
             let stores: Vec<_> = servers

@@ -11,7 +11,7 @@ mod warnings;
 use super::commands::{NumberError, NumberSpec, Unit, parse_number};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
-pub use kubeadm::launch_cluster as set_up_by_kubeadm;
+pub use kubeadm::{launch_cluster as set_up_by_kubeadm, run_kubeadm_startup};
 pub use members_and_seed::{parse_members, parse_seed};
 pub use presets::Preset;
 use quorum_cluster::{MAX_DURATION_US, WorldOptions};

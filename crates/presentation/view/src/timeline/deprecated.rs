@@ -57,7 +57,7 @@ pub fn playhead_words(session: &Session) -> String {
 fn with_names(names: &Names, end: SimTime, tell: &dyn Fn(&TimelineFormatter) -> String) -> String {
     tell(&TimelineFormatter {
         format_time: &|at| at.to_string(),
-        describe_marker: &|what| names.describe_marker(what),
+        describe_marker: &|marker| names.describe_marker(marker.what),
         label_outage: &|outage| outage_texts(outage, end),
         end,
     })

@@ -18,7 +18,7 @@ fn with_formatter(session: &Session, describe: &dyn Fn(&TimelineFormatter) -> St
     let end = session.end().time;
     describe(&TimelineFormatter {
         format_time: &|at| at.to_string(),
-        describe_marker: &|what| Names::default().describe_marker(what),
+        describe_marker: &|marker| Names::default().describe_marker(marker.what),
         label_outage: &|outage| outage_texts(outage, end),
         end,
     })
@@ -295,7 +295,7 @@ fn comparison_lists_divergence_and_differences() {
     assert!(lines[1].starts_with("main: "), "{lines:?}");
     assert!(lines[2].starts_with("branch 2: "), "{lines:?}");
     assert!(lines[2].contains("infra5"), "{lines:?}");
-    let is_crash = |line: &String| line.contains("crashed in branch 2");
+    let is_crash = |line: &String| line.contains("down in branch 2");
     assert!(lines.iter().any(is_crash), "{lines:?}");
     let same = session.compare_branches(main, main, at).unwrap();
     let lines = Names::default().describe_branch_comparison(&same, "main", "main", at);

@@ -7,7 +7,7 @@ use quorum_cluster::TraceEvent;
 use quorum_raft::Term;
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    Comparison, Difference, MarkerKind, MemberAttribute, Outage, RunSummary, Session,
+    Comparison, Difference, Marker, MarkerKind, MemberAttribute, Outage, RunSummary, Session,
 };
 use quorum_words::tr;
 
@@ -35,7 +35,7 @@ pub fn leaderless_text(duration_us: u64) -> String {
 /// simulation run or an incident read from real etcd logs.
 pub(crate) struct TimelineFormatter<'a> {
     pub format_time: &'a dyn Fn(SimTime) -> String,
-    pub describe_marker: &'a dyn Fn(MarkerKind) -> String,
+    pub describe_marker: &'a dyn Fn(&Marker) -> String,
     pub label_outage: OutageLabelsFn<'a>,
     /// The time at which the timeline's data ends.
     pub end: SimTime,
@@ -69,7 +69,7 @@ pub(crate) fn describe_hover(
         .map_or(window.time_at(x, width), |mark| mark.at.time);
     let mut parts = vec![(formatter.format_time)(time)];
     for mark in &marks {
-        parts.push((formatter.describe_marker)(mark.what));
+        parts.push((formatter.describe_marker)(mark));
     }
     parts.extend(formatter.describe_faults_at(summary, time));
     parts.join(" · ")
@@ -84,7 +84,7 @@ pub(crate) fn describe_playhead(
     let [at, end] = [now, formatter.end].map(formatter.format_time);
     let mut text = tr!("time.playhead", now = at, end = end);
     if let Some(last) = summary.last_marker_at_or_before(now) {
-        text += &tr!("time.last", what = (formatter.describe_marker)(last.what));
+        text += &tr!("time.last", what = (formatter.describe_marker)(last));
     }
     let state = formatter.describe_faults_at(summary, now);
     [vec![text], state].concat().join(" · ")

@@ -70,7 +70,7 @@ pub struct CheckRow {
     /// The number of failed checks.
     pub violated: u64,
     pub verdict: CheckStatus,
-    /// The first few violations in the run, including any after the playhead. Each violation is a list of observations
+    /// The first few distinct violations in the run, including any after the playhead. Each is a list of observations
     /// that contradict each other, oldest first.
     pub violations: Vec<Vec<EvidenceView>>,
     /// The timeline position of the property's first violation. `None` unless that violation is after the playhead.
@@ -155,6 +155,12 @@ pub fn checks_view(session: &Session) -> ChecksView {
         let first = found
             .peek()
             .map(|violation| evidence_position(&violation.later));
+        let mut distinct: Vec<&Violation> = Vec::new();
+        for violation in found {
+            if !distinct.iter().any(|known| violation.repeats(known)) {
+                distinct.push(violation);
+            }
+        }
         view.checked += count.checked;
         view.violated += usize::from(count.violated > 0);
         view.rows.push(CheckRow {
@@ -165,7 +171,8 @@ pub fn checks_view(session: &Session) -> ChecksView {
             violated: count.violated,
             verdict,
             later: first.filter(|at| at.step > view.now.step),
-            violations: found
+            violations: distinct
+                .into_iter()
                 .take(MAX_VIOLATIONS_SHOWN)
                 .map(|v| evidence_views(session, v))
                 .collect(),

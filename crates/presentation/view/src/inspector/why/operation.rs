@@ -511,6 +511,19 @@ fn explain_stale_read(
             (vec![reason], None)
         }
         Some(lease) => (lease.read_reasons, Some(lease.blamed_rule)),
+        // The leader did confirm its leadership, so the data was lost or another rule is off.
+        None if ctx
+            .session
+            .options()
+            .raft
+            .rules
+            .switched_off()
+            .all(|it| it != Rule::ReadFreshRound) =>
+        {
+            let recovery = ctx.session.checker().discarding_recovery();
+            let reason = recovery.map(|_| new_reason(None, key!("why.violation.data"), &[]));
+            (reason.into_iter().collect(), None)
+        }
         None => {
             let reason = new_reason(None, key!("why.operation.must-be-fresh"), &args[..1]);
             (vec![reason], Some(Rule::ReadFreshRound))

@@ -35,6 +35,9 @@ fn explain_lease_read(ctx: &Context, evidence: &[EvidenceView]) -> Option<LeaseR
 pub(super) fn question_only_explanation(ctx: &Context, step: u64) -> Explanation {
     match violation_at_step(ctx, step) {
         None => Explanation::new(OutcomeTone::Good, key!("why.violation.none"), &[]),
+        Some(_) if ctx.session.checker().discarding_recovery().is_some() => {
+            Explanation::new(OutcomeTone::Bad, key!("why.discarded-writes?"), &[])
+        }
         Some(violation) => {
             let name = text_span(rules::property_name(violation.property));
             let args = [("property", name)];
@@ -83,7 +86,7 @@ pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
         _ => false,
     });
     why.add_event(ctx, replaced);
-    if replaced.is_some() {
+    if replaced.is_some() || ctx.session.checker().discarding_recovery().is_some() {
         why.add_text(None, key!("why.violation.data"), &[]);
     }
     why.rule = RuleView::for_property(violation.property);

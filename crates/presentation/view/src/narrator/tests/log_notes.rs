@@ -64,7 +64,8 @@ impl Oracle<'_> {
             }
         });
         match *note {
-            Note::Crashed => assert!(member.server().is_none()),
+            Note::Crashed => assert!(member.server().is_none() && !member.is_shut_down()),
+Note::ShutDown => assert!(member.server().is_none() && member.is_shut_down()),
             Note::Paused => assert!(member.settings().paused),
             Note::CutOff(other) => assert!(node(world, other).role() == Role::Leader && !(world.connected(id, other) && world.connected(other, id))),
             Note::Campaigns { pre, votes, voters } => {

@@ -11,6 +11,7 @@ use super::labels::{client_name, format_call, response_lines};
 use crate::frame::TextSpan;
 use crate::member_names::Names;
 use crate::packets::{event_endpoints, event_packet};
+use crate::recovery::discarded_writes;
 use quorum_cluster::{
     Action, Address, Links, LossReason, Outcome, Packet, TraceEvent, TraceEventKind,
 };
@@ -73,7 +74,35 @@ impl Names {
             let (sentence, major) = (out.spans, true);
             return Some(EventDescription { sentence, major });
         }
-        self.describe(event, &term_of)
+        self.describe_with_cause(session, event)
+    }
+
+    /// Describes an event of `session` like [`Names::describe`], but distinguishes a shutdown from a crash, and the
+    /// writes that a recovery has discarded from a safety violation.
+    pub fn describe_with_cause(
+        &self,
+        session: &Session,
+        event: &TraceEvent,
+    ) -> Option<EventDescription> {
+        let term_of = |id| crate::members::term_of(session.world(), id);
+        let mut out = SpanBuilder::new(self, &term_of);
+        match event.fact {
+            TraceEventKind::Crashed { member, .. }
+                if session.branch_world().is_shutdown_step(event.step) =>
+            {
+                out.push_tr_with_member(key!("said.shut-down"), member);
+            }
+            TraceEventKind::Violated(_)
+                if let Some(writes) = discarded_writes(session.checker()) =>
+            {
+                out.push_text(writes.sentence);
+            }
+            _ => return self.describe(event, &term_of),
+        }
+        Some(EventDescription {
+            sentence: out.spans,
+            major: true,
+        })
     }
 
     /// Describes an action as plain text.
