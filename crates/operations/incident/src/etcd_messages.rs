@@ -238,7 +238,11 @@ impl MessageParser<'_> {
         let why = why.trim_start_matches("error \"");
         // Drop the port and the current time, which differ for every connection.
         let host = address.rsplit_once(':').map_or(&*address, |(host, _)| host);
-        let why = why.split(": current time ").next()?.replace("\\\"", "\"");
+        let (error, times) = why.split_once(": current time ").unwrap_or((why, ""));
+        let mut why = error.replace("\\\"", "\"");
+        if let Some((_, validity)) = times.split_once(" is ") {
+            why += &format!(": current time … is {validity}");
+        }
         (why.contains("tls: ") || PeerError::classify(&why) == PeerError::Certificate).then(|| {
             let (host, why) = (self.intern(host), self.intern(&why));
             LogEvent::from_symptom(Symptom::Refused { host, why }, 0, 0)

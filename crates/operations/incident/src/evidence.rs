@@ -3,11 +3,12 @@
 use super::episodes::{Episode, find_episodes, heard_from_id, merge_episodes};
 use super::leaders::{Leadership, find_leaderships};
 use super::log_event::{LogEvent, Record, Symptom, TextsAndConfig};
+use super::log_format::Level;
 use super::members::MemberLog;
 use super::processes::{ProcessLog, split_processes};
 use super::quote::summarize_line;
 use super::raft_messages::parse_voters;
-use super::reader::{File, Reader};
+use super::reader::{File, LogStream, Reader};
 use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,6 +23,8 @@ pub struct IndexedLogs<'a> {
     pub processes: Vec<Vec<ProcessLog<'a>>>,
     pub metadata: &'a TextsAndConfig,
     files: &'a [File],
+    /// The records as they were read, including other programs' warnings, without correction for clock skew.
+    streams: &'a [LogStream],
     /// The periods during which each symptom was logged, sorted by start time.
     episodes: BTreeMap<Symptom, Vec<Episode<'a>>>,
     /// Pairs of a member's ID and a time at which another member heard from it.
@@ -38,7 +41,11 @@ pub struct IndexedLogs<'a> {
 }
 
 impl<'a> IndexedLogs<'a> {
-    pub fn new(logs: &'a [MemberLog], reader: &'a Reader) -> IndexedLogs<'a> {
+    pub fn new(
+        logs: &'a [MemberLog],
+        streams: &'a [LogStream],
+        reader: &'a Reader,
+    ) -> IndexedLogs<'a> {
         let lines = logs.iter().flat_map(|log| &log.records);
         let (times, metadata) = (lines.map(|line| line.at), &reader.metadata);
         let from = times.clone().min().unwrap_or(0);
@@ -49,6 +56,7 @@ impl<'a> IndexedLogs<'a> {
             processes: Vec::new(),
             metadata,
             files: &reader.files,
+            streams,
             episodes: BTreeMap::new(),
             heard_from_times: BTreeSet::new(),
             voter_history: Vec::new(),
@@ -98,6 +106,28 @@ impl<'a> IndexedLogs<'a> {
         let archive = &self.files[usize::from(line.file)].archive;
         let text = archive.read_lines(line.line_number, 1).concat();
         summarize_line(&text).map_or(text, |summary| summary.words)
+    }
+
+    /// Returns a fatal line that `program` logged within two seconds of `line`, on the same machine.
+    pub fn fatal_line_near(&self, line: &Record, program: &str) -> Option<&'a Record> {
+        let archive = &self.files[usize::from(line.file)].archive;
+        let mut streams = self.streams.iter().filter(|it| it.file == line.file);
+        streams.find_map(|LogStream { records, .. }| {
+            let index = records
+                .iter()
+                .position(|it| it.line_number == line.line_number)?;
+            let is_near = |other: &&Record| (other.at - records[index].at).abs() <= 2 * SECOND;
+            let before = records[..index].iter().rev().take_while(is_near);
+            // Some exports have the newest line first.
+            let after = records[index..].iter().take_while(is_near);
+            before.chain(after).find(|other| {
+                other.level == Level::Fatal
+                    && archive
+                        .read_lines(other.line_number, 1)
+                        .concat()
+                        .contains(program)
+            })
+        })
     }
 
     /// Returns the periods during which a member logged `symptom`. Reports from different members aren't merged.

@@ -13,6 +13,8 @@ pub type Diagnosis = (Option<Key>, Key, bool);
 
 const IS_REMOVAL_ADVICE: bool = true;
 
+const TOO_MANY_LEARNERS: &[&str] = &["*too many learner members"];
+
 /// The errors with which etcd 3.6 rejects data that was written through API version 2.
 const V2_DATA: &[&str] = &[
     "*disallowed custom content in v2store",
@@ -40,6 +42,7 @@ const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
     (&["*couldn't find local name"], (None, key!("incident.next-name"), false)),
     (&["*invalid downgrade", "*cluster cannot be downgraded"], (None, key!("incident.next-downgrade"), false)),
     (V2_DATA, (None, key!("incident.next-v2-data"), false)),
+    (TOO_MANY_LEARNERS, (None, key!("incident.next-learners"), false)),
     (&["*permission denied"], (None, key!("incident.next-permission"), false)),
     (&["*address already in use"], (None, key!("incident.next-port"), false)),
     (&["*no space left on device"], (None, key!("incident.next-disk-full"), false)),
@@ -71,6 +74,12 @@ const KNOWN_WARNINGS: &[(&[&str], Key)] = &[
     (&["removed member"], key!("incident.hint-removed")),
     (&["*cluster ID mismatch"], key!("incident.hint-foreign")),
     (&["forcing restart ", "force new cluster"], key!("incident.hint-forced")),
+    (&["*x509: *current time * is before "], key!("incident.hint-not-yet-valid")),
+    (&["*x509: *current time * is after "], key!("incident.hint-expired")),
+    (&["failed resolving host ", "could not resolve host ", "failed to resolve URL Host"], key!("incident.hint-dns")),
+    (&["*rejecting member add"], key!("incident.hint-add-rejected")),
+    (&["*rejecting member remove"], key!("incident.hint-remove-rejected")),
+    (TOO_MANY_LEARNERS, key!("incident.next-learners")),
 ];
 
 /// Returns the translation key of an explanation of the warning `text`, if there is one.

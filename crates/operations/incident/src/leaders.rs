@@ -60,7 +60,8 @@ pub fn find_leaderships(
     }
     for index in 0..terms.len() {
         terms[index].next_elected_at = terms.get(index + 1).map(|next| next.from);
-        terms[index].fill_end_details(logs, election);
+        let next_term = terms.get(index + 1).map(|next| next.term);
+        terms[index].fill_end_details(logs, election, next_term);
     }
     terms
 }
@@ -117,7 +118,7 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
 }
 
 impl<'a> Leadership<'a> {
-    fn fill_end_details(&mut self, logs: &'a [MemberLog], election: i64) {
+    fn fill_end_details(&mut self, logs: &'a [MemberLog], election: i64, next_term: Option<u64>) {
         let (id, until) = (
             logs[self.leader].id,
             self.next_elected_at.unwrap_or(Timestamp::MAX),
@@ -156,7 +157,15 @@ impl<'a> Leadership<'a> {
         let is_missed = |line: &&Record| {
             line.at >= gone - 2 * election && !matches!(line.event, LogEvent::Follows { .. })
         };
-        self.follower_timeout_line = lost.into_iter().find(is_missed);
+        // Without pre-vote, a minority can raise its term and depose a leader that still has a quorum. Its earlier
+        // timeouts then say nothing about the leader.
+        let is_disrupted = self.step_down_line.is_some_and(|down| {
+            let is_pre_vote = |line: &Record| matches!(line.event, LogEvent::Becomes(LoggedRole::PreCandidate, _));
+            matches!(down.event, LogEvent::IsBehind { term, .. } if next_term.is_none_or(|next| next > term))
+                && enough.is_none_or(|line| line.at >= down.at)
+                && !logs.iter().flat_map(lines).any(is_pre_vote)
+        });
+        self.follower_timeout_line = lost.into_iter().find(is_missed).filter(|_| !is_disrupted);
         let heard = self
             .follower_timeout_line
             .map(|missed| missed.at - election);

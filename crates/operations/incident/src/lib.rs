@@ -169,7 +169,7 @@ impl Reader {
             logs.extend(placeholder_member(&streams));
         }
         clock_skew::align_clocks(&mut logs);
-        let evidence = IndexedLogs::new(&logs, self);
+        let evidence = IndexedLogs::new(&logs, &streams, self);
         let (findings, contradiction) = diagnose::collect_findings(&evidence);
         let observations = Observations::new(&streams, &evidence, contradiction);
         let records = streams.iter().flat_map(|stream| &stream.records);

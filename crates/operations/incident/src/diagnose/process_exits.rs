@@ -49,7 +49,7 @@ pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
 
 /// Returns the log line that gives the reason for a process's exit, if any.
 fn exit_reason_line<'a>(
-    evidence: &IndexedLogs<'_>,
+    evidence: &IndexedLogs<'a>,
     process: &ProcessLog<'a>,
     has_next: bool,
 ) -> Option<&'a Record> {
@@ -70,11 +70,15 @@ fn exit_reason_line<'a>(
         return logged.or((is_reason || is_reboot).then_some(last));
     };
     // If the process exited by itself, its last lines give the reason, even if they have no log level. That
-    // doesn't hold for k3s, in which etcd is only one of many components.
+    // doesn't hold for k3s, in which etcd is only one of many components: there, only a fatal line does.
     let text = evidence.message_text(end);
-    let has_failed =
-        text.contains("code=exited") && !text.contains("status=0/") && !text.contains("k3s")
-            || end.event == LogEvent::Stopped && process.is_starting_at(end.at);
+    let is_error = text.contains("code=exited") && !text.contains("status=0/");
+    if is_error && text.contains("k3s") {
+        return logged
+            .or_else(|| evidence.fatal_line_near(end, "k3s"))
+            .or(Some(end));
+    }
+    let has_failed = is_error || end.event == LogEvent::Stopped && process.is_starting_at(end.at);
     let mut lines = lines.take_while(|line| has_failed && end.at - line.at <= 2 * SECOND);
     let warning = lines
         .clone()

@@ -2,7 +2,7 @@
 
 use super::Describer;
 use super::message_keys::{TlsFailure, classify_tls_error};
-use crate::fatal_errors::diagnose_error;
+use crate::fatal_errors::{diagnose_error, explain_warning};
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::PeerError;
 use crate::stamp::SECOND;
@@ -65,7 +65,9 @@ impl Describer<'_> {
             FindingKind::Corrupt => key!("incident.next-corrupt"),
             FindingKind::Foreign => key!("incident.next-foreign"),
             FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
-                TlsFailure::BadPeerCertificate => key!("incident.next-certificate"),
+                TlsFailure::BadPeerCertificate => {
+                    explain_warning(why).unwrap_or(key!("incident.next-certificate"))
+                }
                 TlsFailure::RejectedByPeer => key!("incident.next-certificate-remote"),
                 TlsFailure::NoTls => key!("incident.next-no-tls"),
             },

@@ -98,6 +98,10 @@ impl Describer<'_> {
         let is_diagnosed = |finding: &Finding| match &finding.what {
             FindingKind::Failed { words, .. } => {
                 diagnose_error(words).is_some_and(|known| Some(known) == diagnose_error(&message))
+                    || unit_name(&message).is_some() && finding.lines.contains(&line)
+            }
+            FindingKind::Certificate { why, .. } => {
+                explain_warning(why) == explain_warning(&message)
             }
             FindingKind::Foreign => message.contains("cluster ID mismatch"),
             FindingKind::NoSpace => explain_warning(&message) == Some(key!("incident.hint-space")),
