@@ -217,7 +217,7 @@ fn broken_manifest_stops_etcd_and_says_where_to_look() {
         ),
         (
             "s|path: /etc/kubernetes/pki/etcd|path: /var/lib/restored|",
-            "server.crt: no such file",
+            "peer.crt: no such file",
             "crictl logs",
         ),
     ] {
@@ -402,7 +402,9 @@ fn unsupported_forms_are_refused() {
     for (line, advice) in [
         ("vi notes.txt", "sed -i"),
         ("watch crictl ps", "without watch"),
-        ("cd /tmp", "use absolute paths"),
+        ("sudo cd /tmp", "without sudo"),
+        ("pushd /tmp", "Use cd"),
+        ("echo $RANDOM", "does not support $RANDOM"),
         ("./etcdctl version", "Leave out the ./"),
         ("systemctl status etcd", "etcdctl endpoint health"),
         (
@@ -422,6 +424,18 @@ fn unsupported_forms_are_refused() {
 fn limits_of_the_simulation_are_refusals_and_not_errors_of_the_kubelet() {
     for (line, reason) in [
         ("sed -i s/etcd:3/etcd:2/ $M", "only an etcd 3.5 image"),
+        (
+            "sed -i s/ca.crt/peer.crt/ $M",
+            "--trusted-ca-file must be etcd's ca.crt",
+        ),
+        (
+            "sed -i /--trusted-ca/d $M",
+            "--trusted-ca-file must be etcd's ca.crt",
+        ),
+        (
+            "sed -i s/server/healthcheck-client/ $M",
+            "--cert-file must be a server certificate",
+        ),
         ("sed -i /hostNetwork/d $M", "needs hostNetwork: true"),
         (
             "cp -r /var/lib/etcd a; cp -r a/member /var/lib/etcd/",
@@ -476,4 +490,165 @@ fn tls_on_another_machine_leaves_etcd_a_systemd_unit() {
 systemctl restart etcd && echo restarted\n";
     let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
     assert!(transcript.contains("\nrestarted\n"), "{transcript}");
+}
+
+#[test]
+fn restore_works_with_relative_paths() {
+    let commands = "cd /etc/kubernetes/manifests; mv * ..; ls ..
+cd /var/lib; mv etcd old; etcdutl snapshot restore ../../opt/s.db --data-dir etcd
+cd -; mv ../*.yaml .";
+    check(commands, Etcd::Restored, &["stopped etcd", "\netcd.yaml\n"]);
+    let in_home =
+        "mv /var/lib/restored .; cd /etc; sed -i 's|path: /var/lib/etcd$|path: /root/restored|' $M";
+    check(
+        in_home,
+        Etcd::Restored,
+        &["with the data in restored. Writes"],
+    );
+}
+
+#[test]
+fn manifest_that_really_fails_keeps_etcd_down_until_corrected() {
+    for (edit, reason) in [
+        (
+            "s/server.key/peer.key/",
+            "private key does not match public key",
+        ),
+        (
+            "s/peer.crt/server.crt/",
+            "private key does not match public key",
+        ),
+        (
+            "s/server.crt/server.key/",
+            "PEM inputs may have been switched",
+        ),
+        (
+            "s/server.key/server.crt/",
+            "a certificate rather than a key",
+        ),
+        (
+            "s|/server.crt||",
+            "read /etc/kubernetes/pki/etcd: is a directory",
+        ),
+        ("s/ca.crt/ca.key/", "x509: malformed tbs certificate"),
+        (
+            r"s|--key-file=.*|--key-file\n    - /k|",
+            "open /k: no such file",
+        ),
+        ("/--key-file/d", "KeyFile and CertFile must both be present"),
+        (
+            "/--cert-file/d;/--key-file/d",
+            "must be provided for client url https://127.0.0.1:2379",
+        ),
+        (
+            "/peer-cert-file/d;/peer-key-file/d",
+            "cannot listen on TLS for 127.0.0.1:2380",
+        ),
+        (
+            r"s/      name: etcd-data/&\n      readOnly: true/",
+            "/var/lib/etcd/.touch: read-only file system",
+        ),
+        (
+            r"s|^    name: etcd-data|&\n  - hostPath:\n      path: /a\n&|",
+            "volumes[2].name: Duplicate value: \"etcd-data\"",
+        ),
+        ("s/etcd-data/etcd_data/", "volumes[1].name: Invalid value"),
+        ("s|mountPath: .*|mountPath: /a|", "must be unique"),
+    ] {
+        let broken = format!("cp $M /tmp; sed -i '{edit}' $M");
+        check(&broken, Etcd::Down, &[reason]);
+        check(
+            &format!("{broken}; cp /tmp/etcd.yaml $M"),
+            Etcd::Unchanged,
+            &[],
+        );
+    }
+}
+
+#[test]
+fn unusual_but_valid_manifest_runs() {
+    for edit in [
+        "s/server/peer/",
+        "/--peer-trusted-ca/d",
+        r"s/--key-file=/--key-file\n    - /",
+        r"s/      name: etcd-certs/&\n      readOnly: true/",
+        r"s/      name: etcd-data/&\n      readOnly: false/",
+    ] {
+        check(
+            &format!("sed -i '{edit}' $M"),
+            Etcd::Unchanged,
+            &["restarted etcd"],
+        );
+    }
+}
+
+#[test]
+fn copied_certificates_work_for_the_client_and_the_server() {
+    let commands = "P=/etc/kubernetes/pki; cp -r $P/etcd /opt/; ls /opt/etcd
+cp -r /opt/etcd $P; cp /opt/etcd/ca.crt $P/etcd
+sed -i \"s|  path: $P|  path: /opt|\" $M
+cd /opt/etcd; mv healthcheck-client.key k.pem
+ETCDCTL_CACERT=ca.crt; ETCDCTL_CERT=healthcheck-client.crt; ETCDCTL_KEY=k.pem";
+    check(commands, Etcd::Unchanged, &["\nca.crt\n", "restarted etcd"]);
+    check(
+        "cp /etc/kubernetes/pki/ca.crt .; ETCDCTL_CACERT=ca.crt",
+        Etcd::Down,
+        &[],
+    );
+}
+
+#[test]
+fn original_certificates_cannot_be_moved_or_replaced() {
+    let session = "@kubernetes\ncd /etc/kubernetes/pki\nmv etcd /opt\ncp ca.crt etcd\nmkdir /etcd; cp ca.crt /etcd; cp -r /etcd .";
+    let (transcript, errors) = run_etcdctl_session(session, false, 1).unwrap();
+    assert_eq!(errors.len(), 3, "{transcript}");
+}
+
+#[test]
+fn kubectl_answers_from_the_current_manifest() {
+    for (arguments, printed) in [
+        (
+            "describe pod etcd-controlplane -n kube-system",
+            "\n      --cert-file=/etc/kubernetes/pki/etcd/server.crt\n",
+        ),
+        (
+            "-n kube-system describe po etcd",
+            "Path:          /var/lib/restored\n",
+        ),
+        (
+            "get pod/etcd-controlplane --namespace=kube-system",
+            "\nNAME                READY   STATUS\netcd-controlplane   1/1     Running\n$",
+        ),
+        (
+            "get pods -A -owide --no-headers",
+            "headers\nkube-system   etcd-controlplane   1/1     Running   controlplane\n! Quorum: only",
+        ),
+        (
+            "get pods -A -l component=etcd -o name",
+            "\npod/etcd-controlplane\n$",
+        ),
+        ("get pods -A -l component=dns", "No resources found"),
+        (
+            "get pod etcd-controlplane -n kube-system -o yaml",
+            "\n  name: etcd-controlplane\n",
+        ),
+        (
+            "get pod etcd-controlplane",
+            "pods \"etcd-controlplane\" not found",
+        ),
+        ("get pod etcd -n kube-system", "pods \"etcd\" not found"),
+    ] {
+        check(
+            &format!("{USE_RESTORED}\nkubectl {arguments}"),
+            Etcd::Restored,
+            &[printed],
+        );
+    }
+    check(
+        "mv $M /tmp; kubectl get pods -A",
+        Etcd::Down,
+        &["Unable to connect to the server"],
+    );
+    let stopped = format!("systemctl stop kubelet; {USE_RESTORED}; kubectl describe pods -A");
+    check(&stopped, Etcd::Unchanged, &["hasn't applied yet"]);
 }

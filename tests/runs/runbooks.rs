@@ -315,3 +315,24 @@ fn containers_follow_the_version_and_state_of_their_member() {
         );
     }
 }
+
+#[test]
+fn login_variables_are_set() {
+    let printed = run_valid_session(
+        "mkdir $HOME/safe; cd /tmp; etcdctl snapshot save $HOME/safe/a.db
+ls ~/safe; sudo sh -c 'echo $USER@$HOSTNAME:$PWD'; cd; pwd; unset USER; echo [$USER]",
+    );
+    assert!(
+        printed.ends_with("\na.db\nroot@infra1:/tmp\n/root\n[]\n"),
+        "{printed}"
+    );
+}
+
+#[test]
+fn data_directory_is_relative_to_the_directory_of_the_command() {
+    let printed = run_valid_session(
+        "cd /opt; etcdctl snapshot save s.db; etcdutl snapshot restore s.db --data-dir infra1.etcd
+systemctl restart etcd\nls /opt; etcdctl put a 1",
+    );
+    assert!(printed.ends_with("\ninfra1.etcd\ns.db\nOK\n"), "{printed}");
+}

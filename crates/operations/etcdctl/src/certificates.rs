@@ -3,7 +3,7 @@
 use super::command::Invocation;
 use super::env::Env;
 use super::output::{Output, StopReason, exit, fail};
-use super::paths::{CERT_PATH_STEMS, absolute};
+use super::pki::{Pem, is_etcd_ca, load_key_pair};
 use quorum_cluster::{Certificates, DataChange, Security};
 
 /// The warning that etcd's client logs when a request times out because the server's certificate has expired. The real
@@ -23,39 +23,16 @@ impl TlsConfig {
     /// Reads the TLS flags, checking the `--cert`, `--key` and `--cacert` files in the same order as etcdctl.
     pub fn from_flags(call: &Invocation) -> Result<TlsConfig, StopReason> {
         let [cert, key, ca] = ["cert", "key", "cacert"].map(|flag| call.flag_text(flag));
-        if cert.is_empty() != key.is_empty() {
-            let message =
-                format!("KeyFile and CertFile must both be present[key: {key}, cert: {cert}]");
-            return fail(exit::BAD_ARGS, message);
-        }
-        let file = |path: &str, extension: &str| {
-            let full_path = absolute(path);
-            let name = full_path.strip_suffix(extension);
-            let stem = CERT_PATH_STEMS.into_iter().find(|stem| Some(*stem) == name);
-            let Some(stem) = stem.filter(|_| call.env.is_control_plane()) else {
-                let message = format!("open {path}: no such file or directory");
-                return fail(exit::BAD_ARGS, message);
-            };
-            Ok(stem)
-        };
+        let read = |path: &str| call.env.read_pem(path, path);
+        let identity = load_key_pair(cert, key, &read).or_else(|why| fail(exit::BAD_ARGS, why))?;
+        let has_etcd_ca = is_etcd_ca(ca, &read).or_else(|why| fail(exit::BAD_ARGS, why))?;
         let skips_verify = call.flag_bool("insecure-skip-tls-verify");
         let is_plain = cert.is_empty() && ca.is_empty() && call.flag_bool("insecure-transport");
-        let mut tls = TlsConfig {
+        Ok(TlsConfig {
             uses_tls: !is_plain || skips_verify && call.release().skip_verify_implies_tls,
-            trusts_server: skips_verify,
-            is_client_trusted: false,
-        };
-        if !cert.is_empty() {
-            let name = file(cert, ".crt")?;
-            if name != file(key, ".key")? {
-                return fail(exit::BAD_ARGS, "tls: private key does not match public key");
-            }
-            tls.is_client_trusted = name.contains("etcd");
-        }
-        if !ca.is_empty() {
-            tls.trusts_server |= file(ca, ".crt")?.ends_with("/etcd/ca");
-        }
-        Ok(tls)
+            trusts_server: skips_verify || has_etcd_ca,
+            is_client_trusted: identity.is_some_and(Pem::is_signed_by_etcd_ca),
+        })
     }
 
     /// Returns whether a connection to `endpoint` uses TLS and, if so, whether both sides trust each other.

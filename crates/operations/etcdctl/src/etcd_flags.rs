@@ -245,7 +245,7 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
     let address = addresses.into_iter().find_map(value);
     if let Some(url) = value("listen-peer-urls")
         && value(advertise).is_none()
-        && env.is_data_dir_locked(&launch.data_dir).is_some()
+        && env.has_data_dir(&launch.data_dir)
     {
         // The existing data directory already defines the member's peer URLs, for example after a restore.
         launch.peer_urls = url.split(',').map(|url| url.trim().to_owned()).collect();

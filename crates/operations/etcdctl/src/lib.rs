@@ -29,6 +29,7 @@ mod kubelet;
 mod manifests;
 mod output;
 mod paths;
+mod pki;
 mod printer;
 mod responses;
 mod restore;

@@ -18,9 +18,15 @@ pub(crate) const STANDARD_DIRS: [&str; 12] = [
     "/var/tmp",
 ];
 
-/// Returns the normalized absolute form of `path`. For example, `./a`, `a/` and `/root/b/../a` all become `/root/a`.
+/// Resolves `path` against the home directory, to which the simulation's names of data directories are relative. For a
+/// path that the user typed, use `Env::resolve`.
 pub(crate) fn absolute(path: &str) -> String {
-    let base = if path.starts_with('/') { "" } else { HOME };
+    join(HOME, path)
+}
+
+/// Returns the normalized absolute form of `path`. In `/root`, `./a`, `a/` and `/root/b/../a` all become `/root/a`.
+pub(crate) fn join(directory: &str, path: &str) -> String {
+    let base = if path.starts_with('/') { "" } else { directory };
     let mut parts: Vec<&str> = Vec::new();
     for part in base.split('/').chain(path.split('/')) {
         match part {
@@ -45,24 +51,6 @@ pub(crate) fn split_parent(absolute: &str) -> (&str, &str) {
 pub(crate) fn is_within(path: &str, directory: &str) -> bool {
     let rest = path.strip_prefix(directory.trim_end_matches('/'));
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
-/// The paths of kubeadm's certificates, without the `.crt` or `.key` extension. Those with `etcd` in the path are
-/// signed by etcd's certificate authority (CA), and the others by the Kubernetes CA.
-pub(super) const CERT_PATH_STEMS: [&str; 7] = [
-    "/etc/kubernetes/pki/etcd/ca",
-    "/etc/kubernetes/pki/etcd/server",
-    "/etc/kubernetes/pki/etcd/peer",
-    "/etc/kubernetes/pki/etcd/healthcheck-client",
-    "/etc/kubernetes/pki/apiserver-etcd-client",
-    "/etc/kubernetes/pki/ca",
-    "/etc/kubernetes/pki/apiserver-kubelet-client",
-];
-
-/// Returns the paths of all certificate and key files on a kubeadm control plane node.
-pub(super) fn certificate_files() -> impl Iterator<Item = String> {
-    let files = |stem| [".crt", ".key"].map(|extension| format!("{stem}{extension}"));
-    CERT_PATH_STEMS.into_iter().flat_map(files)
 }
 
 #[cfg(test)]

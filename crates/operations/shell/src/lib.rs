@@ -10,7 +10,7 @@ pub mod filter;
 pub mod grammar;
 pub mod options;
 
-/// The home directory, which is also the working directory.
+/// The home directory, which is also the initial working directory.
 pub const HOME: &str = "/root";
 
 /// The exit status for a syntax or usage error, as in bash.

@@ -25,11 +25,16 @@ use crate::cluster::{Action, World};
 use crate::etcdctl::{LineResult, ProcessEffects, Shell};
 use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Permission, Player, Tool};
-use crate::view::{client_views, lossy_text, request_form::choose_client};
+use crate::view::{
+    client_views, inspector::keys::clipped, lossy_text, request_form::choose_client,
+};
 use crate::words::tr;
 use console_command::{ConsoleCommand, required_client_for};
 use history_search::HistorySearch;
 use std::collections::VecDeque;
+
+/// The length to which the prompt shortens the working directory, to leave room for typing on a phone.
+const MAX_PROMPT_DIRECTORY_CHARS: usize = 14;
 
 /// User input to the console.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -134,7 +139,14 @@ impl State {
             Some(_) => String::new(),
             None => {
                 let endpoint = player.scene().names().member(player.endpoint);
-                format!("{endpoint} {}", self.shell.prompt())
+                let prompt = self.shell.prompt();
+                match self.shell.prompt_directory() {
+                    Some(name) => format!(
+                        "{endpoint} {} {prompt}",
+                        clipped(name, MAX_PROMPT_DIRECTORY_CHARS)
+                    ),
+                    None => format!("{endpoint} {prompt}"),
+                }
             }
         }
     }
@@ -158,7 +170,8 @@ impl State {
             return self.typeahead.push_back(line);
         }
         let Some(mut running) = self.foreground.take() else {
-            return self.run_line(line, player);
+            self.run_line(line, player);
+            return self.reap_finished(player);
         };
         let awaits_input = running.process.awaits_input();
         let prompt = if awaits_input { "> " } else { "" };
@@ -167,7 +180,7 @@ impl State {
             let reaction = running.send_input(&line);
             self.apply_process_effects(&mut running, reaction, player);
         } else {
-            if !line.is_empty() && self.typeahead.iter().all(String::is_empty) {
+            if !line.is_empty() && self.typeahead.iter().rev().all(String::is_empty) {
                 self.print_info(tr!("console.waits"), player);
             }
             self.typeahead.push_back(line);
@@ -242,9 +255,6 @@ impl State {
                 }
                 self.set_foreground_or_background(running);
             }
-        }
-        if typed_at.is_some() {
-            self.reap_finished(player);
         }
     }
 

@@ -236,3 +236,29 @@ fn interrupt_finishes_a_restart_at_once() {
     assert_eq!(member.unwrap().starts(), 2);
     assert!(!page.console.is_busy());
 }
+
+#[test]
+fn restore_accounts_for_a_lost_write_only_if_etcd_uses_its_data() {
+    for (path, is_violated) in [("/root/d", false), ("/typo", true)] {
+        let mut page = Harness::kubeadm(1);
+        page.run_and_wait("etcdctl snapshot save s.db; etcdctl put a 1; etcdutl snapshot restore s.db --data-dir d");
+        page.run_and_wait(&format!(
+            "sed -i 's|path: /var/lib/etcd$|path: {path}|' {MANIFEST}; etcdctl get a"
+        ));
+        assert!(page.player.session.checker().is_violated());
+        assert_eq!(page.player.frame.vitals.violated, is_violated);
+    }
+}
+
+#[test]
+fn kubectl_lists_the_pod_of_each_machine() {
+    let mut page = Harness::kubeadm(3);
+    page.run_and_wait(&format!(
+        "sed -i s/server.key/peer.key/ {MANIFEST}; kubectl -n kube-system get pods"
+    ));
+    page.assert_output_contains(
+        "etcd-cp1   0/1     Error\netcd-cp2   1/1     Running\netcd-cp3   1/1     Running\n",
+    );
+    page.run_and_wait("kubectl -n kube-system describe pod etcd-cp2 | grep -e --name");
+    page.assert_output_ends_with("--name=cp2\n");
+}

@@ -176,6 +176,8 @@ impl State {
                 Some(line) => self.run_line(line, player),
                 None => return,
             }
+            self.reap_foreground(player);
+            self.report_ended_jobs(player.session.now());
         }
     }
 

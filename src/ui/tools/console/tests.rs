@@ -697,3 +697,84 @@ fn exclamation_mark_in_a_comment_is_not_a_history_expansion() {
     page.run_line("echo a#b # done!x");
     page.assert_output_ends_with("#!/bin/bash\ninfra1 $ echo a#b # done!x\na#b\n");
 }
+
+#[test]
+fn comparison_with_a_negative_number_is_no_violation() {
+    for field in ["version", "create", "mod"] {
+        for (operator, result) in [
+            (">", "SUCCESS"),
+            ("!=", "SUCCESS"),
+            ("=", "FAILURE"),
+            ("<", "FAILURE"),
+        ] {
+            let mut page = Harness::new();
+            // The key is missing the first time, and exists the second time.
+            page.run_line(&format!(
+                r#"for i in 1 2; do printf '{field}("k") {operator} "-1"\n\nput k yes\n\nput k no\n\n' | etcdctl txn; etcdctl get k; done"#
+            ));
+            page.play_secs(1);
+            assert_eq!(
+                page.output().matches(result).count(),
+                2,
+                "{}",
+                page.output()
+            );
+            assert!(
+                !page.player.session.checker().is_violated(),
+                "{field} {operator}"
+            );
+        }
+    }
+}
+
+#[test]
+fn prompt_names_the_working_directory_until_a_new_cluster() {
+    let mut page = Harness::new();
+    page.run_line("cd /var/lib");
+    assert_eq!(page.console.prompt(&page.player), "infra1 lib $ ");
+    page.console.reset();
+    assert_eq!(page.console.prompt(&page.player), "infra1 $ ");
+}
+
+#[test]
+fn background_backup_is_saved_where_it_was_started() {
+    let mut page = Harness::new();
+    page.run_line("cd /opt; etcdctl snapshot save s.db & cd /tmp");
+    page.play_secs(1);
+    page.run_line("echo /*/s.db");
+    page.assert_output_ends_with("\n/opt/s.db\n");
+}
+
+#[test]
+fn long_paste_behind_a_running_command_does_not_overflow_the_stack() {
+    let mut page = Harness::new();
+    page.send(Message::Paste(format!(
+        "sleep 0.1\n{}echo end\n",
+        "\n".repeat(20_000)
+    )));
+    page.play_secs(1);
+    page.assert_output_ends_with("\nend\n");
+}
+
+#[test]
+fn pasted_block_is_parsed_only_when_it_ends() {
+    let mut page = Harness::new();
+    page.send(Message::Paste("if false; then\necho > ran\n".to_owned()));
+    page.assert_output_ends_with("then\ninfra1 > echo > ran\n");
+    page.send(Message::Paste(
+        "fi\ncat <<EOF\nit's a!b\nEOF\nls ran\n".to_owned(),
+    ));
+    page.assert_output_contains("not `if`");
+    page.assert_output_contains("EOF\nit's a!b\n");
+    page.assert_output_contains("No such file");
+}
+
+#[test]
+fn long_pasted_transaction_is_parsed_only_when_a_section_ends() {
+    let mut page = Harness::new();
+    let compares = "version(\"k\") = \"0\"\n".repeat(500);
+    page.send(Message::Paste(format!("etcdctl txn\n{compares}nonsense\n")));
+    assert!(page.console.is_busy());
+    page.run_line("");
+    page.assert_output_contains("Error: malformed comparison");
+}

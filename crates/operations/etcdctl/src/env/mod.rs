@@ -5,6 +5,8 @@ mod machine;
 
 pub(crate) use files::member_directory;
 
+use super::paths::HOME;
+use super::pki::Pem;
 use super::snapshot_file::SnapshotFile;
 use super::version::Release;
 use bytes::Bytes;
@@ -22,8 +24,12 @@ pub(crate) const CONTAINER_ENV_VAR: &str = "QUORUM_CONTAINER";
 #[derive(Clone, Default, Debug)]
 pub struct Env {
     pub(crate) variables: Variables,
+    /// The absolute path of the working directory, or `None` for the home directory.
+    pub(crate) directory: Option<String>,
     /// The files and directories that commands have created, by absolute path.
     files: BTreeMap<String, FsEntry>,
+    /// The paths written since [`Env::take_written_paths`], or `None` if paths may also have been removed.
+    written_paths: Option<Vec<String>>,
     /// The default endpoint as `host:port`, or `None` for etcdctl's built-in default.
     endpoint: Option<String>,
     /// Whether the time in `world_copy` is out of date, so that [`Env::time_of_day`] must return `None`.
@@ -49,6 +55,7 @@ impl PartialEq for Env {
             (data, env.is_control_plane(), env.cert_days_left())
         };
         self.variables == other.variables
+            && self.working_directory() == other.working_directory()
             && self.files == other.files
             && self.endpoint == other.endpoint
             && self.membership_record_counts == other.membership_record_counts
@@ -66,6 +73,8 @@ enum FsEntry {
     /// A static Pod manifest or a copy of one, which exists only on the current machine.
     Manifest(String),
     Snapshot(SnapshotFile),
+    /// A copy of a certificate or a private key.
+    Pem(Pem),
 }
 
 pub(crate) type Variables = BTreeMap<String, Variable>;
@@ -87,8 +96,28 @@ impl Env {
     }
 
     /// Returns the value of a variable, exported or not.
-    pub(crate) fn shell_var(&self, name: &str) -> Option<&str> {
-        Some(&self.variables.get(name)?.value)
+    pub(crate) fn shell_var(&self, name: &str) -> Option<String> {
+        let assigned = self.variables.get(name).map(|it| it.value.clone());
+        assigned.or_else(|| self.login_var(name))
+    }
+
+    /// Returns the value of a variable that root's login shell defines.
+    fn login_var(&self, name: &str) -> Option<String> {
+        let value = match name {
+            "HOME" => HOME,
+            "PWD" => self.working_directory(),
+            "USER" | "LOGNAME" => "root",
+            "UID" | "EUID" => "0",
+            "SHELL" => "/bin/bash",
+            "PATH" => "/usr/local/bin:/usr/bin:/bin",
+            "HOSTNAME" => {
+                return self
+                    .member_on_machine(self.current_machine())
+                    .map(Member::name);
+            }
+            _ => return None,
+        };
+        Some(value.to_owned())
     }
 
     pub(crate) fn flag_may_override(&self, name: &str) -> bool {
@@ -129,6 +158,9 @@ impl Env {
 
     pub fn unset(&mut self, name: &str) {
         self.variables.remove(name);
+        if self.login_var(name).is_some() {
+            self.assign(name, "");
+        }
     }
 
     fn set_var(&mut self, name: &str, value: &str, exported: bool, is_overridable: bool) {
@@ -145,10 +177,11 @@ impl Env {
         self.variables.retain(|_, v| v.exported && !all);
     }
 
-    /// Returns a copy of the environment without any variables, as a container sees it.
+    /// Returns a copy of the environment without the shell's variables and working directory, as a container sees it.
     pub(crate) fn without_variables(&self) -> Env {
         Env {
             variables: Variables::new(),
+            directory: None,
             ..self.clone()
         }
     }

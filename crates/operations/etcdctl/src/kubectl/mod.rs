@@ -1,8 +1,10 @@
-//! A minimal `kubectl` for the simulated Kubernetes cluster. It supports `get`, `scale` and `delete pod`; other
-//! commands fail with a hint.
+//! A minimal `kubectl` for the simulated Kubernetes cluster. It supports `get`, `scale` and `delete pod` for the demo,
+//! and `get` and `describe` for etcd's static Pods. Other commands fail with a hint.
 
+mod describe;
 mod parse;
 mod print;
+pub(crate) mod static_pods;
 
 pub(crate) use parse::KubectlArgs;
 pub use parse::parse_kubectl_command;

@@ -96,7 +96,7 @@ fn format_error(error: ClientError) -> String {
     }
 }
 
-fn not_found_error(kind: &str, name: &str) -> String {
+pub(super) fn not_found_error(kind: &str, name: &str) -> String {
     format!("Error from server (NotFound): {kind} \"{name}\" not found")
 }
 
@@ -135,7 +135,7 @@ fn deployment_rows(objects: &Objects) -> Vec<Row> {
 }
 
 /// Prints a left-aligned table with three spaces between columns. Cells without a heading are omitted.
-fn print_table(heading: &[&str], rows: &[Row], out: &mut Output) {
+pub(super) fn print_table(heading: &[&str], rows: &[Row], out: &mut Output) {
     let heading: Row = heading.iter().map(|name| (*name).to_owned()).collect();
     let all = || [&heading].into_iter().chain(rows);
     let width = |column: usize| all().map(|row| row[column].len()).max().unwrap_or(0);

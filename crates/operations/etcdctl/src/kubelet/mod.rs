@@ -5,12 +5,16 @@
 //! failed container with a growing delay. This one acts at once, and retries when the cause may be gone.
 
 mod pod;
-mod yaml;
+mod tls;
+mod volumes;
+pub(crate) mod yaml;
+
+pub(crate) use pod::Pod;
 
 use crate::env::Env;
 use crate::manifests::ETCD_MANIFEST;
 use crate::service::ServiceStep;
-use pod::{Container, Pod, SEE_CONTAINER_LOG};
+use pod::{Container, SEE_CONTAINER_LOG};
 use quorum_cluster::{Action, DataChange, Kubelet, Member};
 
 /// The `Kubelet::problem` after the files of a running etcd have disappeared.
@@ -185,7 +189,7 @@ fn reconcile(env: &mut Env, mut state: Kubelet, has_just_started: bool) -> Vec<S
 fn can_recover(env: &Env, state: &Kubelet, container: &Container) -> bool {
     let data_dir = &container.launch.data_dir;
     match state.launch {
-        None => state.problem != DATA_GONE || env.is_data_dir_locked(data_dir).is_some(),
+        None => state.problem != DATA_GONE || env.has_data_dir(data_dir),
         Some(_) => {
             let member = env.host_member();
             member.is_some_and(|member| member.failure().is_some()) && env.is_new_data_dir(data_dir)
@@ -196,7 +200,7 @@ fn can_recover(env: &Env, state: &Kubelet, container: &Container) -> bool {
 /// Returns the steps that start a Pod's container, and then say which data it uses.
 fn start_steps(env: &Env, pod: &Pod, container: Container, was_running: bool) -> Vec<ServiceStep> {
     let (path, data_dir) = (&pod.path, &container.launch.data_dir);
-    let has_data = env.is_data_dir_locked(data_dir).is_some();
+    let has_data = env.has_data_dir(data_dir);
     let started = if was_running { "restarted" } else { "started" };
     let mut steps = Vec::new();
     let mut note = format!("the kubelet {started} etcd with ");
@@ -211,8 +215,7 @@ fn start_steps(env: &Env, pod: &Pod, container: Container, was_running: bool) ->
     } else if has_data {
         note += &format!("the data in {data_dir}.");
         if env.is_new_data_dir(data_dir) && env.is_restored_data_dir(data_dir) {
-            note +=
-                " Writes made after the backup are lost, which Quorum's safety checks may report.";
+            note += " Writes made after the backup are lost.";
         }
     } else {
         note += &format!(

@@ -1,15 +1,14 @@
 //! Finds etcd's static Pod among the manifests, and derives the `etcd` process from its command and volumes.
 
-use super::yaml;
+use super::tls::{self, TlsProblem};
+use super::volumes::Mounts;
+use super::yaml::{self, list, text};
 use crate::env::Env;
 use crate::etcd_flags::{EtcdCommand, parse_command};
 use crate::manifests::{ETCD_MANIFEST, MANIFEST_DIRECTORY};
-use crate::paths::{absolute, is_within, split_parent};
+use crate::paths::{absolute, split_parent};
 use quorum_cluster::{Launch, ManifestFile};
 use serde_json::Value;
-
-/// The flags that name a file which etcd must be able to read.
-const FILE_FLAG_SUFFIXES: [&str; 3] = ["cert-file", "key-file", "trusted-ca-file"];
 
 /// The advice for errors that a real kubelet writes to its own log.
 const SEE_KUBELET_LOG: &str = "On a real node, the error is in `journalctl -u kubelet`.";
@@ -18,10 +17,10 @@ pub(super) const SEE_CONTAINER_LOG: &str =
     "On a real node, find the container with `crictl ps -a`, and read `crictl logs ID`.";
 
 /// A manifest that defines the Pod `etcd`.
-pub(super) struct Pod {
+pub(crate) struct Pod {
     /// The path of the manifest.
     pub path: String,
-    definition: Value,
+    pub definition: Value,
 }
 
 /// A Pod's `etcd` process.
@@ -77,13 +76,13 @@ impl Pod {
     ///
     /// # Errors
     /// Returns the reason why the container doesn't start, and where to look.
-    pub fn container(&self, env: &Env) -> Result<Container, String> {
+    pub(super) fn container(&self, env: &Env) -> Result<Container, String> {
         let path = &self.path;
         let rejected = |why| {
             format!("the kubelet can't start the Pod: {why}. Check {path}. {SEE_KUBELET_LOG}")
         };
         let exits = |why| format!("it exits with: {why}. Check {path}. {SEE_CONTAINER_LOG}");
-        let mounts = self.mounts(env).map_err(rejected)?;
+        let mounts = Mounts::resolve(&self.definition["spec"], env).map_err(rejected)?;
         let args = self.etcd_args().map_err(rejected)?;
         self.check_supported(env)
             .map_err(|why| format!("{why}. Check {path}."))?;
@@ -95,14 +94,19 @@ impl Pod {
             Ok(EtcdCommand::Print(_)) => return Err(exits("its version or help text".to_owned())),
             Err((_, why)) => return Err(exits(why.lines().next().unwrap_or_default().to_owned())),
         };
-        for (flag, file) in args.iter().filter_map(|arg| arg.split_once('=')) {
-            let is_read = FILE_FLAG_SUFFIXES.iter().any(|end| flag.ends_with(end));
-            if is_read && !host_path(&mounts, file).is_some_and(|file| env.path_exists(&file)) {
-                return Err(exits(format!("open {file}: no such file or directory")));
-            }
-        }
+        tls::check(&args, &mounts, env).map_err(|problem| match problem {
+            TlsProblem::Exits(why) => exits(why),
+            TlsProblem::Untrusted(why) => format!(
+                "{why}. Real etcd would start, but TLS handshakes would fail; this console keeps it down instead. Check {path}."
+            ),
+        })?;
         let inside = absolute(&launch.data_dir);
-        let mounted = host_path(&mounts, &inside);
+        if mounts.is_read_only(&inside) {
+            return Err(exits(format!(
+                "cannot access data directory: open {inside}/.touch: read-only file system"
+            )));
+        }
+        let mounted = mounts.host_path(&inside);
         let unmounted_data_dir = mounted.is_none().then(|| inside.clone());
         let in_container = || format!("/run/containerd/etcd{}{inside}", env.host_machine());
         launch.data_dir = env.data_dir_name(&mounted.unwrap_or_else(in_container));
@@ -129,8 +133,7 @@ impl Pod {
                 "this console can run only an etcd {version} image here, not {image:?}"
             ));
         }
-        let host_network = text(&self.definition["spec"]["hostNetwork"]).to_ascii_lowercase();
-        if !["true", "yes", "on"].contains(&&host_network[..]) {
+        if !yaml::is_true(&self.definition["spec"]["hostNetwork"]) {
             return Err("this console needs hostNetwork: true".to_owned());
         }
         Ok(())
@@ -154,29 +157,6 @@ impl Pod {
             [] => Err("the container has no command".to_owned()),
         }
     }
-
-    /// Returns each mounted volume as `(path in the container, path on the machine)`.
-    fn mounts(&self, env: &Env) -> Result<Vec<(String, String)>, String> {
-        let volumes = list(&self.definition["spec"]["volumes"]);
-        let mut mounts = Vec::new();
-        for (index, mount) in list(&self.first_container()["volumeMounts"])
-            .iter()
-            .enumerate()
-        {
-            let (name, inside) = (text(&mount["name"]), text(&mount["mountPath"]));
-            let field = format!("spec.containers[0].volumeMounts[{index}]");
-            let Some(volume) = volumes.iter().find(|volume| volume["name"] == name) else {
-                return Err(format!("{field}.name: Not found: {name:?}"));
-            };
-            if inside.is_empty() {
-                return Err(format!("{field}.mountPath: Required value"));
-            }
-            let path = check_host_path(&volume["hostPath"], env);
-            let path = path.map_err(|why| format!("volume {name:?}: {why}"))?;
-            mounts.push((absolute(&format!("/{inside}")), path));
-        }
-        Ok(mounts)
-    }
 }
 
 fn parse_pod(text: &str) -> Result<Value, String> {
@@ -188,48 +168,4 @@ fn parse_pod(text: &str) -> Result<Value, String> {
         return Err("spec.containers: Required value".to_owned());
     }
     Ok(pod)
-}
-
-/// Checks a `hostPath` volume source, and returns its normalized path.
-fn check_host_path(source: &Value, env: &Env) -> Result<String, String> {
-    let path = text(&source["path"]);
-    if path.is_empty() {
-        return Err("hostPath.path: Required value".to_owned());
-    }
-    if !path.starts_with('/') {
-        return Err(format!(
-            "hostPath.path must be an absolute path, not {path}"
-        ));
-    }
-    let is_usable = match text(&source["type"]) {
-        "" | "DirectoryOrCreate" => env.is_directory(path) || !env.path_exists(path),
-        "Directory" => env.is_directory(path),
-        other => {
-            return Err(format!(
-                "hostPath.type must be DirectoryOrCreate or Directory, not {other}"
-            ));
-        }
-    };
-    if !is_usable {
-        return Err(format!(
-            "hostPath type check failed: {path} is not a directory"
-        ));
-    }
-    Ok(absolute(path))
-}
-
-/// Translates a path in the container to the path on the machine. Returns `None` if no volume is mounted there.
-fn host_path(mounts: &[(String, String)], path: &str) -> Option<String> {
-    let path = absolute(&format!("/{path}"));
-    let containing = mounts.iter().filter(|(inside, _)| is_within(&path, inside));
-    let (inside, host) = containing.max_by_key(|(inside, _)| inside.len())?;
-    Some(absolute(&format!("{host}/{}", &path[inside.len()..])))
-}
-
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
-}
-
-fn list(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
 }

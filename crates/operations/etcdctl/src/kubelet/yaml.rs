@@ -58,3 +58,17 @@ fn read_node(
         }));
     }
 }
+
+/// Returns a scalar's text, which is empty for any other value.
+pub(crate) fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+/// Returns a sequence's items, of which any other value has none.
+pub(crate) fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+pub(crate) fn is_true(value: &Value) -> bool {
+    ["true", "yes", "on"].contains(&&text(value).to_ascii_lowercase()[..])
+}

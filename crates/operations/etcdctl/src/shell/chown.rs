@@ -3,7 +3,6 @@
 use super::metadata::{Metadata, ROOT};
 use crate::env::Env;
 use crate::output::Output;
-use crate::paths::absolute;
 use quorum_shell::options::flags_only;
 
 /// The user and group that a packaged etcd runs as. They don't exist on a kubeadm node.
@@ -52,7 +51,7 @@ pub(super) fn run(
             ));
             code = 1;
         }
-        for info in metadata.select_mut(&absolute(file), options.has('R')) {
+        for info in metadata.select_mut(&env.resolve(file), options.has('R')) {
             for (field, name) in [(&mut info.user, user), (&mut info.group, group)] {
                 match name {
                     "" => {}

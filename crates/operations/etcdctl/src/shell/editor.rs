@@ -4,7 +4,6 @@ use super::expanded_command::read_file;
 use super::{LineResult, Shell};
 use crate::etcd_flags::ExitError;
 use crate::output::Output;
-use crate::paths::absolute;
 
 pub(super) const EDITOR_NAMES: [&str; 3] = ["vi", "vim", "nano"];
 
@@ -68,7 +67,7 @@ impl Shell {
         if let Some(why) = self.env.unwritable_reason(path) {
             return Err(failed(&format!("{path}: {why}")));
         }
-        let path = absolute(path);
+        let path = self.env.resolve(path);
         self.edited_file = Some(EditedFile { path, text });
         Ok(self.finish(Output::default(), 0))
     }

@@ -10,13 +10,14 @@ use super::interpreter::{Scope, ScopeStep};
 use super::pipe::Pipe;
 use super::process::Process;
 use super::utilities::{self, COMMAND_NAMES, HELP, echo};
-use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, chown, job_control, ls, sed_in_place};
+use super::{
+    EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, cd, chown, job_control, ls, sed_in_place,
+};
 use super::{assignments, count_assignments, parse_assignment};
 use crate::certificates;
 use crate::env::Env;
 use crate::etcd_flags::{self, EtcdCommand, ExitError};
 use crate::output::{Output, Stream};
-use crate::paths::HOME;
 use crate::v3;
 use quorum_cluster::DataChange;
 
@@ -33,7 +34,7 @@ impl Shell {
         // In a loop or a subshell, the first command that reads standard input consumes all of it.
         let own_input = input.clone().filter(|_| first.form.is_compound());
         let saved_stdin = own_input.map(|input| self.stdin.replace((input, false)));
-        self.metadata.refresh(&self.env);
+        self.metadata.refresh(&mut self.env);
         let is_filter = first.form.is_filter();
         let mut failure = None;
         let (words, clean_env) = match first.form {
@@ -53,7 +54,7 @@ impl Shell {
                 });
             }
             CommandForm::Subshell(list, child) => {
-                let saved = Some((self.env.variables.clone(), self.aliases.clone()));
+                let saved = Some(self.save_definitions());
                 if let Some(child) = child {
                     self.env.clear_uninherited_vars(child.clean_env);
                     self.aliases = Default::default();
@@ -213,6 +214,14 @@ impl Shell {
                     EtcdCommand::Print(text) => out.println(&text),
                 }
             }
+            "cd" if !clean_env => {
+                let code = cd::run(args, &mut self.env, &mut out).map_err(failed)?;
+                return Ok(self.finish(out, code));
+            }
+            "pwd" => {
+                cd::OPTIONS.parse("pwd", args).map_err(failed)?;
+                out.println(self.env.working_directory());
+            }
             "ls" => {
                 let code = ls::run(args, &self.env, &self.metadata, &mut out).map_err(failed)?;
                 return Ok(self.finish(out, code));
@@ -319,7 +328,9 @@ impl Shell {
                 } else if self.aliases.contains(other) {
                     "An alias works only as the unquoted first word of a command, from the line after its definition".to_owned()
                 } else if other == "cd" {
-                    format!("The working directory is always {HOME}, so use absolute paths")
+                    "It is a shell built-in, so run it without sudo or exec".to_owned()
+                } else if ["pushd", "popd"].contains(&other) {
+                    "Use cd DIRECTORY, and cd - to return".to_owned()
                 } else if let Some(name) = other
                     .strip_prefix("./")
                     .filter(|name| COMMAND_NAMES.contains(name))
@@ -369,7 +380,7 @@ impl Shell {
             match parse_assignment(arg) {
                 Some((name, value)) => self.env.export(name, value),
                 None => {
-                    let value = self.env.shell_var(arg).unwrap_or_default().to_owned();
+                    let value = self.env.shell_var(arg).unwrap_or_default();
                     self.env.export(arg, &value);
                 }
             }

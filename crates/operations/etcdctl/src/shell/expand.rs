@@ -2,7 +2,6 @@
 
 use super::MAX_WORDS;
 use crate::env::Env;
-use crate::paths::HOME;
 use quorum_shell::grammar::{
     CommandList, Word, WordPart, is_variable_name, unsupported_parameter_error,
 };
@@ -37,6 +36,9 @@ enum Quoting {
     /// Typed without quotes: special in both globs and brace expansion.
     Unquoted,
 }
+
+/// The variables that bash computes. Expanding them to nothing would silently give two backups the same name.
+const UNSUPPORTED_VARIABLES: [&str; 4] = ["RANDOM", "SECONDS", "EPOCHSECONDS", "EPOCHREALTIME"];
 
 type Field = Vec<WordChar>;
 
@@ -86,7 +88,12 @@ impl Expander<'_> {
         Ok(match part {
             WordPart::Unquoted(text) | WordPart::Quoted(text) => text.clone(),
             WordPart::Parameter(name, _) => match self.env.shell_var(name) {
-                Some(value) => value.to_owned(),
+                Some(value) => value,
+                None if UNSUPPORTED_VARIABLES.contains(&&name[..]) => {
+                    return Err(ExpandError::Invalid(format!(
+                        "this console does not support ${name}; use $(date +%s)"
+                    )));
+                }
                 None if name.starts_with(|c: char| c.is_ascii_digit()) => {
                     return Err(ExpandError::Invalid(unsupported_parameter_error(name)));
                 }
@@ -238,22 +245,19 @@ fn expand_range(inside: &[WordChar]) -> Result<Option<Vec<Field>>, ExpandError> 
 fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
     let text: String = word.iter().map(|letter| letter.0).collect();
     let is_pattern = |letter: &WordChar| letter.1 != Quoting::Quoted && "*?[".contains(letter.0);
-    if !word.iter().any(is_pattern) {
+    let Some(wildcard) = word.iter().position(is_pattern) else {
         return vec![text];
-    }
-    // Relative patterns are matched against paths relative to the home directory.
-    let (prefix, base) = if text.starts_with('/') {
-        ("/", "/".to_owned())
-    } else if text.starts_with("./") {
-        ("./", format!("{HOME}/"))
-    } else {
-        ("", format!("{HOME}/"))
     };
+    // The directories before the first wildcard are an ordinary path, such as `../`.
+    let slash = word[..wildcard].iter().rposition(|letter| letter.0 == '/');
+    let (prefix, pattern) = word.split_at(slash.map_or(0, |at| at + 1));
+    let prefix: String = prefix.iter().map(|letter| letter.0).collect();
+    let base = format!("{}/", env.resolve(&prefix).trim_end_matches('/'));
     let tree = env.all_paths();
     let names = tree.keys().filter_map(|path| path.strip_prefix(&base));
     let names = names.filter(|name| {
         let name: Vec<char> = name.chars().collect();
-        glob_matches(&word[prefix.len()..], &name)
+        !name.is_empty() && glob_matches(pattern, &name)
     });
     let found: Vec<String> = names.map(|name| format!("{prefix}{name}")).collect();
     if found.is_empty() { vec![text] } else { found }

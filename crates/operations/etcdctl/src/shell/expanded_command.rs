@@ -103,7 +103,7 @@ impl ExpandedCommand {
                 } else if let Some(why) = obstacle {
                     return Err(ExpandError::BadFile(format!("{path}: {why}")));
                 } else {
-                    self.output_file = Some((path, *appends));
+                    self.output_file = Some((expander.env.resolve(&path), *appends));
                     return Ok(());
                 };
                 return Err(ExpandError::Invalid(why));

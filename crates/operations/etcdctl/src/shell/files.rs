@@ -4,7 +4,7 @@ use crate::env::{Env, member_directory};
 use crate::kubelet;
 use crate::manifests::ETCD_MANIFEST;
 use crate::output::{Output, Stream};
-use crate::paths::{absolute, certificate_files, is_within, split_parent};
+use crate::paths::{is_within, split_parent};
 use crate::service::ServiceStep;
 use quorum_cluster::{Action, DataChange, DataCopy};
 use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
@@ -50,6 +50,8 @@ pub(super) fn run(
     match (program, names) {
         ("mkdir", [_, ..]) => names.iter().for_each(|name| tool.make_directory(name)),
         ("rm", [_, ..]) => names.iter().for_each(|name| tool.remove(name)),
+        // An unset variable in quotes must not stand for the working directory.
+        (_, _) if names.contains(&"") => tool.print_error(&format!("'': {NO_SUCH_FILE}")),
         ("cp" | "mv", [_, _, .., to]) if !tool.env.is_directory(to) => {
             tool.print_error(&format!("target '{to}': {NO_SUCH_FILE}"));
         }
@@ -67,6 +69,14 @@ pub(super) fn run(
     }
     tool.result.code = u8::from(!tool.result.out.stream_text(Stream::Err).is_empty());
     Ok(tool.result)
+}
+
+/// Returns whether the last component of `path` is `.` or `..`.
+fn ends_in_dots(path: &str) -> bool {
+    matches!(
+        path.trim_end_matches('/').rsplit('/').next(),
+        Some("." | "..")
+    )
 }
 
 /// One invocation of `mkdir`, `cp`, `mv` or `rm`.
@@ -101,8 +111,10 @@ impl FileUtility<'_> {
 
     fn remove(&mut self, name: &str) {
         let why = if self.env.path_exists(name) {
-            if absolute(name) == "/" {
+            if self.env.resolve(name) == "/" {
                 "it is the root directory"
+            } else if ends_in_dots(name) {
+                "refusing to remove '.' or '..' directory"
             } else if self.env.is_directory(name) && !self.is_recursive() {
                 "Is a directory"
             } else {
@@ -125,14 +137,26 @@ impl FileUtility<'_> {
 
     /// Copies or moves `from` to `to`, or into `to` if that is a directory.
     fn copy_or_move(&mut self, from: &str, to: &str) {
-        let (source, mut target) = (absolute(from), absolute(to));
+        let (source, mut target) = (self.env.resolve(from), self.env.resolve(to));
         // A source such as `old/.` means the contents of `old`.
-        if self.env.is_directory(to) && !from.ends_with("/.") {
-            target = absolute(&format!("{target}/{}", split_parent(&source).1));
+        if self.env.is_directory(to) && !ends_in_dots(from) {
+            target = self
+                .env
+                .resolve(&format!("{target}/{}", split_parent(&source).1));
         }
         let is_directory = self.env.is_directory(&source);
         let obstacle = if to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
             Some("Not a directory")
+        } else if self.program == "mv" && ends_in_dots(from) {
+            return self.print_error(&format!(
+                "cannot move '{from}' to '{to}': Device or resource busy"
+            ));
+        } else if self
+            .env
+            .pem_file(&source)
+            .is_some_and(|pem| Some(pem) == self.env.pem_file(&target))
+        {
+            None
         } else {
             self.env.unwritable_reason(&target)
         };
@@ -166,7 +190,7 @@ impl FileUtility<'_> {
             return;
         } else {
             format!(
-                "this console copies only text files, snapshots and whole data directories, not '{from}'"
+                "this console copies only text files, snapshots, certificates and whole data directories, and can't move or change kubeadm's certificates: '{from}'"
             )
         };
         self.print_error(&why);
@@ -174,12 +198,17 @@ impl FileUtility<'_> {
 
     /// Copies `source` to `target`, then removes `source` for `mv`. Returns `false` if that isn't supported.
     fn try_copy(&mut self, source: &str, target: &str) -> bool {
-        if self.env.is_control_plane() && certificate_files().any(|file| is_within(&file, source)) {
+        let moves = self.program == "mv";
+        if moves
+            && self
+                .env
+                .original_pems()
+                .any(|(file, _)| is_within(&file, source))
+        {
             return false;
         }
         let data = self.env.data_dirs_within(source);
         let copied = self.env.copy_path(source, target) || !data.is_empty();
-        let moves = self.program == "mv";
         for from in data {
             let files = member_directory(&from);
             let below_source = &files[source.len()..];
@@ -203,6 +232,10 @@ impl FileUtility<'_> {
         }
         if copied && moves {
             self.env.remove_path(source);
+            let current = self.env.working_directory();
+            if is_within(current, source) {
+                self.env.directory = Some(format!("{target}{}", &current[source.len()..]));
+            }
         }
         copied
     }

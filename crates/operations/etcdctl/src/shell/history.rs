@@ -29,16 +29,15 @@ pub(super) fn entry(mut text: &str) -> String {
     }
 }
 
-/// Replaces `!!` in `line` with the previous command (`last`), and `!$` with its last word. `pending` holds the earlier
-/// lines of a multi-line command, which may have left a quote open.
-pub(super) fn expand(pending: &str, line: &str, last: Option<&str>) -> Result<String, String> {
+/// Replaces `!!` in `line` with the previous command (`last`), and `!$` with its last word. `quote` is the quote that
+/// the earlier lines of a multi-line command have left open.
+pub(super) fn expand(
+    mut quote: Option<char>,
+    line: &str,
+    last: Option<&str>,
+) -> Result<String, String> {
     let mut text = String::new();
-    let mut quote = None;
     let mut prev = None;
-    for c in pending.chars().chain((!pending.is_empty()).then_some('\n')) {
-        quote = next_quote_state(quote, prev, c);
-        prev = if prev == Some('\\') { None } else { Some(c) };
-    }
     let mut rest = line.chars().peekable();
     while let Some(c) = rest.next() {
         if c == '#' && quote.is_none() && prev.is_none_or(char::is_whitespace) {
@@ -129,15 +128,18 @@ mod tests {
             ),
             ("ls [!a]* $! != \"a!\" ! b", "ls [!a]* $! != \"a!\" ! b"),
         ] {
-            assert_eq!(expand("", line, last).as_deref(), Ok(expanded), "{line}");
+            assert_eq!(expand(None, line, last).as_deref(), Ok(expanded), "{line}");
         }
-        assert_eq!(expand("jq '", "!$'", last).as_deref(), Ok("!$'"));
-        assert_eq!(expand("", "!$", Some("sleep 5 &")).as_deref(), Ok("&"));
-        assert_eq!(expand("", "!$", Some("a > b\\ c ")).as_deref(), Ok("b\\ c"));
+        assert_eq!(expand(Some('\''), "!$'", last).as_deref(), Ok("!$'"));
+        assert_eq!(expand(None, "!$", Some("sleep 5 &")).as_deref(), Ok("&"));
+        assert_eq!(
+            expand(None, "!$", Some("a > b\\ c ")).as_deref(),
+            Ok("b\\ c")
+        );
         for line in ["!put", "!$:h", "!-2", "echo a!b"] {
-            let why = expand("", line, last).unwrap_err();
+            let why = expand(None, line, last).unwrap_err();
             assert!(why.contains("event not found"), "{why}");
         }
-        assert!(expand("", "!!", None).is_err());
+        assert!(expand(None, "!!", None).is_err());
     }
 }

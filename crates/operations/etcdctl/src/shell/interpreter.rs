@@ -30,13 +30,21 @@ pub(super) struct Scope {
     pub output: String,
     /// The redirections that apply to all commands in the scope, as in `( … ) 2>&1`.
     pub redirections: Redirections,
-    /// The variables and aliases to restore when the scope ends; set for subshells and `$(…)`.
-    pub saved_definitions: Option<(Variables, Aliases)>,
+    /// The state to restore when the scope ends; set for subshells and `$(…)`.
+    pub saved_definitions: Option<Definitions>,
     /// The standard input of the command line, to restore when a scope with its own input ends.
     pub saved_stdin: Option<Option<(String, bool)>>,
     /// The error message and exit status of the first command in this `$(…)` that the shell doesn't support. Always
     /// `None` in other kinds of scope.
     pub unsupported_error: Option<(String, u8)>,
+}
+
+/// The part of the shell's state that a subshell can't change for its parent.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Definitions {
+    variables: Variables,
+    aliases: Aliases,
+    directory: Option<String>,
 }
 
 /// The destination of a shell scope's standard output.
@@ -148,13 +156,27 @@ impl Shell {
         }
     }
 
+    pub(super) fn save_definitions(&self) -> Definitions {
+        Definitions {
+            variables: self.env.variables.clone(),
+            aliases: self.aliases.clone(),
+            directory: self.env.directory.clone(),
+        }
+    }
+
+    pub(super) fn restore_definitions(&mut self, saved: Definitions) {
+        self.env.variables = saved.variables;
+        self.aliases = saved.aliases;
+        self.env.directory = saved.directory;
+    }
+
     /// Pops the finished innermost scope, restores its saved variables and delivers its captured output.
     fn pop_scope(&mut self) {
         let Some(scope) = self.scopes.pop() else {
             return;
         };
         if let Some(saved) = scope.saved_definitions {
-            (self.env.variables, self.aliases) = saved;
+            self.restore_definitions(saved);
         }
         if let Some(stdin) = scope.saved_stdin {
             self.stdin = stdin;
@@ -338,7 +360,7 @@ impl Shell {
                 }));
                 self.push_scope(Scope {
                     capture: Capture::Substitution,
-                    saved_definitions: Some((self.env.variables.clone(), self.aliases.clone())),
+                    saved_definitions: Some(self.save_definitions()),
                     ..Scope::from_list(&list)
                 })
             }
@@ -367,7 +389,7 @@ impl Shell {
         }
         let capture = match file {
             Some((path, appends)) => {
-                self.metadata.refresh(&self.env);
+                self.metadata.refresh(&mut self.env);
                 // `>` empties the file before the command can read it.
                 self.env.write_file(&path, "", appends);
                 Capture::File(path, appends)

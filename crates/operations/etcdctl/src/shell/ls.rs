@@ -4,7 +4,6 @@ use super::date::date;
 use super::metadata::{Content, DB_SUFFIX, FileInfo, Metadata};
 use crate::env::Env;
 use crate::output::Output;
-use crate::paths::absolute;
 use quorum_base::SharedSort;
 use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
 use std::cmp::Reverse;
@@ -102,7 +101,7 @@ struct Entry<'a> {
 
 impl<'a> Ls<'a> {
     fn entry(&self, name: &'a str, path: &str) -> Option<Entry<'a>> {
-        let path = absolute(path);
+        let path = self.env.resolve(path);
         let info = self.metadata.files.get(&path)?;
         Some(Entry { name, path, info })
     }
@@ -120,7 +119,7 @@ impl<'a> Ls<'a> {
 
     /// Prints the entries of `directory`, and returns them in that order.
     fn list_directory(&self, directory: &str, out: &mut Output) -> Vec<Entry<'a>> {
-        let path = absolute(directory);
+        let path = self.env.resolve(directory);
         let dots = [".", ".."].into_iter().filter(|_| self.options.has('a'));
         let shows_hidden = self.options.has('a') || self.options.has('A');
         let names = self.metadata.entries(&path).map(|(name, _)| name);

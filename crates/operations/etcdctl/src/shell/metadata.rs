@@ -43,6 +43,8 @@ pub(super) struct Moment {
 pub(super) struct Metadata {
     /// Every file and directory as of the last [`Metadata::refresh`], by absolute path.
     pub files: BTreeMap<String, FileInfo>,
+    /// The paths in `files` that came from the machine and the run.
+    system_paths: BTreeMap<String, bool>,
     previous_command: Moment,
 }
 
@@ -50,6 +52,7 @@ impl Default for Metadata {
     fn default() -> Self {
         Metadata {
             files: BTreeMap::new(),
+            system_paths: BTreeMap::new(),
             previous_command: Moment {
                 time: SIMULATION_START,
                 command_number: 0,
@@ -60,12 +63,24 @@ impl Default for Metadata {
 
 impl Metadata {
     /// Records the changes to the file system since the previous command. Must be called before each command.
-    pub fn refresh(&mut self, env: &Env) {
-        let (paths, modified) = (env.all_paths(), self.previous_command);
-        let gone = self
-            .files
-            .extract_if(.., |path, _| !paths.contains_key(path));
-        let mut gone: Vec<(String, FileInfo)> = gone.collect();
+    pub fn refresh(&mut self, env: &mut Env) {
+        let (system_paths, modified) =
+            (env.system_paths_with(&mut [].iter()), self.previous_command);
+        // Comparing every file each time would make a script that creates many files take quadratic time.
+        let (paths, mut gone) = match env.take_written_paths() {
+            Some(written) if system_paths == self.system_paths => {
+                (env.system_paths_with(&mut written.iter()), Vec::new())
+            }
+            _ => {
+                let paths = env.all_paths();
+                let gone = self
+                    .files
+                    .extract_if(.., |path, _| !paths.contains_key(path))
+                    .collect();
+                (paths, gone)
+            }
+        };
+        self.system_paths = system_paths;
         let mut changed_entries: Vec<String> = gone.iter().map(|(path, _)| path.clone()).collect();
         for (path, is_directory) in paths {
             let content = read_content(&path, is_directory, env);

@@ -1,6 +1,7 @@
 //! The console's bash-like shell: runs command lines, and holds the variables and the command history.
 
 mod alias;
+mod cd;
 mod chown;
 mod command_form;
 mod complete;
@@ -39,12 +40,13 @@ pub use process::{Process, is_ready_or_ended, was_interrupted};
 
 use super::env::Env;
 use super::output::Output;
+use super::paths::{HOME, split_parent};
 use alias::Aliases;
 use expand::Expander;
 use interpreter::{Scope, ScopeStep};
 use metadata::Metadata;
 use quorum_shell::EXIT_USAGE;
-use quorum_shell::grammar::{self, CommandList, ShellCommandKind, SyntaxError};
+use quorum_shell::grammar::{self, CommandList, Scanner, ShellCommandKind, SyntaxError};
 
 /// An interpreter for a subset of bash, with etcdctl and the utilities commonly used alongside it.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -66,6 +68,8 @@ pub struct Shell {
     last_is_background: bool,
     /// The lines typed so far of an incomplete multi-line command.
     partial_command: String,
+    /// The scan of `partial_command`. It finds the end of a command, so that its lines are parsed only once.
+    scanner: Scanner,
     /// The first refusal that [`Shell::take_refusal`] hasn't returned yet.
     refusal: Option<String>,
     services: service_steps::ServiceQueue,
@@ -107,6 +111,7 @@ impl Shell {
     /// Returns the shell for a newly opened terminal, which keeps the history and the files but no variables or aliases.
     pub fn into_new_terminal(mut self) -> Shell {
         self.env.clear_uninherited_vars(true);
+        self.env.directory = None;
         self.env.forget_run();
         Shell {
             env: self.env,
@@ -122,6 +127,15 @@ impl Shell {
             "$ "
         } else {
             "> "
+        }
+    }
+
+    /// Returns the last component of the working directory for the prompt, or `None` in the home directory.
+    pub fn prompt_directory(&self) -> Option<&str> {
+        match self.env.working_directory() {
+            HOME => None,
+            "/" => Some("/"),
+            path => Some(split_parent(path).1),
         }
     }
 
@@ -179,11 +193,12 @@ impl Shell {
     /// Handles Ctrl-C: discards incomplete input and queued commands, and restores variables that a subshell changed.
     pub fn abort_line(&mut self) {
         self.partial_command.clear();
+        self.scanner = Scanner::default();
         self.edited_file = None;
         self.services.end_grace_period();
         while let Some(scope) = self.scopes.pop() {
             if let Some(saved) = scope.saved_definitions {
-                (self.env.variables, self.aliases) = saved;
+                self.restore_definitions(saved);
             }
         }
     }
@@ -194,22 +209,35 @@ impl Shell {
     /// Returns an "event not found" message for bash's other `!` forms, or if the history is empty.
     pub fn expand_history(&self, line: &str) -> Result<String, String> {
         let last = self.history.last().map(String::as_str);
-        history::expand(&self.partial_command, line, last)
+        if self.scanner.heredoc_delimiter().is_some() {
+            return Ok(line.to_owned());
+        }
+        history::expand(self.scanner.open_quote(), line, last)
     }
 
     /// Runs a typed line and adds it to the history. Its commands read standard input from the lines typed next.
     pub fn enter(&mut self, line: &str) -> LineResult {
-        let pending = std::mem::take(&mut self.partial_command);
-        let text = if pending.is_empty() {
-            line.to_owned()
-        } else {
-            format!("{pending}\n{line}")
-        };
+        if !self.partial_command.is_empty() {
+            self.partial_command.push('\n');
+        }
+        self.partial_command.push_str(line);
+        // An alias may open or close a loop.
+        let expanded = self
+            .scanner
+            .expects_command()
+            .then(|| self.expand_aliases(line).ok());
+        self.scanner
+            .push_line(expanded.flatten().as_deref().unwrap_or(line));
+        if self.scanner.is_unfinished() {
+            return LineResult::More;
+        }
+        let text = std::mem::take(&mut self.partial_command);
         let list = self.parse(&text);
         if list == Err(SyntaxError::Incomplete) {
             self.partial_command = text;
             return LineResult::More;
         }
+        self.scanner = Scanner::default();
         let line = history::entry(&text);
         if !line.trim().is_empty() && self.history.last() != Some(&line) {
             self.history.push(line);

@@ -65,6 +65,9 @@ pub struct Process {
 /// The maximum nesting depth of child commands spawned by `etcdctl watch` and `etcdctl lock`.
 const MAX_SPAWN_DEPTH: usize = 8;
 
+/// The length of standard input up to which a command is rerun for every line, which takes quadratic time.
+const MAX_RERUN_BYTES: usize = 4096;
+
 impl Process {
     /// Starts `etcdctl`, `etcdutl` or `kubectl`, as named by `argv[0]`. `input` is the standard input so far, and
     /// `open` means that more may follow.
@@ -200,8 +203,12 @@ impl Process {
                 return;
             }
             if process.printer.is_none() {
+                // Long input is a value or a transaction, which ends only with a blank line or the end of input.
+                let is_long = process.stdin.len() > MAX_RERUN_BYTES;
                 process.stdin.push_str(text);
-                *reaction = process.run_from_start();
+                if !is_long || text.lines().any(|line| line.trim().is_empty()) {
+                    *reaction = process.run_from_start();
+                }
                 return;
             }
             for line in text.lines() {
@@ -397,7 +404,8 @@ impl Process {
                     let for_members = self.env.membership_record_count(member);
                     let file = SnapshotFile::new(bytes, for_members, true);
                     self.env.save_snapshot(&path, file.clone());
-                    reaction.files.push((path, file));
+                    // The shell may have changed its directory since this process started.
+                    reaction.files.push((self.env.resolve(&path), file));
                 }
             }
             if let Err(stop) = result {

@@ -39,7 +39,8 @@ mod bash_parity {
     use std::process::{Command, Stdio};
 
     /// Each golden file, with a shell command that succeeds if the tools used to record it are installed.
-    const GOLDEN_FILES: [(&str, &str); 3] = [
+    const GOLDEN_FILES: [(&str, &str); 4] = [
+        ("directories.txt", "true"),
         ("shell.txt", "test $(jq --version) = jq-1.6 && type hexdump"),
         ("jq.txt", "test $(jq --version) = jq-1.6"),
         ("runbooks.txt", "true"),

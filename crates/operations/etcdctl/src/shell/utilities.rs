@@ -6,13 +6,15 @@ use quorum_shell::filter::FILTER_NAMES;
 use std::collections::VecDeque;
 
 /// The command names offered by tab completion and listed in the "command not found" message.
-pub(super) const COMMAND_NAMES: [&str; 36] = [
+pub(super) const COMMAND_NAMES: [&str; 38] = [
     "etcdctl",
     "etcdutl",
     "etcd",
     "kubectl",
     "docker",
     "crictl",
+    "cd",
+    "pwd",
     "ls",
     "mkdir",
     "cp",
@@ -50,7 +52,7 @@ etcdctl              the etcd client; `etcdctl help` lists its commands
 etcdctl help get     help for a command; same as `etcdctl get --help`
 etcd --name infra1 … start a member; select a member that is down to have its flags filled in
 etcdutl              work on snapshots and on a stopped member's files
-kubectl get pods     requires the Kubernetes demo; `kubectl help` lists the other commands
+kubectl get pods     requires kubeadm or the Kubernetes demo; `kubectl help` lists the other commands
 docker exec etcd …   run a command in a member's container (or `crictl exec`); `ps` lists containers
 systemctl stop etcd  stop this machine's member; also start, restart
 ls -l, cp, mv, rm    manage data directories (infra1.etcd), snapshots and text files; also mkdir, chown, cat, tee, > FILE
@@ -64,13 +66,13 @@ ETCDCTL_API=2        use the old v2 API (etcd 3.5 only); real members serve it o
 NAME=VALUE etcdctl   set a variable for one command
 etcdctl txn <<EOF    pass the lines up to EOF as standard input
 date +%F-%H%M%S      print the simulated time, in UTC
-echo, printf, seq, sleep, env, unset, history, clear
+cd, pwd, echo, printf, seq, sleep, env, unset, history, clear
 Ctrl-C interrupts a command. Tab completes a word.";
 
 /// Returns whether `name` is an executable on the simulated `PATH`, as opposed to a built-in or an unknown command.
 pub(super) fn is_on_path(name: &str) -> bool {
     let is_builtin = [
-        "export", "unset", "alias", "unalias", "jobs", "fg", "bg", "history", "help",
+        "cd", "export", "unset", "alias", "unalias", "jobs", "fg", "bg", "history", "help",
     ]
     .contains(&name);
     let others = ["true", "false", "kubeadm"];

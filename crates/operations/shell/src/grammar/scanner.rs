@@ -23,7 +23,7 @@ const COMMAND_PREFIXES: [&str; 10] = [
 ];
 
 /// The state of a scan, which is fed a command's text piece by piece.
-#[derive(Clone, Default, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Scanner {
     /// The constructs that are still open, outermost first.
     open: Vec<Construct>,
@@ -38,7 +38,7 @@ pub struct Scanner {
 }
 
 /// The position within a simple command.
-#[derive(Clone, Default, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 struct Position {
     /// The unquoted characters and opening quotes of the current word so far.
     word: String,
@@ -50,7 +50,7 @@ struct Position {
     in_function_name: bool,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 enum Construct {
     Quote(char),
     /// A subshell or a command substitution: its closing character, and the position in the enclosing command.
@@ -79,7 +79,15 @@ impl Scanner {
     }
 
     pub fn is_in_quotes(&self) -> bool {
-        matches!(self.open.last(), Some(Construct::Quote(_)))
+        self.open_quote().is_some()
+    }
+
+    /// Returns the quote character that hasn't been closed yet, if any.
+    pub fn open_quote(&self) -> Option<char> {
+        match self.open.last() {
+            Some(Construct::Quote(quote)) => Some(*quote),
+            _ => None,
+        }
     }
 
     /// Returns whether a word can start here.
