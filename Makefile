@@ -1,4 +1,4 @@
-# The commands a person types; each is a script in scripts/, which says in its head what it does.
+# Entry points for the scripts in scripts/.
 
 .DEFAULT_GOAL := help
 .PHONY: help run build test soak setup clean
@@ -6,21 +6,21 @@
 help: ## list the commands
 	@sed -n 's/^\([a-z]*\):[^#]*## /  make \1 — /p' Makefile
 
-run: ## install what is missing, build the page and serve it (PORT=… chooses the port)
+run: ## install missing tools, then build and serve the site (PORT=… sets the port)
 	@scripts/build --local
 	@node scripts/serve.mjs
 
-build: ## install what is missing and build the page into dist/, optimised for publishing (SITE=https://… adds previews of its links)
+build: ## build an optimised site in dist/ for publishing (SITE=https://… enables link previews)
 	@scripts/build
 
-setup: ## install what building the page needs
+setup: ## install the build tools
 	@scripts/setup
 
-test: ## install what is missing, and test what every change needs
+test: ## install missing tools, then run the quick test suites
 	@scripts/test
 
-soak: ## test all that there is, also what takes long and rarely breaks
+soak: ## run all test suites, including the slow ones (over an hour)
 	@scripts/test soak
 
-clean: ## remove what was built, but keep the tools in .tools/
+clean: ## delete dist/ and target/, but keep the tools in .tools/
 	@rm -rf dist target

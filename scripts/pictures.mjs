@@ -133,6 +133,17 @@ const pictures = [
     },
   },
   {
+    // Figure 7, while the leader is repairing the logs.
+    file: 'pictures/logs.png', width: 1440, height: 780, parts: ['left'], of: ['.stagewrap', '.say'],
+    async go(page) {
+      await page.locator('.scenario[data-scenario=figure-7]').click();
+      await page.locator('.logs-view').waitFor();
+      await alone(page);
+      for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowRight');
+      await page.mouse.move(0, 0);
+    },
+  },
+  {
     // The manual of the script language: a script beside its run.
     file: 'pictures/script.png', width: 1280, height: 720, of: ['#left', '.stagewrap', '.say'],
     async go(page) {

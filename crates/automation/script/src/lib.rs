@@ -2,7 +2,7 @@
 //!
 //! A script is plain text with one statement per line. It starts a simulated etcd cluster, sends client requests,
 //! injects faults, advances virtual time and asserts conditions. Tests, `quorum-headless run`, and the web app's
-//! scenarios and lessons all use this language. `docs/script.md` is the language reference, including the grammar.
+//! scenarios and lessons all use this language. `docs/script.md` is the language reference.
 //!
 //! # Example
 //!

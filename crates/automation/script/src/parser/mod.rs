@@ -1,4 +1,4 @@
-//! A recursive descent parser that turns text into a [`Script`]. The grammar is in `docs/script.md`.
+//! A recursive descent parser that turns text into a [`Script`]. The syntax is in `docs/script.md`.
 //!
 //! Each line is tokenized and parsed separately and yields at most one error, so an invalid line doesn't hide errors in
 //! later lines. Unless noted otherwise, the function for a statement is called after the statement's first keyword has
