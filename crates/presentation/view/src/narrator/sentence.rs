@@ -115,12 +115,6 @@ pub(super) fn sentence(session: &Session, claim: &Claim) -> Vec<TextSpan> {
         Claim::Campaign { votes, .. } if is_campaign_start(session, votes) => {
             key!("status.campaign-start")
         }
-        // The candidate's own vote counts only once it is on disk, but "it has 0" would suggest that it cast none.
-        Claim::Campaign { votes, .. }
-            if votes.counted_voters.len() < 2 && !session.world().uses_paper_preset() =>
-        {
-            key!("status.own-vote")
-        }
         Claim::Campaign { .. } => key!("status.vote"),
         Claim::Rivals { candidates, .. } if candidates.len() > MAX_LISTED_CANDIDATES => {
             key!("status.many-rivals")

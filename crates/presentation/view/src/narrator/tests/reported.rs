@@ -505,12 +505,3 @@ fn restored_member_is_not_stale() {
         (Some("joe"), false)
     );
 }
-
-#[test]
-fn new_candidate_is_said_to_vote_for_itself() {
-    let run = play(5, "crash infra1\nwait 100ms\ntime-out infra2\nwait 13ms");
-    assert_eq!(
-        run.sentence(),
-        "infra2 votes for itself in term 2. It needs 3 of 5 votes to win."
-    );
-}
