@@ -133,7 +133,7 @@ const pictures = [
     },
   },
   {
-    // Figure 7, while the leader is repairing the logs.
+    // Figure 7, just after the election.
     file: 'pictures/logs.png', width: 1440, height: 780, parts: ['left'], of: ['.stagewrap', '.say'],
     async go(page) {
       await page.locator('.scenario[data-scenario=figure-7]').click();

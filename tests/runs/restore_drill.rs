@@ -436,6 +436,7 @@ fn limits_of_the_simulation_are_refusals_and_not_errors_of_the_kubelet() {
             "sed -i s/server/healthcheck-client/ $M",
             "--cert-file must be a server certificate",
         ),
+        ("kubectl get pods -A -o json", "-o yaml for one Pod"),
         ("sed -i /hostNetwork/d $M", "needs hostNetwork: true"),
         (
             "cp -r /var/lib/etcd a; cp -r a/member /var/lib/etcd/",

@@ -119,10 +119,10 @@ pub(crate) fn run(args: &[String], env: &Env, out: &mut Output) -> Result<(), St
                 &pod.manifest.replacen("\n  name: etcd\n", &name, 1),
             );
         }
-        ("get", Some("yaml"), _) => {
-            return Err("kubectl: in this console, -o yaml needs the name of one Pod".to_owned());
+        _ => {
+            let formats = "-o wide, -o name, or -o yaml for one Pod";
+            return Err(format!("kubectl: in this console, get takes {formats}"));
         }
-        _ => return Err(unsupported()),
     }
     if pods.iter().any(|it| it.is_unapplied) {
         out.hint("this shows a manifest that the stopped kubelet hasn't applied yet. Real kubectl would show the previous one.");
