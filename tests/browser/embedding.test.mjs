@@ -51,7 +51,7 @@ pageTest('a poster costs no program until it is pressed', { address: '?lesson=le
   const programs = () => page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length);
   assert.equal(await programs(), 0);
   await poster.click();
-  await page.locator('.lesson-text h1').waitFor();
+  await page.locator('#app .lesson-text h1').waitFor();
   await until(page, () => document.activeElement.id === 'lesson-next');
   assert.ok(await programs() > 0);
 });
