@@ -52,7 +52,7 @@ pub(super) struct Report {
     counts: [Count; Property::ALL.len()],
     violations: Vec<Violation>,
     /// Whether an operator has performed disaster recovery, which may discard committed entries. From then on, only
-    /// violations of client-visible properties count.
+    /// client-visible properties are checked.
     after_disaster_recovery: bool,
     /// The kind of disaster recovery that the operator performed, if any. A recovery may discard committed entries, so
     /// later violations name it as their cause.
@@ -79,6 +79,12 @@ impl Report {
     pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
         self.after_disaster_recovery = true;
         self.recovery_method = recovery;
+    }
+
+    /// Returns whether checks of `property` still count.
+    #[inline]
+    pub fn is_checking(&self, property: Property) -> bool {
+        !self.after_disaster_recovery || is_client_visible(property)
     }
 
     /// Records one check of `property`, and a violation unless `holds` is true.
@@ -112,7 +118,7 @@ impl Report {
     /// Counts one check of `property`, without recording a violation.
     #[inline]
     pub fn record_check(&mut self, property: Property) {
-        self.counts[property as usize].checked += 1;
+        self.counts[property as usize].checked += u64::from(self.is_checking(property));
     }
 
     /// Counts a violation, and returns whether to report it too. Only the first [`MAX_REPORTS_PER_PROPERTY`] violations
@@ -122,7 +128,7 @@ impl Report {
     /// or reported.
     #[cold]
     fn count_violation_and_check_limit(&mut self, property: Property) -> bool {
-        if self.after_disaster_recovery && !is_client_visible(property) {
+        if !self.is_checking(property) {
             return false;
         }
         let count = &mut self.counts[property as usize];

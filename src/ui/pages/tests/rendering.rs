@@ -142,6 +142,36 @@ fn stale_read_page() -> Page {
 }
 
 #[test]
+fn properties_that_are_not_checked_after_a_recovery_have_no_tick() {
+    use crate::script::{Runner, Script};
+    for (start, is_checked) in [("restart", true), ("start-alone", false)] {
+        let text = format!(
+            "start 1 member\nwait 1s\nput a 1 via infra1\nwait 1s\ncrash infra1\n{start} infra1"
+        );
+        let script = Script::parse(&text).unwrap();
+        let mut session = script.session(None).unwrap();
+        Runner::new(script).run(&mut session);
+        let mut page = stale_read_page();
+        page.player.replace_session(session, false);
+        page.send(Navigation::OpenView(ViewId::Checks));
+        let row = "[data-property='Election Safety']";
+        let before = page.dom().text(row);
+        page.advance(1_000_000);
+        let dom = page.dom();
+        assert_eq!(dom.text(row) != before, is_checked, "the count: {before}");
+        assert_eq!(dom.attribute(row, "data-verdict") == "ok", is_checked);
+        assert_eq!(
+            dom.attribute("[data-property=Linearizability]", "data-verdict"),
+            "ok"
+        );
+        assert_eq!(
+            dom.text(".checks").contains("only what clients observe"),
+            !is_checked
+        );
+    }
+}
+
+#[test]
 fn violation_shows_its_evidence_and_the_disabled_rule() {
     let mut page = stale_read_page();
     page.send(Navigation::OpenView(ViewId::Checks));

@@ -12,18 +12,23 @@ use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(view: &ChecksView, player: &Player) -> Html {
+    let checker = player.session.checker();
+    let is_checked = |row: &CheckRow| checker.is_checking(row.property);
     html! {
         <div class="checks" data-testid="checks">
             <div class="sect">
                 <h2>{tr!("checks.about")}</h2>
                 if view.violated == 0 {
                     <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = group_digits(view.checked))}</p>
-                } else if let Some(writes) = discarded_writes(player.session.checker()) {
+                } else if let Some(writes) = discarded_writes(checker) {
                     <p>{format!("{}. {}", writes.sentence, tr!("checks.discarded"))}</p>
                 } else {
                     <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated))}</p>
                 }
-                <ul class="check-list">{for view.rows.iter().map(|row| view_property(row, view.now))}</ul>
+                if !view.rows.iter().all(is_checked) {
+                    <p class="faint">{tr!("checks.after-recovery")}</p>
+                }
+                <ul class="check-list">{for view.rows.iter().map(|row| view_property(row, is_checked(row), view.now))}</ul>
             </div>
             <div class="sect">
                 <button type="button" class="btn" onclick={on_click(Navigation::OpenView(ViewId::Search))}>{
@@ -40,11 +45,10 @@ pub fn view(view: &ChecksView, player: &Player) -> Html {
     }
 }
 
-fn view_property(row: &CheckRow, now: Position) -> Html {
-    let (class, sign, verdict) = status_class_icon_text(row);
+fn view_property(row: &CheckRow, is_checked: bool, now: Position) -> Html {
+    let (class, sign, verdict) = status_class_icon_text(row, is_checked);
     let is_linearizability = row.property == Property::Linearizability;
-    let shows_verdict =
-        !matches!(row.verdict, CheckStatus::Holds) || row.later.is_some() || is_linearizability;
+    let shows_verdict = class != "ok" || is_linearizability;
     let more = row.violated.saturating_sub(row.violations.len() as u64);
     html! {
         <li>
@@ -99,7 +103,10 @@ fn view_evidence(name: &'static str, evidence: &EvidenceView, now: Position) -> 
 }
 
 /// Returns the CSS class, the symbol and the text for the result of a property check.
-fn status_class_icon_text(row: &CheckRow) -> (&'static str, &'static str, String) {
+fn status_class_icon_text(
+    row: &CheckRow,
+    is_checked: bool,
+) -> (&'static str, &'static str, String) {
     let is_linearizability = row.property == Property::Linearizability;
     let text = |key| tr(key).to_owned();
     match row.verdict {
@@ -112,6 +119,7 @@ fn status_class_icon_text(row: &CheckRow) -> (&'static str, &'static str, String
             let text = tr!("checks.unknown", groups = groups, budget = budget);
             ("warn", "?", text)
         }
+        _ if !is_checked => ("faint", "–", text(key!("checks.stopped"))),
         CheckStatus::NotYet if row.later.is_none() => ("faint", "·", text(key!("checks.not-yet"))),
         CheckStatus::Holds | CheckStatus::NotYet => match row.later {
             Some(at) => ("warn", "✓", tr!("checks.later", time = at.time)),

@@ -139,6 +139,12 @@ impl Checker {
         others.fold(self.report.count(property), Count::plus)
     }
 
+    /// Returns whether `property` is still checked. A disaster recovery may discard committed entries, so afterwards
+    /// only the properties that clients observe are.
+    pub fn is_checking(&self, property: Property) -> bool {
+        self.report.is_checking(property)
+    }
+
     /// Returns whether any property has been violated so far in the run.
     pub fn is_violated(&self) -> bool {
         Property::ALL
