@@ -81,7 +81,7 @@ fn only_open_outcomes_can_be_watched() {
             vec!["Watch it commit", "Watch it be overwritten"],
         ),
         (Question::Election(0), vec![]),
-        (Question::Election(1), vec!["Watch it win"]),
+        (Question::Election(1), vec!["Watch S2 win"]),
     ] {
         page.send(Edit::Select(question));
         assert_eq!(

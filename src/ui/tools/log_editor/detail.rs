@@ -15,14 +15,15 @@ pub fn view(state: &State) -> Html {
         return Html::default();
     };
     let logs = &answers.input.logs;
-    let watch = |label: &'static str, goal: WatchGoal| {
+    let watch = |label: &str, goal: WatchGoal| {
         html! {
-            if let Feasibility::Possible(_) = answers.feasibility { {button("btn", label, Message::Run(RunKind::Future(goal)))} }
+            if let Feasibility::Possible(_) = answers.feasibility { {button("btn", label.to_owned(), Message::Run(RunKind::Future(goal)))} }
         }
     };
     let watch_win = |member: usize| {
+        let label = tr!("given.watch-win", member = text::member_name(member));
         html! {
-            if logs.is_electable(member) && state.shows(Question::Election(member)) { {watch(tr!("given.watch-win"), WatchGoal::Win(member))} }
+            if logs.is_electable(member) && state.shows(Question::Election(member)) { {watch(&label, WatchGoal::Win(member))} }
         }
     };
     let (sentence, actions) = match state.selected {
