@@ -1,6 +1,8 @@
 //! Tests of disaster recovery, and of how shutdowns and violations are reported.
 
+use quorum::cluster::Action;
 use quorum::headless::run_etcdctl_session;
+use quorum::raft::NodeId;
 use quorum::script::{Runner, Script, Verdict};
 use quorum::timeline::Session;
 use quorum::view::inspector::why::{Topic, explain};
@@ -96,7 +98,14 @@ fn graceful_stop_is_not_called_a_crash() {
         let exits: Vec<_> = exits.map(|it| it.split_once("infra").unwrap().1).collect();
         assert_eq!(exits, ["2 shut down", "2 crashed", "3 shut down"]);
     }
-    let session = play(script);
+    let mut session = play(script);
+    let error = session
+        .act(Action::Crash { member: NodeId(3) })
+        .unwrap_err();
+    assert_eq!(
+        error.to_string(),
+        "infra3 is already down; restart it first"
+    );
     let notes: Vec<_> = frame(&session).members.iter().map(|it| it.note).collect();
     assert_eq!(notes, ["leader", "crashed", "stopped"]);
     assert!(

@@ -31,10 +31,10 @@ localized_enums! {
             "there is no {client}; clients are named A to Z", client);
         /// The member can't be crashed because it is already down.
         AlreadyCrashed(member: NodeId) => phrase!("error.crashed-already",
-            "{member} has already crashed; restart it first", member);
+            "{member} is already down; restart it first", member);
         /// The member can't be started because it is already running.
         AlreadyRunning(member: NodeId) => phrase!("error.running-already",
-            "{member} is running; only a crashed member can be restarted", member);
+            "{member} is already running; stop or crash it first", member);
         /// The action requires a running member, but the member is down.
         NotRunning(member: NodeId) => phrase!("error.not-running",
             "{member} is down; restart it first", member);

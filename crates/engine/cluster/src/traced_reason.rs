@@ -23,6 +23,7 @@ fn released_template(phrase: &Phrase) -> &'static str {
     match phrase.key {
         "error.no-such-member" => "there is no member {member}; this cluster has infra1 to {last}",
         "error.crashed-already" => "{member} has crashed already; restart it first",
+        "error.running-already" => "{member} is running; only a crashed member can be restarted",
         "error.is-leader" => "{member} leads; only a follower or a candidate can time out",
         "error.two-groups" => "{member} is in two groups; name every member at most once",
         "error.one-sided" => "this cut has only one side; put some members, not all of them, into the group",

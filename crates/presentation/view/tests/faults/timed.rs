@@ -171,6 +171,18 @@ fn scheduled_action_runs_on_time_or_reports_error() {
 }
 
 #[test]
+fn refused_restart_keeps_its_released_wording_in_the_trace() {
+    let mut session = cluster(3, 36);
+    let time = session.now().after(MS);
+    act(&mut session, Action::Restart { member: NodeId(1) }.at(time));
+    session.advance(2 * MS);
+    let released = "infra1 is running; only a crashed member can be restarted";
+    assert!(events_since(&session, time).iter().any(
+        |(_, kind)| matches!(kind, TraceEventKind::Refused { reason, .. } if reason == released)
+    ));
+}
+
+#[test]
 fn scheduled_timed_fault_replays_identically() {
     let mut session = cluster(3, 36);
     let (l, f) = (leader(&session), followers(&session)[0]);
