@@ -126,6 +126,23 @@ fn answer_event_is_emitted_before_the_feedback() {
 }
 
 #[test]
+fn announcement_separates_blocks_and_includes_commands() {
+    let mut page = lesson_page("backup-and-restore");
+    for (step, expected) in [
+        (2, "Restore the snapshot. To get"),
+        (2, "no certificates: etcdutl snapshot restore"),
+        (3, "Is the key back? The restore"),
+        (
+            4,
+            "three times: hostPath: the directory on the node. mountPath",
+        ),
+    ] {
+        page.send(lesson::Message::GoToStep(step));
+        assert_contains(&page.tools.lesson.announcement, expected);
+    }
+}
+
+#[test]
 fn stuck_student_gets_hints_and_the_solution() {
     let mut page = lesson_page("leader-crashes");
     page.send(lesson::Message::GoToStep(2));

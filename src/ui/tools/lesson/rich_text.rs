@@ -159,9 +159,20 @@ pub fn view_with_code(text: &str) -> Html {
     spans.iter().map(view_unlinked_span).collect()
 }
 
-/// Returns lesson text without its formatting.
+/// Returns lesson text without its formatting. Spaces separate its paragraphs, list items, table cells and code blocks.
 pub fn plain_text(text: &Text) -> String {
-    text.spans().map(|span| span.text.as_str()).collect()
+    let mut parts: Vec<String> = Vec::new();
+    for block in &text.blocks {
+        let mut push =
+            |spans: &Vec<StyledSpan>| parts.push(spans.iter().map(|it| it.text.as_str()).collect());
+        match block {
+            Block::Paragraph(spans) => push(spans),
+            Block::List(_, items) => items.iter().for_each(push),
+            Block::Table(rows) => rows.iter().flatten().for_each(push),
+            Block::Code(code) => parts.push(code.clone()),
+        }
+    }
+    parts.join(" ")
 }
 
 /// Returns the text that screen readers announce when the lesson enters a new step or phase.
@@ -171,12 +182,16 @@ pub fn announcement(page: &LessonPage) -> String {
         StepPhase::Finished => page.end.0.replace('`', ""),
         StepPhase::Stopped => reply.unwrap_or_default(),
         StepPhase::Reading | StepPhase::Asking | StepPhase::Doing => {
-            let mut texts = vec![page.heading.clone(), plain_text(&page.text.text)];
+            let mut heading = page.heading.clone();
+            if heading.ends_with(|last| !".?!".contains(last)) {
+                heading.push('.');
+            }
+            let mut texts = vec![heading, plain_text(&page.text.text)];
             if let Some((question, _)) = &page.question {
                 texts.push(plain_text(&question.text));
             }
             texts.retain(|text| !text.is_empty());
-            texts.join(". ")
+            texts.join(" ")
         }
         _ => String::new(),
     }
