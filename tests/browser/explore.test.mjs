@@ -251,6 +251,17 @@ exploreTest('an experiment opens from its URL, survives a reload and is remember
   await expect(find(page, '.pg-experiments')).toContainText('1 of 7 done');
 });
 
+exploreTest('a second click on Experiments closes the list and keeps the run', {}, async (page) => {
+  await named(page, 'New cluster with one more member').click();
+  await expect(named(page, 'Start the tour')).toBeVisible();
+  await named(page, 'Experiments').click();
+  await expect(find(page, '.pg-experiments')).toBeVisible();
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect(find(page, '.pg-experiments')).toHaveCount(0);
+  await expect(member(page, 6)).toBeVisible();
+});
+
 async function expectAllAbilities(frame) {
   const inView = (locator) => expect(locator).toBeInViewport({ ratio: 0.99 });
   for (const name of ['crash', 'network', 'step-back', 'step-forward']) await inView(button(frame, name));
