@@ -162,8 +162,7 @@ mod tests {
         assert_eq!(smaller.deeds[0].action, groups(&[&[1], &[2, 3]]));
     }
 
-    #[test]
-    fn shrinking_stops_replaying_at_its_limit() {
+    fn runs_without_majority() -> impl Iterator<Item = Outcome> {
         let case = |seed| Case {
             seed,
             members: 4,
@@ -171,8 +170,14 @@ mod tests {
             profile: Profile::Everything,
             rules: Rules::all().without(Rule::MajorityQuorum),
         };
-        let mut outcomes = (0..50).map(|seed| play(&case(seed), |_| ()));
-        let mut found = outcomes.find(|it| it.failure.is_some()).unwrap();
+        (0..50).map(move |seed| play(&case(seed), |_| ()))
+    }
+
+    #[test]
+    fn shrinking_stops_replaying_at_its_limit() {
+        let mut found = runs_without_majority()
+            .find(|it| it.failure.is_some())
+            .unwrap();
         let heal = TimedAction {
             time: SimTime::ZERO,
             action: Action::Heal,
@@ -193,18 +198,10 @@ mod tests {
 
     #[test]
     fn shrunk_run_is_shorter_with_same_failure() {
-        let case = |seed| Case {
-            seed,
-            members: 4,
-            events: 2000,
-            profile: Profile::Everything,
-            rules: Rules::all().without(Rule::MajorityQuorum),
-        };
-        let mut outcomes = (0..50).map(|seed| play(&case(seed), |_| ()));
         // Skip runs that fail during the first election, because they leave nothing to shrink.
         let is_late =
             |outcome: &Outcome| outcome.failure.is_some() && outcome.story.end.0 > 1_000_000;
-        let found = outcomes.find(is_late);
+        let found = runs_without_majority().find(is_late);
         let found = found.expect("some seed fails without majority quorums");
         let failure = found.failure.expect("the run failed");
         let shrunk = shrink(&found.story, &failure, |schedule| replay(schedule, |_| ()))

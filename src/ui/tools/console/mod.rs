@@ -11,6 +11,8 @@ mod history_search;
 mod jobs;
 mod panel;
 #[cfg(test)]
+mod paste_tests;
+#[cfg(test)]
 mod restore_tests;
 mod screen;
 mod sync;
