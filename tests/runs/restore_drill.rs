@@ -355,7 +355,7 @@ etcd --data-dir other
 ";
     let (transcript, _) = run_etcdctl_session(session, false, 1).unwrap();
     assert!(
-        transcript.contains("! controlplane is running"),
+        transcript.contains("! controlplane is already running"),
         "{transcript}"
     );
 }

@@ -236,7 +236,10 @@ fn invalid_actions_are_rejected() {
         saved.branches[0].actions[1].action = Action::Restart { member: NodeId(1) };
     });
     assert!(matches!(error, ReplayError::Action { .. }));
-    assert!(error.to_string().contains("infra1 is running"), "{error}");
+    assert!(
+        error.to_string().contains("infra1 is already running"),
+        "{error}"
+    );
 }
 
 #[test]
