@@ -29,7 +29,7 @@ async function measure(text) {
   const page = await open(browser, `${url}?workbench`);
   await page.getByRole('button', { name: 'etcdctl', exact: true }).click();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.evaluate((all) => navigator.clipboard.writeText(all), `${text}\necho end-of-$USER\n`);
+  await page.evaluate((/** @type {string} */ all) => navigator.clipboard.writeText(all), `${text}\necho end-of-$USER\n`);
   await page.locator('#console-line').focus();
   const start = performance.now();
   await page.keyboard.press('ControlOrMeta+V');
