@@ -63,6 +63,8 @@ export function fileServer(sirv, folder) {
     }
     // No browser asks for parts of these files, and parts that make no sense would end the server.
     delete request.headers.range;
+    // sirv doesn't handle read errors, so a file that a rebuild deletes would crash the server.
+    response.on('pipe', (file) => file.on('error', () => response.destroy()));
     files(request, response);
   });
 }

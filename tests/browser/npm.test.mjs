@@ -57,6 +57,8 @@ for (const [name, library] of [['webpack', 'webpack'], ['Rspack', '@rspack/core'
     const result = await promisify(build)({ mode: 'production', context: folder, entry: './main.js', output: { path: site } });
     assert.equal(result.toString('errors-warnings').replace(/.*compiled.*successfully.*/, ''), '');
     await showsCluster(page, folder, site);
+    // The frames may still be loading chunks.
+    await page.locator('quorum-cluster').evaluateAll((all) => all.forEach((one) => one.remove()));
     await rm(folder, { recursive: true });
   });
 }
