@@ -24,7 +24,7 @@ fn long_paste_behind_a_running_command_does_not_overflow_the_stack() {
 }
 
 #[test]
-fn pasted_block_is_parsed_only_when_it_ends() {
+fn pasted_block_is_run_or_rejected_as_a_whole() {
     let mut page = Harness::new();
     page.send(Message::Paste("if false; then\necho > ran\n".to_owned()));
     page.assert_output_ends_with("then\ninfra1 > echo > ran\n");
