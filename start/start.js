@@ -118,6 +118,8 @@ addEventListener('click', ({ target }) => {
 const firstFrame = document.getElementById('first-frame');
 if (!playground || location.hash.includes('r=') || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
 else coverApp(firstFrame);
+// Without a preview, the loading text shows. A blank page would also keep `painted` waiting.
+if (playground === 'alone' && !firstFrame.isConnected) document.getElementById('preview').remove();
 // The playground is visible before the course below it is laid out.
 if (playground === 'home') seen(show);
 const wishes = new URLSearchParams(location.search);

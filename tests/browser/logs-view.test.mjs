@@ -145,3 +145,15 @@ pageTest('the custom element starts Basic Raft in the Logs view, before the firs
   await expect(all(frame, '.member[data-role=follower]')).toHaveCount(5);
   await advanceUntil(frame, '.row-note', 'votes for S3');
 });
+
+pageTest('an embedded playground without a first frame says that it is loading', blank, async (page) => {
+  let release;
+  const held = new Promise((done) => { release = done; });
+  await page.route(/\.wasm$/, (route) => held.then(() => route.continue()));
+  await page.goto(new URL('?playground&paper', page.url()).href, { waitUntil: 'commit' });
+  await expect(page.locator('#loading-text')).toBeVisible();
+  await expect(page.locator('#loading-text')).toHaveCSS('opacity', '1');
+  release();
+  await isThere(page);
+  await expect(page.locator('#loading-text')).toHaveCount(0);
+});
