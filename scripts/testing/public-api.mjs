@@ -5,7 +5,7 @@ import path from 'node:path';
 
 /** @import { Result, Stage } from '../stages.mjs' */
 
-const RELEASE = 'a06856b8';
+const RELEASE = '551ebc13';
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
 const folder = path.resolve('target/public-api');
