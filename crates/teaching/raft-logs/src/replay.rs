@@ -72,8 +72,18 @@ impl LogHistory {
 
     /// Plays the history, followed by the terms that achieve `goal`. Returns `None` if no run achieves it.
     pub fn demonstrate(&self, goal: Option<WatchGoal>) -> Option<Demonstration> {
+        self.demonstrate_with_version(goal, EtcdVersion::default())
+    }
+
+    /// Does the same as [`Self::demonstrate`], with the given version of etcd.
+    #[doc(hidden)]
+    pub fn demonstrate_with_version(
+        &self,
+        goal: Option<WatchGoal>,
+        version: EtcdVersion,
+    ) -> Option<Demonstration> {
         let history = goal.map_or_else(|| Some(self.clone()), |goal| self.continued(goal))?;
-        let setup = Setup::new(EtcdVersion::default()).with_paper_preset(true);
+        let setup = Setup::new(version).with_paper_preset(true);
         let mut session = Session::with_setup(history.options(), 1, setup).ok()?;
         let mut term_starts = self.replay(&mut session).ok()?;
         let given_at = session.position();

@@ -5,7 +5,7 @@ use super::requests::{ClientCommand, RequestHeader, RequestView};
 use super::writes::{Response, WriteState, WriteTone, WriteView};
 use crate::members::connected_groups;
 use quorum_cluster::{Action, ClientId, OperationId, World};
-use quorum_kv::Request;
+use quorum_kv::{KvError, Request};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_words::tr;
@@ -172,9 +172,16 @@ impl ClientSettings {
 
     /// Reconnects each client that is connected to a stopped member, preferably to one that the other client isn't using.
     pub fn fail_over(&mut self, world: &World) {
-        for (index, other) in [(0, 1), (1, 0)] {
-            let from = self.endpoints[index];
-            if let Some(to) = failover_target(world, from, Some(self.endpoints[other])) {
+        self.fail_over_clients(&CLIENT_IDS, world);
+    }
+
+    /// Does the same as [`Self::fail_over`], if only `clients` are in use.
+    #[doc(hidden)]
+    pub fn fail_over_clients(&mut self, clients: &[ClientId], world: &World) {
+        for &client in clients {
+            let (index, from) = (client_index(client), self.endpoint(client));
+            let other = clients.iter().find(|it| **it != client);
+            if let Some(to) = failover_target(world, from, other.map(|it| self.endpoint(*it))) {
                 self.endpoints[index] = to;
                 self.failovers[index].push((world.steps(), from));
             }
@@ -241,26 +248,7 @@ impl ClientSettings {
         command: ClientCommand,
         world: &World,
     ) -> Result<Action, String> {
-        // A phone's keyboard adds a space after a word, which would make a second key that looks like the first.
-        let key = card.key.trim().to_owned();
-        if key.is_empty() {
-            return Err(tr!("playground.empty-key", client = card.letter()));
-        }
-        if key.chars().count() > MAX_KEY_CHARS {
-            return Err(tr!("playground.long-key", limit = MAX_KEY_CHARS));
-        }
-        let request = match command {
-            ClientCommand::Write if card.input.trim().is_empty() => {
-                return Err(tr!("playground.empty-value", client = card.letter()));
-            }
-            ClientCommand::Write if card.input.chars().count() > MAX_VALUE_CHARS => {
-                return Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS));
-            }
-            ClientCommand::Write => Request::put(key, card.input.clone()),
-            ClientCommand::Read => Request::get(key, false),
-            ClientCommand::SerializableRead => Request::get(key, true),
-            ClientCommand::Delete => Request::delete(key),
-        };
+        let request = command.to_request(&card.key, &card.input, Some(card.letter()))?;
         if world.members().all(|member| member.server().is_none()) {
             return Err(tr!("playground.all-down").to_owned());
         }
@@ -275,6 +263,45 @@ impl ClientSettings {
             member: card.via,
             request,
         })
+    }
+}
+
+impl ClientCommand {
+    /// Validates the text in a client's fields, and returns the request. `letter` names the client in an error.
+    ///
+    /// # Errors
+    /// Returns a message for the user if the key or the value is empty or too long.
+    #[doc(hidden)]
+    pub fn to_request(
+        self,
+        key: &str,
+        value: &str,
+        letter: Option<char>,
+    ) -> Result<Request, String> {
+        // A phone's keyboard adds a space after a word, which would make a second key that looks like the first.
+        let key = key.trim().to_owned();
+        if key.is_empty() {
+            return Err(match letter {
+                Some(letter) => tr!("playground.empty-key", client = letter),
+                None => tr!("write.type-a-key", error = KvError::EmptyKey),
+            });
+        }
+        if key.chars().count() > MAX_KEY_CHARS {
+            return Err(tr!("playground.long-key", limit = MAX_KEY_CHARS));
+        }
+        match self {
+            ClientCommand::Write if value.trim().is_empty() => Err(match letter {
+                Some(letter) => tr!("playground.empty-value", client = letter),
+                None => tr!("write.empty-value").to_owned(),
+            }),
+            ClientCommand::Write if value.chars().count() > MAX_VALUE_CHARS => {
+                Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS))
+            }
+            ClientCommand::Write => Ok(Request::put(key, value.to_owned())),
+            ClientCommand::Read => Ok(Request::get(key, false)),
+            ClientCommand::SerializableRead => Ok(Request::get(key, true)),
+            ClientCommand::Delete => Ok(Request::delete(key)),
+        }
     }
 }
 
