@@ -2,7 +2,7 @@
 
 import { cp, readFile, writeFile } from 'node:fs/promises';
 
-import { bundled, hash, minified, pack, policy, styled, writeInto } from './bundle.mjs';
+import { bundled, hash, pack, policy, styled, writeInto } from './bundle.mjs';
 import { fontUrls, linkFonts, writeFonts } from './fonts.mjs';
 import { simplifyImportNames } from './import-names.mjs';
 import { inOneFile } from './one-file.mjs';
@@ -21,10 +21,10 @@ const LOCAL_BROTLI_QUALITY = 5;
 /**
  * Inlines the style sheets and the scripts of index.html.
  * @param {string} source
- * @param {{ program: Program, languages: string[], isRelease: boolean }} options
+ * @param {{ program: Program, languages: string[] }} options
  * @returns {Promise<string>}
  */
-async function inlineAssets(source, { program, languages, isRelease }) {
+async function inlineAssets(source, { program, languages }) {
   let page = source;
   const sheets = [...page.matchAll(/<link rel="stylesheet" href="([^"]+)" \/>/g)];
   const styles = await Promise.all(sheets.map(([, sheet]) => readFile(sheet, 'utf8')));
@@ -32,14 +32,11 @@ async function inlineAssets(source, { program, languages, isRelease }) {
   styles.push(...languages.map((tag) => `html:not(:lang(${tag})) :is(#welcome-bar,#first-frame,#welcome-page,.loading>[role=status]) [lang=${tag}]{display:none}`));
   const style = `<style>${linkFonts(styled(styles.join('\n')), './')}</style>`;
   sheets.forEach(([link], i) => { page = page.replace(link, () => (i === 0 ? style : '')); });
-  // `trunk serve` adds scripts with placeholders that it fills in later, so these scripts must not change.
-  for (const [, inline] of isRelease ? page.matchAll(/<script>([^]*?)<\/script>/g) : []) {
-    const short = await minified('js', inline);
-    page = page.replace(inline, () => short);
+  for (const entry of ['start/head.js', 'start/start.js']) {
+    const script = await bundled({ entryPoints: [entry], define: { PROGRAM: JSON.stringify(program) } });
+    page = page.replace(`<script src="${entry}"></script>`, () => `<script>${script}</script>`);
   }
-  const script = await bundled({ entryPoints: ['start/start.js'], define: { PROGRAM: JSON.stringify(program) } });
   return page
-    .replace('<script src="start/start.js"></script>', () => `<script>${script}</script>`)
     .replace(/<!-- Trunk [^]*?-->\s*(<link data-trunk[^>]*>)?/, '')
     .replace('<!-- The worker -->', `<link rel="worker" href="${program.worker}" />`)
     .replace(/\n\s+/g, '\n');
@@ -88,7 +85,7 @@ export async function assemble(folder, isRelease, isPublished = isRelease) {
     path: '', language: languages[0], translations: [[languages[0], '']], picture: homePicture,
     title: title[1], description: description[1], summary: description[1].split(/(?<=\.) /)[0],
   }, { into: folder, site, titlePrefix: 'Quorum: ' });
-  const page = await inlineAssets(home.replace(description[0], '').replace(title[0], () => tags), { program, languages, isRelease });
+  const page = await inlineAssets(home.replace(description[0], '').replace(title[0], () => tags), { program, languages });
   if (isRelease) await writeFile(`${folder}/quorum.html`, await inOneFile(page, program, lessons, folder));
 
   const release = hash(page, JSON.stringify([content, assets, pages, previews])).slice(0, 16);

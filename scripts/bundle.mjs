@@ -76,7 +76,6 @@ const logOverride = { 'empty-import-meta': 'silent', 'duplicate-object-key': 'si
 
 // The build installs them before it calls any of these.
 const esbuild = () => tools('esbuild');
-export const minified = async (loader, text) => (await esbuild().transform(text, { loader, minify: true, charset: 'utf8' })).code.trim();
 
 /** The oldest browsers that the page supports: Safari 16.4, Firefox 115 and Chromium 110, as Lightning CSS writes them. */
 const targets = { safari: (16 << 16) | (4 << 8), firefox: 115 << 16, chrome: 110 << 16 };

@@ -3,8 +3,11 @@
 import { nameFiles } from './links.js';
 import { handleMenu } from './menu.js';
 import { changesTheme, remember } from './theme.js';
+import { keepVisitSettings } from './visit.js';
 
-nameFiles(document.querySelector('.brand').href);
+const site = document.querySelector('.brand').href;
+nameFiles(site);
+keepVisitSettings(site);
 handleMenu();
 changesTheme(document.getElementById('theme'));
 // Whoever reads in a language gets the other pages in it, too.

@@ -4,20 +4,15 @@
 /** What the workbench needs. */
 export const tools = ['lesson', 'workbench'];
 
-/** The names of the chunks for what the address asks for. */
+/** The names of the chunks for the route, which start/head.js has put on the root element. */
 export function firstChunks() {
-  const { search, hash } = location;
-  const wishes = new URLSearchParams(search);
-  const isLesson = hash.startsWith('#l=') || (wishes.has('lesson') && !hash.includes('r='));
+  const wishes = new URLSearchParams(location.search);
+  const { playground, opens } = document.documentElement.dataset;
   const shown = wishes.get('show');
   const showsLogs = wishes.get('view') === 'logs';
-  let names = tools;
-  if (document.documentElement.dataset.playground) names = wishes.has('experiment') || showsLogs ? ['playground', 'explore'] : ['playground'];
-  else if (wishes.has('incident')) names = [...tools, 'incident'];
-  else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'teacher'] : ['teacher'];
-  else if (isLesson) names = ['lesson'];
-  else if (wishes.has('logs') && !hash.includes('r=')) names = ['editor'];
-  else if (shown !== null) names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
+  let names = { incident: [...tools, 'incident'], proofs: ['teacher'], lesson: ['lesson'], 'log-editor': ['editor'] }[opens] ?? tools;
+  if (playground) names = wishes.has('experiment') || showsLogs ? ['playground', 'explore'] : ['playground'];
+  else if (opens === 'embedded') names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
   // This lesson uses `start logs`. Other such lessons request the chunk once their text has arrived.
   if (wishes.get('lesson') === 'reading-logs') names = [...names, 'editor', 'logs'];
   else if (showsLogs) names = [...names, 'logs'];

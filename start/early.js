@@ -1,4 +1,4 @@
-// What the pages without a program do before anything is drawn: they take their theme. index.html does the same.
+// What the pages without a program do before anything is drawn: they take their theme. start/head.js does the same.
 
 import { followHost } from './follow.js';
 

@@ -26,10 +26,12 @@ function stored(key) {
 
 /** Returns the name of the preview for the URL. There is none if the page depends on a link, a stored run or a file. */
 function previewName() {
-  if (!release || location.hash || ['show', 'view', 'logs'].some((name) => parameters.has(name))) return undefined;
-  if (courseLink(lesson)) return `lessons/${lesson}`;
-  if (lesson !== null) return /^questions\/./.test(lesson) && document.querySelector(`a[href="${CSS.escape(lesson)}/"]`) ? lesson : undefined;
-  return ['proofs', 'incident'].find((name) => parameters.has(name)) ?? (stored('run') || parameters.get('workbench') || parameters.has('compare') ? undefined : 'workbench');
+  const route = document.documentElement.dataset.opens;
+  if (!release || location.hash || parameters.has('show') || parameters.has('view')) return undefined;
+  if (route === 'lesson' && courseLink(lesson)) return `lessons/${lesson}`;
+  if (route === 'lesson') return lesson && /^questions\/./.test(lesson) && document.querySelector(`a[href="${CSS.escape(lesson)}/"]`) ? lesson : undefined;
+  if (route === 'workbench') return stored('run') || parameters.get('workbench') || parameters.has('compare') ? undefined : route;
+  return route === 'proofs' || route === 'incident' ? route : undefined;
 }
 
 /**

@@ -10,14 +10,18 @@ import { nameFiles } from './links.js';
 import { handleMenu } from './menu.js';
 import { showPoster } from './poster.js';
 import { showPreview } from './preview.js';
+import { hasRun } from './route.js';
+import { keepVisitSettings } from './visit.js';
 import { show } from './welcome.js';
 import { say } from './words.js';
 
 followHost();
-nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
+const site = location.href.split(/[?#]/)[0].replace(/[^/]*$/, '');
+nameFiles(site);
+keepVisitSettings(site);
 
 const { script, style, playgroundStyle } = PROGRAM;
-/** `home`, `alone`, or undefined for any other page: see index.html. */
+/** `home`, `alone`, or undefined for any other page: see start/head.js. */
 const { playground } = document.documentElement.dataset;
 const files = (chunks) => filesOf(chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
 const needed = (chunks) => [[script, 'script'], ...files(chunks)];
@@ -90,7 +94,7 @@ const open = async () => {
     const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(handOver()), { once: true }));
     await Promise.all([program.open(chunks, dress), takenOver]);
   } catch (error) {
-    // The program was loaded, but has crashed: index.html says so.
+    // The program was loaded, but has crashed: start/crash.js says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
     document.documentElement.dataset.failed = '';
     failed(error);
@@ -116,7 +120,7 @@ addEventListener('click', ({ target }) => {
   if (!location.search && target.closest('#app a[href$="#course"]')) history.replaceState(history.state, '', `?${location.hash}`);
 });
 const firstFrame = document.getElementById('first-frame');
-if (!playground || location.hash.includes('r=') || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
+if (!playground || hasRun(location.hash) || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
 else coverApp(firstFrame);
 // Without a preview, the loading text shows. A blank page would also keep `painted` waiting.
 if (playground === 'alone' && !firstFrame.isConnected) document.getElementById('preview').remove();

@@ -3,6 +3,7 @@
 import { element } from './dom.js';
 import { opensElsewhere, press } from './early-press.js';
 import { changesTheme, remember } from './theme.js';
+import { withVisitSettings } from './visit.js';
 import { say } from './words.js';
 
 const root = document.documentElement;
@@ -42,12 +43,11 @@ export function show() {
       const lesson = /^lessons\/([^/]+)\//.exec(event.target.closest('a[href]')?.getAttribute('href'))?.[1];
       if (!lesson || opensElsewhere(event)) return;
       event.preventDefault();
-      location.href = `?lesson=${lesson}`;
+      location.href = withVisitSettings(`?lesson=${lesson}`);
     });
   }
-  // Back from a lesson, or from the workbench, which has replaced this page in place.
+  // Back from a lesson.
   addEventListener('pageshow', ({ persisted }) => persisted && at('page') && showProgress());
-  addEventListener('popstate', () => !at('page') && !location.search && /^(#course)?$/.test(location.hash) && location.reload());
 }
 
 /** Has the links to lessons and questions lead to their pages in the language of the reader. */

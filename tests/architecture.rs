@@ -87,6 +87,40 @@ fn ui_respects_layers_and_has_no_cycles() {
     assert!(found.is_empty(), "\n{}\n", found.join("\n"));
 }
 
+/// Differences between screens belong in a route or its policy.
+#[test]
+fn tools_never_check_the_current_screen_and_other_code_rarely_does() {
+    const CHECKS: [&str; 10] = [
+        ".is_embedded",
+        ".is_playground",
+        ".is_workbench",
+        ".is_lesson(",
+        ".is_on(RouteId",
+        "match self.route.id()",
+        "== RouteId::",
+        "!= RouteId::",
+        "slot == RunSlot::",
+        ".is_framed",
+    ];
+    let mut found = Vec::new();
+    for (modules, text) in without_tests(module_files("src/ui")) {
+        // The router decides between the screens.
+        let is_check = |line: &&str| {
+            modules.get(1).is_none_or(|it| it != "router")
+                && CHECKS.iter().any(|it| line.contains(it))
+        };
+        found.extend(
+            text.lines()
+                .filter(is_check)
+                .map(|line| format!("{}: {}", modules.join("::"), line.trim())),
+        );
+    }
+    assert!(
+        found.len() <= 30 && found.iter().all(|it| it.starts_with("ui::pages")),
+        "{found:#?}"
+    );
+}
+
 /// Neither the files nor the top-level folders of a crate form a cycle, which keeps plain types below behaviour.
 #[test]
 fn crates_have_no_import_cycles() {

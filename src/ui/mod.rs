@@ -5,6 +5,7 @@
 //! | in Yew's terms | here |
 //! |---|---|
 //! | the root component | [`app::App`], which keeps the app's state in a [`pages::Page`] |
+//! | the router | [`router::Location`], which converts between URLs and routes |
 //! | routes | the implementations of [`pages::Route`] |
 //! | panels, with `Message`, `update` and `view` | [`tools`]. `Page` owns their state, so that it outlives a closed panel |
 //! | shared state | [`player::Player`]: the session, playback and selection |
@@ -24,7 +25,9 @@ pub mod layout;
 pub mod pages;
 pub mod player;
 pub mod prerender;
+pub mod router;
 pub mod scheduler;
+pub mod storage;
 pub mod tools;
 
 /// Mounts the Yew app on the element `#app`. In a Web Worker, which has no `window`, runs the worker's task instead.

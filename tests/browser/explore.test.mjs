@@ -234,7 +234,7 @@ exploreTest('damaged and full storage are reported, and the playground still wor
   await page.reload();
   await expect(find(page, '.pg-notice')).toContainText('is damaged');
   await button(page, 'write-a').click();
-  await expect(find(page, '.pg-notice')).toContainText('storage is full');
+  await expect(find(page, '.run-notice')).toContainText('storage is full');
   await advanceUntil(page, '.pg-response', 'OK');
 });
 

@@ -336,7 +336,7 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   await page.getByTestId('clock').waitFor();
   assert.equal((await roles(page))[3], 'crashed');
   await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Reopen the previous run' }).click();
+  await page.getByRole('region', { name: 'Recent runs' }).getByRole('button', { name: /^Workbench.*Reopen/ }).click();
   await advanceUntil(page, '.member[data-member="2"][data-role=crashed]');
   assert.deepEqual(await roles(page), savedRoles);
 });

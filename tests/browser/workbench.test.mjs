@@ -144,7 +144,7 @@ pageTest('whoever cancels the opening of a run finds it again, even after having
   const presses = await page.addInitScript(pressAtOnce, ['[aria-label="Opening the run"]', 'Cancel']);
   const cancel = async () => {
     await page.reload();
-    await page.getByText('can reopen your last run').waitFor();
+    await page.getByRole('button', { name: 'Reopen' }).waitFor();
     assert.equal(await page.locator('.member').count(), 5);
   };
   await cancel();
@@ -156,7 +156,7 @@ pageTest('whoever cancels the opening of a run finds it again, even after having
   await page.reload();
   await page.locator('.member[data-role=crashed]').waitFor();
   await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Reopen the previous run' }).click();
+  await page.getByRole('region', { name: 'Recent runs' }).getByRole('button', { name: /^Workbench.*Reopen/ }).click();
   await page.locator('.member').nth(24).waitFor();
   assert.deepEqual([await steps(page), await clock(page)], before);
 });

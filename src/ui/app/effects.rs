@@ -6,6 +6,7 @@ use crate::ui::browser::{self, HostPage, download_text, fetch_text, focus};
 use crate::ui::pages::ReportedState;
 use crate::ui::player::Effect;
 use crate::ui::tools::lesson;
+use crate::words::tr;
 use gloo_timers::callback::Timeout;
 use yew::Context;
 
@@ -18,8 +19,18 @@ impl App {
         for effect in std::mem::take(&mut self.page.effects) {
             match (effect, &self.host) {
                 (Effect::Fetch(url, on_load), _) => fetch_text(&url, on_load),
-                (Effect::PushQuery(query), _) => browser::push_query(&query),
-                (Effect::OpenInNewTab(link), _) => browser::open_app_in_new_tab(&link),
+                (Effect::PushUrl(url), _) => browser::set_url(&url, true),
+                (Effect::ReplaceUrl(url), _) => browser::set_url(&url, false),
+                (Effect::Reload(url), _) => browser::reload(&url),
+                (Effect::OpenFiles(files), _) => self.page.open_files(files),
+                (Effect::OpenInNewTab(link), _) => {
+                    if !browser::open_app_in_new_tab(&link) {
+                        self.page
+                            .tools
+                            .share
+                            .report_failure(tr!("share.tab-blocked").to_owned());
+                    }
+                }
                 (Effect::Download(name, text), _) => download_text(&name, &text),
                 (Effect::SaveLocal(key, text), _) => browser::save_local(&key, &text),
                 (Effect::RespondToHost(id, answer), Some(host)) if host.is_connected() => {

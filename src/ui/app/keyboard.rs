@@ -23,7 +23,7 @@ impl App {
         let command = event.ctrl_key() || event.meta_key();
         let key = key_combo(&event.key(), event.shift_key(), command);
         let focus = FocusKind::from_event(event);
-        let is_used = match shortcut_message(&key, focus, page.player.selected_member) {
+        let is_used = match shortcut_message(&key, focus, page.player.selected_member()) {
             Some(message) if key == "Escape" => escape(page, message) || self.host.is_none(),
             Some(message) if is_enabled(page, &key, &message) => {
                 page.update(message);
@@ -42,7 +42,7 @@ impl App {
 fn escape(page: &mut Page, message: Message) -> bool {
     // Closing a menu or a list emits an effect that moves the focus.
     let state = |page: &Page| {
-        let (card, has_error) = (page.tools.cards.target, page.player.error.is_some());
+        let (card, has_error) = (page.tools.cards.target(), page.player.error.is_some());
         (page.layout.clone(), card, has_error, page.effects.len())
     };
     let before = state(page);
@@ -57,9 +57,7 @@ fn is_enabled(page: &Page, key: &str, message: &Message) -> bool {
     let is_available = match message {
         Message::Navigate(Navigation::OpenView(it) | Navigation::ToggleView(it)) => has_view(*it),
         Message::Navigate(Navigation::ExplainStatusLine) => has_view(ViewId::Why),
-        Message::Navigate(Navigation::ToggleMemberView) => {
-            !page.is_embedded && !page.route.is_lesson()
-        }
+        Message::Navigate(Navigation::ToggleMemberView) => page.member_view_toggle().is_some(),
         Message::Timeline(_) => page.player.permits(Permission::ControlPlayback),
         Message::Navigate(Navigation::ChooseSides) => page.player.permits(Permission::Partition),
         _ => true,

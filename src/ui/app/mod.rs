@@ -7,26 +7,24 @@ mod autosave;
 mod effects;
 mod home;
 mod keyboard;
-mod log_editor_url;
-mod playground_storage;
 mod preferences;
-mod url;
 
 use autosave::Autosave;
-use playground_storage::PlaygroundStorage;
 
 use super::browser::{
     self, DropTarget, HostCall, HostPage, Listener, VisibilityObserver, focus, has_focused_element,
     listed_lessons, open_dialog, query_selector,
 };
 use super::layout;
-use super::pages::{LessonRoute, Page, ReportedState, SubmissionsRoute, decode_saved_run};
-use super::player::Chunk;
+use super::pages::{Page, ReportedState};
+use super::player::{Chunk, dispatcher};
+use super::router::Location;
 use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
-use super::tools::{self, Message, incident, lesson, share, submissions};
+use super::storage::RunStore;
+use super::tools::{self, Message, share};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
-use web_sys::{File, KeyboardEvent};
+use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// The time after a key press during which the app restores the focus if a re-render removes the focused element.
@@ -58,10 +56,10 @@ pub enum AppMessage {
     SetPrinting(bool),
     /// The app has become visible (`true`) or hidden.
     SetVisible(bool),
-    /// Saves the run to browser storage. `force` skips the throttle, because the tab may be closing.
-    Autosave {
-        force: bool,
-    },
+    /// Performs a write to browser storage that was postponed.
+    Autosave,
+    /// The user is leaving the document.
+    PageHide,
 }
 
 /// The root component, which owns all app state.
@@ -85,14 +83,8 @@ pub struct App {
     background_timer: Option<Timeout>,
     /// The timer that sends [`AppMessage::Announce`]. The flag is `true` if the timer was started during playback.
     announce_timer: Option<(Timeout, bool)>,
-    /// Whether the URL still encodes a shared simulation run. `clear_stale_link` removes the run from the URL.
-    has_run_link: bool,
-    /// The editor's query when the URL was last updated, or `None` if *Edit logs* was closed then.
-    logs_query: Option<Option<String>>,
     preferences: preferences::PreferenceWriter,
     autosave: Autosave,
-    autosave_timer: Option<Timeout>,
-    playground_storage: Option<PlaygroundStorage>,
     /// The time of the last key press while an element had the focus.
     last_keydown_ms: f64,
     _visibility: VisibilityObserver,
@@ -106,15 +98,16 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         preferences::init_language();
-        let mut page = home::initial_page();
+        // Several iframes can share one tab, so they store no runs.
+        let store = (!browser::is_in_iframe()).then(RunStore::in_browser);
+        let mut page = Page::start(current_location(), store, preferences::has_finished_tour());
+        page.layout.sidebar_fits = preferences::is_desktop();
         let reduced = browser::media_matches("(prefers-reduced-motion: reduce)");
         page.frame_schedule = FrameSchedule::new_throttled(reduced);
         preferences::restore(&mut page);
-        let link = browser::linked_run();
-        let lesson = browser::linked_lesson().filter(|_| link.is_none());
         // A standalone lesson belongs to no course.
-        let standalone = browser::query_param("alone");
-        page.tools.lesson.is_lms_graded = standalone.as_deref() == Some("marked");
+        let standalone = page.location.get("alone");
+        page.tools.lesson.is_lms_graded = standalone == Some("marked");
         if standalone.is_none() {
             page.tools.lesson.course = Shared::new(listed_lessons());
         }
@@ -122,8 +115,8 @@ impl Component for App {
         let on_visible = ctx.link().callback(AppMessage::SetVisible);
         let on_call = ctx.link().callback(AppMessage::HostCall);
         tools::set_dispatcher(ctx.link().callback(AppMessage::Page));
+        let allowed_host = page.location.get("host").map(str::to_owned);
         let mut app = App {
-            playground_storage: PlaygroundStorage::new(&page),
             page: Box::leak(Box::new(page)),
             loading_chunks: Vec::new(),
             has_loaded_chunks: false,
@@ -132,65 +125,26 @@ impl Component for App {
             title: None,
             frame_clock: FrameClock::new(ctx.link().callback(AppMessage::Tick), reduced),
             is_hidden: false,
-            host: HostPage::new(browser::query_param("host"), move |call| on_call.emit(call)),
+            host: HostPage::new(allowed_host, move |call| on_call.emit(call)),
             reported_to_host: ReportedState::default(),
             height_timer: None,
             background_timer: None,
             announce_timer: None,
-            has_run_link: false,
-            logs_query: None,
             preferences: preferences::PreferenceWriter::default(),
-            autosave: Autosave::new(lesson.is_some()),
-            autosave_timer: None,
+            autosave: Autosave::default(),
             last_keydown_ms: f64::NEG_INFINITY,
             _visibility: VisibilityObserver::new(move |visible| on_visible.emit(visible)),
             _listeners: add_window_listeners(ctx.link()),
-            _drop_target: DropTarget::new(open_dropped_files),
+            _drop_target: DropTarget::new(|files| {
+                dispatcher().emit(share::Message::OpenFiles(files))
+            }),
         };
-        app.read_url_parameters();
-        let saved = app.autosave.load().filter(|_| !app.page.is_embedded);
-        if let Some(previous) = app.autosave.load_previous() {
-            app.page.tools.share.set_previous_run(previous);
+        app.publish_slot();
+        app.page.settle();
+        if app.handle_static_click() {
+            app.page.settle();
         }
-        // These routes don't show the workbench's run.
-        let mut others = ["proofs", "incident", "logs"].into_iter();
-        let shows_run =
-            !app.page.is_playground() && !others.any(|name| browser::query_param(name).is_some());
-        if link.is_none() && lesson.is_none() && saved.is_none() && !app.page.is_playground() {
-            app.page.apply_url_parameters();
-        }
-        if let Some((code, position)) = saved {
-            let page = &mut *app.page;
-            if !shows_run || link.is_some() {
-                page.offer_last_run(&code, position.as_ref());
-            } else if lesson.is_some() {
-                let run = decode_saved_run(&code, position.as_ref());
-                page.tools.lesson.set_saved_run(run);
-            } else {
-                page.restore_saved_run(code, position);
-            }
-        }
-        if app.page.is_playground() {
-            app.start_playground(link);
-        } else if let Some(link) = link {
-            app.open_run_link(link);
-        }
-        if browser::query_param("proofs").is_some() {
-            app.page.set_route(&SubmissionsRoute);
-            app.open_submission();
-        }
-        if browser::query_param("incident").is_some() {
-            app.open_incident();
-        }
-        if let Some(lesson) = lesson {
-            app.page.set_route(&LessonRoute);
-            app.page.update(lesson::Message::Open(lesson).into());
-        }
-        app.follow_logs_url();
-        app.handle_static_click();
         app.run_effects();
-        app.update_logs_url();
-        app.clear_stale_link();
         app.remove_static_home();
         app.preferences = preferences::PreferenceWriter::new(app.page);
         app.sync_frame_clock(true);
@@ -198,7 +152,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: AppMessage) -> bool {
-        let status = self.page.player.frame.status_line.clone();
+        let status = self.page.player.frame().status_line.clone();
         // Catch up first, so that input between two frames applies at the moment that the user sees.
         if matches!(
             msg,
@@ -213,11 +167,7 @@ impl Component for App {
         if !is_tick {
             self.page.render_slots.invalidate_all();
         }
-        // These can open the workbench.
-        if matches!(msg, AppMessage::StaticClick | AppMessage::ChunkLoaded(_)) {
-            self.save_playground();
-        }
-        let should_render = match msg {
+        let mut should_render = match msg {
             AppMessage::Page(message) => {
                 self.page.layout.is_phone = preferences::is_phone();
                 self.page.layout.sidebar_fits = preferences::is_desktop();
@@ -243,8 +193,8 @@ impl Component for App {
             }
             AppMessage::StaticClick => self.handle_static_click(),
             AppMessage::UrlChanged => {
-                let was_editor = self.page.is_log_editor();
-                self.follow_logs_url() || self.open_url() || was_editor
+                self.page.open_location(current_location());
+                true
             }
             AppMessage::SetPrinting(is_printing) => {
                 self.page.set_printing(is_printing);
@@ -254,11 +204,12 @@ impl Component for App {
                 self.is_hidden = !is_visible;
                 false
             }
-            AppMessage::Autosave { force } => {
-                self.autosave_timer = None;
-                if force {
-                    self.maybe_autosave(ctx, true);
-                }
+            AppMessage::Autosave => {
+                self.autosave.timer = None;
+                false
+            }
+            AppMessage::PageHide => {
+                self.page.save_before_leaving();
                 false
             }
             AppMessage::RunBackgroundWork => {
@@ -281,23 +232,25 @@ impl Component for App {
                 true
             }
         };
+        let mut has_changed = self.page.settle();
+        if self.host.is_some() {
+            self.page.process_host_calls();
+            has_changed |= self.page.settle();
+        }
+        if self.autosave(ctx) || has_changed {
+            self.page.render_slots.invalidate_all();
+            should_render = true;
+        }
         if self.preferences.save_changes(self.page) {
             self.page.announcement = self.page.player.status_line_text().into();
         }
-        if status != self.page.player.frame.status_line {
+        if status != self.page.player.frame().status_line {
             self.schedule_announcement(ctx);
         }
-        self.clear_stale_link();
-        self.page.process_host_calls();
         self.run_effects();
-        self.update_logs_url();
         self.remove_static_home();
         self.notify_host();
         self.schedule_background(ctx);
-        self.maybe_autosave(ctx, false);
-        if !is_tick {
-            self.save_playground();
-        }
         if should_render {
             self.frame_clock.before_render();
         }
@@ -425,8 +378,7 @@ impl App {
     /// Schedules [`AppMessage::Announce`], which makes screen readers read the status line.
     fn schedule_announcement(&mut self, ctx: &Context<Self>) {
         let playing = self.page.player.playback.is_playing;
-        // While a lesson plays, screen readers read its text instead. The playground has its own live region.
-        if playing && self.page.route.is_lesson() || self.page.is_playground() {
+        if !self.page.route.announces_status(self.page) {
             return;
         }
         let is_pending = |(_, was_playing): &(Timeout, bool)| playing || !was_playing;
@@ -435,43 +387,10 @@ impl App {
             self.announce_timer = Some((send_after(ctx, delay_ms, AppMessage::Announce), playing));
         }
     }
-
-    /// Autosaves the run, or schedules a retry if the write is throttled. `force` skips the throttle.
-    fn maybe_autosave(&mut self, ctx: &Context<Self>, force: bool) {
-        let is_scheduled = self.autosave_timer.is_some() && !self.autosave.is_dirty(self.page);
-        // The initial run must not overwrite the last visit's run while the user can still reopen it.
-        if self.page.is_embedded
-            || self.page.is_playground()
-            || self.page.tools.share.replay_progress().is_some()
-            || self.page.tools.share.has_last_visit_run()
-            || self.page.tools.lesson.is_awaiting_lesson()
-            || (is_scheduled && !force)
-        {
-            return;
-        }
-        if let Some(ms) = self.autosave.save(self.page, force) {
-            self.autosave_timer = Some(send_after(ctx, ms, AppMessage::Autosave { force: false }));
-        }
-    }
 }
 
-/// Opens dropped files. On the grading page, they are homework submissions; on the log analysis page, etcd logs.
-/// Elsewhere, the file names determine whether they are etcd logs, a lesson or a saved simulation run.
-fn open_dropped_files(files: Vec<File>) {
-    let has_logs = || {
-        files
-            .iter()
-            .any(|file| incident::is_log_or_incident_file(&file.name()))
-    };
-    if browser::query_param("proofs").is_some() {
-        submissions::read_files(&files);
-    } else if has_logs() || browser::query_param("incident").is_some() {
-        incident::read_files(files);
-    } else if files.iter().any(|file| file.name().ends_with(".md")) {
-        lesson::read_lesson_files(&files);
-    } else {
-        share::read_first_file(&files);
-    }
+fn current_location() -> Location {
+    Location::parse(&browser::current_url(), browser::is_in_iframe())
 }
 
 /// Sends `message` to the root component after a delay. Dropping the returned `Timeout` cancels it.
@@ -492,7 +411,7 @@ fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
         on("popstate", |_| AppMessage::UrlChanged),
         on("beforeprint", |_| AppMessage::SetPrinting(true)),
         on("afterprint", |_| AppMessage::SetPrinting(false)),
-        on("pagehide", |_| AppMessage::Autosave { force: true }),
+        on("pagehide", |_| AppMessage::PageHide),
         on(browser::STATIC_CLICK_EVENT, |_| AppMessage::StaticClick),
     ]
 }

@@ -1,41 +1,10 @@
 //! Access to the static HTML in `index.html`: the home page's content, and the prerendered preview that is shown while
 //! the app loads. `start/early-press.js` handles clicks on the buttons in this HTML.
 
-use super::url::{linked_lesson, push_query, query_param};
-use super::{is_in_iframe, query_selector, set_root_attribute, window};
+use super::{query_selector, set_root_attribute, window};
 
 /// The window event that fires after a click on a static button of `index.html`: see [`take_static_click`].
 pub const STATIC_CLICK_EVENT: &str = "quorum-press";
-
-/// The kind of URL that opens the playground (the home page's interactive cluster). The first script in `index.html`
-/// classifies the URL in the same way.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum PlaygroundUrlKind {
-    /// The home page, which shows the interactive cluster with the top bar and the list of lessons. A shared run
-    /// opens there with `?playground=home`.
-    Home,
-    /// `?playground`, which shows the interactive cluster without the rest of the home page.
-    Standalone,
-}
-
-pub fn playground_url_kind() -> Option<PlaygroundUrlKind> {
-    let location = window().location();
-    let (query, fragment) = (location.search().ok()?, location.hash().ok()?);
-    if query.is_empty() && ["", "#course"].contains(&&fragment[..]) && !is_in_iframe() {
-        return Some(PlaygroundUrlKind::Home);
-    }
-    let mut others = ["show", "workbench", "proofs", "incident", "logs"].into_iter();
-    let asks_for_other =
-        linked_lesson().is_some() || others.any(|name| query_param(name).is_some());
-    match query_param("playground")
-        .filter(|_| !asks_for_other)?
-        .as_str()
-    {
-        "home" if !is_in_iframe() => Some(PlaygroundUrlKind::Home),
-        _ => Some(PlaygroundUrlKind::Standalone),
-    }
-}
 
 /// Returns and clears the name of the static `index.html` button that was clicked last.
 pub fn take_static_click() -> Option<String> {
@@ -80,8 +49,5 @@ pub fn remove_static_home() {
     let parts = ["#welcome-bar", "#welcome-page"].into_iter();
     for part in parts.filter_map(query_selector) {
         part.remove();
-    }
-    if playground_url_kind() == Some(PlaygroundUrlKind::Home) {
-        push_query("?workbench");
     }
 }

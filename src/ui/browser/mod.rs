@@ -23,10 +23,7 @@ pub use fetch::fetch_text;
 pub use file_stream::{AbortHandle, FileEvent, stream_files};
 pub use files::{DropTarget, download_bytes, download_text, read_text_file, take_selected_files};
 pub use focus::{focus, has_focused_element, open_dialog};
-pub use home::{
-    PlaygroundUrlKind, STATIC_CLICK_EVENT, playground_url_kind, remove_static_home,
-    take_static_click,
-};
+pub use home::{STATIC_CLICK_EVENT, remove_static_home, take_static_click};
 pub(crate) use home::{click_static_button, dispatch_ready_event, previewed_step};
 pub use host::{HostCall, HostPage};
 pub use lesson_list::{ListedLesson, listed_lessons};
@@ -35,15 +32,12 @@ pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
 };
 pub use size::{SizeObserver, initial_element_size, window_size};
-pub use storage::{load_local, load_session_or_local, save_local, save_session_and_local};
-pub(crate) use storage::{load_session, save_session};
+pub use storage::{load_local, save_local};
 pub use svg_export::{capture_svgs, download_image, svg_data_url};
 pub use url::{
-    base_url, clear_linked_incident, clear_linked_run, has_run_or_lesson, is_localhost_or_file,
-    linked_incident, linked_lesson, linked_run, linked_submission, open_app_in_new_tab, push_query,
-    query_param, query_params, static_pages_url,
+    base_url, current_url, is_localhost_or_file, is_sandboxed, is_single_file, open_app_in_new_tab,
+    reload, set_url, static_pages_url,
 };
-pub(crate) use url::{clear_query_and_fragment, reload, replace_state};
 pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
 pub(crate) use web_animations::request_animation_frame;
 pub use web_animations::{LinearMotion, animate, with_view_transition};

@@ -3,7 +3,6 @@
 mod action_bar;
 mod button;
 pub mod chart;
-mod client_form;
 mod copy_field;
 mod dialog;
 mod entry_history;
@@ -16,7 +15,6 @@ mod member_select;
 mod playback_bar;
 mod pod;
 mod receiver_checks;
-mod request_list;
 mod server_render;
 mod sheet;
 mod shell_command;
@@ -34,8 +32,6 @@ pub use button::{
     button, close_button, icon_button, on_activation_key, on_click, resume_button, segment_button,
     svg_icon_button, tab_button,
 };
-pub(crate) use client_form::ClientForm;
-pub use client_form::ClientInput;
 pub use copy_field::{AutoCopyField, copy_status_text};
 pub use dialog::{Dialog, DialogProps};
 pub use entry_history::entry_history_table;
@@ -57,7 +53,6 @@ pub use member_select::{endpoint_select, member_select};
 pub(crate) use playback_bar::PlaybackBar;
 pub use pod::{customer_icon, pod_icon};
 pub(crate) use receiver_checks::view_receiver_checks;
-pub(crate) use request_list::view_request_list;
 pub(crate) use server_render::render_to_string;
 pub use sheet::sheet_header;
 pub use shell_command::CopyableCommand;

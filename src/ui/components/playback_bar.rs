@@ -89,7 +89,7 @@ fn view_network_button(player: &Player, highlight: Option<&'static str>) -> Html
     };
     html! {
         <button type="button" class={classes!("btn", highlight)} data-press="network" aria-label={long}
-            aria-disabled={(!heals && player.frame.member_ids.len() < 2).then_some("true")} onclick={on_click(Navigation::Press(Control::PartitionOrHeal))}>
+            aria-disabled={(!heals && player.frame().member_ids.len() < 2).then_some("true")} onclick={on_click(Navigation::Press(Control::PartitionOrHeal))}>
             <span class="long-label">{long}</span><span class="short-label">{short}</span>
         </button>
     }

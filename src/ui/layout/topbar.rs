@@ -5,6 +5,7 @@ use super::Message;
 use crate::ui::browser::{base_url, static_pages_url, with_view_transition};
 use crate::ui::components::on_click;
 use crate::ui::player::{Navigation, ViewId, dispatcher};
+use crate::ui::router::RouteId;
 use crate::view::lesson::{faq_url, glossary_url};
 use crate::words::{Key, Language, key, language, tr};
 use yew::prelude::*;
@@ -29,6 +30,8 @@ pub struct TopBar {
     pub pages_url: Option<String>,
     /// Whether a lesson is open. *Course* and *Workbench* then switch between two views of its run.
     pub has_lesson: bool,
+    /// Whether the current section is a link too. A link to the open simulator would only interrupt its run.
+    pub links_current: bool,
     pub language_switch: Html,
     pub theme_label: Key,
     /// Renders a label. The home page contains each one in all languages.
@@ -45,6 +48,7 @@ impl TopBar {
             home_url: base_url(),
             pages_url: static_pages_url(),
             has_lesson,
+            links_current: !matches!(current, Some(Section::Playground | Section::Workbench)),
             language_switch: html! {
                 <button type="button" id="language" class="topbar-item" lang={next.tag()} data-press={format!("speak:{}", next.tag())}
                     aria-label={format!("{code}: {}", next.name())} title={next.name()}
@@ -82,12 +86,20 @@ impl TopBar {
 
     fn view_navigation(&self) -> Html {
         use Section::*;
-        let home = |suffix| Some(format!("{}{suffix}", self.home_url));
+        let home = |suffix: &str| Some(format!("{}{suffix}", self.home_url));
         let page = |path| Some(format!("{}{path}", self.pages_url.as_ref()?));
         let items = [
-            (Playground, key!("embed.playground"), home("")),
+            (
+                Playground,
+                key!("embed.playground"),
+                home(&RouteId::Home.url()),
+            ),
             (Course, key!("welcome.nav-course"), home("#course")),
-            (Workbench, key!("lesson.workbench"), home("?workbench")),
+            (
+                Workbench,
+                key!("lesson.workbench"),
+                home(&RouteId::Workbench.url()),
+            ),
             (Faq, key!("welcome.nav-faq"), page(faq_url())),
             (Glossary, key!("glossary.title"), page(glossary_url())),
         ];
@@ -103,8 +115,7 @@ impl TopBar {
             let onclick = move |_| with_view_transition(move || dispatcher().emit(message));
             return html! { <button type="button" class="topbar-item" data-press={format!("show-lesson:{}", section == Course)} {onclick}>{label}</button> };
         }
-        // A link to the open simulator would only interrupt its run.
-        let href = (!is_current || !matches!(section, Playground | Workbench)).then_some(url);
+        let href = (!is_current || self.links_current).then_some(url);
         let takes_run = section == Workbench && self.current == Some(Playground);
         html! {
             <a class="topbar-item" {href} aria-current={is_current.then_some("true")} data-press={takes_run.then_some("workbench")}

@@ -1,6 +1,6 @@
 //! Lazy loading of Wasm chunks: defers the messages that need a chunk, and shows loading and retry notices.
 
-use super::{EmbedRoute, Page, Route, TargetRoute};
+use super::{Page, TargetRoute};
 use crate::lessons::{UiPart, is_script};
 use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
@@ -90,7 +90,9 @@ impl Page {
             }
             Message::Navigate(Navigation::StepSentence(_)) => &[Chunk::Explore],
             Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
-            Message::Navigate(Navigation::ToggleMemberView) if self.is_workbench() => {
+            Message::Navigate(Navigation::ToggleMemberView)
+                if self.member_view_toggle().is_some() =>
+            {
                 Chunk::FOR_WORKBENCH
             }
             Message::Layout(layout::Message::Print) => &[Chunk::Workbench, Chunk::Logs],
@@ -154,7 +156,9 @@ impl Page {
     fn blocking_chunks(&self) -> Vec<Chunk> {
         let deferred = self.chunk_queue.deferred_messages.iter();
         let per_message = deferred.map(|message| self.chunks_for_message(message));
-        let needed = std::iter::once(self.route.required_chunks()).chain(per_message);
+        let needed = [self.route.required_chunks(), self.chunks_for_location()]
+            .into_iter()
+            .chain(per_message);
         let for_lesson = self
             .tools
             .lesson
@@ -172,7 +176,6 @@ impl Page {
         let all = [
             (console, Chunk::Console),
             (workbench, Chunk::Workbench),
-            (self.is_playground(), Chunk::Explore),
             (self.shows_logs_view(), Chunk::Logs),
             (self.layout.is_open(ViewId::ClusterExport), Chunk::Teacher),
             // The embed dialog is one click away.
@@ -182,8 +185,7 @@ impl Page {
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
     }
 
-    /// Returns the Wasm chunks to download now. If none is required, returns the next chunk of the workbench (the full
-    /// simulator) to prefetch. The home page and embedded apps don't prefetch.
+    /// Returns the Wasm chunks to download now. If none is required, returns the next one that the route prefetches.
     pub fn chunks_to_load(&self) -> Vec<Chunk> {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.has_chunk_failed(*chunk);
         let blocking = self.blocking_chunks().into_iter();
@@ -192,11 +194,14 @@ impl Page {
             .chain(mentions_jq(&self.tools.console.input).then_some(Chunk::Jq))
             .chain(self.host_calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
-        // An embed can't open the workbench, and compiling it would make the playground stutter.
-        let is_embed =
-            self.route.name() == EmbedRoute.name() || self.is_embedded && self.is_log_editor();
-        if wanted.is_empty() && !is_embed && !self.is_playground() {
-            wanted.extend(Chunk::PREFETCHED.iter().copied().find(is_due));
+        if wanted.is_empty() {
+            wanted.extend(
+                self.route
+                    .prefetched_chunks(self)
+                    .iter()
+                    .copied()
+                    .find(is_due),
+            );
         }
         wanted
     }
@@ -289,7 +294,7 @@ impl Page {
             if !chunks.is_empty() {
                 <div class="address-note chunk-note" role="status">
                     {self.view_chunk_status(&chunks)}
-                    if self.is_route_loaded() && !self.tools.lesson.has_deferred_lesson() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
+                    if self.is_route_loaded() && self.chunks_for_location().is_empty() && !self.tools.lesson.has_deferred_lesson() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
                 </div>
             }
         }

@@ -14,9 +14,10 @@ use super::{
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
-use crate::ui::components::{PlaybackBar, view_request_list};
+use crate::timeline::Session;
+use crate::ui::components::PlaybackBar;
 use crate::ui::player::{Chunk, Lifecycle, Player, ViewId};
-use crate::ui::tools::playground::SavedState;
+use crate::ui::storage::StoredRun;
 use crate::ui::tools::{self, Message, Tools};
 use crate::view::inspector::why::Topic;
 use crate::words::Language;
@@ -95,9 +96,9 @@ pub(crate) fn keep_playground_chunk_unsplit() {
 pub(crate) fn keep_shared_views_in_core() {
     std::hint::black_box::<fn(&Page) -> [Html; 6]>(|page| {
         [
-            page.view_stage(tools::stage::PageKind::Workbench),
+            page.view_stage(),
             PlaybackBar::default().view(&page.player),
-            view_request_list(std::hint::black_box(&mut std::iter::empty()), &page.player),
+            page.view_client(true, false),
             tools::log::view(&page.player, tools::log::MatrixStyle::Standard),
             tools::log::view_tooltip(&page.tools.log),
             page.view_overlays(),
@@ -108,24 +109,28 @@ pub(crate) fn keep_shared_views_in_core() {
 const CORE_CHUNK_ID: u8 = Chunk::Core as u8;
 
 chunk! { playground with the tools of Chunk::Playground {
-    fn create(standalone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(standalone, has_finished_tour)) }
+    fn create(standalone: bool, has_finished_tour: bool) -> Page { Page::new_playground(standalone, has_finished_tour) }
     fn view(page: &Page) -> Html { PlaygroundRoute::view(page) }
     /// Advances the playground's timers by `wall_us` of real time. Returns whether the status line needs updating.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.advance_timers(wall_us, &mut page.player) }
     fn redirect(page: &Page, message: Message) -> Option<Message> { PlaygroundRoute::redirect(page, message) }
     fn react(page: &mut Page) { PlaygroundRoute::react(page) }
     fn start_paper_cluster(page: &mut Page) { page.start_paper_cluster() }
-    fn adopt_run(page: &mut Page) -> bool { page.adopt_run() }
-    fn save(page: &Page) -> Option<(String, SavedState)> { page.save_playground() }
-    fn restore(page: &mut Page, run: String, state: SavedState) -> bool { page.restore_playground(run, state) }
+    fn restart_cluster(page: &mut Page, session: Box<Session>, with_tour: bool, experiment: Option<String>) { page.restart_cluster(*session, with_tour, experiment) }
+    fn adopt_run(page: &mut Page, stored: Option<&StoredRun>) -> bool { page.adopt_run(stored) }
+    fn encode_run(page: &Page) -> (String, String) { page.encode_playground() }
+    fn restore(page: &mut Page) { page.restore_playground() }
+    fn refresh(tools: &mut Tools, player: &Player) {
+        tools.playground.refresh_with_clients(player, &tools.client.requests, &tools.client.settings, tools.client.revision)
+    }
 }}
 
 chunk! { explore with the tools of Chunk::Explore {
     fn view_experiments(page: &Page) -> Html {
-        tools::experiments::view(&page.tools.experiments, &page.player, page.is_embedded)
+        tools::experiments::view(&page.tools.experiments, &page.player, page.is_embedded.then_some("_blank"))
     }
     fn refresh_prompt(tools: &mut Tools, player: &mut Player) {
-        tools.experiments.refresh_prompt(player, &tools.playground.requests, &tools.playground.client_settings)
+        tools.experiments.refresh_prompt(player, &tools.client.requests, &tools.client.settings)
     }
     fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
     fn url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
@@ -180,7 +185,7 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
     fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
     fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
-    fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame.names) }
+    fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
     fn render_printout(page: &Page) -> Option<Html> { page.view_printout() }
 
     fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }

@@ -1,14 +1,13 @@
 //! The root view, and the view functions that several routes share.
 
 use super::shortcuts::help_entries;
-use super::{Page, chunks};
+use super::{Page, TargetRoute, chunks};
 use crate::ui::components::{DefinitionTooltip, button, close_button};
 use crate::ui::layout;
-use crate::ui::player::{Chunk, Navigation, ViewId};
+use crate::ui::player::{Chunk, Exports, Navigation, ViewId};
 use crate::ui::tools::image_export::ImageSource;
-use crate::ui::tools::stage::PageKind;
 use crate::ui::tools::{
-    branches, help, image_export, request_form, sequence, share, stage, status_line,
+    branches, client, help, image_export, recent_runs, sequence, share, stage, status_line,
 };
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -19,7 +18,7 @@ const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
 impl Page {
     pub fn view(&self) -> Html {
         // Changing the key makes Yew recreate every element, so no text stays in the old language.
-        let key = format!("{} {}", self.route.name(), language().tag());
+        let key = format!("{} {}", self.route.id().name(), language().tag());
         let printed = self.printout.is_some().then_some("printed");
         html! {
             <>
@@ -33,8 +32,13 @@ impl Page {
         }
     }
 
-    pub(super) fn view_stage(&self, page: PageKind) -> Html {
-        stage::view(&self.player, page, self.card_for_stage(), false)
+    pub(super) fn view_stage(&self) -> Html {
+        stage::view(
+            &self.player,
+            self.player.policy.stage,
+            self.card_for_stage(),
+            false,
+        )
     }
 
     /// Renders the cluster with its status line, and the `panels` beside or below it. `styles/bench.css` arranges them.
@@ -43,11 +47,15 @@ impl Page {
         html! {
             <div class="bench">
                 <div class={classes!("bench-grid", classes, card.as_ref().map(|_| "has-card"))}>
-                    <div class="stagecol">{stage}{status_line::view(&self.player, &self.announcement)}</div>
+                    <div class="stagecol">{stage}{status_line::view(&self.player, &self.announcement)}{self.view_run_notice()}</div>
                     <div class="desk">{card}{panels}</div>
                 </div>
             </div>
         }
+    }
+
+    pub(super) fn view_run_notice(&self) -> Html {
+        recent_runs::view_notice(&self.tools.recent_runs)
     }
 
     pub(super) fn view_console(&self) -> Html {
@@ -60,11 +68,11 @@ impl Page {
         // The rate is higher while idle time is skipped, but then there is nothing to read.
         let rate = playback.rate().min(playback.speed.us_per_ms());
         let is_readable = self.frame_schedule.can_user_follow_events(rate);
-        let form = &self.tools.request_form;
+        let form = &self.tools.client;
         html! {
             <>
-                {request_form::view_form(form, &self.player, offers_delete)}
-                {request_form::view_list(form, &self.player, is_readable, has_question)}
+                {client::view_form(form, &self.player, offers_delete)}
+                {client::view_list(form, &self.player, is_readable, has_question)}
             </>
         }
     }
@@ -85,27 +93,26 @@ impl Page {
     /// Returns the content that the share panel would export as an image: the cluster diagram, a ready-made SVG, or
     /// nothing.
     fn exportable_image(&self) -> ImageSource {
-        let is_lesson = self.route.is_lesson();
-        let shows_summary = is_lesson && self.tools.lesson.shows_rules_table();
-        match self.layout.stage_view {
-            _ if shows_summary || self.route.viewed_member(self).is_some() => {
-                ImageSource::Unavailable
+        let (view, has_question) = match self.player.policy.exports {
+            Exports::None | Exports::Lesson { has_image: false } => {
+                return ImageSource::Unavailable;
             }
+            Exports::Lesson { .. } => (ViewId::Stage, self.tools.lesson.is_asking(&self.player)),
+            Exports::Run => (self.layout.stage_view, false),
+        };
+        match view {
             _ if self.shows_logs_view() && !Chunk::Logs.is_loaded() => ImageSource::Unavailable,
-            _ if self.shows_logs_view() => {
-                let has_question = is_lesson && self.tools.lesson.is_asking(&self.player);
-                ImageSource::Logs(chunks::logs::view_still(
-                    &self.tools.log,
-                    &self.player,
-                    LOGS_IMAGE_SIZE,
-                    has_question,
-                ))
-            }
-            ViewId::Sequence if !is_lesson => {
+            _ if self.shows_logs_view() => ImageSource::Logs(chunks::logs::view_still(
+                &self.tools.log,
+                &self.player,
+                LOGS_IMAGE_SIZE,
+                has_question,
+            )),
+            ViewId::Sequence => {
                 ImageSource::Svg(sequence::export_svg(&self.tools.sequence, &self.player))
             }
             // The storyboard has its own export buttons.
-            ViewId::Storyboard if !is_lesson => ImageSource::Unavailable,
+            ViewId::Storyboard => ImageSource::Unavailable,
             _ => ImageSource::Stage,
         }
     }
@@ -117,12 +124,22 @@ impl Page {
             Some(ViewId::Branches) => branches::view(&tools.branches, player),
             Some(ViewId::Share) => share::view_panel(
                 &tools.share,
-                image_export::view_export_buttons(player, self.exportable_image()),
+                self.route.share_location(self),
+                image_export::view_export_buttons(
+                    player,
+                    self.exportable_image(),
+                    self.route.route_for_view(self, ViewId::Storyboard) != TargetRoute::Unavailable,
+                ),
+                recent_runs::view_list(&tools.recent_runs),
             ),
             Some(ViewId::Embed) => chunks::teacher::view_embed_dialog(self),
             Some(ViewId::Help) => {
                 let can_act = player.incident.is_none();
-                help::view_dialog(&help_entries(can_act), can_act, player.kubernetes.is_some())
+                help::view_dialog(
+                    &help_entries(can_act),
+                    can_act,
+                    player.kubernetes().is_some(),
+                )
             }
             _ => Html::default(),
         }

@@ -1,13 +1,14 @@
 //! Connects the controls that every screen shares to the tools of the current route, and places the open card.
 
-use super::{EmbedRoute, Page, Route, WorkbenchRoute, chunks};
-use crate::lessons::UiPart;
+use super::{Page, chunks};
 use crate::timeline::StepFilter;
 use crate::ui::browser::media_matches;
 use crate::ui::components::button;
 use crate::ui::layout;
-use crate::ui::player::{Control, Navigation, PauseReason, PlayerMessage, ViewId};
-use crate::ui::tools::{Message, cards, playground, request_form, stage, timeline};
+use crate::ui::player::{
+    CardPlacement, Control, Navigation, PauseReason, PlayerMessage, StepMode, ViewId,
+};
+use crate::ui::tools::{Message, cards, client, stage, timeline};
 use crate::view::commands::CommandTarget;
 use crate::words::tr;
 use yew::prelude::*;
@@ -18,20 +19,21 @@ const SMALL_STAGE_QUERY: &str = "(width < 75em), (height < 36em)";
 const SMALL_WINDOW_QUERY: &str = "(width < 40em), (height < 26em)";
 
 impl Page {
-    pub(super) fn is_workbench(&self) -> bool {
-        self.route.name() == WorkbenchRoute.name()
+    /// Returns whether the route has an inspector for the selection.
+    pub(super) fn has_inspector(&self) -> bool {
+        self.player.policy.cards == CardPlacement::StageOrInspector
     }
 
     /// Returns the message that a shared control or a gesture on the stage stands for on this route.
     pub(super) fn resolve_control(&mut self, message: Message) -> Message {
         use cards::Message::{MoveMember, SetSides, Toggle};
-        let has_cards = self.route.shows_run() && self.route.viewed_member(self).is_none();
+        let policy = self.player.policy;
+        let has_cards = policy.cards != CardPlacement::None;
         let is_choosing = self.tools.cards.is_choosing_sides();
         match message {
             Message::Navigate(Navigation::Press(control)) => self.control_message(control),
-            // Only the workbench shows single events.
             Message::Timeline(timeline::Message::Step(StepFilter::Step, forward))
-                if has_cards && !self.is_workbench() =>
+                if has_cards && policy.step_mode == StepMode::Sentence =>
             {
                 self.control_message(Control::Step(forward))
             }
@@ -56,7 +58,7 @@ impl Page {
                 CommandTarget::Member(member) if is_choosing => MoveMember(member, None).into(),
                 // A click that misses a member must not discard the sides.
                 _ if is_choosing => stage::Message::ClickBackground.into(),
-                CommandTarget::Link(..) if self.is_playground() => {
+                CommandTarget::Link(..) if !policy.has_inspector_commands => {
                     self.resolve_control(stage::Message::ClickBackground.into())
                 }
                 _ if self.has_card(target) => {
@@ -89,23 +91,15 @@ impl Page {
             self.drop_deferred_messages();
             return PlayerMessage::Play.into();
         }
-        if self.is_playground() {
-            return match control {
-                Control::PlayOrPause => playground::Message::PlayOrPause.into(),
-                Control::Step(forward) => Navigation::StepSentence(forward).into(),
-                Control::PartitionOrHeal => playground::Message::PartitionOrHeal.into(),
-                Control::Send(client, command) => playground::Message::Send(client, command).into(),
-                Control::ToggleClientMenu(client) => playground::Message::ToggleMenu(client).into(),
-            };
-        }
+        let policy = self.player.policy;
         match control {
             Control::PlayOrPause => timeline::Message::TogglePlay.into(),
-            Control::Step(forward) if self.is_workbench() => {
+            Control::Step(forward) if policy.step_mode == StepMode::Selectable => {
                 timeline::Message::StepWithCurrentFilter(forward).into()
             }
             Control::Step(forward) => timeline::Message::StepSentence(forward).into(),
             Control::PartitionOrHeal if self.player.has_cut_link() => {
-                self.tools.cards.target = None;
+                self.close_card();
                 cards::Message::PartitionOrHeal.into()
             }
             // The preset partition would solve some puzzles, so the student chooses the sides.
@@ -116,29 +110,25 @@ impl Page {
                 self.resolve_control(Navigation::ChooseSides.into())
             }
             Control::PartitionOrHeal => cards::Message::PartitionOrHeal.into(),
-            Control::Send(_, command) => {
-                // A lesson's docked card would hide the response.
-                if self.route.is_lesson()
+            Control::Send(client, command) => {
+                // The docked card would hide the response.
+                if matches!(policy.cards, CardPlacement::OverClient { .. })
                     && self.has_docked_card()
                     && !self.tools.cards.is_choosing_sides()
                 {
-                    self.tools.cards.target = None;
+                    self.close_card();
                 }
-                request_form::Message::Send(command).into()
+                client::Message::Send(client, command).into()
             }
-            Control::ToggleClientMenu(_) => request_form::Message::ToggleMenu.into(),
         }
     }
 
     /// Returns the message that closes a client's open menu, or else the open card.
     fn close_message(&self) -> Option<Message> {
         let tools = &self.tools;
-        match tools.playground.open_menu.filter(|_| self.is_playground()) {
-            Some(client) => Some(playground::Message::ToggleMenu(client).into()),
-            None if tools.request_form.is_menu_open => {
-                Some(request_form::Message::ToggleMenu.into())
-            }
-            None => tools.cards.target.map(|_| cards::Message::Close.into()),
+        match tools.client.open_menu {
+            Some(client) => Some(client::Message::ToggleMenu(client).into()),
+            None => tools.cards.target().map(|_| cards::Message::Close.into()),
         }
     }
 
@@ -158,21 +148,20 @@ impl Page {
         } else {
             self.layout.inspector_open
         };
-        has_actions && !(self.is_workbench() && shows_inspector)
+        has_actions && !(self.has_inspector() && shows_inspector)
     }
 
     /// Returns whether the open card is beside or below the stage, and not on it.
     pub(super) fn has_docked_card(&self) -> bool {
-        let is_stage_alone =
-            self.route.name() == EmbedRoute.name() && self.layout.embed_views.is_empty();
-        self.tools.cards.target.is_some_and(|target| {
+        let placement = self.player.policy.cards;
+        self.tools.cards.target().is_some_and(|target| {
             target == CommandTarget::Network
-                || self.player.kubernetes.is_some()
+                || self.player.kubernetes().is_some()
                 || self.layout.stage_view != ViewId::Stage
                 || self.shows_logs_view()
                 || self.tools.cards.has_checks()
-                || self.route.is_lesson() && self.tools.lesson.shows_ui_part(UiPart::Console)
-                || media_matches(if is_stage_alone {
+                || placement == CardPlacement::OverClient { always: true }
+                || media_matches(if placement == CardPlacement::OnStage {
                     SMALL_WINDOW_QUERY
                 } else {
                     SMALL_STAGE_QUERY
@@ -182,7 +171,7 @@ impl Page {
 
     pub(super) fn card_for_stage(&self) -> Option<stage::OpenCard> {
         Some(stage::OpenCard {
-            target: self.tools.cards.target?,
+            target: self.tools.cards.target()?,
             content: (!self.has_docked_card())
                 .then(|| chunks::controls::view_card(self))
                 .flatten(),
@@ -203,7 +192,7 @@ impl Page {
                 // The playback bar offers only *Heal* now.
                 if lesson.is_solving_puzzle() && self.player.has_cut_link() { {button("btn", tr!("cut.open"), Navigation::ChooseSides)} }
                 // A task may need a fault that only the inspector has.
-                if self.is_workbench() || lesson.guide().is_some_and(|it| it.task().is_some()) {
+                if self.has_inspector() || lesson.guide().is_some_and(|it| it.task().is_some()) {
                     {button("btn", tr!("command.more"), Navigation::OpenView(ViewId::Selected))}
                 }
             </>

@@ -3,8 +3,10 @@
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{PlaybackBar, button};
 use crate::ui::layout;
-use crate::ui::player::{Chunk, ViewId};
-use crate::ui::tools::{help, log, stage};
+use crate::ui::player::{CardPlacement, Chunk, Policy, ViewId};
+use crate::ui::router::{Location, RouteId};
+use crate::ui::storage::RunSlot;
+use crate::ui::tools::{help, log};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -35,7 +37,7 @@ impl EmbedRoute {
         let has_caption = editor.owns_run(player) && page.shows_logs_view();
         let stage = html! {
             <div class={classes!("stagewrap", has_caption.then_some("with-caption"))}>
-                {page.view_logs_or(|| page.view_stage(stage::PageKind::Embed))}
+                {page.view_logs_or(|| page.view_stage())}
                 if has_caption { <p class="logs-caption">{editor.caption.clone()}</p>{page.view_edit_logs_button()} }
             </div>
         };
@@ -63,8 +65,50 @@ impl EmbedRoute {
 }
 
 impl Route for EmbedRoute {
-    fn name(&self) -> &'static str {
-        "embedded"
+    fn id(&self) -> RouteId {
+        RouteId::Embed
+    }
+
+    fn policy(&self, page: &Page) -> Policy {
+        Policy {
+            cards: if page.layout.embed_views.is_empty() {
+                CardPlacement::OnStage
+            } else {
+                CardPlacement::OnLargeStage
+            },
+            storage: Some(RunSlot::Transient),
+            ..Policy::default()
+        }
+    }
+
+    fn open_saved_run(&self, page: &mut Page) {
+        page.open_slot(RunSlot::Transient);
+    }
+
+    /// Counts the runs of an embedded *Edit logs* as part of it, so that a reload returns to the exercise.
+    fn url_route(&self, page: &Page) -> RouteId {
+        if page.tools.log_editor.owns_run(&page.player) {
+            RouteId::LogEditor
+        } else {
+            RouteId::Embed
+        }
+    }
+
+    fn describe(&self, page: &Page, mut location: Location) -> Location {
+        if location.get("show").is_none() {
+            let shown = ViewId::EMBEDDABLE
+                .iter()
+                .filter(|it| page.layout.embed_views.contains(&it.1));
+            location.set(
+                "show",
+                Some(&shown.map(|it| it.0).collect::<Vec<_>>().join(",")),
+            );
+        }
+        location
+    }
+
+    fn prefetched_chunks(&self, _: &Page) -> &'static [Chunk] {
+        &[]
     }
 
     fn css_classes(&self, _: &Page) -> Classes {

@@ -125,7 +125,7 @@ impl Page {
             self.update(share::Message::OpenRun(source.to_owned()).into());
         } else {
             self.host_calls.load_in_progress = Some((id, |page| page.tools.lesson.error()));
-            self.update(lesson::Message::SelectLesson(source.to_owned()).into());
+            self.update(lesson::Message::Open(source.to_owned()).into());
         }
     }
 
@@ -172,7 +172,7 @@ pub struct ReportedState {
 
 impl ReportedState {
     pub fn capture(page: &Page) -> ReportedState {
-        let (frame, lesson) = (&page.player.frame, &page.tools.lesson);
+        let (frame, lesson) = (page.player.frame(), &page.tools.lesson);
         let vitals = &frame.vitals;
         let leader = vitals.leader.map(|id| frame.names.member(id));
         let commits = frame.members.iter().map(|member| member.commit.0);

@@ -4,7 +4,8 @@
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::PlaybackBar;
 use crate::ui::layout::TopBar;
-use crate::ui::player::{Chunk, PageArea, ViewId};
+use crate::ui::player::{Chunk, PageArea, Policy, ViewId};
+use crate::ui::router::{Location, RouteId};
 use crate::ui::tools::{help, incident, status_line, timeline};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
@@ -29,8 +30,25 @@ impl IncidentRoute {
 }
 
 impl Route for IncidentRoute {
-    fn name(&self) -> &'static str {
-        "incident"
+    fn id(&self) -> RouteId {
+        RouteId::Incident
+    }
+
+    fn policy(&self, _: &Page) -> Policy {
+        Policy::without_run()
+    }
+
+    fn open(&self, page: &mut Page) {
+        page.set_route(&IncidentRoute);
+        let wanted = page.location.incident();
+        if wanted != page.tools.incident.url_fragment() {
+            let open = |code: &str| incident::Message::OpenFromLink(code.to_owned());
+            page.update(wanted.map_or(incident::Message::CloseIncident, open).into());
+        }
+    }
+
+    fn describe(&self, page: &Page, location: Location) -> Location {
+        location.with_incident(page.tools.incident.url_fragment())
     }
 
     fn css_classes(&self, _: &Page) -> Classes {

@@ -6,7 +6,11 @@ use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, legend_button};
 use crate::ui::layout::{Section, TopBar};
-use crate::ui::player::{Chunk, Navigation, Player, ViewId};
+use crate::ui::player::{
+    CardPlacement, Chunk, Exports, Navigation, Player, Policy, StageStyle, ViewId, WhyPlacement,
+};
+use crate::ui::router::{Location, RouteId};
+use crate::ui::storage::RunSlot;
 use crate::ui::tools::{Message, help, knowledge, lesson, log, share, stage, status_line};
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -38,6 +42,8 @@ impl LessonRoute {
                         if is_why_open { {page.view_inline_explanation()} }
                         {page.view_docked_card().unwrap_or_default()}
                         {lesson::view_exploring_notice(state)}
+                        // *Reopen* leads to the workbench, and an iframe has no way back.
+                        if page.has_persistent_slot() { {page.view_run_notice()} }
                     </section>
                     {lesson::view_footer(state)}
                     {match LessonRoute.viewed_member(page) {
@@ -53,8 +59,50 @@ impl LessonRoute {
 }
 
 impl Route for LessonRoute {
-    fn name(&self) -> &'static str {
-        "lesson"
+    fn id(&self) -> RouteId {
+        RouteId::Lesson
+    }
+
+    fn policy(&self, page: &Page) -> Policy {
+        let (lesson, is_deciding) = (&page.tools.lesson, self.viewed_member(page).is_some());
+        Policy {
+            cards: if is_deciding {
+                CardPlacement::None
+            } else {
+                CardPlacement::OverClient {
+                    always: lesson.shows_ui_part(UiPart::Console),
+                }
+            },
+            why: WhyPlacement::Inline,
+            stage: StageStyle::FIGURE,
+            storage: lesson.guide().map(|_| RunSlot::Lesson),
+            exports: Exports::Lesson {
+                has_image: lesson.guide().is_some() && !is_deciding && !lesson.shows_rules_table(),
+            },
+            ..Policy::default()
+        }
+    }
+
+    /// Removes `step` once the student has moved on. The saved progress has the step then.
+    fn describe(&self, page: &Page, mut location: Location) -> Location {
+        let open = page
+            .tools
+            .lesson
+            .guide()
+            .map(|it| (it.step_index() + 1).to_string());
+        if page.has_persistent_slot() && open.is_some_and(|it| location.get("step") != Some(&it)) {
+            location.set("step", None);
+        }
+        location
+    }
+
+    fn selects_logs_view(&self, page: &Page) -> bool {
+        page.tools.lesson.step_mentions_ui_part(UiPart::LogsView)
+    }
+
+    /// Leaves the screen reader to the lesson's text during playback.
+    fn announces_status(&self, page: &Page) -> bool {
+        !page.player.playback.is_playing
     }
 
     /// Returns the CSS classes for the lesson step's layout, based on its type, cluster size and visible panels.
@@ -74,7 +122,7 @@ impl Route for LessonRoute {
         let has_console = page.shows_input_panel(UiPart::Console);
         // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
         let is_about_console =
-            has_console && page.player.kubernetes.is_none() && !shows(UiPart::Write);
+            has_console && page.player.kubernetes().is_none() && !shows(UiPart::Write);
         classes!(
             "lesson",
             state.step_css_kind(),
@@ -89,7 +137,7 @@ impl Route for LessonRoute {
             shows(UiPart::WriteMilestones).then_some("with-milestones"),
             has_console.then_some("has-console"),
             is_about_console.then_some("about-console"),
-            page.player.kubernetes.is_some().then_some("with-shop"),
+            page.player.kubernetes().is_some().then_some("with-shop"),
             page.has_docked_card().then_some("with-card"),
             page.shows_logs_view().then_some("with-logs-view"),
             state.shows_rules_table().then_some("with-morals"),
@@ -154,10 +202,6 @@ impl Route for LessonRoute {
             page.apply_effects();
         }
     }
-
-    fn is_lesson(&self) -> bool {
-        true
-    }
 }
 
 impl Page {
@@ -167,7 +211,7 @@ impl Page {
         let is_playing = state.phase().is_some_and(StepPhase::is_playing);
         let bar = PlaybackBar {
             track: lesson::view_timeline(state),
-            hides_network_button: player.frame.member_ids.len() < 2,
+            hides_network_button: player.frame().member_ids.len() < 2,
             end: help::view_button(),
             has_lesson: true,
             ..PlaybackBar::default()
@@ -182,7 +226,7 @@ impl Page {
                             if self.shows_logs_view() {
                                 {self.view_when_loaded(Chunk::Logs, |page| chunks::logs::view(page, page.tools.lesson.is_asking(&page.player)))}
                             } else if state.guide().is_some() {
-                                {stage::view(player, stage::PageKind::Lesson, self.card_for_stage(), state.is_asking(player))}
+                                {stage::view(player, self.player.policy.stage, self.card_for_stage(), state.is_asking(player))}
                             }
                             {lesson::view_reveal_animation(state)}
                         </div>
@@ -202,7 +246,7 @@ impl Page {
                     } else {
                         {status_line::view(player, &self.announcement)}{lesson::view_stopped_notice(state)}
                     }
-                    {legend_button(player.kubernetes.is_some())}
+                    {legend_button(player.kubernetes().is_some())}
                 </div>
                 <footer class="transport" aria-label={tr!("play.title")}>{bar.view(player)}</footer>
             </>
@@ -232,7 +276,7 @@ impl Page {
         if !state.shows_ui_part(part) {
             return Html::default();
         }
-        let highlighted = self.player.highlights.has_ui_part(part).to_string();
+        let highlighted = self.player.highlights().has_ui_part(part).to_string();
         let named = state.step_mentions_ui_part(part).to_string();
         // The log table has its own scroll container.
         let tabindex = matches!(part, UiPart::Keys | UiPart::WriteMilestones).then_some("0");
@@ -253,7 +297,7 @@ impl Page {
 
     /// Renders the input panel `part` (the form for etcd writes, or the console), if the lesson step includes it.
     fn view_input_panel(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
-        let highlighted = self.player.highlights.has_ui_part(part).to_string();
+        let highlighted = self.player.highlights().has_ui_part(part).to_string();
         html! { if self.shows_input_panel(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
     }
 }

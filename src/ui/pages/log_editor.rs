@@ -3,7 +3,8 @@
 use super::workbench::view_stage_switch;
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::layout::{Section, TopBar};
-use crate::ui::player::{Chunk, PageArea, ViewId};
+use crate::ui::player::{Chunk, PageArea, Policy, ViewId};
+use crate::ui::router::{Location, RouteId};
 use crate::ui::tools::log_editor;
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
@@ -12,15 +13,23 @@ pub(crate) struct LogEditorRoute;
 
 impl LogEditorRoute {
     pub(super) fn view(page: &Page) -> Html {
-        let state = &page.tools.log_editor;
+        let (state, is_whole_page) = (&page.tools.log_editor, !page.is_embedded);
+        let bar = TopBar {
+            links_current: true,
+            ..TopBar::new(Some(Section::Workbench), page.is_dark, false)
+        };
         html! {
             <>
-                if !page.is_embedded { {TopBar::new(Some(Section::Workbench), page.is_dark, false).view(Html::default())} }
+                if is_whole_page { {bar.view(Html::default())} }
                 <main class="given">
-                    if page.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
-                    {log_editor::view_panel(state, page.is_embedded)}
-                    if !page.is_embedded {
-                        <div class="given-bar">{view_stage_switch(ViewId::Logs, true)}<p>{tr!("preset.basic-raft")}</p></div>
+                    if !is_whole_page { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
+                    {log_editor::view_panel(state, is_whole_page)}
+                    if is_whole_page {
+                        <div class="given-bar">
+                            // The tabs lead back to the run from which the editor was opened.
+                            if page.claimed_slot().is_some() { {view_stage_switch(ViewId::Logs, true)} }
+                            <p>{tr!("preset.basic-raft")}</p>
+                        </div>
                     }
                     <div class="given-stage">{log_editor::view_figure(state)}{log_editor::view_detail(state)}</div>
                 </main>
@@ -31,8 +40,48 @@ impl LogEditorRoute {
 }
 
 impl Route for LogEditorRoute {
-    fn name(&self) -> &'static str {
-        "log-editor"
+    fn id(&self) -> RouteId {
+        RouteId::LogEditor
+    }
+
+    fn policy(&self, _: &Page) -> Policy {
+        Policy::without_run()
+    }
+
+    fn open(&self, page: &mut Page) {
+        let logs = page.location.get("logs").unwrap_or_default().to_owned();
+        let hides_answers = page.location.get("answers") == Some("hidden");
+        page.update(
+            log_editor::Message::OpenUrl {
+                logs,
+                hides_answers,
+            }
+            .into(),
+        );
+    }
+
+    /// Makes the URL a link to the typed logs. An embed keeps the logs of its exercise.
+    fn describe(&self, page: &Page, mut location: Location) -> Location {
+        if let Some(link) = page
+            .tools
+            .log_editor
+            .link
+            .as_ref()
+            .filter(|_| !page.is_embedded)
+        {
+            for name in ["logs", "answers"] {
+                location.set(name, link.get(name));
+            }
+        }
+        location
+    }
+
+    fn prefetched_chunks(&self, page: &Page) -> &'static [Chunk] {
+        if page.is_embedded {
+            &[]
+        } else {
+            Chunk::PREFETCHED
+        }
     }
 
     fn css_classes(&self, _: &Page) -> Classes {
@@ -61,11 +110,5 @@ impl Route for LogEditorRoute {
 
     fn title(&self) -> Option<Key> {
         Some(key!("given.title"))
-    }
-}
-
-impl Page {
-    pub(crate) fn is_log_editor(&self) -> bool {
-        self.route.name() == LogEditorRoute.name()
     }
 }

@@ -1,9 +1,8 @@
 //! Places the *Logs* view, which any route can show instead of the ring.
 
 use super::{Page, chunks};
-use crate::lessons::UiPart;
 use crate::ui::components::on_click;
-use crate::ui::player::{Chunk, ViewId};
+use crate::ui::player::Chunk;
 use crate::ui::tools::{cards, log, log_editor};
 use crate::view::commands::CommandTarget;
 use crate::words::tr;
@@ -12,12 +11,9 @@ use yew::prelude::*;
 impl Page {
     /// Returns whether the *Logs* view has the stage. The ring returns while the user chooses the sides of a partition.
     pub(super) fn shows_logs_view(&self) -> bool {
-        let is_selected = if self.route.is_lesson() {
-            self.tools.lesson.step_mentions_ui_part(UiPart::LogsView)
-        } else {
-            self.layout.stage_view == ViewId::Logs
-        };
-        is_selected && self.route.shows_run() && !self.tools.cards.is_choosing_sides()
+        self.route.selects_logs_view(self)
+            && self.route.shows_run()
+            && !self.tools.cards.is_choosing_sides()
     }
 
     /// Renders the *Logs* view if it has the stage, and otherwise `ring`.
@@ -30,7 +26,7 @@ impl Page {
     }
 
     pub(super) fn view_logs(&self, has_question: bool) -> Html {
-        let open_member = match self.tools.cards.target {
+        let open_member = match self.tools.cards.target() {
             Some(CommandTarget::Member(id)) => Some(id),
             _ => None,
         };

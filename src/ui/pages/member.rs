@@ -4,8 +4,10 @@ use super::{Page, Route, TargetRoute, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, on_click};
 use crate::ui::layout::{self, Section, TopBar};
-use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
+use crate::ui::player::{Chunk, Effect, Navigation, Policy, ViewId};
+use crate::ui::router::{Location, RouteId};
 use crate::ui::tools::{Message, help, knowledge, timeline};
+use crate::view::commands::CommandTarget;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -40,8 +42,37 @@ impl MemberRoute {
 }
 
 impl Route for MemberRoute {
-    fn name(&self) -> &'static str {
-        "member"
+    fn id(&self) -> RouteId {
+        RouteId::Member
+    }
+
+    fn policy(&self, page: &Page) -> Policy {
+        Policy {
+            storage: WorkbenchRoute.policy(page).storage,
+            ..Policy::without_run()
+        }
+    }
+
+    fn on_arrival(&self, page: &mut Page) {
+        WorkbenchRoute.on_arrival(page);
+        let value = page.location.get("member").unwrap_or_default().to_owned();
+        if !value
+            .parse()
+            .is_ok_and(|id| page.player.select(CommandTarget::Member(NodeId(id))))
+        {
+            let expected = format!("member={}", page.player.selected_member().0);
+            page.url_errors.push(tr!(
+                "embed.mistake",
+                name = "member",
+                value = value,
+                expected = expected
+            ));
+        }
+        page.set_route(&MemberRoute);
+    }
+
+    fn describe(&self, page: &Page, location: Location) -> Location {
+        location.with("member", &page.player.selected_member().0.to_string())
     }
 
     fn css_classes(&self, _: &Page) -> Classes {
@@ -64,7 +95,7 @@ impl Route for MemberRoute {
     }
 
     fn viewed_member(&self, page: &Page) -> Option<NodeId> {
-        Some(page.player.selected_member)
+        Some(page.player.selected_member())
     }
 
     /// Makes the step controls jump between the viewed member's events, and makes Escape leave this route.
@@ -83,15 +114,22 @@ impl Route for MemberRoute {
 }
 
 impl Page {
-    /// Switches between the full simulator and the view of one member's knowledge. Does nothing on other routes.
+    /// Returns the route that [`Navigation::ToggleMemberView`] leads to, if any, and the element to focus there.
+    pub(crate) fn member_view_toggle(&self) -> Option<(&'static dyn Route, &'static str)> {
+        match self.route.id() {
+            RouteId::Workbench => Some((&MemberRoute, "#know-leave")),
+            RouteId::Member => Some((
+                &WorkbenchRoute,
+                ".inspector .be, .member[aria-pressed=true]",
+            )),
+            _ => None,
+        }
+    }
+
     pub(super) fn toggle_member_view(&mut self) {
-        if self.is_workbench() {
-            self.set_route(&MemberRoute);
-            self.effects.push(Effect::Focus("#know-leave"));
-        } else if self.route.name() == MemberRoute.name() {
-            self.set_route(&WorkbenchRoute);
-            self.effects
-                .push(Effect::Focus(".inspector .be, .member[aria-pressed=true]"));
+        if let Some((route, focus)) = self.member_view_toggle() {
+            self.set_route(route);
+            self.effects.push(Effect::Focus(focus));
         }
     }
 }

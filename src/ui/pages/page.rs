@@ -3,23 +3,23 @@
 use super::chunk_loading::{CORE_VIEWS, ChunkQueue};
 use super::hidden_scene::HiddenScene;
 use super::host_api::HostCallQueue;
+use super::navigation::Transition;
+use super::saving::RunKeeper;
 use super::url_parameters::UrlParameters;
-use super::{
-    IncidentRoute, LessonRoute, LogEditorRoute, Route, SavedPosition, TargetRoute, WorkbenchRoute,
-    chunks,
-};
-use crate::lessons::is_script;
+use super::{LessonRoute, LogEditorRoute, Route, TargetRoute, WorkbenchRoute, chunks};
 use crate::raft::Term;
 use crate::timeline::Session;
 use crate::ui::components::chart::Gesture;
 use crate::ui::components::close_glossary_tooltip;
 use crate::ui::layout::{self, Layout, PageArea};
 use crate::ui::player::{
-    Chunk, Effect, Lifecycle, Navigation, PauseReason, Player, Tool as _, ViewId,
+    Chunk, Effect, Lifecycle, Navigation, PauseReason, Player, Tool as _, ViewId, WhyPlacement,
 };
+use crate::ui::router::{Location, RouteId};
 use crate::ui::scheduler::{FrameSchedule, RenderSlots};
+use crate::ui::storage::StoredRun;
 use crate::ui::tools::inspector::why::topic_for_log_index;
-use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
+use crate::ui::tools::{Message, Tools, log};
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
 use crate::words::Language;
@@ -28,13 +28,16 @@ use yew::{AttrValue, Html};
 /// The app's root state: the current route, the player, the layout and the state of every tool (UI panel).
 pub struct Page {
     pub route: &'static dyn Route,
-    /// Whether the app is embedded in a host page. If so, the run saved on the last visit is not used.
+    /// The meaning of the current URL.
+    pub location: Location,
+    pub(super) transition: Option<Transition>,
+    pub(super) runs: RunKeeper,
+    /// Whether the app is in an iframe, where it stores no runs and adds no history entries.
+    pub(super) is_framed: bool,
+    /// Whether the app is a part of a host page, from which the workbench can't be reached.
     pub is_embedded: bool,
     /// Whether each new cluster starts paused, as in an embed with `play=no`.
     pub(super) starts_paused: bool,
-    /// The route that was shown before the incident (log analysis) route, and `Player::run_generation` at the time of
-    /// the switch. If the generation has changed since, the simulation run has been replaced.
-    pub(super) route_before_incident: (&'static dyn Route, u64),
     pub player: Player,
     pub frame_schedule: FrameSchedule,
     pub layout: Layout,
@@ -61,9 +64,6 @@ pub struct Page {
     /// Whether the page must re-render because of a change during playback, such as an automatic pause or progress in
     /// the lesson.
     pub(super) needs_render: bool,
-    /// The saved playhead position, while a simulation run is being restored from browser storage; otherwise `None`.
-    /// The flag is `true` if the position belongs to the run being restored, rather than to a different run.
-    pub(super) pending_position: Option<(SavedPosition, bool)>,
 }
 
 impl Page {
@@ -73,7 +73,10 @@ impl Page {
             route: &WorkbenchRoute,
             is_embedded: false,
             starts_paused: false,
-            route_before_incident: (&WorkbenchRoute, 0),
+            location: Location::new(RouteId::Workbench),
+            transition: None,
+            runs: RunKeeper::default(),
+            is_framed: false,
             player: Player::new(session),
             frame_schedule: FrameSchedule::default(),
             layout: Layout::default(),
@@ -89,7 +92,6 @@ impl Page {
             printout: None,
             announcement: AttrValue::default(),
             needs_render: false,
-            pending_position: None,
         };
         page.refresh();
         page
@@ -97,7 +99,7 @@ impl Page {
 
     /// Handles a message, applies the resulting effects, and refreshes the affected view models.
     pub fn update(&mut self, message: Message) {
-        let (before, route) = (self.player.change_token(), self.route.name());
+        let (before, route) = (self.player.change_token(), self.route.id());
         let message = self.resolve_control(message);
         let message = self.route.intercept_message(self, message);
         let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
@@ -110,17 +112,32 @@ impl Page {
         };
         let message = self.redirect_file_message(message);
         self.player.playback.record_user_input();
+        // The actions of a script are not the user's, and a lesson may replace the run in place.
+        let is_scripted = matches!(message, Message::Lesson(_) | Message::Scenarios(_));
+        if is_scripted {
+            self.save_run();
+        }
+        let (generation, edits) = (self.player.run_generation(), self.player.session.edits());
         match self.update_tool(message) {
             Some(Message::Navigate(navigation)) => self.navigate(navigation),
             Some(Message::Player(control)) => self.player.handle_message(control),
             Some(Message::Layout(message)) => self.update_layout(message),
             _ => {}
         }
+        let is_edited =
+            generation == self.player.run_generation() && edits != self.player.session.edits();
+        if is_edited && !is_scripted {
+            self.runs.user_generation = Some(generation);
+        }
+        if is_edited || is_scripted {
+            self.tools.recent_runs.replaced = None;
+        }
         self.apply_effects();
         self.route.after_update(self);
+        self.apply_policy();
         self.tools.cards.close_if_outdated(&mut self.player);
         let views = std::mem::replace(&mut self.player.open_views, self.layout.mounted_views());
-        if views != self.player.open_views || route != self.route.name() {
+        if views != self.player.open_views || route != self.route.id() {
             // A cell that is removed under the pointer gets no `mouseleave`.
             self.close_log_entry_tooltip();
         }
@@ -131,37 +148,13 @@ impl Page {
         }
     }
 
+    pub(super) fn close_card(&mut self) {
+        self.tools.cards.close(&mut self.player);
+    }
+
     fn close_log_entry_tooltip(&mut self) {
         let message = log::Message::Hover(None);
         self.tools.log.update(message, &mut self.player);
-    }
-
-    /// Intercepts messages about files that the user has opened. A `.quorum` script is opened as a lesson, and etcd log
-    /// files switch the app to the incident (log analysis) route.
-    fn redirect_file_message(&mut self, message: Message) -> Message {
-        match message {
-            // Scripts and saved runs can both be `.txt` files, so the content decides.
-            Message::Share(share::Message::FileRead(Ok(text))) if is_script(&text) => {
-                lesson::Message::FileLoaded(Ok(text)).into()
-            }
-            // etcd log files were dropped onto the page.
-            Message::Incident(incident::Message::ReadStarted(..)) => {
-                if self.route.shows_run() || self.is_log_editor() {
-                    let back = if self.is_playground() {
-                        self.simulation_route()
-                    } else {
-                        self.route
-                    };
-                    self.route_before_incident = (back, self.player.run_generation);
-                    self.set_route(&IncidentRoute);
-                    // Discard any earlier incident, which wasn't on screen, instead of adding to it.
-                    chunks::incident::reset(self);
-                    self.effects.push(Effect::PushQuery("?incident".to_owned()));
-                }
-                message
-            }
-            _ => message,
-        }
     }
 
     /// Suspends playback when the *Why?* explanation opens, and resumes it when the explanation closes.
@@ -173,7 +166,11 @@ impl Page {
 
     /// Applies the effects that tools have emitted, and queues those that need the browser in `self.effects`.
     pub(super) fn apply_effects(&mut self) {
-        for effect in std::mem::take(&mut self.player.effects) {
+        let effects = self.player.take_effects();
+        if effects.is_empty() {
+            return;
+        }
+        for effect in effects {
             match effect {
                 Effect::Navigate(navigation) => {
                     if self.defer_unless_loaded(navigation.into()).is_some() {
@@ -186,43 +183,47 @@ impl Page {
                     }
                 }
                 Effect::ReplaceSession(session, is_playing) => {
-                    self.replace_session(*session, is_playing);
+                    self.replace_session(*session, is_playing, None);
                     self.layout.close_overlays();
                 }
-                Effect::SessionReplaced(previous) => {
-                    if let Some(previous) = previous {
-                        self.tools.share.store_outgoing_run(&previous, false);
-                    }
+                Effect::SessionReplaced => {
                     self.player.reset_for_new_run();
                     chunks::lesson::reset_other_tools(self);
+                    self.tools.client.start(&self.player);
                 }
-                Effect::ClusterRestarted => {
-                    self.player.playback.is_playing &= !self.starts_paused;
-                    self.layout.close(ViewId::Why);
-                    chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
-                }
+                Effect::RestartCluster {
+                    session,
+                    with_tour,
+                    experiment,
+                } => chunks::playground::restart_cluster(self, session, with_tour, experiment),
                 Effect::SetStageView(view) => self.layout.stage_view = view,
                 Effect::ShowLogEditor => self.set_route(&LogEditorRoute),
                 Effect::PlayTo(position) => self.player.play_to(position),
                 Effect::ShowLessonOnly => self.set_lesson_only(true),
                 Effect::ShowIncident(incident) => chunks::incident::show(self, incident),
-                Effect::ResumeSession(session) => self.resume_saved_run(*session),
+                Effect::ResumeSession(session) => self.resume_session(*session),
+                Effect::ReopenRun(run) => self.open_stored_run(run),
+                Effect::OpenFailed(was_stored) => self.on_open_failed(was_stored),
                 Effect::PrefillConsole(line) => {
                     self.tools.console.input = line;
                     self.set_route(&WorkbenchRoute);
                     self.open_view(ViewId::Console);
                 }
-                Effect::PrefillWriteForm(key, value) => self.tools.request_form.prefill(key, value),
-                Effect::CloseCard => self.tools.cards.target = None,
+                Effect::PrefillWriteForm(key, value) => self.tools.client.prefill(key, value),
+                Effect::CloseCard => self.close_card(),
                 Effect::OpenCard(target) => {
-                    self.tools.cards.target = None;
+                    self.close_card();
                     self.update(Navigation::Select(target, true).into());
                 }
                 Effect::SetStatus(text) => self.player.status = Some(text),
+                Effect::ReportFailure(reason) => self.tools.share.report_failure(reason),
                 Effect::ShowOpenError(text) => self.tools.share.set_error(text),
                 Effect::Focus(_)
                 | Effect::Fetch(..)
-                | Effect::PushQuery(_)
+                | Effect::PushUrl(_)
+                | Effect::ReplaceUrl(_)
+                | Effect::Reload(_)
+                | Effect::OpenFiles(_)
                 | Effect::OpenInNewTab(_)
                 | Effect::Download(..)
                 | Effect::Print
@@ -231,9 +232,7 @@ impl Page {
             }
         }
         // Effects can emit further effects: a newly opened lesson prefills the write form, for example.
-        if !self.player.effects.is_empty() {
-            self.apply_effects();
-        }
+        self.apply_effects();
     }
 
     /// Resets every tool (UI panel) except the lesson. Called after the lesson has replaced the simulation run.
@@ -281,17 +280,23 @@ impl Page {
     fn open_view(&mut self, view: ViewId) -> bool {
         match self.route.route_for_view(self, view) {
             TargetRoute::ThisRoute => {}
-            TargetRoute::Workbench if view == ViewId::Selected && self.route.is_lesson() => {
+            TargetRoute::Workbench if view == ViewId::Selected && self.tools.lesson.is_active() => {
                 self.set_lesson_only(false)
             }
-            TargetRoute::Workbench => self.set_route(&WorkbenchRoute),
+            // The storyboard is of the run on screen.
+            TargetRoute::Workbench
+                if view == ViewId::Storyboard || self.tools.lesson.is_active() =>
+            {
+                self.set_route(&WorkbenchRoute)
+            }
+            TargetRoute::Workbench => self.enter_workbench(),
             TargetRoute::Unavailable => return false,
         }
         let focus = self.layout.open(view);
         self.focus(focus);
         // A card may have the panel's place, and the inspector replaces it.
         if !matches!(view.info().area, PageArea::Overlay | PageArea::Stage) {
-            self.tools.cards.close(&mut self.player);
+            self.close_card();
         }
         if view == ViewId::Selected {
             self.focus(Some(":focus, .inspector-body .btn"));
@@ -310,7 +315,7 @@ impl Page {
             ViewId::Storyboard => {
                 let window = tools.timeline.window(player);
                 tools.image_export.on_open(player, window);
-                tools.cards.target = None;
+                tools.cards.close(player);
                 self.layout.close_overlays();
             }
             ViewId::Settings => tools.settings.load_from_run(player),
@@ -318,11 +323,13 @@ impl Page {
                 let is_exploring = tools.lesson.is_exploring(player);
                 let lesson = tools.lesson.shareable_lesson();
                 tools.share.on_panel_open(player, lesson, is_exploring);
+                self.list_recent_runs();
             }
             ViewId::Embed => {
                 let shows_run = tools.share.prefers_run();
                 let lesson = tools.lesson.shareable_lesson();
                 tools.embed.on_open(player, lesson, shows_run);
+                tools.embed.experiment = tools.experiments.active_name(player).map(str::to_owned);
             }
             _ => {}
         }
@@ -340,7 +347,7 @@ impl Page {
     pub(super) fn explain_status_line(&mut self) {
         if self.open_and_focus(ViewId::Why) {
             // An inline answer suspends playback until it is closed. The inspector stays open, so pause instead.
-            self.player.playback.is_playing &= self.route.is_lesson() || self.is_playground();
+            self.player.playback.is_playing &= self.player.policy.why == WhyPlacement::Inline;
             self.tools
                 .inspector
                 .why
@@ -372,18 +379,17 @@ impl Page {
             layout::Message::ToggleSidebar => self.toggle_view(self.layout.sidebar_tab),
             layout::Message::ToggleSheet(area) => {
                 // On a phone, the card has the place of the sheet.
-                self.tools.cards.target = None;
+                self.close_card();
                 self.layout.toggle_sheet(area);
             }
             layout::Message::SetLessonOnly(standalone) => self.set_lesson_only(standalone),
             layout::Message::ToggleTheme => self.is_dark = !self.is_dark,
             layout::Message::SetLanguage(language) => self.set_language(language),
             layout::Message::OpenInNewTab => match self.player.share_fragment() {
-                Ok(link) if self.shows_logs_view() => self
-                    .effects
-                    .push(Effect::OpenInNewTab(format!("?view=logs{link}"))),
-                Ok(link) => self.effects.push(Effect::OpenInNewTab(link)),
-                Err(error) => self.player.status = Some(error),
+                Ok(link) => self.effects.push(Effect::OpenInNewTab(
+                    self.route.share_location(self).with_fragment(link).to_url(),
+                )),
+                Err(error) => self.tools.share.report_failure(error),
             },
             layout::Message::Print => {
                 self.set_printing(true);
@@ -402,15 +408,19 @@ impl Page {
             self.set_route(&LessonRoute);
             return;
         }
-        self.set_route(&WorkbenchRoute);
-        self.layout.sidebar_tab = ViewId::Lesson;
-        self.layout.sidebar_open |= self.layout.sidebar_fits;
+        self.show_lesson_in_sidebar();
         self.layout.stage_view = ViewId::Stage;
         // A student who is deciding for a member stays in that member's view until they choose to leave it.
         if let Some(decision) = self.tools.lesson.pending_decision(&self.player) {
             self.player.select(CommandTarget::Member(decision.member));
             self.toggle_member_view();
         }
+    }
+
+    pub(super) fn show_lesson_in_sidebar(&mut self) {
+        self.set_route(&WorkbenchRoute);
+        self.layout.sidebar_tab = ViewId::Lesson;
+        self.layout.sidebar_open |= self.layout.sidebar_fits;
     }
 
     fn set_language(&mut self, language: Language) {
@@ -431,8 +441,8 @@ impl Page {
 
     /// Selects a target that gets no card.
     fn select(&mut self, target: CommandTarget, by_keyboard: bool) {
-        self.tools.cards.target = None;
-        if !self.player.select(target) || !self.is_workbench() {
+        self.close_card();
+        if !self.player.select(target) || !self.has_inspector() {
             return;
         }
         self.show_in_inspector(target);
@@ -447,26 +457,28 @@ impl Page {
     pub(super) fn show_in_inspector(&mut self, target: CommandTarget) {
         let shows_keys =
             self.layout.inspector_tab == ViewId::Keys && matches!(target, CommandTarget::Member(_));
-        if self.is_workbench() && !shows_keys {
+        if self.has_inspector() && !shows_keys {
             self.layout.inspector_tab = ViewId::Selected;
         }
     }
 
-    /// Replaces the simulation run, keeping the user's UI preferences.
-    pub(super) fn replace_session(&mut self, session: Session, is_playing: bool) {
+    /// Replaces the simulation run, keeping the user's UI preferences. `stored` is its origin, if that is storage.
+    pub(super) fn replace_session(
+        &mut self,
+        session: Session,
+        is_playing: bool,
+        stored: Option<&StoredRun>,
+    ) {
+        self.save_before_leaving();
         if self.player.incident.is_some() {
             // Keep the status message, which explains why the run was replaced.
             let status = self.player.status.take();
             self.set_route(self.simulation_route());
             self.player.status = status;
         }
-        // The playground's run must not displace the workbench's, which is the one that can be reopened.
-        let is_untouched = self.player.is_unedited_first_run() || self.is_playground();
-        let previous = self.player.replace_session(session, is_playing);
-        if self.tools.playground.pending_state.is_none() {
-            self.tools.share.store_outgoing_run(&previous, is_untouched);
-        }
+        self.player.replace_session(session, is_playing);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
+        self.tools.client.start(&self.player);
         if [ViewId::SideBySide, ViewId::Storyboard].contains(&self.layout.stage_view) {
             self.layout.stage_view = ViewId::Stage;
         }
@@ -477,7 +489,10 @@ impl Page {
                 self.layout.close(ViewId::Why);
             }
             self.set_route(&LessonRoute);
-        } else if !(self.is_playground() && chunks::playground::adopt_run(self)) {
+        } else if !self.route.adopt_run(self, stored) {
+            if self.layout.sidebar_tab == ViewId::Lesson {
+                (self.layout.sidebar_tab, self.layout.sidebar_open) = (ViewId::Scenarios, false);
+            }
             self.set_route(self.simulation_route());
         }
         self.apply_url_parameters();
@@ -492,7 +507,7 @@ impl Page {
         if let Some(panel) = self.layout.overlay {
             return self.close_view(panel);
         }
-        if self.is_playground() && self.layout.is_open(ViewId::Why) {
+        if self.player.policy.why == WhyPlacement::Inline && self.layout.is_open(ViewId::Why) {
             return self.close_view(ViewId::Why);
         }
         if self.player.error.take().is_some() {

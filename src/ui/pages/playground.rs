@@ -2,21 +2,44 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::cluster::EtcdVersion;
-use crate::ui::components::{on_click, view_request_list};
+use crate::ui::components::on_click;
 use crate::ui::layout;
-use crate::ui::player::{Chunk, Navigation, PlaybackHold, ViewId};
-use crate::ui::tools::{Message, experiments, log, playground, share, stage};
-use crate::view::playground::{TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version};
-use crate::view::request_form::RequestRow;
+use crate::ui::player::{
+    Chunk, Navigation, PlaybackHold, Policy, StageStyle, ViewId, WhyPlacement,
+};
+use crate::ui::router::{Location, RouteId};
+use crate::ui::storage::{RunSlot, StoredRun};
+use crate::ui::tools::{
+    Message, cards, client, experiments, log, playground, share, stage, timeline,
+};
+use crate::view::playground::{
+    CLIENT_IDS, TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version,
+};
 use crate::words::tr;
 use yew::prelude::*;
 
 #[non_exhaustive]
-pub struct PlaygroundRoute;
+pub struct PlaygroundRoute {
+    id: RouteId,
+    slot: RunSlot,
+    /// The route for the views that the playground lacks.
+    other_views: TargetRoute,
+}
 
 impl PlaygroundRoute {
+    pub const HOME: PlaygroundRoute = PlaygroundRoute {
+        id: RouteId::Home,
+        slot: RunSlot::Home,
+        other_views: TargetRoute::Workbench,
+    };
+    pub const STANDALONE: PlaygroundRoute = PlaygroundRoute {
+        id: RouteId::Playground,
+        slot: RunSlot::Standalone,
+        other_views: TargetRoute::Unavailable,
+    };
+
     pub(super) fn view(page: &Page) -> Html {
-        let cards = page.tools.playground.client_cards.iter();
+        let cards = page.tools.client.clients.iter();
         let links = cards.map(|card| stage::ClientLink {
             client: card.id,
             member: card.via,
@@ -33,10 +56,19 @@ impl PlaygroundRoute {
         }
     }
 
-    /// Lets Escape close the list of experiments, and *Reset* restart an embedded experiment.
+    /// Handles playback without a timeline. Lets Escape close the list of experiments, and *Reset* restart an embedded one.
     pub(super) fn redirect(page: &Page, message: Message) -> Option<Message> {
         let tools = &page.tools;
         match message {
+            Message::Timeline(timeline::Message::TogglePlay) => {
+                Some(playground::Message::PlayOrPause.into())
+            }
+            Message::Timeline(timeline::Message::StepSentence(forward)) => {
+                Some(Navigation::StepSentence(forward).into())
+            }
+            Message::Cards(cards::Message::PartitionOrHeal) => {
+                Some(client::Message::PartitionOrHeal.into())
+            }
             Message::Layout(layout::Message::Escape)
                 if page.layout.overlay.is_none() && tools.experiments.is_list_open =>
             {
@@ -63,22 +95,103 @@ impl PlaygroundRoute {
                 *it == playground::Notice::PartitionHint && page.layout.is_open(ViewId::Logs)
             });
             page.layout.close(ViewId::Why);
+            tools.client.open_menu = None;
             // On a phone, the card would cover the notice.
             if tools.playground.notice.is_some() {
                 tools.cards.close(&mut page.player);
             }
-        }
-        if tools.share.replay_progress().is_none() {
-            // The run failed to open, or the user cancelled.
-            tools.playground.pending_state = None;
         }
         page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
     }
 }
 
 impl Route for PlaygroundRoute {
-    fn name(&self) -> &'static str {
-        "playground"
+    fn id(&self) -> RouteId {
+        self.id
+    }
+
+    fn policy(&self, page: &Page) -> Policy {
+        // A standalone playground with a recording always opens at that recording.
+        let is_recording = self.slot == RunSlot::Standalone && page.location.run().is_some();
+        Policy {
+            clients: &CLIENT_IDS,
+            why: WhyPlacement::Inline,
+            stage: StageStyle::WITH_CLIENTS,
+            storage: Some(if is_recording {
+                RunSlot::Transient
+            } else {
+                self.slot
+            }),
+            has_inspector_commands: false,
+            has_timeline: false,
+            shows_log_values: true,
+            shows_errors_on_stage: false,
+            ..Policy::default()
+        }
+    }
+
+    fn open_saved_run(&self, page: &mut Page) {
+        chunks::playground::restore(page);
+    }
+
+    fn describe(&self, page: &Page, mut location: Location) -> Location {
+        if self.slot == RunSlot::Home && location.run().is_none() {
+            location.clear_start();
+        }
+        location.set("view", page.view_parameter());
+        location
+    }
+
+    fn share_location(&self, page: &Page) -> Location {
+        let mut location = Location::new(RouteId::Home);
+        location.set(
+            "play",
+            (!page.player.playback.appears_playing()).then_some("no"),
+        );
+        location.set("view", page.view_parameter());
+        location.set(
+            "experiment",
+            page.tools.experiments.active_name(&page.player),
+        );
+        location
+    }
+
+    fn encode_run(&self, page: &Page, _: Option<&str>) -> (String, String) {
+        chunks::playground::encode_run(page)
+    }
+
+    fn saves_initial_run(&self) -> bool {
+        false
+    }
+
+    fn adopt_run(&self, page: &mut Page, stored: Option<&StoredRun>) -> bool {
+        // Otherwise the run is in a link to another route.
+        page.location.route == self.id && chunks::playground::adopt_run(page, stored)
+    }
+
+    fn needs_static_html(&self) -> bool {
+        true
+    }
+
+    /// Leaves out the workbench, because compiling it would make the playground stutter.
+    fn prefetched_chunks(&self, _: &Page) -> &'static [Chunk] {
+        &[Chunk::Explore]
+    }
+
+    /// Leaves announcements to the playground's own live regions.
+    fn announces_status(&self, _: &Page) -> bool {
+        false
+    }
+
+    fn after_playback(&self, page: &mut Page, wall_us: u64) -> bool {
+        chunks::playground::advance(page, wall_us)
+    }
+
+    fn after_refresh(&self, page: &mut Page) {
+        chunks::playground::refresh(&mut page.tools, &page.player);
+        if Chunk::Explore.is_loaded() {
+            chunks::explore::refresh_prompt(&mut page.tools, &mut page.player);
+        }
     }
 
     fn css_classes(&self, _: &Page) -> Classes {
@@ -91,11 +204,10 @@ impl Route for PlaygroundRoute {
 
     /// Returns the route on which `view` (a panel) opens: for most views, the workbench (the full simulator). This
     /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
-    fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
+    fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
         match view {
             ViewId::Logs | ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
-            _ if page.is_embedded => TargetRoute::Unavailable,
-            _ => TargetRoute::Workbench,
+            _ => self.other_views,
         }
     }
 
@@ -114,31 +226,37 @@ impl Route for PlaygroundRoute {
 
     fn on_leave(&self, page: &mut Page) {
         page.player.playback.hold = PlaybackHold::None;
-        (page.player.is_playground, page.player.error) = (false, None);
+        page.player.error = None;
+        (
+            page.tools.experiments.prompt,
+            page.tools.experiments.started,
+        ) = (None, None);
     }
 }
 
 impl Page {
     /// Creates the playground (the home page's interactive cluster), with automatically chosen playback speed.
-    /// `is_embedded` selects the iframe variant, which has no guided tour and no links to other routes.
-    pub(crate) fn new_playground(is_embedded: bool, has_finished_tour: bool) -> Page {
+    /// The standalone variant has no guided tour and no links to other routes.
+    pub(crate) fn new_playground(is_standalone: bool, has_finished_tour: bool) -> Page {
         let mut page = Page::new(new_cluster_with_version(
             TOUR_CLUSTER_SIZE,
             EtcdVersion::LATEST,
         ));
-        (page.route, page.is_embedded) = (&PlaygroundRoute, is_embedded);
+        let route = if is_standalone {
+            &PlaygroundRoute::STANDALONE
+        } else {
+            &PlaygroundRoute::HOME
+        };
+        (page.location, page.is_embedded) = (Location::new(route.id), is_standalone);
+        page.set_route(route);
         // A recording that the playground can't continue opens on the embed route, with these views.
         page.layout.embed_views = vec![ViewId::Log, ViewId::Write];
         page.player.playback.enable_auto_speed();
         let state = &mut page.tools.playground;
         state.has_finished_tour = has_finished_tour;
-        state.init_for_session(&mut page.player, !is_embedded && !has_finished_tour);
+        state.init_for_session(&page.player, !is_standalone && !has_finished_tour);
         page.refresh();
         page
-    }
-
-    pub fn is_playground(&self) -> bool {
-        self.route.name() == PlaygroundRoute.name()
     }
 
     /// Renders the playground's controls and panels around `stage`, the cluster diagram. `card` takes the log's place.
@@ -152,9 +270,9 @@ impl Page {
             Some(prompt) if !prompt.is_conclusion => prompt.highlight,
             _ => state.suggested_button(player),
         };
-        let share = self
-            .is_embedded
-            .then(|| share::view_panel_toggle(self.layout.is_open(ViewId::Share)));
+        let is_standalone = self.is_embedded;
+        let share =
+            is_standalone.then(|| share::view_panel_toggle(self.layout.is_open(ViewId::Share)));
         let uses_paper_preset = player.session.world().uses_paper_preset();
         let class = classes!(
             "pg",
@@ -163,9 +281,9 @@ impl Page {
         );
         html! {
             <main {class} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
-                if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
+                if is_standalone { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 <div class="pg-stage">
-                    {playground::view_client_cards(state, player, suggested)}
+                    {client::view_cards(&self.tools.client, player, suggested)}
                     if self.shows_logs_view() { <button type="button" class="btn" id="show-ring" onclick={on_click(Navigation::CloseView(ViewId::Logs))}>{tr!("logs.shrink")}</button> }
                     {stage}
                 </div>
@@ -182,10 +300,11 @@ impl Page {
                     }
                     if let Some(card) = card { {card} }
                     {playground::view_notice(state)}
-                    if !self.shows_logs_view() { {log::view_with_values(player)} } else if !self.is_embedded { {self.view_edit_logs_button()} }
-                    {view_request_list(&mut state.requests.iter().map(|it| (RequestRow::from_request(it), Html::default())), player)}
+                    {self.view_run_notice()}
+                    if !self.shows_logs_view() { {log::view_with_values(player)} } else if !is_standalone { {self.view_edit_logs_button()} }
+                    {client::view_short_list(&self.tools.client, player)}
                     if self.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(self)} }
-                    if !self.is_embedded {
+                    if !is_standalone {
                         <div class="pg-guides">
                             if !uses_paper_preset { {experiments::view_list_button("btn ghost", tr!("experiment.title"))} }
                             {playground::view_restart_tour_button(state)}

@@ -1,76 +1,126 @@
-//! Moves runs into and out of the playground: links, experiments in the URL, and the run that is saved for this tab.
+//! Moves runs into and out of the playground: links, files, experiments, and the run that is saved for this tab.
 
 use super::{Page, chunks};
-use crate::timeline::Saved;
-use crate::ui::player::{Chunk, ViewId};
+use crate::timeline::Session;
+use crate::ui::player::{Chunk, Lifecycle, ViewId};
+use crate::ui::router::Location;
+use crate::ui::storage::{RunSlot, StoredRun};
+use crate::ui::tools::experiments;
 use crate::ui::tools::playground::{Notice, SavedState};
-use crate::ui::tools::{experiments, share};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, new_paper_cluster, supports_session};
 use crate::words::tr;
 
 impl Page {
-    /// Returns the encoded run and the rest of the playground's state, or `None` if there is nothing to keep.
-    pub(super) fn save_playground(&self) -> Option<(String, SavedState)> {
-        let (state, player) = (&self.tools.playground, &self.player);
-        (state.is_edited && state.pending_state.is_none()).then(|| {
-            let mut saved = SavedState::capture(state, player);
-            if let Some(name) = self.tools.experiments.active_name(player) {
-                saved.set("experiment", &name);
-            }
-            if self.layout.is_open(ViewId::Logs) {
-                saved.set("view", &"logs");
-            }
-            (player.session.save_branch().to_base64url(), saved)
-        })
+    /// Returns the encoded current branch, and the rest of the playground's state.
+    pub(super) fn encode_playground(&self) -> (String, String) {
+        let (tools, player) = (&self.tools, &self.player);
+        let mut saved = SavedState::capture(&tools.playground, &tools.client.settings, player);
+        if let Some(name) = tools.experiments.active_name(player) {
+            saved.set("experiment", &name);
+        }
+        if self.layout.is_open(ViewId::Logs) {
+            saved.set("view", &"logs");
+        }
+        saved.set(
+            "url",
+            &self.location.clone().with_fragment(String::new()).to_url(),
+        );
+        (player.session.save_branch().to_base64url(), saved.0)
     }
 
-    /// Starts to open the output of [`Page::save_playground`]. Returns `false` if the run is damaged.
-    pub(super) fn restore_playground(&mut self, run: String, saved: SavedState) -> bool {
-        if Saved::from_text(&run).is_err() {
-            self.tools.playground.notice = Some(Notice::RestoreFailed);
-            return false;
-        }
-        // The parameters describe the start of the visit.
-        self.url_parameters = None;
-        self.layout.stage_view = if saved.get("view") == Some("logs") {
-            ViewId::Logs
-        } else {
-            ViewId::Stage
+    /// Starts to open this tab's run, unless it is open or the URL asks for another.
+    pub(super) fn restore_playground(&mut self) {
+        let slot = self
+            .player
+            .policy
+            .storage
+            .filter(|_| self.claimed_slot().is_none());
+        let Some(run) = slot.and_then(|it| self.runs.store.load(it)) else {
+            return;
         };
-        self.tools.playground.pending_state = Some(saved);
-        self.update(share::Message::OpenRun(run).into());
+        let is_wanted = match run.slot {
+            RunSlot::Home => {
+                self.location.run().is_some()
+                    || self
+                        .location
+                        .get("experiment")
+                        .or(self.location.get("paper"))
+                        .is_none()
+            }
+            _ => Location::parse(
+                SavedState(run.state.clone()).get("url").unwrap_or_default(),
+                false,
+            )
+            .has_same_start(&self.location),
+        };
+        if is_wanted && run.actions().is_none() {
+            self.tools.playground.notice = Some(Notice::RestoreFailed);
+            self.runs.store.set_aside(&run);
+        } else if is_wanted {
+            // The parameters describe the start of the visit.
+            self.url_parameters = None;
+            self.open_stored_run(run);
+        }
+    }
+
+    /// Continues the run that has just been opened in the playground. Returns `false` if it uses features that the
+    /// playground has no controls for, or if the user had it in the workbench and can return there.
+    pub(super) fn adopt_run(&mut self, stored: Option<&StoredRun>) -> bool {
+        let (tools, player, is_standalone) = (&mut self.tools, &mut self.player, self.is_embedded);
+        let is_from_workbench =
+            stored.is_some_and(|it| matches!(it.slot, RunSlot::Workbench | RunSlot::Lesson));
+        if is_from_workbench && !is_standalone || !supports_session(&player.session) {
+            return false;
+        }
+        if is_standalone && stored.is_none() {
+            tools.playground.initial_session = Some(Box::new(player.session.clone()));
+        }
+        let saved = SavedState(stored.map(|it| it.state.clone()).unwrap_or_default());
+        saved.restore(&mut tools.playground, &mut tools.client.settings, player);
+        tools.experiments.started = saved
+            .get("experiment")
+            .map(|name| (name.to_owned(), player.run_generation()));
+        if saved.get("view") == Some("logs") {
+            self.layout.stage_view = ViewId::Logs;
+        }
         true
     }
 
-    /// Continues the run that has just been opened in the playground. Returns `false` if it wasn't meant for the
-    /// playground, or uses features that the playground has no controls for.
-    pub(super) fn adopt_run(&mut self) -> bool {
-        let (state, player) = (&mut self.tools.playground, &mut self.player);
-        let saved = state.pending_state.take();
-        if !(saved.is_some() || self.is_embedded) || !supports_session(&player.session) {
-            return false;
+    /// Replaces the run with a new cluster. A pause lasts, unless an experiment starts.
+    pub(super) fn restart_cluster(
+        &mut self,
+        session: Session,
+        with_tour: bool,
+        experiment: Option<String>,
+    ) {
+        self.save_before_leaving();
+        let (tools, player) = (&mut self.tools, &mut self.player);
+        player.replace_session(
+            session,
+            (player.playback.is_playing || experiment.is_some()) && !self.starts_paused,
+        );
+        if experiment.is_some() {
+            // At a fixed speed, the moments that a prompt is about can pass between two frames.
+            player.playback.enable_auto_speed();
         }
-        state.initial_session = saved.is_none().then(|| Box::new(player.session.clone()));
-        let saved = saved.unwrap_or_default();
-        saved.restore(state, player);
-        self.tools.experiments.started = saved
-            .get("experiment")
-            .map(|name| (name.to_owned(), player.run_generation));
-        true
+        chunks::apply_lifecycle(tools, Lifecycle::Reset);
+        tools.client.start(player);
+        tools.playground.init_for_session(player, with_tour);
+        tools.experiments.started = experiment.map(|name| (name, player.run_generation()));
+        self.layout.close(ViewId::Why);
+        self.layout.close_overlays();
     }
 
     /// Replaces the playground's first cluster with one that has the preset *Basic Raft (Figure 2)*.
     pub(super) fn start_paper_cluster(&mut self) {
-        self.player
-            .replace_session(new_paper_cluster(TOUR_CLUSTER_SIZE), true);
-        self.tools
-            .playground
-            .init_for_session(&mut self.player, false);
+        self.restart_cluster(new_paper_cluster(TOUR_CLUSTER_SIZE), false, None);
         // A reload shows the first election again. The home page has to keep the run, because it clears its URL.
-        self.tools.playground.is_edited = !self.is_embedded;
+        if self.is_embedded {
+            self.runs.initial_generation = self.player.run_generation();
+        }
     }
 
-    /// Starts the experiment that the URL names, or reports why it can't.
+    /// Starts the experiment that the URL names, or reports why it can't. A linked run of that experiment continues.
     pub(super) fn open_experiment(&mut self, name: String) {
         // `start/chunks.js` loads the chunk first for such a URL.
         let error = if self.is_playground() && Chunk::Explore.is_loaded() {
@@ -86,6 +136,9 @@ impl Page {
         };
         match error {
             Some(error) => self.url_errors.push(error),
+            None if self.location.run().is_some() => {
+                self.update(experiments::Message::Continue(name).into())
+            }
             None => self.update(experiments::Message::Start(name).into()),
         }
     }

@@ -1,15 +1,15 @@
 //! The print view: a whole lesson, or one moment of a run with the events that led to it. It exists only while the
 //! browser prints. Diagrams have fixed sizes, because no resize events fire during print layout.
 
-use super::{LessonRoute, Page, Route as _, chunks};
+use super::{Page, chunks};
 use crate::lessons::UiPart;
 use crate::ui::browser::{base_url, svg_data_url};
 use crate::ui::components::view_spans;
 use crate::ui::layout::view_brand;
-use crate::ui::player::{Chunk, Player, ViewId};
+use crate::ui::player::{Chunk, Exports, Player, ViewId};
+use crate::ui::router::Location;
 use crate::ui::tools::lesson::PrintedStep;
 use crate::ui::tools::{image_export, knowledge, lesson, log, sequence, stage};
-use crate::view::embed::EmbedContent;
 use crate::view::image_export::notable_event_positions;
 use crate::words::tr;
 use yew::prelude::*;
@@ -39,11 +39,11 @@ impl Page {
     }
 
     pub(super) fn view_printout(&self) -> Option<Html> {
-        if self.route.name() == LessonRoute.name() {
-            return self.lesson_printout();
+        match self.player.policy.exports {
+            Exports::None => None,
+            Exports::Run => Some(self.run_printout()),
+            Exports::Lesson { .. } => self.lesson_printout(),
         }
-        let is_run = self.route.shows_run() && self.route.viewed_member(self).is_none();
-        is_run.then(|| self.run_printout())
     }
 
     fn lesson_printout(&self) -> Option<Html> {
@@ -52,7 +52,7 @@ impl Page {
         // Omit links that encode the whole lesson in the fragment: they are too long to type.
         let name = state.url_id();
         let name = name.filter(|name| !name.is_empty() && !name.starts_with('#'));
-        let url = name.map(|name| EmbedContent::Lesson(name.to_owned(), 1).url(&base_url(), &[]));
+        let url = name.map(|name| base_url() + &Location::of_lesson(name).to_url());
         Some(html! {
             <>
                 {view_header(&lesson.title, url.as_deref())}
@@ -109,13 +109,13 @@ fn view_header(title: &str, url: Option<&str>) -> Html {
 }
 
 fn view_status_line(player: &Player) -> Html {
-    view_spans(&player.frame.status_line, &player.frame.names)
+    view_spans(&player.frame().status_line, &player.frame().names)
 }
 
 /// Renders one printed lesson step: its text and tables, with the diagram beside them.
 fn view_step(step: &PrintedStep) -> Html {
     let player = &step.player;
-    let is_small = player.frame.member_ids.len() < 3;
+    let is_small = player.frame().member_ids.len() < 3;
     let has_keys = step.ui_parts.contains(&UiPart::Keys);
     let keys = has_keys.then(|| lesson::view_key_table(&lesson::State::default(), player));
     // The key table has a column per member, so larger clusters need the full page width.
@@ -130,7 +130,7 @@ fn view_step(step: &PrintedStep) -> Html {
         None => {
             let (width, mut height) = STEP_STAGE_SIZE;
             // One or two members don't form a ring, so they need less height.
-            if is_small && player.kubernetes.is_none() {
+            if is_small && player.kubernetes().is_none() {
                 height /= 1.7;
             }
             let tables = html! {

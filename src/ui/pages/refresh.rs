@@ -2,7 +2,7 @@
 
 use super::{Page, chunks};
 use crate::raft::NodeId;
-use crate::ui::player::{Chunk, Highlights, Lifecycle, ViewId};
+use crate::ui::player::{Chunk, Lifecycle, ViewId, WhyQuery};
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
 
 /// The longest wall-clock time between two updates of an experiment's prompt, if an urgent one may follow.
@@ -18,10 +18,7 @@ impl Page {
         }
         // On a slow device, the moment at which an experiment holds playback could pass between two frames.
         let prompt = self.tools.experiments.prompt.as_ref();
-        if wall_us > PROMPT_INTERVAL_US
-            && self.is_playground()
-            && prompt.is_some_and(|it| it.precedes_urgent)
-        {
+        if wall_us > PROMPT_INTERVAL_US && prompt.is_some_and(|it| it.precedes_urgent) {
             let left_us = self.advance_time_slice(PROMPT_INTERVAL_US, should_stop);
             self.needs_render |= self.refresh_view_models(false);
             let rest_us = wall_us.min(MAX_WALL_US_PER_FRAME) - PROMPT_INTERVAL_US;
@@ -30,10 +27,8 @@ impl Page {
         let left_us = self.player.advance_time_slice(wall_us, should_stop);
         let wall_us = wall_us.saturating_sub(left_us);
         self.frame_schedule.record_elapsed(wall_us);
-        if self.is_playground() {
-            let changed = chunks::playground::advance(self, wall_us);
-            self.needs_render |= changed;
-        }
+        let changed = self.route.after_playback(self, wall_us);
+        self.needs_render |= changed;
         self.needs_render |= self.player.playback.is_auto_speed() && self.player.rate() != rate;
         if !self.player.playback.is_playing {
             // Playback has stopped by itself, so no later frame will refresh the page.
@@ -63,6 +58,7 @@ impl Page {
     /// Recomputes the view models of the cluster diagram and side panels that are due for a refresh. If `all` is set,
     /// recomputes them even if they aren't due. Returns whether any were recomputed.
     fn refresh_view_models(&mut self, all: bool) -> bool {
+        self.apply_policy();
         self.player.open_views = self.layout.mounted_views();
         self.player.update_auto_speed();
         let view = self.layout.stage_view;
@@ -96,21 +92,25 @@ impl Page {
     }
 
     pub(super) fn refresh_tools(&mut self) {
-        self.player.is_why_open = self.layout.is_open(ViewId::Why);
-        chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
-        if self.player.is_playground && Chunk::Explore.is_loaded() {
-            chunks::explore::refresh_prompt(&mut self.tools, &mut self.player);
+        if self.player.why == WhyQuery::StatusLine && !self.layout.is_open(ViewId::Why) {
+            self.player.why = WhyQuery::None;
         }
+        chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
+        self.route.after_refresh(self);
         // `Page::on_chunk_settled` refreshes them once the chunk is loaded.
         if self.tools.lesson.shows_write_certainty() && Chunk::Workbench.is_loaded() {
             chunks::workbench::refresh_failure_scenarios(self);
         }
-        if let Some(member) = self.route.viewed_member(self) {
+        if let Some(member) = self
+            .route
+            .viewed_member(self)
+            .filter(|_| Chunk::Lesson.is_loaded())
+        {
             chunks::lesson::refresh_knowledge(self, member);
         }
         match self.player.incident {
             // The lesson's highlights refer to its own run, not to the incident.
-            Some(_) => self.player.highlights.set_if_changed(Highlights::default()),
+            Some(_) => self.player.set_highlights(Default::default()),
             None => self
                 .player
                 .set_highlights(self.tools.lesson.highlights.clone()),

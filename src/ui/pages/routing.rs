@@ -4,17 +4,36 @@ use super::hidden_scene::HiddenScene;
 use super::{EmbedRoute, Page, Route, TargetRoute, WorkbenchRoute};
 use crate::ui::components::chart::Gesture;
 use crate::ui::player::{Playback, Tool as _};
+use crate::ui::router::RouteId;
 use crate::view::incident::IncidentPlayback;
 
 impl Page {
+    pub fn is_on(&self, route: RouteId) -> bool {
+        self.route.id() == route
+    }
+
+    pub fn is_playground(&self) -> bool {
+        matches!(self.route.id(), RouteId::Home | RouteId::Playground)
+    }
+
+    /// Passes the route's policy to the tools.
+    pub(super) fn apply_policy(&mut self) {
+        let policy = self.route.policy(self);
+        if std::mem::replace(&mut self.player.policy, policy).clients != policy.clients {
+            self.tools.client.start(&self.player);
+        }
+    }
+
     /// Switches to `route`. If that swaps the simulation run for an incident (a replay of real etcd logs) or vice
     /// versa, playback starts paused.
     pub fn set_route(&mut self, route: &'static dyn Route) {
-        if self.route.name() != route.name() {
+        if !self.is_on(route.id()) {
+            self.save_before_leaving();
             self.route.on_leave(self);
-            self.tools.cards.target = None;
+            self.close_card();
         }
         self.route = route;
+        self.apply_policy();
         self.pause_for_explanation(false);
         let panel = self.layout.overlay;
         if panel.is_some_and(|panel| route.route_for_view(self, panel) != TargetRoute::ThisRoute) {
@@ -25,23 +44,14 @@ impl Page {
             self.player.playback.is_playing = false;
         }
         let shows_incident = self.player.incident.is_some();
-        if shows_incident == (shows_run || self.is_log_editor())
-            && (shows_incident || self.hidden_scene.incident.is_some())
+        if shows_incident != self.is_on(RouteId::Incident)
+            && (shows_incident || self.hidden_scene.parked.incident.is_some())
         {
             self.swap_run_and_incident();
             // Suspend playback again if a *Why?* explanation is still open.
             route.after_update(self);
             self.refresh();
         }
-    }
-
-    /// Leaves the incident (log analysis) route for the route that was shown before it. If the simulation run has been
-    /// replaced in the meantime, opens the workbench instead and returns `false`.
-    pub fn return_to_run(&mut self) -> bool {
-        let (route, generation) = self.route_before_incident;
-        let is_same = self.player.run_generation == generation;
-        self.set_route(if is_same { route } else { &WorkbenchRoute });
-        is_same
     }
 
     /// Shows `incident`, a replay of real etcd logs. Also called when logs are added to the incident on screen. `None`
@@ -86,7 +96,7 @@ impl Page {
     /// Returns the simulation run's playback state, even while a replay of real etcd logs is shown instead.
     pub fn simulation_playback_state(&self) -> &Playback {
         match self.player.incident {
-            Some(_) => &self.hidden_scene.playback,
+            Some(_) => &self.hidden_scene.parked.playback,
             None => &self.player.playback,
         }
     }

@@ -4,6 +4,7 @@ use super::{Page, chunks};
 use crate::sim::SimTime;
 use crate::timeline::{OpenError, Position, Saved};
 use crate::ui::player::Chunk;
+use crate::ui::storage::{StoredRun, run_checksum};
 use crate::ui::tools::scenarios::SavedScenario;
 
 /// The token stored instead of a speed index when the speed is automatic.
@@ -23,11 +24,6 @@ pub struct SavedPosition {
     pub speed_index: Option<usize>,
     /// The open example scenario (a scripted demo), if any: `(scenario state, whether the sidebar is open)`.
     pub scenario: Option<(SavedScenario, bool)>,
-}
-
-/// Returns the checksum of an encoded run: its last six characters.
-pub fn run_checksum(code: &str) -> &str {
-    code.get(code.len().saturating_sub(6)..).unwrap_or(code)
 }
 
 impl SavedPosition {
@@ -128,6 +124,11 @@ pub fn decode_saved_run(
         position.apply_to_run(code, &mut moved);
     }
     Ok(if moved.check().is_ok() { moved } else { saved })
+}
+
+/// Decodes a stored run at its last playhead.
+pub(super) fn decode_stored_run(run: &StoredRun) -> Result<Saved, OpenError> {
+    decode_saved_run(&run.code, SavedPosition::from_text(&run.state).as_ref())
 }
 
 #[cfg(test)]

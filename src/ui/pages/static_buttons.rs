@@ -3,7 +3,7 @@
 use super::Page;
 use crate::ui::layout;
 use crate::ui::player::{Control, Navigation, ViewId};
-use crate::ui::tools::{Message, experiments, lesson, playground};
+use crate::ui::tools::{Message, client, experiments, lesson, playground};
 use crate::view::playground::{CLIENT_IDS, ClientCommand};
 use crate::words::Language;
 
@@ -17,7 +17,7 @@ pub fn button_message(name: &str) -> Option<Message> {
     Some(match name {
         "write-a" | "write-b" => press(Control::Send(client, ClientCommand::Write)),
         "read-a" | "read-b" => press(Control::Send(client, ClientCommand::Read)),
-        "menu-a" | "menu-b" => press(Control::ToggleClientMenu(client)),
+        "menu-a" | "menu-b" => client::Message::ToggleMenu(client).into(),
         "step-back" => press(Control::Step(false)),
         "step-forward" => press(Control::Step(true)),
         "experiments" => experiments::Message::ToggleList.into(),

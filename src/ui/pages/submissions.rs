@@ -1,8 +1,10 @@
 //! The route on which a teacher grades homework submissions. It shows no simulation run.
 
 use super::{Page, Route, TargetRoute, chunks};
+use crate::ui::browser::base_url;
 use crate::ui::layout::TopBar;
-use crate::ui::player::{Chunk, ViewId};
+use crate::ui::player::{Chunk, Policy, ViewId};
+use crate::ui::router::RouteId;
 use crate::ui::tools::submissions;
 use crate::words::{Key, key};
 use yew::prelude::*;
@@ -16,8 +18,21 @@ impl SubmissionsRoute {
 }
 
 impl Route for SubmissionsRoute {
-    fn name(&self) -> &'static str {
-        "proofs"
+    fn id(&self) -> RouteId {
+        RouteId::Submissions
+    }
+
+    fn policy(&self, _: &Page) -> Policy {
+        Policy::without_run()
+    }
+
+    fn open(&self, page: &mut Page) {
+        page.set_route(&SubmissionsRoute);
+        if !page.location.fragment.is_empty() {
+            page.update(
+                submissions::Message::SetInput(base_url() + &page.location.to_url()).into(),
+            );
+        }
     }
 
     fn css_classes(&self, _: &Page) -> Classes {

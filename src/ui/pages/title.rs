@@ -7,7 +7,7 @@ impl Page {
     /// Returns the document title, with the most specific part first because tabs truncate it. Returns `None` while a
     /// lesson is loading, and in the playground, which keeps the site's title.
     pub fn document_title(&self) -> Option<String> {
-        if self.is_playground() {
+        if self.route.needs_static_html() {
             return None;
         }
         let lesson = &self.tools.lesson;

@@ -1,9 +1,10 @@
-//! The URL parser for the query parameters that configure the app, as listed in `docs/embedding.md`. An invalid
-//! parameter is reported without affecting the others. `browser/url.rs` reads the fragment.
+//! The values of the query parameters that configure the app, as listed in `docs/embedding.md`. An invalid
+//! parameter is reported without affecting the others. An unknown one is reported only if it looks like a typo.
 
 use crate::script::closest_match;
 use crate::sim::SimTime;
 use crate::ui::player::{Permission, Permissions, Speed, ViewId};
+use crate::ui::router::KNOWN_PARAMETERS;
 use crate::words::{Language, tr};
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -24,39 +25,10 @@ pub struct UrlParameters {
     pub(crate) experiment: Option<String>,
     /// Whether the playground starts with the preset *Basic Raft (Figure 2)*.
     pub(crate) uses_paper_preset: bool,
-    /// Whether the stage shows the *Logs* view.
-    pub(crate) shows_logs_view: bool,
     pub permissions: Permissions,
     /// One message per invalid parameter, each with an example of a valid value.
     pub errors: Vec<String>,
 }
-
-/// All known parameter names, including those that other modules parse.
-const KNOWN_PARAMETERS: [&str; 23] = [
-    "lesson",
-    "step",
-    "at",
-    "speed",
-    "play",
-    "show",
-    "allow",
-    "alone",
-    "compare",
-    "theme",
-    "lang",
-    "poster",
-    "title",
-    "host",
-    "playground",
-    "experiment",
-    "workbench",
-    "proofs",
-    "incident",
-    "paper",
-    "view",
-    "logs",
-    "answers",
-];
 
 impl UrlParameters {
     pub fn parse(pairs: impl IntoIterator<Item = (String, String)>) -> UrlParameters {
@@ -102,8 +74,9 @@ impl UrlParameters {
             "experiment" => self.experiment = Some(value.to_owned()),
             "paper" if ["", "yes", "true", "1"].contains(&value) => self.uses_paper_preset = true,
             "paper" => return Err("playground&paper".to_owned()),
-            "view" if ["ring", "logs"].contains(&value) => self.shows_logs_view = value == "logs",
-            "view" => return Err("view=ring, view=logs".to_owned()),
+            "view" if !["ring", "logs", "sequence"].contains(&value) => {
+                return Err("view=ring, view=logs".to_owned());
+            }
             "answers" if !["hidden", "shown"].contains(&value) => {
                 return Err("answers=hidden, answers=shown".to_owned());
             }
@@ -122,8 +95,9 @@ impl UrlParameters {
             }
             known if KNOWN_PARAMETERS.contains(&known) || is_tracking_parameter(known) => {}
             other => {
-                let suggestion = closest_match(other, KNOWN_PARAMETERS).map(str::to_owned);
-                return Err(suggestion.unwrap_or_else(|| KNOWN_PARAMETERS.join(", ")));
+                if let Some(suggestion) = closest_match(other, KNOWN_PARAMETERS) {
+                    return Err(suggestion.to_owned());
+                }
             }
         }
         Ok(())
@@ -219,7 +193,6 @@ mod tests {
             "speed",
             "lang=en, lang=pt",
             "theme=light",
-            "lesson, step, at",
         ];
         assert_eq!(parameters.errors.len(), expected.len());
         for (error, expected) in parameters.errors.iter().zip(expected) {

@@ -3,8 +3,12 @@
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{PlaybackBar, close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{self, Section, Splitter, TopBar, view_splitter};
-use crate::ui::player::{Chunk, Navigation, PageArea, ViewId};
+use crate::ui::player::{
+    CardPlacement, Chunk, Navigation, PageArea, Policy, StageStyle, StepMode, ViewId, WhyPlacement,
+};
+use crate::ui::router::RouteId;
 use crate::ui::scheduler::Slot;
+use crate::ui::storage::RunSlot;
 use crate::ui::tools::{
     image_export, inspector, log, sequence, settings, share, stage, timeline, vitals, what_if,
 };
@@ -58,8 +62,29 @@ impl WorkbenchRoute {
 }
 
 impl Route for WorkbenchRoute {
-    fn name(&self) -> &'static str {
-        "workbench"
+    fn id(&self) -> RouteId {
+        RouteId::Workbench
+    }
+
+    fn policy(&self, page: &Page) -> Policy {
+        Policy {
+            step_mode: StepMode::Selectable,
+            why: WhyPlacement::Inspector,
+            cards: CardPlacement::StageOrInspector,
+            stage: StageStyle::WITH_BUTTONS,
+            storage: Some(if page.tools.lesson.guide().is_some() {
+                RunSlot::Lesson
+            } else {
+                RunSlot::Workbench
+            }),
+            ..Policy::default()
+        }
+    }
+
+    fn on_arrival(&self, page: &mut Page) {
+        if page.location.get("lesson").is_some() {
+            page.show_lesson_in_sidebar();
+        }
     }
 
     /// Returns CSS classes that name the open panels. The style sheet could use `:has` instead, but the browser would
@@ -113,7 +138,7 @@ impl Page {
                 {match shown {
                     ViewId::Sequence => sequence::view(&self.tools.sequence, &self.player),
                     ViewId::SideBySide => self.view_compared_stages(),
-                    _ => self.view_logs_or(|| self.view_stage(stage::PageKind::Workbench)),
+                    _ => self.view_logs_or(|| self.view_stage()),
                 }}
                 if self.shows_logs_view() { <p class="logs-caption">{self.logs_caption()}</p>{self.view_edit_logs_button()} }
                 if shown == ViewId::Stage {
@@ -203,11 +228,11 @@ impl Page {
 
     /// Renders two cluster diagrams side by side: the current simulation run, and a rerun with different settings.
     fn view_compared_stages(&self) -> Html {
-        let current = self.view_stage(stage::PageKind::Workbench);
+        let current = self.view_stage();
         let Some(other) = self.tools.what_if.variant_player() else {
             return current;
         };
-        let variant = stage::view(other, stage::PageKind::Workbench, None, false);
+        let variant = stage::view(other, self.player.policy.stage, None, false);
         what_if::view_side_by_side(current, variant, other)
     }
 

@@ -21,7 +21,7 @@ impl Player {
         while left_us > 0 && self.playback.appears_playing() && !self.playback.is_suspended() {
             if let PlaybackHold::Timed(hold_us) = self.playback.hold {
                 self.playback.count_down_hold(left_us);
-                self.reading_timer.elapse(left_us.min(hold_us));
+                self.pacing.reading_timer.elapse(left_us.min(hold_us));
                 left_us = left_us.saturating_sub(hold_us);
                 continue;
             }
@@ -36,9 +36,9 @@ impl Player {
                 .map(|at| at.since(self.session.now()).max(1));
             let (us, spent_us) = self.playback.spend_wall_time(left_us, until_event);
             left_us -= spent_us;
-            self.reading_timer.elapse(spent_us);
+            self.pacing.reading_timer.elapse(spent_us);
             let until = self.session.now().after(us);
-            if let Some(stop) = self.auto_pause_at.filter(|stop| stop.time <= until) {
+            if let Some(stop) = self.pacing.auto_pause_at.filter(|stop| stop.time <= until) {
                 self.seek_position(stop);
                 break;
             }
@@ -66,7 +66,7 @@ impl Player {
             self.playback.start_post_fault_slowdown();
         }
         self.playback.set_auto_speed_level(match state.speed() {
-            SpeedLevel::Idle if self.is_console_waiting => SpeedLevel::RealTime,
+            SpeedLevel::Idle if self.pacing.is_console_waiting => SpeedLevel::RealTime,
             level => level,
         });
         self.hold_for_reading(state.speed());
@@ -78,14 +78,16 @@ impl Player {
         // A user who waits for a command is reading the console, and one who skips ahead is not reading.
         if !self.playback.is_playing
             || self.playback.is_suspended()
-            || self.is_console_waiting
-            || self.fast_forward.is_some()
+            || self.pacing.is_console_waiting
+            || self.pacing.fast_forward.is_some()
         {
-            return self.reading_timer.suspend(&self.session);
+            return self.pacing.reading_timer.suspend(&self.session);
         }
-        self.reading_timer.update(&self.session, speed.slowdown());
+        self.pacing
+            .reading_timer
+            .update(&self.session, speed.slowdown());
         if self.playback.hold == PlaybackHold::None
-            && let Some(us) = self.reading_timer.wait_us(self.session.now())
+            && let Some(us) = self.pacing.reading_timer.wait_us(self.session.now())
         {
             self.playback.hold = PlaybackHold::Timed(us);
         }
@@ -96,7 +98,7 @@ impl Player {
         let speed = next_speed_change_time(&self.session, us);
         speed
             .into_iter()
-            .chain(self.reading_timer.next_stop())
+            .chain(self.pacing.reading_timer.next_stop())
             .min()
     }
 
@@ -106,10 +108,10 @@ impl Player {
     /// pauses.
     pub(super) fn trim_messages_at_speed_change(&mut self) {
         if self.playback.is_auto_speed()
-            && !self.predicted_events.flights.is_empty()
-            && let Some(change) = self.next_pace_change(self.look_ahead_us)
+            && !self.models.predicted_events.flights.is_empty()
+            && let Some(change) = self.next_pace_change(self.look_ahead_us())
         {
-            let flights = &mut self.predicted_events.flights;
+            let flights = &mut self.models.predicted_events.flights;
             flights.retain(|flight| flight.sent < change);
         }
     }
@@ -118,7 +120,7 @@ impl Player {
     fn next_event_time(&self) -> Option<SimTime> {
         let action = self.session.next_action().map(|action| action.time);
         let event = self.session.world().next_time();
-        [event, action, self.reading_timer.next_stop()]
+        [event, action, self.pacing.reading_timer.next_stop()]
             .into_iter()
             .flatten()
             .min()
@@ -137,7 +139,7 @@ impl Player {
         if rate == 0.0 {
             return scheduled;
         }
-        let horizon_us = self.look_ahead_us.max((HORIZON_MS * rate) as u64);
+        let horizon_us = self.look_ahead_us().max((HORIZON_MS * rate) as u64);
         let next = self.next_pace_change(horizon_us);
         let next = next.map(|at| at.since(self.session.now()) as f64 / rate);
         next.into_iter().chain(scheduled).min_by(f64::total_cmp)

@@ -3,13 +3,13 @@
 /// A lazily loaded part of the Wasm module. `pages/chunks.rs` lists the entry points of each.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// Always loaded: the engine, cluster diagram, Raft log table and saved runs.
+    /// Always loaded: the engine, cluster diagram, Raft log table, clients and saved runs.
     Core,
-    /// The playground's controls, status line, list of requests and tour.
+    /// The playground's controls, status line and tour.
     Playground,
     /// The playground's experiments and stepping. It loads once the playground responds.
     Explore,
-    /// The cards, the request form, the timeline's state and the embed route. It is part of the explore, lesson and
+    /// The cards, the timeline's state and the embed route. It is part of the explore, lesson and
     /// workbench chunks.
     Controls,
     /// The *Logs* view, which printouts use too.

@@ -31,15 +31,15 @@ impl Player {
     pub fn handle_message(&mut self, message: PlayerMessage) {
         match message {
             PlayerMessage::RunCommand(command, view) => {
-                match self.selection.to_action(self.session.world(), command) {
+                match self.selection().to_action(self.session.world(), command) {
                     Ok(action) => _ = self.try_action(action, view),
                     Err(error) => self.error = Some((view, error)),
                 }
             }
             PlayerMessage::ToggleFault(Command::Crash, _)
-                if self.selection.target.is_worker_node() =>
+                if self.selection().target.is_worker_node() =>
             {
-                self.toggle_fault(Command::Crash, self.selection.target)
+                self.toggle_fault(Command::Crash, self.selection().target)
             }
             PlayerMessage::ToggleFault(command, member) => {
                 self.toggle_fault(command, CommandTarget::Member(member))

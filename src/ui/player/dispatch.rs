@@ -56,7 +56,6 @@ pub enum Control {
     Step(bool),
     PartitionOrHeal,
     Send(ClientId, ClientCommand),
-    ToggleClientMenu(ClientId),
 }
 
 /// Implements `From` and [`Dispatch`] for child message types, by wrapping each in a variant of the parent message: a

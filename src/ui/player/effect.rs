@@ -4,6 +4,7 @@
 use super::{Dispatch, Navigation, ViewId, dispatcher};
 use crate::cluster::WorldOptions;
 use crate::timeline::{Position, Session};
+use crate::ui::storage::StoredRun;
 use crate::view::commands::CommandTarget;
 use crate::view::incident::IncidentPlayback;
 use serde_json::Value;
@@ -14,13 +15,16 @@ pub enum Effect {
     Navigate(Navigation),
     /// Opens the what-if panel, which compares the current run with a rerun that uses the given options and seed.
     StartWhatIf(Box<WorldOptions>, u64),
-    /// Replaces the simulation run and closes any overlay. The user can restore the old run. The flag starts playback.
+    /// Replaces the simulation run and closes any overlay. The flag starts playback.
     ReplaceSession(Box<Session>, bool),
     /// Reports that a lesson has replaced the simulation run, which resets all tools (UI panels) except the lesson.
-    /// Holds the old run if it contains user actions, so that the user can restore it.
-    SessionReplaced(Option<Box<Session>>),
-    /// Reports that the playground has started a new cluster, which resets the tools (UI panels).
-    ClusterRestarted,
+    SessionReplaced,
+    /// Starts a new cluster in the playground, with the tour, the named experiment or neither.
+    RestartCluster {
+        session: Box<Session>,
+        with_tour: bool,
+        experiment: Option<String>,
+    },
     /// Selects the ring or the *Logs* view, without moving the focus or changing the route.
     SetStageView(ViewId),
     /// Switches to *Edit logs*.
@@ -31,7 +35,13 @@ pub enum Effect {
     ShowLessonOnly,
     /// Shows an incident (a replay of real etcd logs) instead of the simulation, or the simulation again for `None`.
     ShowIncident(Option<Box<dyn IncidentPlayback>>),
-    /// Resumes the run that was autosaved during the last visit.
+    /// Starts to open a run from *Recent runs*.
+    ReopenRun(StoredRun),
+    /// Reports that a run could not be opened, and whether it was from storage.
+    OpenFailed(bool),
+    /// Opens the files that the user has chosen, as if they were dropped.
+    OpenFiles(Vec<web_sys::File>),
+    /// Switches to a run from storage, which has been replayed.
     ResumeSession(Box<Session>),
     /// Focuses the first focusable element among the comma-separated selectors, after the next render.
     Focus(&'static str),
@@ -45,8 +55,11 @@ pub enum Effect {
     OpenCard(CommandTarget),
     /// Fetches a URL relative to the page, and emits the text or an error to the callback.
     Fetch(String, Callback<Result<String, String>>),
-    /// Pushes a browser history entry with the given query string.
-    PushQuery(String),
+    /// Pushes a history entry with the given query and fragment. Only `Page::settle` changes the URL.
+    PushUrl(String),
+    ReplaceUrl(String),
+    /// Reloads the document with the given query and fragment.
+    Reload(String),
     /// Opens the app in a new tab, with the given query or fragment.
     OpenInNewTab(String),
     /// Downloads a text file: `(file name, content)`.
@@ -61,6 +74,8 @@ pub enum Effect {
     SetStatus(String),
     /// Shows an error message about a link or file that couldn't be opened.
     ShowOpenError(String),
+    /// Shows the reason why another action has failed.
+    ReportFailure(String),
 }
 
 impl Effect {

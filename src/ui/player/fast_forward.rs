@@ -29,7 +29,7 @@ impl Player {
     pub fn fast_forward_to(&mut self, target: FastForwardTarget) {
         /// The steps to run synchronously, as many as when a saved run is opened.
         const MAX_BLOCKING_STEPS: u64 = 3_000;
-        self.fast_forward = Some(FastForward {
+        self.pacing.fast_forward = Some(FastForward {
             target,
             reached_position: self.session.position(),
             was_playing: self.playback.is_playing,
@@ -45,7 +45,7 @@ impl Player {
     pub(super) fn continue_fast_forward(&mut self, should_yield: &dyn Fn() -> bool) -> bool {
         /// The simulated time between two checks of whether the operation has completed.
         const POLL_INTERVAL_US: u64 = 10_000;
-        let Some(state) = self.fast_forward.take() else {
+        let Some(state) = self.pacing.fast_forward.take() else {
             return false;
         };
         let is_done = |player: &Player| match state.target {
@@ -66,7 +66,7 @@ impl Player {
             };
             let is_late = !self.advance_to(until, should_yield);
             let position = self.session.position();
-            self.fast_forward = Some(FastForward {
+            self.pacing.fast_forward = Some(FastForward {
                 reached_position: position,
                 ..state
             });
@@ -74,7 +74,7 @@ impl Player {
                 return true;
             }
         }
-        self.fast_forward = None;
+        self.pacing.fast_forward = None;
         self.playback.is_playing = state.was_playing;
         false
     }
@@ -96,7 +96,7 @@ mod tests {
         let mut player = paused_player();
         player.fast_forward_to(FastForwardTarget::Time(SimTime(10_000)));
         assert_eq!(player.session.now(), SimTime(10_000));
-        assert!(!player.playback.is_playing && player.fast_forward.is_none());
+        assert!(!player.playback.is_playing && player.pacing.fast_forward.is_none());
         let far = SimTime(20_000_000);
         player.fast_forward_to(FastForwardTarget::Time(far));
         assert!(player.playback.is_playing && player.session.now() < far);
@@ -117,7 +117,7 @@ mod tests {
         player.playback.toggle();
         player.refresh(0);
         player.playback.toggle();
-        assert!(player.fast_forward.is_none());
+        assert!(player.pacing.fast_forward.is_none());
         player.fast_forward_to(far);
         let member = NodeId(2);
         player.session.act(Action::Crash { member }).unwrap();

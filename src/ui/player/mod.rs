@@ -6,16 +6,22 @@ mod chunk;
 mod control;
 mod dispatch;
 mod effect;
+mod endpoint;
 mod fast_forward;
 mod frame;
 mod highlights;
+mod parked;
 mod partition;
 mod permissions;
 mod playback;
+mod policy;
+mod selected;
 mod selection;
 mod tool;
 mod transport;
 mod view_id;
+mod view_models;
+mod why;
 
 pub use chunk::Chunk;
 pub use control::PlayerMessage;
@@ -25,96 +31,55 @@ pub use effect::Effect;
 pub use fast_forward::FastForwardTarget;
 pub use frame::SharedFrame;
 pub use highlights::Highlights;
+pub(crate) use parked::ParkedScene;
 pub use permissions::{Permission, Permissions};
 pub use playback::{PauseReason, Playback, PlaybackHold, Speed};
+pub use policy::{
+    CardPlacement, Exports, Policy, StageCorners, StageStyle, StepMode, WhyPlacement,
+};
 pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection, parse_number_input};
 pub use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};
 pub use view_id::{PageArea, ViewId, ViewInfo};
+pub use why::WhyQuery;
 
-use super::scheduler::Shared;
 use crate::cluster::{Action, ActionError};
-use crate::raft::{Index, NodeId};
-use crate::sim::SimTime;
-use crate::timeline::{BranchId, Position, Session};
-use crate::view::commands::{self, CommandTarget, Direction};
+use crate::raft::Index;
+use crate::timeline::{BranchId, Session};
+use crate::view::Wording;
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
-use crate::view::kubernetes::{KubernetesView, kubernetes_view};
-use crate::view::narrator::{Narration, ReadingTimer, narrate};
-use crate::view::playground;
-use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
-use crate::view::stage::LookAhead;
-use crate::view::{Frame, MessageView, Wording, WriteAvailability, message_view};
 use crate::words::{key, language, tr, tr_with};
+use endpoint::EndpointChoice;
+use selected::Selected;
 use std::{fmt::Display, rc::Rc};
+use transport::Pacing;
+use view_models::ViewModels;
 
 /// The state that all tools (UI panels) share: the simulation run, its playback, the selection and the view model.
+///
+/// A field is public only if any value is valid. The others are grouped by job, each with its methods in one file.
 pub struct Player {
     pub session: Session,
     /// The incident (a replay of real etcd logs) that is shown instead of `session`, if any.
     pub incident: Option<Box<dyn IncidentPlayback>>,
     pub playback: Playback,
-    /// The number of simulation runs that the app has shown before the current one.
-    pub run_generation: u64,
-    /// The member that was selected last, even if something else is selected now.
-    pub selected_member: NodeId,
-    pub selection: Shared<Selection>,
-    /// The selected network message, in flight or in its final state.
-    pub selected_message: Option<Shared<MessageView>>,
-    /// The items that the current lesson text highlights.
-    pub highlights: Shared<Highlights>,
-    /// The topic that the open *Why?* panel explains, such as a log entry or a message. Other panels highlight that
-    /// item.
-    pub why_topic: Option<Topic>,
-    /// Whether *Why?* explains the current sentence in the status line, instead of `why_topic`.
-    pub explains_status_line: bool,
-    /// Whether the *Why?* panel is open. `open_views` also lists it while it is the tab of a closed inspector.
-    pub is_why_open: bool,
+    pub permissions: Permissions,
+    /// The current route's policy.
+    pub policy: Policy,
     /// The UI panels that are in the DOM. The data of all other panels is not refreshed.
     pub open_views: Vec<ViewId>,
-    /// The member that client requests and console commands are sent to.
-    pub endpoint: NodeId,
-    is_endpoint_pinned: bool,
-    pub permissions: Permissions,
+    pub why: WhyQuery,
     /// The latest error message, and the view that displays it.
     pub error: Option<(ViewId, String)>,
     /// The status message about the user's last command, such as stepping, undoing, branching or opening a file.
     pub status: Option<String>,
+    run_generation: u64,
+    selected: Selected,
+    endpoint: EndpointChoice,
+    models: ViewModels,
+    pacing: Pacing,
     /// The effects that tools have emitted and the page has yet to apply.
-    pub effects: Vec<Effect>,
-    /// The view model for the stage (cluster diagram).
-    pub frame: SharedFrame,
-    /// The view model for the side panels: a copy of `frame` that is updated less often while the cluster stays busy.
-    pub side_panel_frame: SharedFrame,
-    /// The view model of the Kubernetes demo, if the run has one, at the same moment as [`Player::frame`].
-    pub kubernetes: Option<Shared<KubernetesView>>,
-    /// Whether the playground (the home page's cluster) shows the run. Its members show the key that was last used, and
-    /// its log shows values.
-    pub is_playground: bool,
-    /// The etcd key whose value each member shows in the cluster diagram, except in the playground.
-    pub displayed_etcd_key: ShownKey,
-    /// Each member's value of the etcd key shown in the cluster diagram, and the replication progress, at the same
-    /// moment as [`Player::frame`].
-    pub key_replication: Shared<ReplicationView>,
-    replication_cache: replication::Cache,
-    /// The status line, at the same moment as [`Player::frame`].
-    pub narration: Narration,
-    reading_timer: ReadingTimer,
-    /// The events predicted for the next [`Player::look_ahead_us`] of simulated time. Predicted network messages are
-    /// stored in `frame` instead.
-    predicted_events: LookAhead,
-    /// The time of the next simulation event, while playback is sped up because no message is in flight.
-    idle_until: Option<SimTime>,
-    /// Whether the user is waiting for a console command, such as `sleep`. Automatic speed then plays idle time in real
-    /// time.
-    pub is_console_waiting: bool,
-    /// The position at which playback pauses automatically.
-    pub auto_pause_at: Option<Position>,
-    fast_forward: Option<fast_forward::FastForward>,
-    /// The simulated time past the playhead for which `frame` includes upcoming messages.
-    pub look_ahead_us: u64,
-    /// A refresh counter for each [`RefreshFrequency`].
-    refresh_counters: [u64; 3],
+    effects: Vec<Effect>,
 }
 
 impl Player {
@@ -123,42 +88,21 @@ impl Player {
         let mut player = Player {
             playback: Playback::new_playing(),
             run_generation: 0,
-            selected_member: NodeId(1),
-            selection: Shared::new(Selection::first_member(&session)),
-            selected_message: None,
-            highlights: Shared::default(),
-            why_topic: None,
-            explains_status_line: false,
-            is_why_open: false,
-            open_views: Vec::new(),
-            endpoint: NodeId(1),
-            is_endpoint_pinned: false,
             permissions: Permissions::default(),
+            policy: Policy::default(),
+            open_views: Vec::new(),
+            why: WhyQuery::None,
             error: None,
             status: None,
+            selected: Selected::first_member(&session),
+            endpoint: EndpointChoice::default(),
+            models: ViewModels::default(),
+            pacing: Pacing::default(),
             effects: Vec::new(),
-            side_panel_frame: SharedFrame::default(),
-            frame: SharedFrame::default(),
-            kubernetes: kubernetes_view(&session).map(Shared::new),
-            is_playground: false,
-            displayed_etcd_key: ShownKey::default(),
-            key_replication: Shared::default(),
-            replication_cache: replication::Cache::default(),
-            narration: Narration::default(),
-            reading_timer: ReadingTimer::default(),
-            predicted_events: LookAhead::default(),
-            idle_until: None,
-            is_console_waiting: false,
-            auto_pause_at: None,
-            fast_forward: None,
-            look_ahead_us: 0,
-            refresh_counters: [0; 3],
             incident: None,
             session,
         };
-        let frame = player.build_frame(0);
-        player.frame.update_from(frame);
-        player.side_panel_frame = player.frame.clone();
+        player.init_view_models();
         player
     }
 
@@ -167,12 +111,6 @@ impl Player {
         let mut player = Player::new(session);
         player.playback.is_playing = false;
         player
-    }
-
-    /// Returns the status line, which describes the latest event, as plain text.
-    pub fn status_line_text(&self) -> String {
-        let frame = &self.frame;
-        frame.names.plain_text(&frame.status_line)
     }
 
     /// Returns whether the user has `permission`. A replay of real etcd logs permits only playback control.
@@ -188,6 +126,16 @@ impl Player {
         self.effects.push(effect.into());
     }
 
+    /// Removes and returns the queued effects.
+    pub fn take_effects(&mut self) -> Vec<Effect> {
+        std::mem::take(&mut self.effects)
+    }
+
+    /// Returns the number of runs that the app has shown before the current one.
+    pub fn run_generation(&self) -> u64 {
+        self.run_generation
+    }
+
     /// Returns a value that compares unequal after any change to state that several tools depend on.
     pub fn change_token(&self) -> impl PartialEq + use<> {
         let session = &self.session;
@@ -197,30 +145,20 @@ impl Player {
             session.edits(),
         );
         let views = self.open_views.clone();
-        let shown = (self.selection.clone(), self.why_topic, views);
-        let shown = (shown, self.displayed_etcd_key.clone(), self.is_playground);
+        let shown = (self.selection().clone(), self.why, views);
+        let shown = (shown, self.models.shown_key.clone(), self.policy);
         let incident = self.incident.as_ref();
         let incident = incident.map(|replay| Rc::as_ptr(replay.drawn()));
         let position = (self.scene().position(), incident);
         (position, branch, self.playback, shown, language())
     }
 
-    /// Returns a counter that increases whenever the UI panels with the given refresh frequency need a refresh.
-    pub fn refresh_counter(&self, priority: RefreshFrequency) -> u64 {
-        self.refresh_counters[priority as usize]
-    }
-
     /// Returns the index of the log entry that the open *Why?* explanation is about, if any.
     pub fn explained_entry(&self) -> Option<Index> {
-        match self.why_topic {
+        match self.why.topic() {
             Some(Topic::Entry(index, _)) => Some(index),
             _ => None,
         }
-    }
-
-    /// Returns whether this is still the app's initial run, with no user actions in it.
-    pub fn is_unedited_first_run(&self) -> bool {
-        self.run_generation == 0 && self.session.edits() == 0
     }
 
     /// Encodes the current timeline branch and the playhead position as the URL fragment of a share link.
@@ -231,13 +169,6 @@ impl Player {
         let saved = self.session.save_branch();
         saved.check().map_err(|error| error.wording())?;
         saved.to_link().map_err(|error| error.wording())
-    }
-
-    /// Returns the URL parameter with which a link opens in the current view, unless that is the default.
-    pub fn view_parameter(&self) -> Option<(&'static str, String)> {
-        self.open_views
-            .contains(&ViewId::Logs)
-            .then(|| ("view", "logs".to_owned()))
     }
 
     /// Replaces the session and returns the old one. Keeps the speed, the permissions and [`Player::status`], which the
@@ -252,149 +183,16 @@ impl Player {
         next.run_generation = self.run_generation + 1;
         next.status = self.status.take();
         next.permissions = self.permissions.clone();
+        next.policy = self.policy;
         std::mem::replace(self, next).session
     }
 
     /// Clears the per-run state after `session` was replaced in place.
     pub fn reset_for_new_run(&mut self) {
         self.run_generation += 1;
-        (self.displayed_etcd_key, self.replication_cache) = Default::default();
-        self.selection = Shared::new(Selection::first_member(&self.session));
-        (self.why_topic, self.auto_pause_at) = (None, None);
-        (self.idle_until, self.fast_forward) = (None, None);
-        (self.reading_timer, self.explains_status_line) = (ReadingTimer::default(), false);
-    }
-
-    /// Recomputes the cluster diagram's view model at the playhead, including messages to be sent within `ahead_us`.
-    pub fn refresh(&mut self, ahead_us: u64) {
-        self.look_ahead_us = ahead_us;
-        self.fast_forward = self.fast_forward.filter(|_| self.playback.is_playing);
-        self.refresh_counters[RefreshFrequency::EveryFrame as usize] += 1;
-        if let Some(incident) = &self.incident {
-            let frame = incident.frame();
-            let replication = ReplicationView::from_incident(&frame);
-            self.key_replication.set_if_changed(replication);
-            self.frame.update_from(frame);
-            self.kubernetes = None;
-            return self.refresh_selection();
-        }
-        self.speed_up_if_idle();
-        let frame = self.build_frame(ahead_us);
-        self.frame.update_from(frame);
-        Shared::set_option_if_changed(&mut self.kubernetes, kubernetes_view(&self.session));
-        self.auto_select_endpoint();
-        self.refresh_selection();
-    }
-
-    /// Builds the view model at the playhead, and updates `self.key_replication` and `self.predicted_events`. If a
-    /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
-    fn build_frame(&mut self, ahead_us: u64) -> Frame {
-        let session = &self.session;
-        self.displayed_etcd_key.update_with_reads(session);
-        let key = if self.is_playground {
-            playground::last_used_key(session)
-        } else {
-            self.displayed_etcd_key.get()
-        };
-        let is_about_messages = self.highlights.has_messages()
-            || !self.is_playground && matches!(self.selection.target, CommandTarget::Message(_));
-        let labelling = ValueLabeller::new(key, is_about_messages);
-        self.narration = narrate(session);
-        let mut frame = labelling.build_narrated_frame(session, &self.narration);
-        let mut state = ReplicationView::new(session, key, &mut self.replication_cache);
-        if self.is_playground {
-            state.count_other_keys(session, &self.replication_cache);
-            let columns = (frame.log.first, frame.log.last);
-            frame.log.rows = replication::log_rows_with_values(
-                session,
-                playground::KEY,
-                columns,
-                &state.overwritten,
-            );
-        }
-        self.key_replication.set_if_changed(state);
-        self.predicted_events = match ahead_us {
-            0 => LookAhead::default(),
-            us => labelling.labelled_look_ahead(session, us),
-        };
-        self.trim_messages_at_speed_change();
-        frame.flights.append(&mut self.predicted_events.flights);
-        frame
-    }
-
-    /// Sets the items that the lesson highlights. Refreshes the cluster diagram if needed, because heartbeats are
-    /// labelled only while network messages are highlighted or selected.
-    pub fn set_highlights(&mut self, highlights: Shared<Highlights>) {
-        let before = std::mem::replace(&mut self.highlights, highlights);
-        if before.has_messages() != self.highlights.has_messages() {
-            self.refresh(self.look_ahead_us);
-        }
-    }
-
-    /// Sends client requests and console commands to `member` from now on.
-    pub fn pin_endpoint(&mut self, member: NodeId) {
-        (self.endpoint, self.is_endpoint_pinned) = (member, true);
-    }
-
-    /// Unpins the endpoint and resets it to the first member.
-    pub fn reset_endpoint(&mut self) {
-        let first = self.frame.member_ids.first().copied();
-        (self.endpoint, self.is_endpoint_pinned) = (first.unwrap_or(self.endpoint), false);
-    }
-
-    /// During a network partition, moves the endpoint (the member that receives client requests) to the majority side.
-    /// An endpoint that the user has chosen is kept, unless that member is no longer in the cluster.
-    fn auto_select_endpoint(&mut self) {
-        if !self.frame.member_ids.contains(&self.endpoint) {
-            // The member was removed, or has not joined yet.
-            self.reset_endpoint();
-        }
-        let members = self.frame.member_ids.len();
-        if let Some(largest) = self.frame.partition_groups.first()
-            && 2 * largest.len() > members
-            && !self.is_endpoint_pinned
-            && !largest.contains(&self.endpoint)
-        {
-            self.endpoint = largest[0];
-        }
-    }
-
-    /// Copies the cluster diagram's view model to the side panels, and marks those panels as needing a refresh.
-    pub fn sync_side_panels(&mut self) {
-        self.refresh_counters[RefreshFrequency::WithSidePanels as usize] += 1;
-        self.side_panel_frame = self.frame.clone();
-    }
-
-    /// Marks the tools with [`RefreshFrequency::Throttled`] as stale, so that they recompute their expensive data.
-    pub fn invalidate_detail_panels(&mut self) {
-        self.refresh_counters[RefreshFrequency::Throttled as usize] += 1;
-    }
-
-    /// Returns whether a simulation event has happened since [`Player::refresh`], or will within `ahead_us`.
-    pub fn needs_refresh(&self, ahead_us: u64) -> bool {
-        let until = self.session.now().after(ahead_us);
-        let next = self.session.world().next_time();
-        let is_near = next.is_some_and(|at| at <= until) && self.incident.is_none();
-        self.scene().position().step != self.frame.event_count
-            || is_near
-            || self.is_outage_duration_stale()
-            || self.incident.is_none() && self.narration.is_expired_at(self.session.now())
-    }
-
-    /// Returns whether the displayed duration of the current write outage is noticeably out of date. The duration grows
-    /// even when no simulation event happens.
-    fn is_outage_duration_stale(&self) -> bool {
-        let WriteAvailability::NoneFor(us) = self.frame.vitals.writes else {
-            return false;
-        };
-        let grown = self.scene().position().time.since(self.frame.time);
-        grown >= (us / 10).clamp(10_000, 100_000)
-    }
-
-    /// Returns whether the side panels' view model is older than the cluster diagram's.
-    pub fn are_panels_stale(&self) -> bool {
-        self.side_panel_frame.event_count != self.frame.event_count
-            || self.side_panel_frame.vitals.writes != self.frame.vitals.writes
+        (self.models.shown_key, self.models.replication_cache) = Default::default();
+        self.selected = Selected::first_member(&self.session);
+        (self.why, self.pacing) = Default::default();
     }
 
     /// Applies an action at the playhead. If it is rejected, returns `false` and shows the error in `view`.
@@ -408,7 +206,7 @@ impl Player {
             return false;
         }
         let branch = self.session.current_branch();
-        self.auto_pause_at = None;
+        self.pacing.auto_pause_at = None;
         let result = self.session.act(action);
         self.status = None;
         self.report_new_branch(branch);
@@ -451,54 +249,6 @@ impl Player {
         let mut branches = self.session.branches();
         let branch = branches.find(|branch| branch.id == id);
         branch.map(|branch| branch.name).unwrap_or_default()
-    }
-
-    /// Selects `target`. Returns `false` for an unknown member or a link from a member to itself.
-    pub fn select(&mut self, target: CommandTarget) -> bool {
-        match target {
-            CommandTarget::Member(member) if !self.frame.member_ids.contains(&member) => {
-                return false;
-            }
-            CommandTarget::Member(member) => self.selected_member = member,
-            CommandTarget::Link(from, to) if from == to => {
-                self.set_error(&ActionError::NoLinks, ViewId::Selected);
-                return false;
-            }
-            _ => {}
-        }
-        self.modify_selection(|selection| {
-            selection.target = target;
-            selection.direction = Direction::Both;
-        });
-        self.refresh_selection();
-        if matches!(self.error, Some((ViewId::Selected | ViewId::Stage, _))) {
-            self.error = None;
-        }
-        true
-    }
-
-    /// Applies `change` to the selection, then recomputes the commands that are available and permitted for it.
-    pub fn modify_selection(&mut self, change: impl FnOnce(&mut Selection)) {
-        let mut selection = (*self.selection).clone();
-        change(&mut selection);
-        selection.refresh_commands(self.scene());
-        let (world, target, way) = (self.session.world(), selection.target, selection.direction);
-        selection.commands.retain(|view| {
-            let action = commands::build_action(world, target, way, view.command, &[]);
-            self.permissions.permits_action(&action)
-        });
-        self.selection.set_if_changed(selection);
-    }
-
-    fn refresh_selection(&mut self) {
-        let found = match self.selection.target {
-            CommandTarget::Message(id) if self.incident.is_none() => {
-                message_view(&self.session, id)
-            }
-            _ => None,
-        };
-        Shared::set_option_if_changed(&mut self.selected_message, found);
-        self.modify_selection(|_| {});
     }
 }
 

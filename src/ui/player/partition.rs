@@ -9,7 +9,7 @@ use crate::words::tr;
 
 impl Player {
     pub fn has_cut_link(&self) -> bool {
-        self.frame.faulty_links.iter().any(|link| link.cut)
+        self.frame().faulty_links.iter().any(|link| link.cut)
     }
 
     /// Heals every cut link. If there is none, cuts off the leader's side, and puts one of `clients` on each side.
@@ -32,7 +32,7 @@ impl Player {
 
     /// Cuts and heals links to partition the network into `groups`. Individually cut links stay cut.
     pub fn repartition(&mut self, groups: Vec<Vec<NodeId>>) {
-        if !has_partial_cuts(&self.frame.partition_groups, &self.frame.faulty_links) {
+        if !has_partial_cuts(&self.frame().partition_groups, &self.frame().faulty_links) {
             let action = match groups.len() {
                 0 | 1 => Action::Heal,
                 _ => Action::Partition { groups },
@@ -59,13 +59,13 @@ fn links_to_heal_and_cut(groups: &[Vec<NodeId>], player: &Player) -> (Vec<Link>,
         group_of(&a) != group_of(&b)
     };
     let (mut heal, mut cut) = (Vec::new(), Vec::new());
-    for &from in player.frame.member_ids.iter() {
-        for &to in player.frame.member_ids.iter().filter(|to| **to != from) {
+    for &from in player.frame().member_ids.iter() {
+        for &to in player.frame().member_ids.iter().filter(|to| **to != from) {
             let link = (Address::Member(from), Address::Member(to));
             let connected = player.session.world().connected(from, to);
             match apart(groups, from, to) {
                 true if connected => cut.push(link),
-                false if !connected && apart(&player.frame.partition_groups, from, to) => {
+                false if !connected && apart(&player.frame().partition_groups, from, to) => {
                     heal.push(link)
                 }
                 _ => {}

@@ -87,7 +87,7 @@ mod tests {
         player.replace_session(session(), true);
         assert_eq!(player.permissions, allowed, "kept for the next run");
         let offered = |player: &Player, command: Command| {
-            let mut commands = player.selection.commands.iter();
+            let mut commands = player.selection().commands.iter();
             commands.any(|view| view.command == command)
         };
         player.select(CommandTarget::Member(NodeId(1)));

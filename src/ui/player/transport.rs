@@ -1,17 +1,41 @@
 //! The player's transport controls (play, pause, seek, advance), for both the simulation and an incident replay.
 
+use super::fast_forward::FastForward;
 use super::{PlaybackHold, Player};
 use crate::cluster::ClientId;
 use crate::sim::SimTime;
 use crate::timeline::Position;
 use crate::ui::scheduler::NextChanges;
-use crate::view::narrator::{step_to_next_sentence, step_to_previous_sentence};
+use crate::view::narrator::{ReadingTimer, step_to_next_sentence, step_to_previous_sentence};
 use crate::view::{Scene, kubernetes};
 
 /// The number of steps to simulate before checking whether to yield to the browser: about 1 ms with 25 members.
 const BATCH_STEPS: u64 = 50;
 
+/// The state that makes playback deviate from its speed.
+#[derive(Default)]
+pub(super) struct Pacing {
+    pub reading_timer: ReadingTimer,
+    /// The time of the next simulation event, while playback is sped up because no message is in flight.
+    pub idle_until: Option<SimTime>,
+    pub is_console_waiting: bool,
+    /// The position at which playback pauses automatically.
+    pub auto_pause_at: Option<Position>,
+    pub fast_forward: Option<FastForward>,
+}
+
 impl Player {
+    /// Sets whether the user is waiting for a console command, such as `sleep`. Automatic speed then plays idle time in
+    /// real time.
+    pub fn set_console_waiting(&mut self, is_waiting: bool) {
+        self.pacing.is_console_waiting = is_waiting;
+    }
+
+    #[cfg(test)]
+    pub fn auto_pause_at(&self) -> Option<Position> {
+        self.pacing.auto_pause_at
+    }
+
     /// Returns the scene being shown: the incident replay if there is one, and otherwise the simulation session.
     pub fn scene(&self) -> &dyn Scene {
         match &self.incident {
@@ -58,7 +82,7 @@ impl Player {
             }
             return 0;
         }
-        if self.fast_forward.is_some() {
+        if self.pacing.fast_forward.is_some() {
             return u64::from(self.continue_fast_forward(should_yield));
         }
         if self.playback.is_auto_speed() {
@@ -71,11 +95,14 @@ impl Player {
         }
         let now = self.session.now();
         let mut us = self.playback.wall_to_sim_us(wall_us);
-        if let Some(idle_until) = self.idle_until {
+        if let Some(idle_until) = self.pacing.idle_until {
             us = us.min(idle_until.since(now));
         }
         let until = now.after(us);
-        let stop = self.auto_pause_at.filter(|target| target.time <= until);
+        let stop = self
+            .pacing
+            .auto_pause_at
+            .filter(|target| target.time <= until);
         // Stop just short of the target's time, so that `seek` runs only the events up to its step.
         let before = stop.map_or(until, |target| SimTime(target.time.0.saturating_sub(1)));
         let has_arrived = self.advance_to(before, should_yield);
@@ -111,7 +138,7 @@ impl Player {
     /// Speeds up playback while no message is in flight, or while the Kubernetes demo's controllers are only waiting.
     pub(super) fn speed_up_if_idle(&mut self) {
         if self.playback.is_auto_speed() {
-            self.idle_until = None;
+            self.pacing.idle_until = None;
             return;
         }
         let world = self.session.world();
@@ -119,14 +146,14 @@ impl Player {
         let mut clients = (0..ClientId::COUNT).map(ClientId);
         let has_load = clients.any(|id| world.workload_of(id).is_some());
         if let Some(idle_us) = kubernetes::worker_grace_us(world).filter(|_| !has_load) {
-            self.idle_until = None;
+            self.pacing.idle_until = None;
             return self.playback.speed_up_controller_wait(idle_us);
         }
         let is_busy = has_load || world.messages_in_flight().next().is_some();
         let idle_until = world.next_time().filter(|_| !is_busy);
         let idle_us = idle_until.map_or(0, |next| next.since(self.session.now()));
         self.playback.speed_up_idle(idle_us);
-        self.idle_until = idle_until.filter(|_| self.playback.is_sped_up());
+        self.pacing.idle_until = idle_until.filter(|_| self.playback.is_sped_up());
     }
 
     /// Returns the microseconds of simulated or replayed time that pass per wall-clock millisecond; 0 while paused.
@@ -149,16 +176,16 @@ impl Player {
 
     /// Returns the simulated time left in the idle period that playback is speeding through, if any.
     pub fn remaining_idle_us(&self) -> Option<u64> {
-        Some(self.idle_until?.since(self.session.now()))
+        Some(self.pacing.idle_until?.since(self.session.now()))
     }
 
     /// Plays up to `position` and pauses there. A second call with the same position jumps there immediately.
     pub fn play_to(&mut self, position: Position) {
-        if self.playback.is_playing && self.auto_pause_at == Some(position) {
+        if self.playback.is_playing && self.pacing.auto_pause_at == Some(position) {
             return self.seek_position(position);
         }
         self.playback.is_playing = true;
-        self.auto_pause_at = Some(position);
+        self.pacing.auto_pause_at = Some(position);
     }
 
     /// Predicts the wall-clock time until the next role change and until the next change to a Raft log. Assumes no user
@@ -173,25 +200,26 @@ impl Player {
             };
         }
         let role_changes = self
+            .models
             .predicted_events
             .turn
             .into_iter()
-            .chain(self.idle_until);
+            .chain(self.pacing.idle_until);
         NextChanges {
             until_role_change_ms: role_changes.min().map(until),
-            until_log_change_ms: self.predicted_events.news.map(until),
+            until_log_change_ms: self.models.predicted_events.news.map(until),
         }
     }
 
     /// Moves the playhead to `position` and pauses.
     pub fn seek_position(&mut self, position: Position) {
-        (self.playback.is_playing, self.auto_pause_at) = (false, None);
+        (self.playback.is_playing, self.pacing.auto_pause_at) = (false, None);
         self.scene_mut().seek_position(position);
     }
 
     /// Moves the playhead to `time` and pauses.
     pub fn seek_time(&mut self, time: SimTime) {
-        (self.playback.is_playing, self.auto_pause_at) = (false, None);
+        (self.playback.is_playing, self.pacing.auto_pause_at) = (false, None);
         self.scene_mut().seek(time);
     }
 }

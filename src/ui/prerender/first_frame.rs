@@ -16,8 +16,7 @@ const STAGE_SIZES: [(&str, (f64, f64)); 2] =
 /// Renders the playground's initial state as static HTML in the current language.
 pub(super) async fn render_first_frame() -> String {
     let mut page = Page::new_playground(false, false);
-    page.player.narration.has_answer = false;
-    page.player.frame.messages_in_flight = Default::default();
+    page.player.prepare_for_prerendering();
     let mut stages = String::new();
     for (class, size) in STAGE_SIZES {
         stages += &render_static_stage(&page.player, class, size).await;

@@ -35,7 +35,7 @@ pub(super) async fn render_preview_files(content: &SiteContent) -> Result<Files,
             page.set_route(route);
             let mut parts = HtmlInterner::default();
             let preview = json!({ "steps": [render_page_preview(&page, &mut parts, &mut files).await], "parts": parts });
-            files.insert(path(route.name()), preview.to_string());
+            files.insert(path(route.id().name()), preview.to_string());
         }
     }
     Ok(files)
@@ -110,13 +110,17 @@ async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut 
     // The Content Security Policy allows inline styles only if they are set through the DOM.
     let html = map_tags(&html, |tag| tag.replace(" style=\"", " data-style=\""));
     let mut preview = json!({ "title": page.document_title(), "html": parts.split_and_intern(&disable_controls(&html)) });
-    let members = page.player.frame.members.iter();
+    let members = page.player.frame().members.iter();
     let members: Vec<_> = members.map(|member| (**member).clone()).collect();
-    if page.player.kubernetes.is_some() || members.len() > stage_placeholder::MAX_MEMBERS {
+    if page.player.kubernetes().is_some() || members.len() > stage_placeholder::MAX_MEMBERS {
         let note = html! { <p class="stage-loading">{tr!("playground.loading")}</p> };
         preview["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();
     } else if page.route.shows_run() {
-        let table = format!("previews/ring-{}-{}.json", page.route.name(), members.len());
+        let table = format!(
+            "previews/ring-{}-{}.json",
+            page.route.id().name(),
+            members.len()
+        );
         let svg = render_to_string(stage_placeholder::draw_placeholder(&roles_url_value(
             &members,
         )))
@@ -124,7 +128,7 @@ async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut 
         (preview["placeholder"], preview["layout"]) =
             (parts.split_and_intern(&svg).into(), json!(table));
         files.entry(table).or_insert_with(|| {
-            stage_placeholder::layout_samples_json(members.len(), page.route.is_lesson())
+            stage_placeholder::layout_samples_json(members.len(), page.player.policy.stage)
         });
     }
     preview

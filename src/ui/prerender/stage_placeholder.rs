@@ -2,7 +2,8 @@
 
 use crate::raft::NodeId;
 use crate::ui::components::{crash_cross, leader_crown};
-use crate::ui::tools::stage::{PageKind, layout_members, zoom_for_size};
+use crate::ui::player::StageStyle;
+use crate::ui::tools::stage::{layout_members, zoom_for_size};
 use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use crate::view::stage::partition_lines::polyline;
 use serde_json::json;
@@ -62,22 +63,17 @@ pub(super) fn draw_posters() -> Html {
 /// `rings[i][j]` is for a stage of `widths[i]` × `heights[j]`. It holds the y of the ellipse's centre, the two
 /// semi-axes and the radius of a member, in pixels. Each is stored as the difference from `rings[i][j - 1]`, which
 /// compresses much better.
-pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
+pub(super) fn layout_samples_json(members: usize, style: StageStyle) -> String {
     // Sample small sizes densely, because the layout changes in steps there. At large sizes it is nearly linear.
     let sizes = |min: u32| {
         let large = (0..20).map(|i| 600 + 20 * i + 4 * i * i);
         (min..600).step_by(8).chain(large).collect::<Vec<u32>>()
     };
     let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
-    let page = if in_lesson {
-        PageKind::Lesson
-    } else {
-        PageKind::Workbench
-    };
     let ring = |width: u32, height: u32| {
         let size = (f64::from(width), f64::from(height));
         let zoom = zoom_for_size(size, false);
-        let layout = layout_members(&ids, (size.0 / zoom, size.1 / zoom), zoom, page);
+        let layout = layout_members(&ids, (size.0 / zoom, size.1 / zoom), zoom, style);
         [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
             .map(|pixels| (pixels * zoom).round() as i32)
     };

@@ -83,7 +83,7 @@ impl State {
             return;
         };
         let (current_name, other_name) = (player.branch_name(current), player.branch_name(other));
-        let names = &player.frame.names;
+        let names = &player.frame().names;
         let lines = names.describe_branch_comparison(&comparison, &current_name, &other_name, at);
         self.comparison = Some((other, lines));
     }
@@ -108,7 +108,7 @@ pub fn view(state: &State, player: &Player) -> Html {
                 {close_button("close-branches", close)}
             </div>
             <p class="run-facts">
-                <span data-testid="steps">{glossary_term_button(key!("word.step"), tr!("play.steps", n = player.side_panel_frame.event_count))}</span>
+                <span data-testid="steps">{glossary_term_button(key!("word.step"), tr!("play.steps", n = player.side_panel_frame().event_count))}</span>
                 {" · "}
                 <span data-testid="seed">{glossary_term_button(key!("word.seed"), tr!("play.seed", n = player.session.seed()))}</span>
             </p>

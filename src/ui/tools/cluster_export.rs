@@ -4,6 +4,7 @@ use crate::timeline::BranchId;
 use crate::ui::browser::copy_field;
 use crate::ui::components::{button, copy_status_text, input_value, segment_button};
 use crate::ui::player::{Chunk, Effect, Player, Tool, ViewId, dispatcher};
+use crate::ui::router::RouteId;
 use crate::view::cluster_export::{ClusterExport, ExportTarget, File, export_cluster};
 use crate::words::{Language, language, tr};
 use yew::prelude::*;
@@ -65,7 +66,7 @@ impl Tool for State {
         let session = &player.session;
         let last = session.last_action().map_or(0, |action| action.step);
         let members = session.world().members().count();
-        let (run, branch) = (player.run_generation, session.current_branch());
+        let (run, branch) = (player.run_generation(), session.current_branch());
         let key = Some((run, branch, last, members, self.target, language()));
         if self.cache_key != key {
             self.cache_key = key;
@@ -101,7 +102,7 @@ impl Tool for State {
                     <h2>{tr!("real.differs")}</h2>
                     <ul>{for remarks}</ul>
                 }
-                <p><a href="?incident">{tr!("incident.open")}</a></p>
+                <p><a href={RouteId::Incident.url()}>{tr!("incident.open")}</a></p>
             </div>
         }
     }
@@ -153,7 +154,7 @@ mod tests {
         state.refresh(player);
         let mut player = Player::for_test();
         state.update(Message::Download, &mut player);
-        match player.effects.pop() {
+        match player.take_effects().pop() {
             Some(Effect::Download(name, text)) => (name, text),
             _ => panic!("expected a download effect"),
         }

@@ -20,6 +20,7 @@
 
 pub mod branches;
 pub mod cards;
+pub mod client;
 pub mod cluster_export;
 pub mod console;
 pub mod embed;
@@ -34,8 +35,8 @@ pub mod log;
 pub mod log_editor;
 pub mod planner;
 pub mod playground;
+pub mod recent_runs;
 mod register_macro;
-pub mod request_form;
 pub mod scenarios;
 pub mod search;
 pub mod sequence;
@@ -81,7 +82,7 @@ register_tools! {
         Knowledge(knowledge)
         Log(log)
         LogEditor(log_editor)
-        Write(request_form)
+        Client(client)
         Console(console)
         Timeline(timeline)
         Branches(branches)
@@ -90,6 +91,7 @@ register_tools! {
         Embed(embed)
         ImageExport(image_export)
         Share(share)
+        RecentRuns(recent_runs)
     }
     views {
         // view    area      title              tab id         focus selector     opener selector

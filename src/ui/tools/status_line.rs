@@ -1,14 +1,14 @@
 //! The status line below the stage (cluster diagram): what just happened, or what the cluster is waiting for.
 
 use crate::ui::components::{button, view_spans};
-use crate::ui::player::{Navigation, Player};
+use crate::ui::player::{Navigation, Player, WhyPlacement};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often so that speech can
 /// keep up.
 pub fn view(player: &Player, announcement: &AttrValue) -> Html {
-    let modified = &player.side_panel_frame.vitals.modified;
+    let modified = &player.side_panel_frame().vitals.modified;
     html! {
         <div class="say">
             if !modified.is_empty() {
@@ -16,8 +16,8 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
                     {tr!("vital.modified-note", rules = modified.join(", "))}
                 </p>
             }
-            <p class="sentence" data-testid="sentence">{view_spans(&player.frame.status_line, &player.frame.names)}</p>
-            if player.incident.is_none() && player.narration.has_answer {
+            <p class="sentence" data-testid="sentence">{view_spans(&player.frame().status_line, &player.frame().names)}</p>
+            if player.policy.why != WhyPlacement::None && player.narration().has_answer {
                 {button("btn ghost say-why", tr!("why.page.ask"), Navigation::ExplainStatusLine)}
             }
             <p class="visually-hidden" aria-live="polite">{announcement}</p>

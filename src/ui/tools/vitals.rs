@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 pub fn view(player: &Player) -> Html {
     memo(VitalsProps {
-        vitals: player.side_panel_frame.vitals.clone(),
-        names: player.side_panel_frame.names.clone(),
+        vitals: player.side_panel_frame().vitals.clone(),
+        names: player.side_panel_frame().names.clone(),
         discarded_writes: discarded_writes(player.session.checker()),
     })
 }

@@ -159,7 +159,7 @@ fn lesson_stays_until_the_workbench_loads_which_does_not_wait_for_the_console() 
         let mut page = cold_lesson("leader-crashes");
         page.send(message);
         assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
-        assert_eq!(page.route.name(), "lesson");
+        assert_eq!(page.route.id().name(), "lesson");
         page.load_chunk(Chunk::Workbench);
         assert!(page.dom().has("#new-cluster"));
         assert_eq!(page.chunks_to_load(), [Chunk::Console]);
@@ -256,7 +256,7 @@ fn logs_dropped_before_their_chunks_load_are_read_completely() {
 
     let mut page = cold_lesson("leader-crashes");
     load_logs(&mut page, &members);
-    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.route.id().name(), "lesson");
     assert_eq!(page.loading_note().len(), 2);
     for chunk in Chunk::FOR_INCIDENT.iter().rev() {
         page.load_chunk(*chunk);
@@ -284,7 +284,7 @@ fn run_opened_early_is_shown_once_the_workbench_loads() {
     Chunk::FOR_WORKBENCH
         .iter()
         .for_each(|chunk| page.load_chunk(*chunk));
-    assert_eq!(page.player.frame.members.len(), 3);
+    assert_eq!(page.player.frame().members.len(), 3);
     assert!(page.dom().has("#new-cluster") && page.loading_note().is_empty());
 }
 
@@ -328,7 +328,7 @@ fn a_saved_run_opens_without_the_lesson_chunk() {
     let link = new_page(5).player.share_fragment().unwrap();
     let mut page = cold_embed();
     page.send(share::Message::FileRead(Ok(link.clone())));
-    assert_eq!(page.player.frame.members.len(), 5);
+    assert_eq!(page.player.frame().members.len(), 5);
     page.call_from_host("load", &link);
     assert_eq!(page.take_call_errors(), [None]);
     assert_eq!(page.chunks_to_load(), []);

@@ -86,7 +86,7 @@ fn other_run_follows_the_ui_language() {
     page.player.playback.is_playing = false;
     let status_text = |page: &Page| {
         let other = other_player(page);
-        other.frame.names.plain_text(&other.frame.status_line)
+        other.frame().names.plain_text(&other.frame().status_line)
     };
     let english = status_text(&page);
     page.send(layout::Message::SetLanguage(Language::Portuguese));

@@ -6,7 +6,7 @@ use super::*;
 use crate::cluster::{Action, ClientId};
 use crate::lessons::StepPhase;
 use crate::ui::player::{PauseReason, Permission, Permissions};
-use crate::ui::tools::{cards, lesson, request_form};
+use crate::ui::tools::{cards, lesson};
 
 const NETWORK: Navigation = Navigation::Press(Control::PartitionOrHeal);
 const PLAY: Navigation = Navigation::Press(Control::PlayOrPause);
@@ -154,7 +154,7 @@ fn isolating_from_the_card_is_on_track_and_offers_rejoin() {
 #[test]
 fn power_button_crashes_its_member_while_a_worker_node_is_selected() {
     let mut page = lesson_page("nobody-helps");
-    let worker = page.player.kubernetes.as_ref().unwrap().workers[0].client;
+    let worker = page.player.kubernetes().as_ref().unwrap().workers[0].client;
     page.send(Navigation::Select(CommandTarget::Client(worker), false));
     page.send(PlayerMessage::TogglePower(NodeId(2)));
     assert_eq!(
@@ -257,7 +257,7 @@ fn list_has_console_requests_and_hides_progress_during_a_question() {
 #[test]
 fn client_fails_over_unless_the_user_chose_a_member_that_was_down() {
     let (mut page, _) = page_after_put(5);
-    let choose = |page: &mut Page| page.send(request_form::Message::SetEndpoint(NodeId(1)));
+    let choose = |page: &mut Page| page.send(Client::SetEndpoint(A, NodeId(1)));
     let write = |page: &mut Page| {
         let shown = page.text(".client-form option[selected]");
         page.send(Navigation::Press(Control::Send(
@@ -272,7 +272,7 @@ fn client_fails_over_unless_the_user_chose_a_member_that_was_down() {
     page.advance(4_000_000);
     assert_eq!(write(&mut page), ("via infra2".into(), "Committed".into()));
     assert_eq!(
-        page.player.endpoint,
+        page.player.endpoint(),
         NodeId(1),
         "the console keeps its endpoint"
     );

@@ -155,7 +155,7 @@ fn page_is_independent_of_what_infra3_cannot_know() {
         page.send(lesson::Message::GoToStep(step));
         let error = page.tools.lesson.error();
         assert!(page.dom().has(".knows .me"), "{error:?}");
-        let roles = page.player.frame.members.iter().map(|member| member.role);
+        let roles = page.player.frame().members.iter().map(|member| member.role);
         (page.html(), roles.collect::<Vec<_>>())
     };
     let claims = [
@@ -220,7 +220,7 @@ fn workbench_keeps_the_member_view_and_next_returns_to_the_lesson() {
     page.send(Navigation::ToggleMemberView);
     assert_eq!(page.dom().count(".stage .member"), 5);
     page.send(lesson::Message::Next);
-    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.route.id().name(), "lesson");
     assert_eq!(page.text(".mail"), DECISIONS[5].0);
 }
 
@@ -229,26 +229,27 @@ fn changing_the_step_resets_the_tools() {
     let mut page = at_decision(1);
     page.decide(false);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
-    let generation = page.player.run_generation;
-    assert!(page.tools.cards.target.is_some() && page.dom().has(".dead-end"));
+    let generation = page.player.run_generation();
+    assert!(page.tools.cards.target().is_some() && page.dom().has(".dead-end"));
     page.send(lesson::Message::GoToStep(1));
-    assert!(page.player.run_generation > generation && page.tools.cards.target.is_none());
+    assert!(page.player.run_generation() > generation && page.tools.cards.target().is_none());
     assert!(!page.dom().has(".dead-end"));
 }
 
 #[test]
 fn run_changed_by_the_student_can_be_restored() {
     let mut page = at_decision(4);
-    let before = page.tools.share.previous_run().cloned();
     page.decide(false);
     page.send(lesson::Message::Next);
-    let after = page.tools.share.previous_run();
-    assert_eq!(after, before.as_ref(), "the student has not acted");
+    assert_eq!(page.runs.store.recent(), [], "the student has not acted");
     page.decide(false);
     page.press_keys(&["1", "c"]);
     let explored = page.player.session.save().to_base64url();
     page.send(lesson::Message::GoToStep(5));
-    assert_eq!(page.tools.share.previous_run().unwrap()[..], explored);
+    assert_eq!(
+        page.tools.recent_runs.replaced.as_ref().unwrap().code,
+        explored
+    );
 }
 
 #[test]

@@ -31,16 +31,16 @@ fn adding_member() -> Page {
 #[test]
 fn added_member_can_be_started_once() {
     let mut page = adding_member();
-    assert!(page.player.frame.unstarted_members.is_empty());
+    assert!(page.player.frame().unstarted_members.is_empty());
     page.advance(1_000_000);
-    let unstarted = &page.player.frame.unstarted_members;
+    let unstarted = &page.player.frame().unstarted_members;
     assert_eq!(**unstarted, [(NodeId(4), "newcomer".to_owned())]);
-    assert_eq!(page.player.frame.member_ids.len(), 3);
+    assert_eq!(page.player.frame().member_ids.len(), 3);
     page.send(stage::Message::StartMember(NodeId(4)));
-    assert!(page.player.frame.unstarted_members.is_empty());
+    assert!(page.player.frame().unstarted_members.is_empty());
     page.advance(1_000_000);
-    assert_eq!(page.player.frame.members[3].name, "newcomer");
-    let rows = page.player.frame.log_rows.iter();
+    assert_eq!(page.player.frame().members[3].name, "newcomer");
+    let rows = page.player.frame().log_rows.iter();
     let logs: Vec<usize> = rows.map(|row| row.cells.len()).collect();
     assert_eq!(logs, [logs[0]; 4], "the new member has caught up");
     page.send(stage::Message::StartMember(NodeId(4)));
@@ -55,7 +55,7 @@ fn member_name_matches_member_list_everywhere() {
     let mut page = adding_member();
     page.advance(1_000_000);
     let log_labels = |page: &Page| {
-        let cells = page.player.frame.log_rows[0].cells.iter();
+        let cells = page.player.frame().log_rows[0].cells.iter();
         let added = cells.filter(|cell| cell.label.starts_with('+'));
         added.map(|cell| cell.label.clone()).collect::<Vec<_>>()
     };
@@ -71,14 +71,14 @@ fn member_name_matches_member_list_everywhere() {
     ));
     page.advance(1_000_000);
     assert_eq!(log_labels(&page), ["+ newcomer"]);
-    assert_eq!(page.player.frame.members[3].name, "newcomer");
+    assert_eq!(page.player.frame().members[3].name, "newcomer");
     page.player.pin_endpoint(NodeId(4));
     assert_eq!(page.tools.console.prompt(&page.player), "newcomer $ ");
     page.send(select(CommandTarget::Member(NodeId(4))));
     page.send(PlayerMessage::RunCommand(Command::Crash, ViewId::Stage));
-    let recent = page.player.frame.recent_events.iter();
+    let recent = page.player.frame().recent_events.iter();
     let text: String = recent
-        .map(|event| page.player.frame.names.plain_text(&event.sentence))
+        .map(|event| page.player.frame().names.plain_text(&event.sentence))
         .collect();
     assert_contains(&text, "newcomer crash");
     assert!(!text.contains("infra4"), "{text}");
@@ -109,12 +109,19 @@ fn scheduled_fault_starts_on_time_and_ends_after_its_duration() {
     );
     page.send(inspector_command(Command::Pause));
     assert_eq!(page.player.error, None);
-    let paused = |page: &Page| page.player.frame.member(NodeId(3)).unwrap().machine.paused;
-    assert!(!paused(&page) && page.player.frame.faults[0].planned);
+    let paused = |page: &Page| {
+        page.player
+            .frame()
+            .member(NodeId(3))
+            .unwrap()
+            .machine
+            .paused
+    };
+    assert!(!paused(&page) && page.player.frame().faults[0].planned);
     page.advance(200_000);
-    assert!(paused(&page) && !page.player.frame.faults[0].planned);
+    assert!(paused(&page) && !page.player.frame().faults[0].planned);
     page.advance(500_000);
-    assert!(!paused(&page) && page.player.frame.faults.is_empty());
+    assert!(!paused(&page) && page.player.frame().faults.is_empty());
 }
 
 #[test]
@@ -122,13 +129,13 @@ fn link_latency_is_validated_applied_and_reset() {
     let mut page = new_page(3);
     page.send(inspector::Message::SetLinkEnds(NodeId(2), NodeId(3)));
     assert_eq!(
-        page.player.selection.link_form_members,
+        page.player.selection().link_form_members,
         (NodeId(2), NodeId(3))
     );
     page.send(Navigation::Select(link_target(2, 3), true));
     let buttons = ".detail-card, .inspector-body .btn";
     assert_eq!(page.focus_selector(), Some(buttons));
-    assert!(page.tools.cards.target.is_some());
+    assert!(page.tools.cards.target().is_some());
 
     let steps = page.player.session.steps();
     let latency =
@@ -147,9 +154,9 @@ fn link_latency_is_validated_applied_and_reset() {
     page.send(latency("30"));
     page.send(inspector_command(Command::Delay));
     assert_eq!(page.player.error, None);
-    assert_eq!(page.player.frame.faulty_links.len(), 2, "both directions");
+    assert_eq!(page.player.frame().faulty_links.len(), 2, "both directions");
     page.send(inspector::Message::ResetSetting(Command::Delay));
-    assert!(page.player.frame.faulty_links.is_empty());
+    assert!(page.player.frame().faulty_links.is_empty());
 }
 
 #[test]
@@ -157,7 +164,7 @@ fn selecting_a_link_from_a_member_to_itself_is_rejected() {
     let mut page = new_page(3);
     page.send(Navigation::Select(link_target(2, 2), true));
     assert!(page.player.error_for_view(ViewId::Selected).is_some());
-    let target = page.player.selection.target;
+    let target = page.player.selection().target;
     assert_eq!(target, CommandTarget::Member(NodeId(1)));
 }
 
@@ -172,27 +179,27 @@ fn a_link_is_cut_one_way_and_mended() {
     page.send(PlayerMessage::SetLinkDirection(Direction::Back));
     page.send(inspector_command(Command::Cut));
     assert!(is_connected(&page, 1, 2) && !is_connected(&page, 2, 1));
-    assert_eq!(page.player.frame.faulty_links.len(), 1);
+    assert_eq!(page.player.frame().faulty_links.len(), 1);
     page.send(inspector_command(Command::Mend));
-    assert!(page.player.frame.faulty_links.is_empty());
+    assert!(page.player.frame().faulty_links.is_empty());
 }
 
 #[test]
 fn message_in_flight_can_be_selected_held_and_delivered() {
     let mut page = new_page(3);
-    while page.player.frame.messages_in_flight.is_empty() {
+    while page.player.frame().messages_in_flight.is_empty() {
         page.send(Time::Step(StepFilter::Step, true));
     }
     page.send(stage::Message::SelectNextMessage);
-    assert!(page.tools.cards.target.is_some() && page.player.selected_message.is_some());
+    assert!(page.tools.cards.target().is_some() && page.player.selected_message().is_some());
     assert!(!page.dom().has(".flight.held"));
     let hold = PlayerMessage::RunCommand(Command::HoldMessage, ViewId::Stage);
     page.send(hold);
     assert_eq!(page.dom().count(".flight.held"), 1);
     page.send(PlayerMessage::RunCommand(Command::Deliver, ViewId::Stage));
-    let message = page.player.selected_message.as_ref().unwrap();
+    let message = page.player.selected_message().as_ref().unwrap();
     assert!(matches!(message.state, MessageState::Arrived(_)));
-    let commands = &page.player.selection.commands;
+    let commands = &page.player.selection().commands;
     assert!(commands.is_empty(), "the message has been delivered");
 }
 
@@ -201,18 +208,18 @@ fn new_client_sends_load_until_it_is_stopped() {
     let mut page = new_page(3);
     let [first, second] = [0, 1].map(|id| CommandTarget::Client(ClientId(id)));
     page.send(inspector::Message::SelectUnusedClient);
-    assert_eq!(page.player.selection.target, first);
+    assert_eq!(page.player.selection().target, first);
     page.send(inspector_command(Command::StartLoad));
     assert_eq!(page.player.error, None);
     page.send(inspector::Message::SelectUnusedClient);
-    let target = page.player.selection.target;
+    let target = page.player.selection().target;
     assert_eq!(target, second, "even before the first sends a request");
     page.advance(2_000_000);
-    let client = &page.player.frame.clients[0];
+    let client = &page.player.frame().clients[0];
     assert_eq!((client.load, client.last.is_some()), (Some(20), true));
     page.send(select(first));
     page.send(PlayerMessage::RunCommand(Command::StopLoad, ViewId::Stage));
-    assert_eq!(page.player.frame.clients[0].load, None);
+    assert_eq!(page.player.frame().clients[0].load, None);
 }
 
 #[test]

@@ -150,7 +150,7 @@ impl Fuzzer {
 
     /// Returns the ID of a random message in flight, or an arbitrary ID if there is none.
     fn flight(&mut self, page: &Page) -> FlightId {
-        match &page.player.frame.messages_in_flight[..] {
+        match &page.player.frame().messages_in_flight[..] {
             [] => FlightId(self.below(500)),
             flights => self.pick(flights).id,
         }
@@ -292,17 +292,20 @@ impl Fuzzer {
         }
     }
 
-    fn write_message(&mut self) -> request_form::Message {
+    fn write_message(&mut self) -> Client {
         match self.below(9) {
-            0 => request_form::Message::SetKey(self.text()),
-            1 => request_form::Message::SetValue(self.text()),
-            2 => request_form::Message::ToggleMenu,
-            _ => request_form::Message::Send(self.pick(&[
-                ClientCommand::Write,
-                ClientCommand::Read,
-                ClientCommand::SerializableRead,
-                ClientCommand::Delete,
-            ])),
+            0 => Client::SetKey(A, self.text()),
+            1 => Client::SetValue(A, self.text()),
+            2 => Client::ToggleMenu(A),
+            _ => Client::Send(
+                A,
+                self.pick(&[
+                    ClientCommand::Write,
+                    ClientCommand::Read,
+                    ClientCommand::SerializableRead,
+                    ClientCommand::Delete,
+                ]),
+            ),
         }
     }
 
@@ -522,13 +525,13 @@ impl Fuzzer {
             7..10 => share::Message::ContinueOpening(2_000),
             10 => share::Message::CancelOpening,
             11 => share::Message::DismissError,
-            12 => share::Message::SaveFailedRun,
-            _ => share::Message::RestorePrevious,
+            _ => share::Message::SaveFailedRun,
         }
     }
 
     fn any_message(&mut self, page: &Page) -> Message {
-        match self.below(48) {
+        match self.below(49) {
+            48 => tools::recent_runs::Message::ReopenReplaced.into(),
             0..4 => self.stage_message(),
             4..9 => self.control_message().into(),
             9..15 => self.timeline_message().into(),
@@ -583,7 +586,7 @@ proptest! {
             match fuzzer.below(300) {
                 0 => page = reloaded(&page),
                 1..60 => page.frame_after(fuzzer.below(6_000_000)),
-                _ => page.update(fuzzer.any_message(&page)),
+                _ => page.send(fuzzer.any_message(&page)),
             }
             let rate = page.player.playback.rate();
             page.frame_schedule.next_delay_ms(rate, page.player.time_until_changes());
@@ -612,9 +615,9 @@ proptest! {
                 3 => page.send(GoToStep(fuzzer.index(9))),
                 4 => page.send(fuzzer.pick(&[Next, SkipPlayback, Back, ReturnToLesson])),
                 5 | 6 => page.send(Answer(fuzzer.index(2))),
-                _ => page.update(fuzzer.any_message(&page)),
+                _ => page.send(fuzzer.any_message(&page)),
             }
-            if page.route.is_lesson() && page.tools.lesson.pending_decision(&page.player).is_some() {
+            if page.is_on(RouteId::Lesson) && page.tools.lesson.pending_decision(&page.player).is_some() {
                 let dom = page.dom();
                 prop_assert!(dom.has(".knows .me") && !dom.has(".stage, .logs, .lesson-why, .sides-card"));
                 // Two of the lesson's scripts need a leader that appends no no-op entry.
@@ -669,7 +672,7 @@ proptest! {
                 }
                 3..10 => page.send(fuzzer.navigation(&page)),
                 10 | 11 => page.send(fuzzer.layout_message()),
-                _ => page.update(fuzzer.any_message(&page)),
+                _ => page.send(fuzzer.any_message(&page)),
             }
             _ = (page.view(), page.next_tool_work_message(), page.document_title());
         }

@@ -49,9 +49,9 @@ fn incident_opens_at_the_worst_moment_and_leaves_the_run_untouched() {
     let position = page.position();
     let clock = page.player.scene().clock(playhead(&page));
     assert!(clock.ends_with("20:13:20.502"), "{clock}");
-    assert_eq!(page.player.frame.members.len(), 3);
+    assert_eq!(page.player.frame().members.len(), 3);
     assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
-    let label = member_label(&page.player.frame.members[0], None);
+    let label = member_label(&page.player.frame().members[0], None);
     assert_eq!(label, "infra1, follower in term 2", "its data is unknown");
     assert_contains(&page.player.status_line_text(), "infra3");
     // An incident is read-only, and actions on it must not reach the hidden simulation run.
@@ -60,8 +60,8 @@ fn incident_opens_at_the_worst_moment_and_leaves_the_run_untouched() {
     page.send(Time::Undo);
     page.send(Navigation::OpenView(ViewId::Write));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
-    assert!(page.player.selection.commands.is_empty());
-    assert_eq!(page.player.selected_member, NodeId(3));
+    assert!(page.player.selection().commands.is_empty());
+    assert_eq!(page.player.selected_member(), NodeId(3));
     assert_eq!(page.player.error, None);
     assert_eq!(page.position(), position);
     assert_eq!(page.player.session.edits(), edits);
@@ -121,12 +121,12 @@ fn renaming_a_member_affects_the_incident_but_not_the_run() {
     page.send(incident::Message::RenameMember(0, "blue".to_owned()));
     let names = |page: &Page| {
         page.player
-            .frame
+            .frame()
             .names
             .comma_separated(&[NodeId(1), NodeId(2)])
     };
     assert_eq!(names(&page), "blue, infra2");
-    assert_eq!(page.player.frame.members[0].name, "blue");
+    assert_eq!(page.player.frame().members[0].name, "blue");
     assert_eq!(playhead(&page), before);
     page.send(Time::TogglePlay);
     page.set_route(&WorkbenchRoute);
@@ -156,7 +156,7 @@ fn viewing_an_incident_does_not_change_the_run() {
     let ui_state = |page: &Page| {
         let player = &page.player;
         let zoom = page.tools.timeline.window(player);
-        let chosen = (player.selection.target, page.layout.stage_view);
+        let chosen = (player.selection().target, page.layout.stage_view);
         (player.playback.speed, player.status.clone(), zoom, chosen)
     };
     let before = ui_state(&page);
@@ -183,7 +183,7 @@ fn viewing_an_incident_does_not_change_the_run() {
     assert_eq!(ui_state(&page), before);
     page.send(Time::TogglePlay);
     page.frame_after(100_000);
-    assert!(page.player.frame.members[1].role != RoleView::Crashed);
+    assert!(page.player.frame().members[1].role != RoleView::Crashed);
     page.set_route(&IncidentRoute);
     assert_eq!(page.player.playback.speed, Speed::default().slower());
     assert_eq!(ui_state(&page).2.span_us, zoom.span_us);
@@ -200,18 +200,19 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
     page.send(Time::Undo);
     page.send(Time::Gesture(Gesture::PointerDown(1, Point::default())));
     assert!(page.player.playback.is_suspended());
-    let stop = Some(page.player.session.end());
-    page.player.auto_pause_at = stop;
+    let stop = page.player.session.end();
+    page.player.play_to(stop);
     load_logs(&mut page, &["infra1"]);
     page.send(Time::SeekToStart);
     page.send(layout::Message::SetLanguage(Language::Portuguese));
-    assert!(page.return_to_run());
-    assert_eq!(page.player.auto_pause_at, stop);
+    page.open_location(Location::new(RouteId::Embed));
+    page.settle();
+    assert_eq!(page.player.auto_pause_at(), Some(stop));
     let status = page.player.status.clone();
     page.send(Time::Gesture(Gesture::PointerMove(1, Point::default())));
     assert!(!page.player.playback.is_suspended(), "the drag has ended");
     page.send(layout::Message::SetLanguage(Language::English));
-    assert_eq!((page.route.name(), status), ("embedded", None));
+    assert_eq!((page.route.id().name(), status), ("embedded", None));
 }
 
 #[test]
@@ -242,11 +243,9 @@ fn incident_help_lists_only_applicable_shortcuts() {
 }
 
 #[test]
-fn leaving_an_incident_reports_whether_the_run_was_replaced() {
+fn closed_incident_leaves_nothing_for_keys_to_act_on() {
     let mut page = page_with_incident();
     page.send(incident::Message::Simulate);
-    page.set_route(&IncidentRoute);
-    assert!(!page.return_to_run());
     page.set_route(&IncidentRoute);
     assert!(page.shows_run_or_incident());
     page.send(incident::Message::CloseIncident);
@@ -271,11 +270,11 @@ fn logs_dropped_on_a_run_start_a_new_incident() {
 
 #[test]
 fn run_plays_after_returning_to_an_open_explanation() {
-    let mut page = new_page(3);
-    page.set_route(&LessonRoute);
+    let mut page = super::lesson::lesson_page("keys");
     page.send(Navigation::OpenView(ViewId::Why));
     load_logs(&mut page, &["infra1"]);
-    page.return_to_run();
+    page.open_location(Location::of_lesson("keys"));
+    page.settle();
     page.send(Navigation::Press(Control::PlayOrPause));
     let before = page.player.session.now();
     page.frame_after(100_000);
@@ -289,7 +288,7 @@ fn long_member_names_are_shortened_by_their_common_suffix() {
         let name = format!("ip-10-0-1-1{index}.eu-west-1.compute.internal");
         page.send(incident::Message::RenameMember(index, name));
     }
-    let members = page.player.frame.members.iter();
+    let members = page.player.frame().members.iter();
     let names: Vec<&str> = members.map(|member| &member.name[..]).collect();
     assert_eq!(names, ["ip-10-0-1-10", "ip-10-0-1-11", "ip-10-0-1-12"]);
     assert_contains(&page.player.status_line_text(), "ip-10-0-1-12.eu-west-1");

@@ -162,7 +162,7 @@ fn crash_permission_also_covers_worker_nodes() {
     for (permission, offered) in [(Permission::Crash, 1), (Permission::OtherFaults, 0)] {
         page.player.permissions = Permissions::only(vec![permission]);
         page.send(Navigation::Select(WORKER3, false));
-        let commands = &page.player.selection.commands;
+        let commands = &page.player.selection().commands;
         assert_eq!(commands.len(), offered, "{permission:?}");
         page.send(layout::Message::Escape);
     }

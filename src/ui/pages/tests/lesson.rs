@@ -70,9 +70,9 @@ pub(super) fn reloaded_lesson(previous: &Page, name: &str) -> Page {
 #[test]
 fn a_lesson_plays_answers_and_stops_by_itself() {
     let mut page = lesson_page("leader-crashes");
-    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.route.id().name(), "lesson");
     assert_eq!(page.phase(), Some(StepPhase::Reading));
-    let highlights = &page.player.highlights;
+    let highlights = page.player.highlights();
     assert!(highlights.dims_others && highlights.has_member(page.leader_id()));
     page.send(lesson::Message::Next);
     page.send(lesson::Message::Answer(1));
@@ -153,7 +153,7 @@ fn stuck_student_gets_hints_and_the_solution() {
     page.send(lesson::Message::ShowSolution);
     page.refresh_if_due();
     // The solution starts by highlighting the control that it uses.
-    assert!(page.player.highlights.has_ui_part(UiPart::Write));
+    assert!(page.player.highlights().has_ui_part(UiPart::Write));
     page.play_to_phase(StepPhase::Done { by_learner: false });
     page.send(lesson::Message::Next);
     assert_eq!(page.phase(), Some(StepPhase::Finished));
@@ -167,7 +167,7 @@ fn student_returns_to_the_lesson_after_exploring() {
     let branches = page.player.session.branches().count();
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     assert!(page.tools.lesson.is_exploring(&page.player));
-    assert!(page.player.highlights.items.is_empty());
+    assert!(page.player.highlights().items.is_empty());
     page.send(lesson::Message::ReturnToLesson);
     assert!(!page.tools.lesson.is_exploring(&page.player));
     let after = page.player.session.branches().count();
@@ -182,7 +182,7 @@ fn workbench_keeps_the_run_and_shows_the_lesson_in_the_sidebar() {
     assert_eq!(page.position(), before);
     assert_eq!(page.layout.sidebar_tab, ViewId::Lesson);
     page.send(layout::Message::SetLessonOnly(true));
-    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.route.id().name(), "lesson");
 }
 
 #[test]
@@ -282,7 +282,7 @@ fn why_panel_opens_beside_the_lesson_and_pauses_playback() {
     const WHY: Navigation = Navigation::ExplainStatusLine;
     let mut page = lesson_page("leader-crashes");
     page.send(WHY);
-    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.route.id().name(), "lesson");
     assert!(page.layout.is_open(ViewId::Why));
     assert!(page.dom().has("[data-testid=why-answer]"));
     let before = page.position();
@@ -297,7 +297,7 @@ fn why_panel_opens_beside_the_lesson_and_pauses_playback() {
     page.send(lesson::Message::Next);
     assert!(!page.layout.is_open(ViewId::Why));
     page.send(WHY);
-    page.send(lesson::Message::SelectLesson("keys".to_owned()));
+    page.send(lesson::Message::Open("keys".to_owned()));
     let url = page.take_fetch_urls().pop().expect("the lesson is fetched");
     let keys = fs::read_to_string("lessons/keys/en.md").unwrap();
     page.respond_to_fetch(&url, Ok(&keys));
@@ -316,7 +316,7 @@ fn playback_holds_after_a_scripted_action() {
     let before = page.position();
     page.elapse(300_000);
     assert_eq!(page.position(), before, "playback holds after an answer");
-    while !page.player.highlights.has_member(leader) {
+    while !page.player.highlights().has_member(leader) {
         page.frame_after(100_000);
     }
     let is_running = |page: &Page| {
@@ -376,18 +376,18 @@ fn write_form_is_prefilled_from_the_task() {
     let expected = |value: &str| ("name".to_owned(), value.to_owned(), "1".to_owned(), false);
     assert_eq!(form(&page), expected("ann"));
     let change = |page: &mut Page| {
-        page.send(request_form::Message::SetValue("eve".to_owned()));
-        page.send(request_form::Message::ToggleMenu);
+        page.send(Client::SetValue(A, "eve".to_owned()));
+        page.send(Client::ToggleMenu(A));
         page.send(PlayerMessage::SetEndpoint(NodeId(3)));
     };
     change(&mut page);
     page.send(lesson::Message::RestartPuzzle);
     assert_eq!(form(&page), expected("ann"));
     change(&mut page);
-    page.send(lesson::Message::SelectLesson("done-unheard".to_owned()));
+    page.send(lesson::Message::Open("done-unheard".to_owned()));
     page.fetch_files();
     assert_eq!(form(&page), expected("joe"));
-    page.send(request_form::Message::SetValue("ev".to_owned()));
+    page.send(Client::SetValue(A, "ev".to_owned()));
     assert_eq!(form(&page), expected("ev"), "typed text is kept");
 }
 
@@ -395,7 +395,7 @@ fn write_form_is_prefilled_from_the_task() {
 fn lesson_resumes_after_a_reload() {
     let mut previous = lesson_page("leader-crashes");
     previous.send(lesson::Message::GoToStep(2));
-    previous.send(request_form::Message::Send(ClientCommand::Write));
+    previous.send(Client::Send(A, ClientCommand::Write));
     previous.advance(300_000);
     let page = reloaded_lesson(&previous, "leader-crashes");
     assert_eq!(page.phase(), Some(StepPhase::Doing));
@@ -457,7 +457,7 @@ fn every_lesson_plays_to_its_end_without_long_animations() {
                     page.send(lesson::Message::ShowSolution);
                     time_playback(&mut page);
                     if page.phase() == Some(StepPhase::Showing) {
-                        let has_kubernetes = page.player.kubernetes.is_some();
+                        let has_kubernetes = page.player.kubernetes().is_some();
                         watch(&mut page, if has_kubernetes { 21.0 } else { 15.0 });
                     }
                     page.play_to_phase(StepPhase::Done { by_learner: false });

@@ -54,8 +54,8 @@ fn dropped_script_opens_as_a_lesson() {
     let mut page = new_page(5);
     let script = "# Two.\nstart 2 members\n# They elect a leader.\nwait until leader\n# It crashes.\ncrash leader\n";
     page.send(share::Message::FileRead(Ok(script.to_owned())));
-    assert_eq!(page.route.name(), "lesson");
-    assert_eq!(page.player.frame.member_ids.len(), 2);
+    assert_eq!(page.route.id().name(), "lesson");
+    assert_eq!(page.player.frame().member_ids.len(), 2);
     page.send(lesson::Message::Next);
     page.play_to_phase(StepPhase::Playing);
     let error = "it is too long".to_owned();
@@ -127,6 +127,6 @@ fn a_pasted_lesson_or_script_is_read() {
         let mut page = new_page(5);
         page.send(lesson::Message::FileLoaded(Ok(text.clone())));
         assert_eq!(page.tools.lesson.error(), None, "{text}");
-        assert_eq!(page.player.frame.member_ids.len(), 2, "{text}");
+        assert_eq!(page.player.frame().member_ids.len(), 2, "{text}");
     }
 }

@@ -39,8 +39,8 @@ fn custom_lesson_opens_from_its_link_alone() {
     let link = link_to(SOURCE);
     let mut student = student_page(&link);
     assert_eq!(student.take_fetch_urls(), [""; 0], "nothing is fetched");
-    assert_eq!(student.route.name(), "lesson");
-    assert_eq!(student.player.frame.member_ids.len(), 3);
+    assert_eq!(student.route.id().name(), "lesson");
+    assert_eq!(student.player.frame().member_ids.len(), 3);
     assert_eq!(student.tools.lesson.draft, None, "it is not a draft");
     let locator = student.tools.lesson.url_id();
     assert_eq!(locator, Some(&link[..]), "a reload finds it again");
@@ -50,9 +50,10 @@ fn custom_lesson_opens_from_its_link_alone() {
     assert!(progress.starts_with("own-"), "{progress}");
     assert!(progress.ends_with(":2"), "{progress}");
     let other = link_to(&SOURCE.replace("First", "Another"));
-    student.send(lesson::Message::SelectLesson(other.clone()));
+    student.effects.clear();
+    student.send(lesson::Message::Open(other.clone()));
     let queries = student.take_effects(|effect| match effect {
-        Effect::PushQuery(query) => Some(query.clone()),
+        Effect::PushUrl(query) => Some(query.clone()),
         _ => None,
     });
     assert_eq!(queries, [format!("?lesson{other}")]);
@@ -178,7 +179,7 @@ fn truncated_link_shows_an_error_and_keeps_the_run() {
 fn share_panel_offers_the_lesson_until_the_student_changes_the_run() {
     let mut student = student_page(&link_to(SOURCE));
     student.send(Navigation::OpenView(ViewId::Share));
-    assert_eq!(student.route.name(), "lesson");
+    assert_eq!(student.route.id().name(), "lesson");
     assert_eq!(student.layout.overlay, Some(ViewId::Share));
     assert!(!student.tools.share.prefers_run());
     student.send(share::Message::SaveFile);

@@ -24,8 +24,8 @@ fn cluster_logs(page: &Page) -> String {
         .replace('\n', "/")
 }
 
-fn query(page: &Page) -> &str {
-    page.tools.log_editor.query.as_deref().unwrap()
+fn query(page: &Page) -> String {
+    page.tools.log_editor.link.as_ref().unwrap().to_url()
 }
 
 /// Plays until playback pauses by itself, and returns the captions on the way.

@@ -47,7 +47,12 @@ impl Page {
     }
 
     fn lesson_stage_html(&self, has_question: bool) -> String {
-        let html = stage::view(&self.player, stage::PageKind::Lesson, None, has_question);
+        let html = stage::view(
+            &self.player,
+            crate::ui::player::StageStyle::FIGURE,
+            None,
+            has_question,
+        );
         dom::render(html)
     }
 }
@@ -56,7 +61,7 @@ impl Page {
 fn workbench() -> Page {
     let mut page = Page::default_workbench();
     page.advance(2_000_000);
-    assert_eq!(page.player.frame.vitals.leader, Some(NodeId(3)));
+    assert_eq!(page.player.frame().vitals.leader, Some(NodeId(3)));
     page
 }
 
@@ -158,7 +163,7 @@ fn members_show_the_key_that_was_last_written_or_selected() {
     page.send_request(ClientCommand::Delete, "city", "", leader);
     page.advance(200_000);
     page.apply_action(Action::Crash { member: NodeId(1) });
-    assert_eq!(page.player.key_replication.key, "city");
+    assert_eq!(page.player.key_replication().key, "city");
     // The crashed member has applied the delete too.
     assert_eq!(page.applied_values(), ["–"; 3]);
 }
@@ -170,7 +175,7 @@ fn members_follow_a_workload_until_the_user_writes() {
     assert_eq!(numbers, ["1", "2", "3", "4", "5"]);
     page.apply_action(set_load(100));
     page.advance(500_000);
-    assert!(page.player.key_replication.key.starts_with("load/"));
+    assert!(page.player.key_replication().key.starts_with("load/"));
 }
 
 #[test]
@@ -191,7 +196,7 @@ fn outage_under_load_and_slow_links_do_not_play_in_slow_motion() {
 
     let mut options = page.player.session.options().clone();
     options.network.latency_us = 150_000;
-    page.replace_session(Session::new(options, 7).unwrap(), true);
+    page.replace_session(Session::new(options, 7).unwrap(), true, None);
     page.advance(10_000_000);
     page.send_request(ClientCommand::Write, "name", "joe", 1);
     assert!((4.0..13.0).contains(&page.play_until(".requests li", "OK")));
@@ -280,9 +285,9 @@ fn embedded_playground_continues_a_recording_and_resets_to_it() {
     page.open_url("playground", link);
     assert!(page.is_playground() && page.player.playback.is_playing);
     assert_eq!(page.position(), moment);
-    page.send(Play::PartitionOrHeal);
+    page.send(Client::PartitionOrHeal);
     page.play_until("[data-testid=status]", "All logs match");
-    page.send(Play::Send(ClientId(0), ClientCommand::Write));
+    page.send(Client::Send(ClientId(0), ClientCommand::Write));
     page.play_until(".pg-response", "OK");
     page.send(Play::Reset);
     assert_eq!(page.position(), moment);
@@ -296,7 +301,7 @@ fn recording_that_the_playground_cannot_continue_opens_with_log_and_form() {
         teacher.apply_action(fault);
         let mut page = Page::new_playground(true, false);
         page.open_url("playground", teacher.player.share_fragment().unwrap());
-        assert_eq!(page.route.name(), "embedded");
+        assert_eq!(page.route.id().name(), "embedded");
         assert!(page.dom().has(".logs") && page.dom().has(".client-form"));
     }
 }

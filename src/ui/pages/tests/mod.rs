@@ -6,6 +6,7 @@ mod compare;
 mod controls;
 mod decision;
 mod dom;
+mod every_screen;
 mod faults;
 mod fuzz;
 mod glossary;
@@ -20,28 +21,33 @@ mod log_editor;
 mod logs_view;
 mod majority;
 mod member_view;
+mod navigation;
 mod new_cluster;
 mod playground;
 mod puzzle;
+mod recent_runs;
 mod reload;
 mod rendering;
 mod restore_drill;
 mod scheduler;
+mod tab;
 mod titles_and_links;
 mod why;
 
-use super::{EmbedRoute, IncidentRoute, LessonRoute, Page, SubmissionsRoute};
-use crate::cluster::{OperationId, WorldOptions};
+use super::{EmbedRoute, IncidentRoute, Page, SubmissionsRoute};
+use crate::cluster::{ClientId, OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::timeline::{Position, Session, StepFilter};
 use crate::ui::components::chart::Gesture;
 use crate::ui::layout;
 use crate::ui::player::{Control, Effect, Navigation, PlayerMessage, Speed, ViewId, dispatcher};
+use crate::ui::router::{Location, RouteId};
 use crate::ui::scheduler::FrameSchedule;
+use crate::ui::tools::client::Message as Client;
 use crate::ui::tools::inspector::keys;
 use crate::ui::tools::timeline::Message as Time;
 use crate::ui::tools::{
-    self, Message, cluster_export, console, inspector, planner, request_form, settings, stage,
+    self, Message, cluster_export, console, inspector, planner, settings, stage,
 };
 use crate::view::cluster_export::ExportTarget;
 use crate::view::commands::{Command, CommandTarget};
@@ -50,7 +56,10 @@ use crate::view::playground::ClientCommand;
 use crate::words::Language;
 use std::cell::RefCell;
 use std::rc::Rc;
+use tab::Tab;
 use yew::Callback;
+
+const A: ClientId = ClientId(0);
 
 /// Returns a page that is playing a new simulation run with a fixed seed.
 fn new_page(members: usize) -> Page {
@@ -60,6 +69,7 @@ fn new_page(members: usize) -> Page {
 impl Page {
     fn send(&mut self, message: impl Into<Message>) {
         self.update(message.into());
+        self.settle();
     }
 
     /// Plays the simulation for `wall_us` microseconds of wall-clock time, with no limit on CPU time.
@@ -114,7 +124,7 @@ impl Page {
 
     /// Draws a line around `members`.
     fn cut_off(&mut self, members: Vec<NodeId>) {
-        let mut rest = self.player.frame.member_ids.to_vec();
+        let mut rest = self.player.frame().member_ids.to_vec();
         rest.retain(|id| !members.contains(id));
         self.send(stage::Message::Split(rest, members));
     }
@@ -170,16 +180,19 @@ fn a_step_back_undoes_a_step_and_an_action() {
     for _ in 0..30 {
         page.send(Time::Step(StepFilter::Step, true));
     }
-    let (before, shown) = (page.player.session.steps(), page.player.frame.event_count);
-    page.send(request_form::Message::Send(ClientCommand::Write));
-    let answers = |page: &Page| page.tools.request_form.rows.len();
+    let (before, shown) = (page.player.session.steps(), page.player.frame().event_count);
+    page.send(Client::Send(A, ClientCommand::Write));
+    let answers = |page: &Page| page.tools.client.rows.len();
     assert_eq!(answers(&page), 1);
     page.send(Time::Step(StepFilter::Step, true));
     for _ in 0..2 {
         page.send(Time::Step(StepFilter::Step, false));
     }
     assert_eq!(page.player.session.steps(), before);
-    assert_eq!((page.player.frame.event_count, answers(&page)), (shown, 0));
+    assert_eq!(
+        (page.player.frame().event_count, answers(&page)),
+        (shown, 0)
+    );
     page.send(Time::Step(StepFilter::Step, true));
     assert_eq!(answers(&page), 1, "stepping forward replays the put");
 }
@@ -189,7 +202,7 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     let mut page = new_page(5);
     page.send(fixed_speed(12));
     page.send(Time::SetStepFilter(Some(StepFilter::Election)));
-    page.send(request_form::Message::SetKey("colour".to_owned()));
+    page.send(Client::SetKey(A, "colour".to_owned()));
     page.send(PlayerMessage::SetEndpoint(NodeId(4)));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::OpenView(ViewId::Checks));
@@ -200,16 +213,16 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     assert_eq!((page.layout.overlay, page.layout.sheet_area), (None, None));
     assert_eq!(page.focus_selector(), Some("[data-press=play]"));
     assert_eq!(page.player.session.seed(), 42);
-    assert_eq!(page.player.frame.members.len(), 3);
+    assert_eq!(page.player.frame().members.len(), 3);
     assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
     assert!(page.player.playback.is_playing);
-    assert_eq!(page.player.selected_member, NodeId(1));
-    assert_eq!(page.player.endpoint, NodeId(1));
-    assert!(page.tools.cards.target.is_none());
+    assert_eq!(page.player.selected_member(), NodeId(1));
+    assert_eq!(page.player.endpoint(), NodeId(1));
+    assert!(page.tools.cards.target().is_none());
 
     assert_eq!(page.player.playback.speed, Speed::from_index(12));
     assert_eq!(page.tools.timeline.step_filter, Some(StepFilter::Election));
-    assert_eq!(page.tools.request_form.key, "colour");
+    assert_eq!(page.tools.client.settings.key(A), "colour");
     assert_eq!(page.layout.inspector_tab, ViewId::Checks);
 }
 
@@ -221,9 +234,9 @@ fn escape_closes_one_thing_at_a_time() {
     page.send(layout::Message::Escape);
     assert_eq!(page.layout.overlay, None);
     assert_eq!(page.focus_selector(), Some("#help"));
-    assert!(page.tools.cards.target.is_some());
+    assert!(page.tools.cards.target().is_some());
     page.send(layout::Message::Escape);
-    assert!(page.tools.cards.target.is_none());
+    assert!(page.tools.cards.target().is_none());
 }
 
 #[test]
@@ -256,7 +269,7 @@ fn trying_a_partition_keeps_the_planner_open() {
     let mut page = new_page(3);
     page.send(toggle(ViewId::Planner));
     page.send(planner::Message::SimulateSplit(vec![3, 3]));
-    assert_eq!(page.player.frame.partition_groups.len(), 2);
+    assert_eq!(page.player.frame().partition_groups.len(), 2);
     assert!(page.player.playback.is_playing && page.layout.is_open(ViewId::Planner));
 }
 
@@ -297,7 +310,7 @@ fn console_responds_immediately_while_paused() {
 fn evidence_and_why_links_open_their_inspector_tabs() {
     let mut page = new_page(3);
     page.advance(1_000_000);
-    page.send(request_form::Message::Send(ClientCommand::Write));
+    page.send(Client::Send(A, ClientCommand::Write));
     page.advance(500_000);
     page.send(Navigation::OpenView(ViewId::Checks));
     page.send(Navigation::ShowOperation(OperationId(1)));
@@ -312,7 +325,7 @@ fn evidence_and_why_links_open_their_inspector_tabs() {
 fn keys_tab_stays_open_when_another_member_is_selected() {
     let mut page = new_page(3);
     page.advance(1_000_000);
-    page.send(request_form::Message::Send(ClientCommand::Write));
+    page.send(Client::Send(A, ClientCommand::Write));
     page.advance(500_000);
     page.send(Navigation::OpenView(ViewId::Keys));
     assert_eq!(page.tools.inspector.key_count(), 1);
@@ -363,11 +376,11 @@ fn frame_rate_follows_the_main_view_regardless_of_other_panels() {
 fn language_change_updates_the_side_panels() {
     let mut page = new_page(3);
     page.send(Time::TogglePlay);
-    let english = page.player.side_panel_frame.status_line.clone();
+    let english = page.player.side_panel_frame().status_line.clone();
     page.send(layout::Message::SetLanguage(Language::Portuguese));
-    assert_ne!(*page.player.side_panel_frame.status_line, *english);
+    assert_ne!(*page.player.side_panel_frame().status_line, *english);
     page.send(layout::Message::SetLanguage(Language::English));
-    assert_eq!(*page.player.side_panel_frame.status_line, *english);
+    assert_eq!(*page.player.side_panel_frame().status_line, *english);
 }
 
 #[test]
@@ -375,7 +388,7 @@ fn page_renders_without_a_browser() {
     let mut page = new_page(5);
     page.advance(2_000_000);
     let dom = page.dom();
-    let leader = page.player.frame.vitals.leader;
+    let leader = page.player.frame().vitals.leader;
     assert!(leader.is_some());
     let roles = dom.member_roles();
     assert_eq!(roles.iter().filter(|role| **role == "leader").count(), 1);

@@ -46,11 +46,11 @@ fn a_partition_from_the_planner_accepts_writes_only_with_a_majority() {
 #[test]
 fn first_cluster_is_unedited_and_uses_etcd_3_6_except_in_an_embed() {
     let workbench = Page::default_workbench();
-    assert!(workbench.player.is_unedited_first_run());
+    assert!(workbench.is_initial_run());
     for (page, version) in [
         (workbench, EtcdVersion::V3_6),
         (Page::new_playground(false, false), EtcdVersion::V3_6),
-        (Page::embedded_workbench(), EtcdVersion::V3_5),
+        (Tab::open("?show=console").page, EtcdVersion::V3_5),
     ] {
         assert_eq!(page.player.session.etcd_version(), version);
     }
@@ -76,7 +76,7 @@ fn every_kind_of_cluster_starts_with_etcd_3_6_unless_3_5_is_chosen() {
             }
             page.send(kind.clone());
             page.send(Start);
-            assert_eq!(page.player.run_generation, 1, "{kind:?}");
+            assert_eq!(page.player.run_generation(), 1, "{kind:?}");
             while page.player.session.undo() {}
             assert_eq!(page.player.session.etcd_version(), version, "{kind:?}");
             page.send(toggle(ViewId::Settings));

@@ -12,7 +12,7 @@ const MOVES: &str = "[data-testid=moves]";
 fn puzzle_counts_moves_and_undo_decrements_the_count() {
     let mut page = lesson_page("two-leaders");
     let leader = page.leader_id();
-    let mut members = page.player.frame.member_ids.iter().copied();
+    let mut members = page.player.frame().member_ids.iter().copied();
     let other = members.find(|id| *id != leader);
     assert_eq!(page.text(MOVES), "Your moves: 0");
     page.send(PlayerMessage::ToggleFault(Command::Crash, other.unwrap()));

@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::script::SCENARIOS;
-use crate::ui::pages::{SavedPosition, UrlParameters};
+use crate::ui::pages::SavedPosition;
+use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::{scenarios, share};
 
 /// Returns the state that the app keeps in browser storage: the run's recording in Base64, and the playback position.
@@ -13,7 +14,18 @@ pub(super) fn saved_state(page: &Page) -> (String, Option<SavedPosition>) {
 }
 
 impl Page {
-    fn finish_opening(&mut self) {
+    pub(super) fn restore_saved_run(&mut self, code: String, position: Option<SavedPosition>) {
+        let state = position.map(|it| it.to_text()).unwrap_or_default();
+        self.open_stored_run(StoredRun {
+            slot: RunSlot::Workbench,
+            code,
+            state,
+            has_user_actions: true,
+        });
+        self.refresh();
+    }
+
+    pub(super) fn finish_opening(&mut self) {
         while self.tools.share.replay_progress().is_some() {
             self.send(share::Message::ContinueOpening(10_000));
         }
@@ -99,34 +111,30 @@ fn run_without_a_scenario_has_none_after_a_reload() {
 
 #[test]
 fn invalid_link_falls_back_to_the_saved_run() {
-    let mut previous = new_page(3);
-    previous.advance(1_000_000);
-    previous.send(Time::SeekByTenthOfWindow(false));
-    let (code, at) = saved_state(&previous);
-    let mut page = new_page(5);
-    page.offer_last_run(&code, at.as_ref());
-    page.send(share::Message::OpenRun("#r=AAAA".to_owned()));
-    page.finish_opening();
-    assert_eq!(page.position(), previous.position());
-    assert_eq!(page.player.session.end(), previous.player.session.end());
+    for (url, link) in [("?workbench", "#r=AAAA"), ("", "?playground=home#r=AAAA")] {
+        let mut tab = Tab::open(url);
+        tab.write("mine");
+        tab.send(Navigation::Press(Control::Step(false)));
+        let before = (tab.position(), tab.player.session.end());
+        tab.follow_link(link);
+        assert_eq!((tab.position(), tab.player.session.end()), before);
+        assert!(tab.tools.share.error().is_some() && !tab.has_notice());
+        assert_eq!(tab.url(), url);
+    }
 }
 
 #[test]
 fn url_parameters_apply_to_a_fresh_run_if_the_saved_one_is_corrupt() {
-    let open = |code: &str| {
-        let mut fresh = new_page(3);
-        let slow = UrlParameters::parse([("speed".to_owned(), "1/50".to_owned())]);
-        fresh.url_parameters = Some(slow);
-        fresh.restore_saved_run(code.to_owned(), None);
-        fresh
-    };
-    let damaged = open("damaged");
-    let error = damaged.tools.share.error().expect("restoring fails");
-    assert_contains(error, "Could not restore");
-    assert_eq!(damaged.url_parameters, None, "they are applied");
-    // While a saved run is still being opened, the URL parameters stay pending.
-    let mut long = new_page(5);
-    long.advance(30_000_000);
-    let opening = open(&saved_state(&long).0);
-    assert!(opening.tools.share.replay_progress().is_some() && opening.url_parameters.is_some());
+    let mut tab = Tab::open("");
+    tab.local.insert("quorum.run", "damaged");
+    tab.follow_link("?workbench&speed=1/50");
+    assert_contains(tab.tools.share.error().unwrap(), "Could not restore");
+    assert_eq!(tab.player.playback.speed.label(), "1/50×");
+    tab.reload();
+    assert_eq!(tab.tools.share.error(), None, "it is not retried");
+    assert_eq!(tab.recent_labels(), ["Unreadable run"]);
+    // They also wait for a run that takes long to open.
+    tab.advance(100_000_000);
+    tab.follow_link("?workbench&speed=1/20");
+    assert_eq!(tab.player.playback.speed.label(), "1/20×");
 }

@@ -11,7 +11,7 @@ impl Page {
     /// Presses the given keyboard shortcuts in order. Panics if a key is not bound.
     pub(super) fn press_keys(&mut self, keys: &[&str]) {
         for key in keys {
-            let action = shortcut_message(key, FocusKind::Page, self.player.selected_member);
+            let action = shortcut_message(key, FocusKind::Page, self.player.selected_member());
             self.send(action.unwrap_or_else(|| panic!("{key} does nothing")));
         }
     }
@@ -34,10 +34,10 @@ impl Page {
 
     /// Advances the simulation until there is a leader, and returns the leader's ID.
     pub(super) fn await_leader(&mut self) -> u64 {
-        while self.player.frame.vitals.leader.is_none() {
+        while self.player.frame().vitals.leader.is_none() {
             self.advance(10_000);
         }
-        self.player.frame.vitals.leader.unwrap().0
+        self.player.frame().vitals.leader.unwrap().0
     }
 
     /// Fills in and submits the request form. `endpoint` is the ID of the member that receives the request.
@@ -48,10 +48,10 @@ impl Page {
         value: &str,
         endpoint: u64,
     ) {
-        self.send(request_form::Message::SetKey(key.to_owned()));
-        self.send(request_form::Message::SetValue(value.to_owned()));
+        self.send(Client::SetKey(A, key.to_owned()));
+        self.send(Client::SetValue(A, value.to_owned()));
         self.send(PlayerMessage::SetEndpoint(NodeId(endpoint)));
-        self.send(request_form::Message::Send(command));
+        self.send(Client::Send(A, command));
     }
 
     pub(super) fn await_response(&mut self) {

@@ -26,10 +26,10 @@ impl Page {
     /// Runs a command, and plays until it has ended and etcd has had time to elect a leader.
     fn run_and_settle(&mut self, line: &str) {
         self.run_command(line);
-        self.settle();
+        self.finish_command();
     }
 
-    fn settle(&mut self) {
+    fn finish_command(&mut self) {
         let settled = self.player.session.now().after(700_000);
         for _ in 0..2_000 {
             if self.player.session.now() >= settled && !self.tools.console.is_busy() {
@@ -69,7 +69,7 @@ impl Page {
         let edited = EditorMessage::SetText(text.replace(from, to));
         self.send(console::Message::Editor(edited));
         self.send(console::Message::Editor(EditorMessage::Save));
-        self.settle();
+        self.finish_command();
     }
 
     /// Does the current task as its text says.
@@ -142,7 +142,7 @@ fn snapshot_without_certificates_does_not_count_and_can_be_interrupted() {
     (0..100).for_each(|_| page.frame_after(100_000));
     assert!(page.tools.console.is_busy(), "{}", page.console_text());
     page.send(console::Message::Interrupt);
-    page.settle();
+    page.finish_command();
     page.assert_phase(StepPhase::Doing);
     page.follow_the_text();
     page.assert_phase(SOLVED);

@@ -53,17 +53,17 @@ fn side_panels_are_throttled_under_steady_load() {
     page.frame_schedule = FrameSchedule::with_empty_budget(false);
     page.send(fixed_speed(9));
     let lags =
-        |page: &Page| page.player.side_panel_frame.event_count < page.player.frame.event_count;
+        |page: &Page| page.player.side_panel_frame().event_count < page.player.frame().event_count;
     let mut lagged = false;
     // The first election, in frames of 20 ms.
     for _ in 0..40 {
         page.frame_after(20_000);
-        assert_eq!(page.player.frame.event_count, page.player.session.steps());
+        assert_eq!(page.player.frame().event_count, page.player.session.steps());
         assert!(
             page.player
-                .frame
+                .frame()
                 .time
-                .since(page.player.side_panel_frame.time)
+                .since(page.player.side_panel_frame().time)
                 < 260_000
         );
         lagged |= lags(&page);
@@ -74,11 +74,12 @@ fn side_panels_are_throttled_under_steady_load() {
     }
     page.send(Time::TogglePlay);
     assert_eq!(
-        page.player.side_panel_frame, page.player.frame,
+        page.player.side_panel_frame(),
+        page.player.frame(),
         "after pausing"
     );
     page.send(Time::Step(StepFilter::Step, true));
-    assert_eq!(page.player.side_panel_frame, page.player.frame);
+    assert_eq!(page.player.side_panel_frame(), page.player.frame());
 }
 
 #[test]
@@ -86,7 +87,7 @@ fn side_panels_catch_up_once_the_run_is_idle() {
     let mut page = new_page(3);
     page.frame_schedule = FrameSchedule::with_empty_budget(false);
     page.send(fixed_speed(9));
-    while page.player.side_panel_frame.event_count == page.player.frame.event_count {
+    while page.player.side_panel_frame().event_count == page.player.frame().event_count {
         page.frame_after(20_000);
     }
     // So slow that no more events happen. The speed is set directly, because a UI message would refresh everything.
@@ -97,8 +98,8 @@ fn side_panels_catch_up_once_the_run_is_idle() {
     }
     assert_eq!(page.player.session.steps(), steps);
     assert_eq!(
-        page.player.side_panel_frame.event_count,
-        page.player.frame.event_count
+        page.player.side_panel_frame().event_count,
+        page.player.frame().event_count
     );
 }
 
@@ -143,7 +144,7 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
         page.frame_after(50_000);
     }
     let lasted = page.player.session.now().since(crashed);
-    let WriteAvailability::NoneFor(shown) = page.player.side_panel_frame.vitals.writes else {
+    let WriteAvailability::NoneFor(shown) = page.player.side_panel_frame().vitals.writes else {
         panic!("all members are down");
     };
     assert!(lasted >= 2_000_000, "{lasted}");
@@ -156,7 +157,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
     page.frame_schedule = FrameSchedule::new_throttled(false);
     let upcoming = |page: &Page| {
         let now = page.player.session.now();
-        let mut flights = page.player.frame.messages_in_flight.iter().cloned();
+        let mut flights = page.player.frame().messages_in_flight.iter().cloned();
         flights.find(|flight| flight.sent > now)
     };
     while upcoming(&page).is_none() {
@@ -167,7 +168,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
         page.frame_after(2_000);
     }
     // The message is unchanged once it is sent, so its DOM element is reused.
-    assert!(page.player.frame.messages_in_flight.contains(&first));
+    assert!(page.player.frame().messages_in_flight.contains(&first));
     while upcoming(&page).is_none() {
         page.frame_after(2_000);
     }
@@ -200,20 +201,20 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
             next_frame(&mut page);
         }
         let before = last(&page);
-        page.send(request_form::Message::Send(ClientCommand::Write));
+        page.send(Client::Send(A, ClientCommand::Write));
         let mut early = 0;
         for _ in 0..15 {
             early += usize::from(next_frame(&mut page) < MAX_FRAME_DELAY_MS);
             assert_eq!(
-                page.player.side_panel_frame.event_count,
-                page.player.frame.event_count
+                page.player.side_panel_frame().event_count,
+                page.player.frame().event_count
             );
         }
         assert_eq!(last(&page), before + 1);
         assert!(early >= 3, "{early}");
     }
     page.frame_schedule = FrameSchedule::with_empty_budget(false);
-    page.send(request_form::Message::Send(ClientCommand::Write));
+    page.send(Client::Send(A, ClientCommand::Write));
     let delay_ms = next_frame(&mut page);
     assert_eq!(delay_ms, MAX_FRAME_DELAY_MS, "no early frame under load");
 }
@@ -286,7 +287,8 @@ fn time_slice_ends_at_its_budget_and_pausing_drops_the_rest() {
     page.frame_after(1_000_000);
     assert_eq!(page.position(), paused_at);
     assert_eq!(
-        page.player.frame.event_count, paused_at.step,
+        page.player.frame().event_count,
+        paused_at.step,
         "nothing lags"
     );
 }

@@ -98,6 +98,6 @@ fn keyboard_selection_in_an_embed_focuses_the_card() {
     let mut page = new_page(3);
     page.set_route(&EmbedRoute);
     page.send(stage::Message::SelectNextLink);
-    assert!(page.tools.cards.target.is_some());
+    assert!(page.tools.cards.target().is_some());
     assert!(page.focus_selector().unwrap().contains(".detail-card"));
 }

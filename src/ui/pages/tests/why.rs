@@ -100,7 +100,7 @@ fn certain_entry_explains_why_it_is_not_committed() {
 fn shortcuts_step_between_request_markers_from_the_playhead() {
     let (mut page, leader) = page_after_put(3);
     page.press_keys(&["M"]);
-    assert_eq!(page.player.why_topic, None, "a first write has no marker");
+    assert_eq!(page.player.why.topic(), None, "a first write has no marker");
     for _ in 2..=12 {
         page.send_request(ClientCommand::Write, "name", "ann", leader);
         page.advance(200_000);
@@ -108,7 +108,7 @@ fn shortcuts_step_between_request_markers_from_the_playhead() {
     let selects = |page: &mut Page, key: &str, id: u64| {
         page.press_keys(&[key]);
         let expected = Topic::Operation(OperationId(id));
-        assert_eq!(page.player.why_topic, Some(expected));
+        assert_eq!(page.player.why.topic(), Some(expected));
         let dom = page.dom();
         assert!(dom.has(".tl-selected") && dom.has(".why-details"));
     };

@@ -8,6 +8,7 @@ pub use view::{view, view_just_delivered};
 
 use crate::cluster::Action;
 use crate::raft::NodeId;
+use crate::sim::FlightId;
 use crate::timeline::Position;
 use crate::ui::player::{
     Chunk, Effect, Permission, Player, PlayerMessage, RefreshFrequency, Tool, ViewId,
@@ -36,16 +37,29 @@ pub enum Message {
     SetFault(usize),
 }
 
+/// The open card. A view model is `None` if its subject doesn't exist at the playhead.
+#[derive(Default)]
+enum Card {
+    #[default]
+    Closed,
+    Member(NodeId, Option<MemberCard>),
+    Message {
+        id: FlightId,
+        opened_at: Position,
+        content: Option<MessageCard>,
+    },
+    /// The network's card.
+    Sides(PartitionDraft),
+    /// The card of a link or a client, which has only the selection's commands.
+    Commands(CommandTarget),
+}
+
 #[derive(Default)]
 #[non_exhaustive]
 pub struct State {
-    /// The subject of the open card.
-    pub target: Option<CommandTarget>,
-    member: Option<MemberCard>,
-    message: Option<MessageCard>,
-    /// The position at which the card was opened.
-    opened_at: Option<Position>,
-    draft: PartitionDraft,
+    card: Card,
+    /// The message that the paused *Logs* view explains while no card is open.
+    just_delivered: Option<MessageCard>,
 }
 
 impl Tool for State {
@@ -55,15 +69,20 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Toggle(target, by_keyboard) if self.target != Some(target) => {
+            Message::Toggle(target, by_keyboard) if self.target() != Some(target) => {
                 return self.open(target, by_keyboard, player);
             }
             Message::MoveMember(..) | Message::SetSides(_) | Message::SetFault(_) => {
                 player.error = None;
-                return self.draft.edit(message);
+                if let Card::Sides(draft) = &mut self.card {
+                    draft.edit(message);
+                }
+                return;
             }
             Message::PartitionOrHeal if self.is_choosing_sides() => {
-                if !self.draft.apply(player) {
+                if let Card::Sides(draft) = &mut self.card
+                    && !draft.apply(player)
+                {
                     return;
                 }
             }
@@ -77,7 +96,7 @@ impl Tool for State {
             Message::Toggle(..) | Message::Close => player.error = None,
         }
         // After a click, the focus is not in the card and stays where it is.
-        player.emit(Effect::Focus(match self.target {
+        player.emit(Effect::Focus(match self.target() {
             Some(CommandTarget::Network) | None => ":focus, [data-press=network]",
             Some(CommandTarget::Message(_)) => ":focus, [data-press=play]",
             _ => ":focus, .worker[aria-pressed=true], .member[data-last-selected]",
@@ -86,59 +105,80 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
-        (self.member, self.message) = (None, None);
-        match self.target {
-            Some(CommandTarget::Member(id)) => {
-                self.member = player
-                    .frame
-                    .member(id)
-                    .map(|it| MemberCard::new(&player.session, it))
+        let session = &player.session;
+        self.just_delivered = None;
+        match &mut self.card {
+            Card::Member(id, content) => {
+                *content = player
+                    .frame()
+                    .member(*id)
+                    .map(|it| MemberCard::new(session, it))
             }
-            Some(CommandTarget::Message(id)) => {
-                self.message = MessageCard::new(&player.session, id)
+            Card::Message { id, content, .. } => *content = MessageCard::new(session, *id),
+            Card::Sides(draft) if !draft.sides.has_same_members(&player.frame().member_ids) => {
+                *draft = PartitionDraft::new(player)
             }
-            Some(CommandTarget::Network)
-                if !self.draft.sides.has_same_members(&player.frame.member_ids) =>
+            Card::Closed
+                if player.open_views.contains(&ViewId::Logs) && !player.playback.is_playing =>
             {
-                self.draft = PartitionDraft::new(player)
-            }
-            None if player.open_views.contains(&ViewId::Logs) && !player.playback.is_playing => {
-                self.message = MessageCard::just_delivered(&player.session)
+                self.just_delivered = MessageCard::just_delivered(session)
             }
             _ => {}
         }
     }
 
     fn reset(&mut self) {
-        self.target = None;
+        self.card = Card::Closed;
     }
 }
 
 impl State {
+    /// Returns the subject of the open card.
+    pub fn target(&self) -> Option<CommandTarget> {
+        Some(match self.card {
+            Card::Closed => return None,
+            Card::Member(id, _) => CommandTarget::Member(id),
+            Card::Message { id, .. } => CommandTarget::Message(id),
+            Card::Sides(_) => CommandTarget::Network,
+            Card::Commands(target) => target,
+        })
+    }
+
     /// Returns whether the network's card is open, so that a click on a member moves it to another side.
     pub fn is_choosing_sides(&self) -> bool {
-        self.target == Some(CommandTarget::Network)
+        matches!(self.card, Card::Sides(_))
     }
 
     /// Returns whether the card lists a receiver's checks, which make it too tall for the stage.
     pub fn has_checks(&self) -> bool {
-        self.message.as_ref().is_some_and(|it| it.checks.is_some())
+        matches!(&self.card, Card::Message { content: Some(it), .. } if it.checks.is_some())
     }
 
     /// Returns the sides of the partition that is being prepared, if any.
     pub fn draft_sides(&self) -> Option<Vec<Vec<NodeId>>> {
-        self.is_choosing_sides().then(|| self.draft.sides.sides())
+        match &self.card {
+            Card::Sides(draft) => Some(draft.sides.sides()),
+            _ => None,
+        }
     }
 
     fn open(&mut self, target: CommandTarget, by_keyboard: bool, player: &mut Player) {
         let is_valid = if target == CommandTarget::Network {
-            self.draft = PartitionDraft::new(player);
-            player.permits(Permission::Partition) && player.frame.member_ids.len() > 1
+            player.permits(Permission::Partition) && player.frame().member_ids.len() > 1
         } else {
             player.select(target)
         };
-        (self.target, self.opened_at) =
-            (is_valid.then_some(target), Some(player.session.position()));
+        self.card = match target {
+            _ if !is_valid => Card::Closed,
+            CommandTarget::Member(id) => Card::Member(id, None),
+            CommandTarget::Message(id) => Card::Message {
+                id,
+                opened_at: player.session.position(),
+                content: None,
+            },
+            CommandTarget::Network => Card::Sides(PartitionDraft::new(player)),
+            CommandTarget::Link(..) | CommandTarget::Client(_) => Card::Commands(target),
+        };
         player.playback.is_playing &= !matches!(target, CommandTarget::Message(_));
         if by_keyboard {
             player.emit(Effect::Focus(".detail-card, .inspector-body .btn"));
@@ -146,18 +186,20 @@ impl State {
     }
 
     pub fn close(&mut self, player: &mut Player) {
-        // Elsewhere the message stays selected, so that the inspector can show what became of it.
-        if matches!(self.target.take(), Some(CommandTarget::Message(_))) && player.is_playground {
-            let member = CommandTarget::Member(player.selected_member);
+        // Otherwise the message stays selected, so that the inspector can show what became of it.
+        if matches!(std::mem::take(&mut self.card), Card::Message { .. })
+            && !player.policy.has_inspector_commands
+        {
+            let member = CommandTarget::Member(player.selected_member());
             player.modify_selection(|selection| selection.target = member);
         }
     }
 
     /// Closes a message's card once playback resumes or moves to where the message is not in flight.
     pub fn close_if_outdated(&mut self, player: &mut Player) {
-        if let Some(CommandTarget::Message(id)) = self.target
+        if let Card::Message { id, opened_at, .. } = self.card
             && (player.playback.is_playing
-                || self.opened_at != Some(player.session.position())
+                || opened_at != player.session.position()
                     && player
                         .session
                         .world()

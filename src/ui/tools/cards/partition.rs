@@ -37,7 +37,7 @@ pub(super) struct PartitionDraft {
 impl PartitionDraft {
     /// Starts from the network as it is. A suggested partition could solve a puzzle.
     pub fn new(player: &Player) -> PartitionDraft {
-        let frame = &player.frame;
+        let frame = player.frame();
         let learners: Vec<NodeId> = frame
             .members
             .iter()
@@ -89,7 +89,7 @@ impl PartitionDraft {
             .sides
             .sides()
             .first()
-            .map(|side| player.frame.names.member(side[0]));
+            .map(|side| player.frame().names.member(side[0]));
         let first = first.unwrap_or_default();
         let offered = FAULTS
             .iter()

@@ -1,6 +1,6 @@
 //! Renders the open card.
 
-use super::{Message, State};
+use super::{Card, Message, State};
 use crate::ui::browser::media_matches;
 use crate::ui::components::{
     button, close_button, direction_picker, is_action_bar_command, target_name,
@@ -22,38 +22,38 @@ const COMPACT_QUERY: &str = "(width < 40em), (height < 26em)";
 
 /// Renders the open card, if any. `more` has the screen's own buttons.
 pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
-    let (target, names) = (state.target?, &player.frame.names);
+    let (target, names) = (state.target()?, &player.frame().names);
     let mut title = target_name(target, names);
-    let (note, body, actions) = match target {
-        CommandTarget::Member(_) => {
-            let card = state.member.as_ref()?;
+    let (note, body, actions) = match &state.card {
+        Card::Member(_, content) => {
+            let card = content.as_ref()?;
             (
                 card.member.note,
                 Some(view_member(card, player)),
                 &card.actions[..],
             )
         }
-        CommandTarget::Message(_) => {
-            let card = state.message.as_ref()?;
+        Card::Message { content, .. } => {
+            let card = content.as_ref()?;
             title = card.message.kind.to_owned();
             ("", Some(view_message(card)), &card.actions[..])
         }
-        CommandTarget::Network => {
+        Card::Sides(draft) => {
             title = tr!("cut.title").to_owned();
             // The lines alone don't show that members on opposite ends of the ring share a side.
-            let sides = names.partition_announcement(&state.draft.sides.sides());
+            let sides = names.partition_announcement(&draft.sides.sides());
             (
                 "",
                 Some(html! { <><p>{tr!("cut.hint")}</p><div class="dim">{sides}</div></> }),
                 &[][..],
             )
         }
-        CommandTarget::Link(from, to) => (
+        &Card::Commands(CommandTarget::Link(from, to)) => (
             "",
-            Some(direction_picker(player.selection.direction, from, to)),
+            Some(direction_picker(player.selection().direction, from, to)),
             &[][..],
         ),
-        CommandTarget::Client(_) => ("", None, &[][..]),
+        Card::Commands(_) | Card::Closed => ("", None, &[][..]),
     };
     let more = Some(more).filter(|_| !state.is_choosing_sides());
     let (in_head, in_actions) = if media_matches(COMPACT_QUERY) {
@@ -67,13 +67,13 @@ pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
             // It scrolls if there are many keys.
             if let Some(body) = body { <div class="card-body" tabindex="0">{body}</div> }
             <div class="card-actions">
-                if state.is_choosing_sides() { {state.draft.view_actions(player)} } else { {view_actions(actions, player)}{in_actions} }
+                if let Card::Sides(draft) = &state.card { {draft.view_actions(player)} } else { {view_actions(actions, player)}{in_actions} }
             </div>
         </section>
     })
 }
 
-/// Renders a card's own `actions`, and the selection's other main commands, which the playground doesn't support.
+/// Renders a card's own `actions`, and the selection's other main commands if the policy has them.
 fn view_actions(actions: &[CardAction], player: &Player) -> Html {
     use Command::{Crash, Drop, Isolate, Rejoin, Restart, TimeOut};
     let permitted = actions
@@ -86,14 +86,17 @@ fn view_actions(actions: &[CardAction], player: &Player) -> Html {
             Message::Act(Box::new(it.action.clone())),
         )
     });
-    let selection = &player.selection;
+    let selection = player.selection();
     let others = selection.commands.iter().filter(|it| {
         let is_own = !actions.is_empty()
             && matches!(
                 it.command,
                 Crash | Restart | Isolate | Rejoin | TimeOut | Drop
             );
-        is_action_bar_command(it) && it.refused.is_none() && !is_own && !player.is_playground
+        is_action_bar_command(it)
+            && it.refused.is_none()
+            && !is_own
+            && player.policy.has_inspector_commands
     });
     let others = others.map(|it| {
         button(
@@ -107,7 +110,7 @@ fn view_actions(actions: &[CardAction], player: &Player) -> Html {
 
 fn view_member(card: &MemberCard, player: &Player) -> Html {
     let member = &card.member;
-    let vote = member.voted_for.map(|id| player.frame.names.member(id));
+    let vote = member.voted_for.map(|id| player.frame().names.member(id));
     html! {
         <>
             <dl>
@@ -130,11 +133,11 @@ fn view_member(card: &MemberCard, player: &Player) -> Html {
 
 /// Renders the message that was just delivered while playback is paused, unless a card is open.
 pub fn view_just_delivered(state: &State, player: &Player) -> Html {
-    let Some(card) = state.message.as_ref().filter(|_| state.target.is_none()) else {
+    let Some(card) = &state.just_delivered else {
         return Html::default();
     };
     let [from, to] =
-        [card.message.from, card.message.to].map(|it| player.frame.names.address_name(it));
+        [card.message.from, card.message.to].map(|it| player.frame().names.address_name(it));
     html! {
         <section class="just-delivered card-body" tabindex="0" aria-label={card.message.kind}>
             <h2>{card.message.kind}<span>{format!("{from} → {to}")}</span></h2>

@@ -1,7 +1,9 @@
-//! The playground's two client cards, in the upper corners of the stage (cluster diagram).
+//! The named clients: their cards in the upper corners of the stage, and the list of their requests.
 
+use super::form::ClientForm;
+use super::request_list::view_request_list;
 use super::{Message, State};
-use crate::ui::components::{ClientForm, ClientInput, on_click, status_color_class};
+use crate::ui::components::{on_click, status_color_class};
 use crate::ui::player::{Permission, Player};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::playground::{CLIENT_IDS, ClientCard, RequestView, TourHighlight};
@@ -13,8 +15,15 @@ use yew::prelude::*;
 /// The maximum width of a key or a value on a card, in monospace columns.
 const MAX_TEXT_WIDTH: usize = 12;
 
-pub fn view_client_cards(state: &State, player: &Player, suggested: Option<TourHighlight>) -> Html {
-    let cards = state.client_cards.iter().map(|card| {
+pub fn view_short_list(state: &State, player: &Player) -> Html {
+    view_request_list(
+        &mut state.rows.iter().map(|row| (row.clone(), Html::default())),
+        player,
+    )
+}
+
+pub fn view_cards(state: &State, player: &Player, suggested: Option<TourHighlight>) -> Html {
+    let cards = state.clients.iter().map(|card| {
         let (is_menu_open, may_send) = (
             state.open_menu == Some(card.id),
             player.permits(Permission::Write),
@@ -24,16 +33,8 @@ pub fn view_client_cards(state: &State, player: &Player, suggested: Option<TourH
         let suggests_retry =
             failed_read.is_some() && suggested == Some(TourHighlight::SerializableRead(card.id));
         let form = ClientForm {
-            id: card.id,
-            letter: Some(card.letter()),
-            key: card.key.clone(),
-            value: card.input.clone(),
-            endpoint: card.via,
-            members: ClientForm::list_members(&player.frame),
-            is_menu_open,
-            may_send,
-            offers_delete: true,
             suggested: suggested.filter(|_| !suggests_retry),
+            ..ClientForm::new(card, state, player)
         };
         memo(ClientCardProps {
             card: card.clone(),
@@ -63,15 +64,10 @@ impl Memo for ClientCardProps {
         } else {
             "second"
         };
-        let edit = |id, input| match input {
-            ClientInput::Key(text) => Message::SetKey(id, text),
-            ClientInput::Value(text) => Message::SetValue(id, text),
-            ClientInput::Endpoint(member) => Message::SetEndpoint(id, member),
-        };
         html! {
             <div class={classes!("pg-client", corner, form.is_menu_open.then_some("open"))} role="group" aria-label={name.clone()}>
                 <b>{name}</b>
-                {form.view(edit)}
+                {form.view()}
                 <div class="pg-result">
                     <p class="pg-response" aria-hidden="true" data-tone={card.response.map(|it| status_color_class(it.1))}>{self.view_response()}</p>
                     if let Some(key) = &self.retry_key {

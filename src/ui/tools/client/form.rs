@@ -1,11 +1,13 @@
 //! A client's controls on every screen: the key and value fields, the endpoint, *Write*, *Read* and their menu.
 
-use super::{input_value, on_click, on_input};
+use super::{Message, State};
 use crate::cluster::ClientId;
 use crate::raft::NodeId;
-use crate::ui::player::{Control, Dispatch, Navigation, SharedFrame, dispatcher};
+use crate::ui::components::{input_value, on_click, on_input};
+use crate::ui::player::{Control, Navigation, Permission, Player, dispatcher};
+use crate::ui::scheduler::Memo;
 use crate::view::RoleView;
-use crate::view::playground::{ClientCommand, KEY, TourHighlight};
+use crate::view::playground::{ClientCard, ClientCommand, KEY, TourHighlight};
 use crate::view::replication::{truncate, truncate_key};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
@@ -15,17 +17,8 @@ const MAX_TEXT_WIDTH: usize = 12;
 /// The `keyCode` of a key that an input method handles. Safari doesn't set `isComposing` for the final Enter.
 const IME_KEY_CODE: u32 = 229;
 
-/// A change to a client's fields.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum ClientInput {
-    Key(String),
-    Value(String),
-    Endpoint(NodeId),
-}
-
 #[derive(PartialEq)]
-pub(crate) struct ClientForm {
+pub(super) struct ClientForm {
     pub id: ClientId,
     /// The client's letter, or `None` if any idle client sends the request.
     pub letter: Option<char>,
@@ -41,21 +34,32 @@ pub(crate) struct ClientForm {
 }
 
 impl ClientForm {
-    /// Returns the value for [`ClientForm::members`].
-    pub fn list_members(frame: &SharedFrame) -> Vec<(NodeId, String, bool)> {
-        let members = frame.members.iter();
-        members
-            .map(|it| (it.id, it.name.clone(), it.role != RoleView::Crashed))
-            .collect()
+    pub fn new(client: &ClientCard, state: &State, player: &Player) -> ClientForm {
+        let members = player.frame().members.iter();
+        ClientForm {
+            id: client.id,
+            letter: player.policy.has_named_clients().then(|| client.letter()),
+            key: client.key.clone(),
+            value: client.input.clone(),
+            endpoint: client.via,
+            members: members
+                .map(|it| (it.id, it.name.clone(), it.role != RoleView::Crashed))
+                .collect(),
+            is_menu_open: state.open_menu == Some(client.id),
+            may_send: player.permits(Permission::Write),
+            offers_delete: true,
+            suggested: None,
+        }
     }
 
     /// Returns a button's `data-press` attribute, such as `write-a`.
     pub fn button_name(&self, name: &str) -> String {
         format!("{name}-{}", char::from(b'a' + self.id.0))
     }
+}
 
-    /// Renders the form. `edit` makes the message for a change to a field.
-    pub fn view<M: Dispatch>(&self, edit: fn(ClientId, ClientInput) -> M) -> Html {
+impl Memo for ClientForm {
+    fn view(&self) -> Html {
         let id = self.id;
         let (key, value) = (
             truncate_key(self.key.trim(), MAX_TEXT_WIDTH),
@@ -86,10 +90,7 @@ impl ClientForm {
         let write = html! { <>{tr!("playground.write")}if self.letter.is_some() { {" "}<span class="pg-value">{value.clone()}</span> }</> };
         let more = label(key!("playground.menu-label"), key!("write.more"));
         let onchange = dispatcher().reform(move |event: Event| {
-            edit(
-                id,
-                ClientInput::Endpoint(NodeId(input_value(&event).parse().unwrap_or(1))),
-            )
+            Message::SetEndpoint(id, NodeId(input_value(&event).parse().unwrap_or(1)))
         });
         html! {
             <div class="client-form">
@@ -97,9 +98,9 @@ impl ClientForm {
                     {for self.members.iter().map(|it| self.view_endpoint_option(it))}
                 </select>
                 <div class="client-fields">
-                    {self.view_field("key", &self.key, label(key!("playground.key-label"), key!("write.key")), on_input(move |text| edit(id, ClientInput::Key(text))))}
+                    {self.view_field("key", &self.key, label(key!("playground.key-label"), key!("write.key")), on_input(move |text| Message::SetKey(id, text)))}
                     {"="}
-                    {self.view_field("value", &self.value, label(key!("playground.value-label"), key!("write.value")), on_input(move |text| edit(id, ClientInput::Value(text))))}
+                    {self.view_field("value", &self.value, label(key!("playground.value-label"), key!("write.value")), on_input(move |text| Message::SetValue(id, text)))}
                 </div>
                 <div class="client-send">
                     {send("write", classes!("primary", highlight(TourHighlight::Write(id))), ClientCommand::Write,
@@ -108,7 +109,7 @@ impl ClientForm {
                         Some(label(key!("playground.read-label"), key!("playground.read"))), tr!("playground.read").into())}
                     <button type="button" class={classes!("btn", "client-more", serializable.filter(|_| !self.is_menu_open))} data-press={self.button_name("menu")}
                         title={more.clone()} aria-label={more} aria-expanded={self.is_menu_open.to_string()}
-                        onclick={on_click(Navigation::Press(Control::ToggleClientMenu(id)))}>{tr!("write.menu")}</button>
+                        onclick={on_click(Message::ToggleMenu(id))}>{tr!("write.menu")}</button>
                 </div>
                 if self.is_menu_open {
                     <div class="client-menu">
@@ -119,7 +120,9 @@ impl ClientForm {
             </div>
         }
     }
+}
 
+impl ClientForm {
     fn view_field(
         &self,
         name: &'static str,

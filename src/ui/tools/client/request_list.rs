@@ -1,6 +1,6 @@
 //! The list of recent requests on every screen. A click on a row replays the request.
 
-use super::{attempt_label, on_click, quorum_dots, status_color_class, term_style};
+use crate::ui::components::{attempt_label, on_click, quorum_dots, status_color_class, term_style};
 use crate::ui::player::{Permission, Player, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
 use crate::view::playground::Response;
@@ -16,13 +16,13 @@ const MAX_RESULT_WIDTH: usize = 18;
 const MAX_VOTER_DOTS: usize = 9;
 
 /// Renders the list. Each row is followed by the screen's own additions to it.
-pub(crate) fn view_request_list(
+pub(super) fn view_request_list(
     rows: &mut dyn Iterator<Item = (RequestRow, Html)>,
     player: &Player,
 ) -> Html {
     let may_replay = player.permits(Permission::ControlPlayback);
     let rows = rows.map(|(row, extra)| {
-        let names = player.frame.names.clone();
+        let names = player.frame().names.clone();
         keyed_memo(
             row.operation.0,
             RequestRowProps {

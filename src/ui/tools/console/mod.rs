@@ -140,7 +140,7 @@ impl State {
             Some(running) if running.process.awaits_input() => "> ".to_owned(),
             Some(_) => String::new(),
             None => {
-                let endpoint = player.scene().names().member(player.endpoint);
+                let endpoint = player.scene().names().member(player.endpoint());
                 let prompt = self.shell.prompt();
                 match self.shell.prompt_directory() {
                     Some(name) => format!(
@@ -202,7 +202,7 @@ impl State {
         };
         self.echo_input(&format!("{}{line}", self.prompt(player)), player);
         // The default endpoint is the member that the user has selected for requests.
-        let member = player.frame.member(player.endpoint);
+        let member = player.frame().member(player.endpoint());
         let endpoint = member.map(|member| member.address.clone());
         self.shell.env.set_endpoint(endpoint);
         self.shell.env.sync_with(player.session.world());
@@ -230,7 +230,7 @@ impl State {
             LineResult::Job(job) => self.run_job_builtin(job, player),
             LineResult::Begun(mut process, reaction) => {
                 // Read the clients from the session, because the displayed frame may predate the last command.
-                let any = || choose_client(&client_views(&player.session), player.endpoint);
+                let any = || choose_client(&client_views(&player.session), player.endpoint());
                 let required = reaction.start.first().and_then(required_client_for);
                 let client = required.unwrap_or_else(any);
                 let action = process.take_action();
@@ -265,7 +265,7 @@ impl State {
             self.accept_search();
             return;
         }
-        let member = player.session.world().member(player.endpoint);
+        let member = player.session.world().member(player.endpoint());
         let server = member.and_then(|member| member.server());
         let keys = server.into_iter().flat_map(|server| server.store().iter());
         let keys: Vec<String> = keys.map(|kv| lossy_text(&kv.key)).collect();

@@ -28,7 +28,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         Some(_) => tr!("console.search").to_owned(),
         None => state.prompt(player),
     };
-    let endpoint = player.session.world().member(player.endpoint);
+    let endpoint = player.session.world().member(player.endpoint());
     let console = memo(ConsoleProps {
         output: state.screen.visible.clone(),
         prompt,
@@ -36,10 +36,10 @@ pub fn view(state: &State, player: &Player) -> Html {
         input: state.input.clone(),
         is_busy: state.is_busy(),
         is_waiting_for_play: state.is_busy() && !player.playback.is_playing,
-        member_ids: player.side_panel_frame.member_ids.clone(),
-        member_names: player.side_panel_frame.names.clone(),
-        endpoint: player.endpoint,
-        has_kubernetes: player.kubernetes.is_some(),
+        member_ids: player.side_panel_frame().member_ids.clone(),
+        member_names: player.side_panel_frame().names.clone(),
+        endpoint: player.endpoint(),
+        has_kubernetes: player.kubernetes().is_some(),
         uses_tls: endpoint.is_some_and(Member::uses_tls),
         etcd_version: player.session.world().etcd_version(),
     });

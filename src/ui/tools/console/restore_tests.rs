@@ -52,7 +52,8 @@ impl Harness {
 
     fn use_machine(&mut self, machine: u64) {
         let world = self.player.session.world();
-        self.player.endpoint = world.member_on_machine(NodeId(machine)).unwrap().id();
+        let member = world.member_on_machine(NodeId(machine)).unwrap().id();
+        self.player.pin_endpoint(member);
         self.refresh();
     }
 
@@ -210,7 +211,8 @@ fn shell_in_another_container_leaves_the_manifests_of_this_machine() {
 /// Returns a console whose `systemctl restart etcd` is waiting for the leader to exit, and the time before it began.
 fn waiting_for_shutdown() -> (Harness, SimTime) {
     let mut page = Harness::new();
-    page.player.endpoint = page.player.session.world().leader().unwrap().id();
+    let member = page.player.session.world().leader().unwrap().id();
+    page.player.pin_endpoint(member);
     let before = page.player.session.now();
     page.advance(100_000);
     page.run_line("systemctl restart etcd");
@@ -224,7 +226,7 @@ fn restart_does_not_continue_on_another_branch() {
     page.player.session.seek(before);
     page.player.session.fork();
     page.play_secs(35);
-    let member = page.player.session.world().member(page.player.endpoint);
+    let member = page.player.session.world().member(page.player.endpoint());
     assert_eq!(member.unwrap().starts(), 1);
 }
 
@@ -232,7 +234,7 @@ fn restart_does_not_continue_on_another_branch() {
 fn interrupt_finishes_a_restart_at_once() {
     let (mut page, _) = waiting_for_shutdown();
     page.send(Message::Interrupt);
-    let member = page.player.session.world().member(page.player.endpoint);
+    let member = page.player.session.world().member(page.player.endpoint());
     assert_eq!(member.unwrap().starts(), 2);
     assert!(!page.console.is_busy());
 }
@@ -246,7 +248,7 @@ fn restore_accounts_for_a_lost_write_only_if_etcd_uses_its_data() {
             "sed -i 's|path: /var/lib/etcd$|path: {path}|' {MANIFEST}; etcdctl get a"
         ));
         assert!(page.player.session.checker().is_violated());
-        assert_eq!(page.player.frame.vitals.violated, is_violated);
+        assert_eq!(page.player.frame().vitals.violated, is_violated);
     }
 }
 

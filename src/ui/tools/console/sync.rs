@@ -37,7 +37,7 @@ impl State {
             .foreground
             .as_ref()
             .is_some_and(ConsoleCommand::is_waiting);
-        player.is_console_waiting = is_waiting && player.session.is_live();
+        player.set_console_waiting(is_waiting && player.session.is_live());
         self.screen.show_up_to_step(player.session.steps());
     }
 

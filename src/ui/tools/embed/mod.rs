@@ -40,6 +40,7 @@ pub enum Message {
     SetPosterEnabled(bool),
     SetStartsPaused(bool),
     SetShowsLogsView(bool),
+    SetIncludesExperiment(bool),
     /// Selects the snippet's format: iframe, custom element or Markdown.
     SetFormat(EmbedFormat),
     /// Reports whether the snippet was copied to the clipboard.
@@ -85,6 +86,9 @@ pub struct State {
     skips_poster: bool,
     starts_paused: bool,
     shows_logs_view: bool,
+    /// The name of the experiment to which the run belongs, if any.
+    pub experiment: Option<String>,
+    omits_experiment: bool,
     format: EmbedFormat,
     copied: Option<bool>,
     scorm_export_result: Option<Result<(), String>>,
@@ -115,6 +119,7 @@ impl Tool for State {
             Message::SetPosterEnabled(poster) => self.skips_poster = !poster,
             Message::SetStartsPaused(paused) => self.starts_paused = paused,
             Message::SetShowsLogsView(shows) => self.shows_logs_view = shows,
+            Message::SetIncludesExperiment(includes) => self.omits_experiment = !includes,
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
             Message::ScormExportFinished(result) => self.scorm_export_result = Some(result),
@@ -132,7 +137,7 @@ impl State {
     pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
         self.run_fragment = Some(player.share_fragment());
         self.embeds_run = embeds_run;
-        self.shows_logs_view = player.view_parameter().is_some();
+        self.shows_logs_view = player.open_views.contains(&ViewId::Logs);
         self.fits_playground = supports_session(&player.session);
         let now = frame(&player.session);
         (self.poster_param, self.poster_svg) = (roles_url_value(&now.members), poster_svg(&now));
@@ -185,7 +190,11 @@ impl State {
         if self.embedded_lesson().is_none() {
             let names = ViewId::EMBEDDABLE.map(|(name, _)| name);
             match self.effective_layout() {
-                EmbedLayout::Playground => parameters.push(("playground", String::new())),
+                EmbedLayout::Playground => {
+                    parameters.push(("playground", String::new()));
+                    let experiment = self.experiment.clone().filter(|_| !self.omits_experiment);
+                    parameters.extend(experiment.map(|name| ("experiment", name)));
+                }
                 EmbedLayout::CustomPanels => {
                     parameters.push(("show", list(&names, &self.hidden_panels(), "stage")))
                 }

@@ -2,7 +2,7 @@
 
 use super::{DEFAULT_HEIGHT_PX, EmbedLayout, Message, State, scorm};
 use crate::lessons::PackagedLesson;
-use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, window_size};
+use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, is_single_file, window_size};
 use crate::ui::components::{
     Dialog, button, close_button, copy_status_text, input_value, on_input, segment_button,
 };
@@ -74,11 +74,7 @@ impl State {
                 Message::SetLayout(page),
             )
         });
-        let is_playground =
-            self.embedded_lesson().is_none() && self.effective_layout() == EmbedLayout::Playground;
         let permissions = Permission::ALL.into_iter().enumerate();
-        let permissions =
-            permissions.filter(|(_, (_, kind))| !is_playground || *kind != Permission::OtherFaults);
         let permissions = permissions.map(|(index, (_, permission))| {
             let name = tr(match permission {
                 Permission::ControlPlayback => key!("embed.time"),
@@ -104,6 +100,9 @@ impl State {
                         <div class="segments">{for pages}</div>
                         if !self.fits_playground { <p class="dim">{tr!("embed.no-playground")}</p> }
                         if self.effective_layout() == EmbedLayout::CustomPanels { {for panels} }
+                        if self.effective_layout() == EmbedLayout::Playground && self.experiment.is_some() {
+                            {checkbox(tr!("embed.experiment"), !self.omits_experiment, Message::SetIncludesExperiment(self.omits_experiment))}
+                        }
                         {checkbox(tr!("embed.logs-view"), self.shows_logs_view, Message::SetShowsLogsView(!self.shows_logs_view))}
                     </fieldset>
                 }
@@ -172,7 +171,7 @@ impl State {
             title: title.clone(),
         };
         let onclick = Callback::from(move |_: MouseEvent| scorm::save_package(&lesson));
-        html! { <button type="button" class="btn" {onclick}>{tr!("embed.package")}</button> }
+        html! { <button type="button" class="btn" disabled={is_single_file()} {onclick}>{tr!("embed.package")}</button> }
     }
 
     /// Renders the result of the last SCORM export, if any.
@@ -180,6 +179,9 @@ impl State {
         match &self.scorm_export_result {
             Some(Ok(())) => html! { <p role="status">{tr!("embed.packed")}</p> },
             Some(Err(error)) => html! { <p class="error" role="alert">{error.clone()}</p> },
+            None if is_single_file() && self.embedded_lesson().is_some() => {
+                html! { <p class="dim">{tr!("share.needs-site")}</p> }
+            }
             None => Html::default(),
         }
     }

@@ -6,6 +6,7 @@ pub use view::{view, view_list_button};
 
 use crate::cluster::Action;
 use crate::ui::player::{Chunk, Effect, Permission, PlaybackHold, Player, Tool, ViewId};
+use crate::ui::storage::RunActions;
 use crate::view::playground::experiments::{EXPERIMENTS, Experiment, ExperimentPrompt};
 use crate::view::playground::{ClientSettings, RequestView};
 use crate::words::tr;
@@ -16,6 +17,8 @@ pub enum Message {
     ToggleList,
     /// Replaces the run with that of the named experiment.
     Start(String),
+    /// Shows the prompts of the named experiment for the current run, or starts it if the run has another setup.
+    Continue(String),
     /// Takes the actions of the prompt's button.
     Act(Vec<Action>),
 }
@@ -47,14 +50,23 @@ impl Tool for State {
             }
             Message::Start(name) => {
                 if let Some(experiment) = Experiment::named(&name) {
-                    player.replace_session(experiment.new_session(), true);
-                    // At a fixed speed, the moments that a prompt is about can pass between two frames.
-                    player.playback.enable_auto_speed();
-                    self.started = Some((name, player.run_generation));
-                    player.emit(Effect::ClusterRestarted);
+                    player.emit(Effect::RestartCluster {
+                        session: Box::new(experiment.new_session()),
+                        with_tour: false,
+                        experiment: Some(name),
+                    });
                     // The prompts refer to the ring.
                     player.emit(Effect::SetStageView(ViewId::Stage));
                     player.emit(Effect::Focus(".pg-experiment .btn, .pg-experiment"));
+                }
+            }
+            Message::Continue(name) => {
+                let setup =
+                    Experiment::named(&name).map(|it| RunActions::new(it.new_session().save()));
+                if setup.is_some_and(|it| RunActions::new(player.session.save()).contains(&it)) {
+                    self.started = Some((name, player.run_generation()));
+                } else {
+                    self.update(Message::Start(name), player);
                 }
             }
             Message::Act(actions) => {
@@ -75,7 +87,7 @@ impl State {
     /// Returns the name of the experiment to which the current run belongs.
     pub fn active_name(&self, player: &Player) -> Option<&str> {
         let (name, generation) = self.started.as_ref()?;
-        (*generation == player.run_generation).then_some(name)
+        (*generation == player.run_generation()).then_some(name)
     }
 
     fn active(&self, player: &Player) -> Option<&'static Experiment> {

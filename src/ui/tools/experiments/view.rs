@@ -3,6 +3,7 @@
 use super::{Message, State};
 use crate::ui::components::{button, close_button, on_click, view_markup};
 use crate::ui::player::{Permissions, Player};
+use crate::ui::router::Location;
 use crate::view::playground::experiments::{EXPERIMENTS, Experiment};
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -12,8 +13,8 @@ pub fn view_list_button(class: &'static str, label: &'static str) -> Html {
     html! { <button type="button" {class} data-press="experiments" onclick={on_click(Message::ToggleList)}>{label}</button> }
 }
 
-/// Renders the list if it is open, or else the current prompt. An embed opens lessons in a new tab.
-pub fn view(state: &State, player: &Player, is_embedded: bool) -> Html {
+/// Renders the list if it is open, or else the current prompt. `link_target` is the `target` of the link to a lesson.
+pub fn view(state: &State, player: &Player, link_target: Option<&'static str>) -> Html {
     if state.is_list_open {
         return view_list(state);
     }
@@ -21,17 +22,19 @@ pub fn view(state: &State, player: &Player, is_embedded: bool) -> Html {
         return Html::default();
     };
     let lesson = experiment.lesson();
-    let url = format!("?lesson={}&lang={}", lesson.name, language().code());
+    let url = Location::of_lesson(lesson.name)
+        .with("lang", language().code())
+        .to_url();
     html! {
         <section class="pg-experiment" key={experiment.name} tabindex="-1" aria-label={experiment.title()} data-step={prompt.step.to_string()}>
             <h2>{experiment.title()}</h2>
             // Another experiment's setup may have faults that the host page doesn't allow.
             if player.permissions == Permissions::default() { {view_list_button("pg-link", tr!("experiment.all"))} }
             <p role="status">
-                {view_markup(&prompt.text, &player.frame.names)}{" "}
+                {view_markup(&prompt.text, &player.frame().names)}{" "}
                 if let Some((label, actions)) = &prompt.button { {button("btn suggested", *label, Message::Act(actions.clone()))} }
                 if prompt.needs_restart { {button("btn", tr!("experiment.again"), Message::Start(experiment.name.to_owned()))} }
-                if prompt.is_conclusion { <a href={url} target={is_embedded.then_some("_blank")}>{lesson.title}</a> }
+                if prompt.is_conclusion { <a href={url} target={link_target}>{lesson.title}</a> }
             </p>
         </section>
     }

@@ -10,7 +10,7 @@ use crate::timeline::BranchId;
 use crate::ui::browser::{capture_svgs, download_image};
 use crate::ui::components::button;
 use crate::ui::layout;
-use crate::ui::player::{Navigation, Player, Tool, ViewId};
+use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId, dispatcher};
 use crate::view::image_export::{
     TimeRange, caption, default_time_range, single_image_svg, storyboard_times,
 };
@@ -23,13 +23,14 @@ use yew::prelude::*;
 const EXCLUDED_SELECTOR: &str =
     "button, .power, .brackets, .focus-ring, .stroke, .wall-text, .flight.selected .frame";
 
-/// A user action in the storyboard editor.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Moves the start (`false`) or the end (`true`) of the storyboard's time range.
     MoveRangeHandle(bool, SimTime),
     /// Sets the caption of the storyboard panel at this index.
     SetPanelCaption(usize, String),
+    /// Reports that there was nothing to capture.
+    CaptureFailed,
 }
 
 /// One of the four images of a storyboard.
@@ -55,6 +56,9 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         let TimeRange { from, to } = &mut self.time_range;
         match message {
+            Message::CaptureFailed => {
+                player.emit(Effect::ReportFailure(tr!("picture.failed").to_owned()))
+            }
             Message::MoveRangeHandle(false, at) => *from = at.min(*to),
             Message::MoveRangeHandle(true, at) => {
                 *to = at.min(player.session.end().time).max(*from)
@@ -87,7 +91,7 @@ impl Tool for State {
             // Keep an edited caption as long as the panel shows the same moment.
             let same = before
                 .iter()
-                .find(|old| old.player.frame.time == at && old.default_caption == caption);
+                .find(|old| old.player.frame().time == at && old.default_caption == caption);
             StoryboardPanel {
                 caption: same.map_or(&caption, |old| &old.caption).clone(),
                 player: Player::new_paused(copy),
@@ -128,7 +132,7 @@ pub enum ImageSource {
 }
 
 /// Renders the share panel's buttons for saving an image, opening the storyboard and printing.
-pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
+pub fn view_export_buttons(player: &Player, source: ImageSource, offers_storyboard: bool) -> Html {
     let has_image = source != ImageSource::Unavailable;
     let name = format!("quorum-{}", names::format_seconds(player.session.now()));
     let title = player.status_line_text();
@@ -145,23 +149,29 @@ pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
                     drawing.ground = "white".to_owned();
                     single_image_svg(&drawing, &title)
                 }),
-            _ => capture_svgs(".page .stagewrap", EXCLUDED_SELECTOR)
+            _ => capture_svgs("#app .page :is(.stagewrap, .stage)", EXCLUDED_SELECTOR)
                 .first()
                 .map(|drawing| single_image_svg(drawing, &title)),
         };
-        if let Some(svg) = svg {
-            download_image(format!("{name}.{extension}"), svg);
-        }
+        save_image(format!("{name}.{extension}"), svg);
     };
     html! {
         <div class="row">
             if has_image {
                 {view_save_buttons(tr!("picture.save"), save)}
-                {button("btn", tr!("picture.strip"), Navigation::OpenView(ViewId::Storyboard))}
+                if offers_storyboard { {button("btn", tr!("picture.strip"), Navigation::OpenView(ViewId::Storyboard))} }
             }
             {button("btn", tr!("picture.print"), layout::Message::Print)}
             {still}
         </div>
+    }
+}
+
+/// Downloads a captured image, or reports that there is none.
+fn save_image(name: String, svg: Option<String>) {
+    match svg {
+        Some(svg) => download_image(name, svg),
+        None => dispatcher().emit(Message::CaptureFailed),
     }
 }
 

@@ -1,8 +1,8 @@
 //! Renders the storyboard editor, which replaces the stage, and the timeline handles that set its time range.
 
-use super::{EXCLUDED_SELECTOR, Message, State, view_save_buttons};
+use super::{EXCLUDED_SELECTOR, Message, State, save_image, view_save_buttons};
 use crate::sim::SimTime;
-use crate::ui::browser::{capture_svgs, download_image};
+use crate::ui::browser::capture_svgs;
 use crate::ui::components::{button, close_button, on_input};
 use crate::ui::layout;
 use crate::ui::player::{Navigation, Player, ViewId};
@@ -20,7 +20,7 @@ const SLIDER_STEPS: u32 = 500;
 /// Renders the storyboard editor. `view_stage` renders the stage (cluster diagram) of one panel.
 pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
     let captions: Vec<(String, String)> = { state.storyboard_panels.iter() }
-        .map(|panel| (panel.player.frame.time.to_string(), panel.caption.clone()))
+        .map(|panel| (panel.player.frame().time.to_string(), panel.caption.clone()))
         .collect();
     let [from, to] = [state.time_range.from, state.time_range.to].map(names::format_seconds);
     let save = move |extension: &str| {
@@ -31,9 +31,10 @@ pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
             time,
             sentence: caption,
         });
-        if let Some(file) = storyboard_svg(&panels.collect::<Vec<_>>()) {
-            download_image(format!("quorum-{from}-{to}.{extension}"), file);
-        }
+        save_image(
+            format!("quorum-{from}-{to}.{extension}"),
+            storyboard_svg(&panels.collect::<Vec<_>>()),
+        );
     };
     let field = |index: usize, caption: &str| {
         let oninput = on_input(move |text| Message::SetPanelCaption(index, text));
@@ -63,7 +64,7 @@ pub fn view_figures(
             <figure>
                 <div class="scaled">{view_stage(&panel.player)}</div>
                 <figcaption>
-                    <p class="row between"><b>{index + 1}</b><span class="dim">{panel.player.frame.time.to_string()}</span></p>
+                    <p class="row between"><b>{index + 1}</b><span class="dim">{panel.player.frame().time.to_string()}</span></p>
                     {caption(index, &panel.caption)}
                 </figcaption>
             </figure>
@@ -90,7 +91,7 @@ pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
     };
     let (from, to) = (state.time_range.from, state.time_range.to);
     let ticks = state.storyboard_panels.iter().map(
-        |panel| html! { <u style={format!("left:{}%", percent(panel.player.frame.time))}></u> },
+        |panel| html! { <u style={format!("left:{}%", percent(panel.player.frame().time))}></u> },
     );
     let frame = format!("left:{}%;right:{}%", percent(from), 100.0 - percent(to));
     [

@@ -18,6 +18,7 @@ use crate::incident::{Incident, IncidentMember, ReadError, Reader, mask, stamp, 
 use crate::incident::{MAX_FILES, MAX_LINK_CHARS, MAX_TOTAL_BYTES};
 use crate::ui::browser::{AbortHandle, FileEvent, base_url, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
+use crate::ui::router::{Location, RouteId};
 use crate::ui::scheduler::Shared;
 use crate::view::incident::{IncidentScene, IncidentViewModel, replay};
 use crate::words::tr;
@@ -154,7 +155,12 @@ impl Tool for State {
                 let code = self.incident_to_share().to_link();
                 let too_long = || tr!("incident.link-too-long", most = MAX_LINK_CHARS);
                 let link = code
-                    .map(|code| format!("{}?incident#n={code}", base_url()))
+                    .map(|code| {
+                        base_url()
+                            + &Location::new(RouteId::Incident)
+                                .with_incident(Some(&code))
+                                .to_url()
+                    })
                     .ok_or_else(too_long);
                 (self.share_link, self.link_copied) = (Some(link), None);
             }
@@ -349,7 +355,6 @@ impl State {
             Some((session, differences)) => {
                 player.emit(Effect::ReplaceSession(Box::new(session), false));
                 player.emit(Effect::SetStatus(differences));
-                player.emit(Effect::PushQuery("?workbench".to_owned()));
             }
             None => self.error = Some(tr!("incident.not-simulated").to_owned()),
         }

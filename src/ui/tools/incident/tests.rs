@@ -70,7 +70,7 @@ fn members_can_be_renamed_and_shared_incident_is_masked() {
     assert!(first_finding(&state).contains("blue exited"));
     let mut player = Player::for_test();
     state.update(Message::SaveIncident, &mut player);
-    let Some(Effect::Download(name, text)) = player.effects.pop() else {
+    let Some(Effect::Download(name, text)) = player.take_effects().pop() else {
         panic!("expected a download");
     };
     assert!(
@@ -131,7 +131,7 @@ fn incident_is_replayed_in_simulated_cluster() {
     let mut state = leader_killed();
     let mut player = Player::for_test();
     state.update(Message::Simulate, &mut player);
-    let mut effects = player.effects.into_iter();
+    let mut effects = player.take_effects().into_iter();
     let Some(Effect::ReplaceSession(session, false)) = effects.next() else {
         panic!("{:?}", state.error);
     };
@@ -203,7 +203,7 @@ fn report_describes_findings_with_names_masked() {
     state.update(Message::SetAnonymized(false), &mut player);
     assert_eq!(state.report, None, "the masked report is outdated");
     state.update(Message::SaveReport, &mut player);
-    let Some(Effect::Download(name, page)) = player.effects.pop() else {
+    let Some(Effect::Download(name, page)) = player.take_effects().pop() else {
         panic!("expected a download");
     };
     assert!(name.ends_with(".html") && page.contains("<svg") && page.contains("blue"));

@@ -12,20 +12,20 @@ use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(id: ClientId, player: &Player) -> Html {
-    let names = &player.side_panel_frame.names;
+    let names = &player.side_panel_frame().names;
     let notice = error_alert("client-error", player.error_for_view(ViewId::Selected));
-    let mut workers = player.kubernetes.iter().flat_map(|demo| &demo.workers);
+    let mut workers = player.kubernetes().iter().flat_map(|demo| &demo.workers);
     if let Some(worker) = workers.find(|worker| worker.client == id) {
         return html! {
             <div class="sect" data-testid="client">
                 <b class="title">{client_name(id)}</b>
-                {view_action_bar(&player.selection, names, ViewId::Selected)}
+                {view_action_bar(player.selection(), names, ViewId::Selected)}
                 {notice}
                 <dl>{name_value_row(tr!("shop.worker-state"), describe_worker(worker).into())}</dl>
             </div>
         };
     }
-    let mut clients = player.side_panel_frame.clients.iter();
+    let mut clients = player.side_panel_frame().clients.iter();
     let Some(client) = clients.find(|client| client.id == id) else {
         // The client has not sent a request yet.
         return html! {
@@ -40,7 +40,7 @@ pub fn view(id: ClientId, player: &Player) -> Html {
     html! {
         <div class="sect" data-testid="client">
             <b class="title">{client.name.clone()}</b>
-            {view_action_bar(&player.selection, names, ViewId::Selected)}
+            {view_action_bar(player.selection(), names, ViewId::Selected)}
             {notice}
             {view_details(client, names)}
             {view_form(player)}

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Renders the fault form for the current selection. The form starts collapsed unless a client is selected.
 pub fn view_form(player: &Player) -> Html {
-    memo(player.selection.clone())
+    memo(player.selection().clone())
 }
 
 /// Memoized because the form has about a hundred fields and buttons and rarely changes during playback.

@@ -27,16 +27,19 @@ pub struct State {
 
 impl State {
     pub fn refresh(&mut self, player: &Player) {
-        let (world, member) = (player.session.world(), player.selected_member);
+        let (world, member) = (player.session.world(), player.selected_member());
         self.disk_contents = disk_view(&player.session, member);
         let command = || cluster_export::multiline_start_command(world, member);
         self.start_command = self.shows_start_command.then(command);
     }
 
     pub fn view(&self, player: &Player) -> Html {
-        let names = &player.side_panel_frame.names;
-        let Some(member) = player.side_panel_frame.member(player.selected_member) else {
-            let text = tr!("look.absent", member = names.member(player.selected_member));
+        let names = &player.side_panel_frame().names;
+        let Some(member) = player.side_panel_frame().member(player.selected_member()) else {
+            let text = tr!(
+                "look.absent",
+                member = names.member(player.selected_member())
+            );
             return html! { <p class="sect dim">{text}</p> };
         };
         let disk = self.disk_contents.as_ref();
@@ -54,13 +57,13 @@ impl State {
                             <span class="dim" data-testid="role">{role}</span></p>
                         <span class="mono faint">{member.address.clone()}</span>
                     </div>
-                    {view_action_bar(&player.selection, names, ViewId::Selected)}
+                    {view_action_bar(player.selection(), names, ViewId::Selected)}
                     {error_alert("member-error", player.error_for_view(ViewId::Selected))}
                     {member_view_button()}
                     {view_details(member, disk, names)}
                     {view_form(player)}
                 </div>
-                {view_faults(&player.side_panel_frame)}
+                {view_faults(player.side_panel_frame())}
                 {view_keys(member, disk)}
                 {view_start_command(member, self.start_command.as_deref())}
             </>

@@ -13,10 +13,10 @@ use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 pub fn view(player: &Player) -> Html {
-    let Some(message) = &player.selected_message else {
+    let Some(message) = player.selected_message() else {
         return html! { <div class="sect"><p class="faint">{tr!("message.gone")}</p></div> };
     };
-    let names = &player.side_panel_frame.names;
+    let names = &player.side_panel_frame().names;
     let fields = message.fields.iter().map(|(name, value)| {
         html! { <><dt>{*name}</dt><dd data-field={*name}>{value.clone()}</dd></> }
     });
@@ -32,12 +32,12 @@ pub fn view(player: &Player) -> Html {
             <p>{format!("{} → {}", names.address_name(message.from), names.address_name(message.to))}{", "}
                 {tr!("message.sent", time = format_seconds(message.sent))}</p>
             <p data-testid="message-state" class={if lost { "error" } else { "dim" }}>{describe_delivery(message.state)}</p>
-            {view_action_bar(&player.selection, names, ViewId::Selected)}
+            {view_action_bar(player.selection(), names, ViewId::Selected)}
             {button("btn", tr!("why.page.ask"), why)}
             {error_alert("message-error", player.error_for_view(ViewId::Selected))}
             <dl class="fields">{for fields}</dl>
             if let Some(checks) = &checks { {view_receiver_checks(checks)} }
-            if !player.selection.commands.is_empty() { {view_form(player)} }
+            if !player.selection().commands.is_empty() { {view_form(player)} }
         </div>
     }
 }

@@ -95,7 +95,7 @@ impl Tool for State {
                 player.emit(Navigation::Select(client, true));
             }
             Message::PrefillStartCommand => {
-                let (world, member) = (player.session.world(), player.selected_member);
+                let (world, member) = (player.session.world(), player.selected_member());
                 let line = cluster_export::console_start_command(world, member);
                 player.emit(Effect::PrefillConsole(line));
             }
@@ -184,7 +184,7 @@ impl State {
 fn unused_client(player: &Player) -> ClientId {
     let has_workload = |id: &ClientId| player.session.world().workload_of(*id).is_some();
     let used = |id: &ClientId| {
-        has_workload(id) || player.frame.clients.iter().any(|client| client.id == *id)
+        has_workload(id) || player.frame().clients.iter().any(|client| client.id == *id)
     };
     let mut ids = (0..ClientId::COUNT).map(ClientId);
     ids.find(|id| !used(id)).unwrap_or(ClientId(0))
@@ -193,7 +193,7 @@ fn unused_client(player: &Player) -> ClientId {
 /// Resets the setting that `command` controls, such as the selected link's delay, to its value at the start of the run.
 fn reset_setting(command: Command, player: &mut Player) {
     let world = player.session.world();
-    let (target, direction) = (player.selection.target, player.selection.direction);
+    let (target, direction) = (player.selection().target, player.selection().direction);
     // A temporary fault may have ended since the button was rendered.
     let Some(defaults) = commands::values_to_reset_target(world, target, direction, command) else {
         return;
@@ -205,10 +205,10 @@ fn reset_setting(command: Command, player: &mut Player) {
 /// Renders the inspector's header and tabs around `body`, the content of `page`. In layouts where the inspector is a
 /// drawer, `open` is whether the drawer is open. `resizer` is the drag handle that changes the inspector's width.
 pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html) -> Html {
-    let selected = match player.selection.target {
+    let selected = match player.selection().target {
         // The names of both ends would be too long for a tab label.
         CommandTarget::Link(..) => tr!("why.tab.selected").to_owned(),
-        target => target_name(target, &player.side_panel_frame.names),
+        target => target_name(target, &player.side_panel_frame().names),
     };
     html! {
         <aside class="inspector drawer" id="sheet-member" data-open={open.to_string()}
@@ -222,8 +222,8 @@ pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html
 }
 
 pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
-    let names = &player.side_panel_frame.names;
-    let selected = match (page, player.selection.target) {
+    let names = &player.side_panel_frame().names;
+    let selected = match (page, player.selection().target) {
         (ViewId::Why, _) => return why::view_panel(&state.why, names),
         (ViewId::Keys, _) => return keys::view_panel(&state.keys, names),
         (ViewId::Operations, _) => return operations::view_panel(&state.operations),

@@ -15,7 +15,7 @@ const MAX_LISTED_LINKS: usize = 40;
 
 /// Renders the network page, starting with the members' regions and zones.
 pub fn view(topology: &topology::State, player: &Player) -> Html {
-    let (frame, names) = (&player.side_panel_frame, &player.side_panel_frame.names);
+    let (frame, names) = (player.side_panel_frame(), &player.side_panel_frame().names);
     let links = frame
         .faulty_links
         .iter()
@@ -31,7 +31,7 @@ pub fn view(topology: &topology::State, player: &Player) -> Html {
             {topology.view(player)}
             <div class="sect" data-testid="network">
                 <b class="title">{target_name(CommandTarget::Network, names)}</b>
-                {view_action_bar(&player.selection, names, ViewId::Selected)}
+                {view_action_bar(player.selection(), names, ViewId::Selected)}
                 {error_alert("network-error", player.error_for_view(ViewId::Selected))}
                 {view_form(player)}
                 <div class="row choose">
@@ -52,7 +52,10 @@ pub fn view(topology: &topology::State, player: &Player) -> Html {
 
 /// Renders two member dropdowns and a button that selects the link between the chosen members.
 fn view_link_picker(player: &Player) -> Html {
-    let ((from, to), frame) = (player.selection.link_form_members, &player.side_panel_frame);
+    let ((from, to), frame) = (
+        player.selection().link_form_members,
+        player.side_panel_frame(),
+    );
     let members = (&frame.member_ids[..], &*frame.names);
     let link = CommandTarget::Link(Address::Member(from), Address::Member(to));
     html! {

@@ -13,8 +13,8 @@ const MAX_EVENTS_WHILE_PLAYING: usize = 14;
 /// Renders the most recent events of the simulation run, newest last.
 pub fn view(player: &Player) -> Html {
     memo(RecentEventsProps {
-        events: player.side_panel_frame.recent_events.clone(),
-        member_names: player.side_panel_frame.names.clone(),
+        events: player.side_panel_frame().recent_events.clone(),
+        member_names: player.side_panel_frame().names.clone(),
         is_playing: player.playback.is_playing,
     })
 }

@@ -10,7 +10,7 @@ use crate::ui::player::PlayerMessage;
 /// Sends a message and refreshes the inspector with `page` open, as the app does.
 fn send(state: &mut State, message: Message, page: ViewId, player: &mut Player) {
     state.update(message, player);
-    assert!(player.effects.is_empty());
+    assert!(player.take_effects().is_empty());
     player.refresh(0);
     refresh(state, page, player);
 }
@@ -65,16 +65,16 @@ fn new_client_selects_unused_id() {
     let mut player = player_with_keys(1);
     State::default().update(Message::SelectUnusedClient, &mut player);
     let unused = Navigation::Select(CommandTarget::Client(ClientId(1)), true);
-    assert!(matches!(player.effects[..], [Effect::Navigate(to)] if to == unused));
+    assert!(matches!(player.take_effects()[..], [Effect::Navigate(to)] if to == unused));
 }
 
 #[test]
 fn command_uses_typed_parameters_and_restores_default() {
     let mut player = player_with_keys(0);
     let mut state = State::default();
-    let member = player.selected_member;
+    let member = player.selected_member();
     let faster = |player: &Player| {
-        let mut commands = player.selection.commands.iter();
+        let mut commands = player.selection().commands.iter();
         let view = commands.find(|view| view.command == Command::ClockRate);
         view.unwrap().changed
     };
@@ -91,7 +91,7 @@ fn command_uses_typed_parameters_and_restores_default() {
     send(&mut state, invalid, ViewId::Selected, &mut player);
     press_control(&mut state, clock, &mut player);
     assert!(player.error_for_view(ViewId::Selected).is_some() && !faster(&player));
-    assert_eq!(player.selected_member, member);
+    assert_eq!(player.selected_member(), member);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn fault_with_duration_and_start_time_is_scheduled() {
     }
     let crash = PlayerMessage::RunCommand(Command::Crash, ViewId::Selected);
     press_control(&mut state, crash, &mut player);
-    let fault = &player.frame.faults[0];
+    let fault = &player.frame().faults[0];
     assert!(fault.planned && fault.at.0 == 9_000_000);
 }
 
@@ -137,7 +137,7 @@ fn toggle_shows_start_command() {
     assert_eq!(state.member_state.start_command, None);
     let toggle = Message::ToggleStartCommand;
     send(&mut state, toggle, ViewId::Selected, &mut player);
-    let name = format!("--name infra{}", player.selected_member);
+    let name = format!("--name infra{}", player.selected_member());
     assert!(
         state
             .member_state

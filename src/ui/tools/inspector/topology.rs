@@ -71,7 +71,7 @@ impl State {
                 if !areas.is_empty() {
                     <div class="sect places" data-testid="places">
                         <h2>{tr!("places.title")}</h2>
-                        <ul class="plain">{for areas.iter().map(|area| view_failure_domain(area, &player.side_panel_frame.names))}</ul>
+                        <ul class="plain">{for areas.iter().map(|area| view_failure_domain(area, &player.side_panel_frame().names))}</ul>
                         if are_region_delays_reset(world) {
                             <p>{tr!("places.reset")}</p>
                             {button("btn", tr!("places.put-back"), Message::RestoreLatencies)}
@@ -117,7 +117,7 @@ impl State {
                 </tr>
             }
         });
-        let names = &player.side_panel_frame.names;
+        let names = &player.side_panel_frame().names;
         let (leader, region) = (names.member(table.leader), tr(table.at.region.name_key()));
         html! {
             <div class="sect prices" data-testid="costs">
@@ -276,7 +276,7 @@ mod tests {
         assert_eq!(player.error, None);
         let operations = player.session.operations();
         let operation = operations.get(operations.len() - 1).unwrap();
-        assert_eq!(operation.member, player.endpoint);
+        assert_eq!(operation.member, player.endpoint());
         assert!(operation.call.is_write());
         assert_eq!(state.client_region, Some(Region::Tokyo));
     }

@@ -23,7 +23,7 @@ pub fn view_member_picker(state: &State, player: &Player) -> Html {
         Navigation::Select(CommandTarget::Member(ids[selected_index(&event)]), false)
     });
     let options = known.ring.iter().map(|peer| {
-        html! { <option key={peer.id.0} selected={peer.id == player.selected_member}>{tr!("know.title", member = peer.name)}</option> }
+        html! { <option key={peer.id.0} selected={peer.id == player.selected_member()}>{tr!("know.title", member = peer.name)}</option> }
     });
     html! { <select id="know-who" aria-label={tr!("know.who")} {onchange}>{for options}</select> }
 }
@@ -34,7 +34,7 @@ pub fn view_status_line(state: &State, player: &Player) -> Html {
         Some(Some(action)) => action.clone(),
         Some(None) => tr!("know.only").to_owned(),
         None => {
-            let member = player.frame.names.member(player.selected_member);
+            let member = player.frame().names.member(player.selected_member());
             tr!("know.absent", member = member)
         }
     };
@@ -49,7 +49,7 @@ pub fn view_time_slider(player: &Player) -> Html {
     let session = &player.session;
     let end = session.end().time.0.max(1);
     let mut lanes = session.summary().member_timelines().iter();
-    let lane = lanes.find(|lane| lane.member == player.selected_member);
+    let lane = lanes.find(|lane| lane.member == player.selected_member());
     let intervals = lane.map_or(&[][..], |lane| &lane.stretches);
     // Each bar extends to the end and covers the previous one, so keep only the last bar for each start position.
     let starts = intervals.iter().map(|i| (1_000 * i.from.time.0 / end, i));

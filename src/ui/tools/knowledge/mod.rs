@@ -49,11 +49,13 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::StepToMemberEvent(forward) => {
-                seek_member_event(&mut player.session, player.selected_member, forward);
+                let member = player.selected_member();
+                seek_member_event(&mut player.session, member, forward);
                 player.seek_position(player.session.position());
             }
             Message::SeekToVote => {
-                if let Some(vote) = vote_timeline_position(&player.session, player.selected_member)
+                if let Some(vote) =
+                    vote_timeline_position(&player.session, player.selected_member())
                 {
                     player.seek_position(vote);
                 }
@@ -77,7 +79,7 @@ impl State {
     ) {
         let session = &player.session;
         let branch = session.current_branch();
-        let key = (member, player.run_generation, branch, session.edits());
+        let key = (member, player.run_generation(), branch, session.edits());
         let cache = &mut self.message_history;
         cache.take_if(|(cached_key, _)| *cached_key != key);
         let (_, history) = cache.get_or_insert_with(|| (key, InboxHistory::new(session, member)));

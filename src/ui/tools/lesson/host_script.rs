@@ -9,7 +9,7 @@ use crate::ui::player::Player;
 /// Returns an error if the statement doesn't parse, is impossible in the current state, or advances time (like `wait`).
 pub fn run_statement(statement: &str, player: &mut Player) -> Result<(), String> {
     // A script must begin by starting a cluster, although the run already has one.
-    let members = player.frame.member_ids.len().clamp(1, 9);
+    let members = player.frame().member_ids.len().clamp(1, 9);
     let script = Script::parse(&format!("start {members} members\n{statement}"));
     let script = script.map_err(|errors| errors.render("act").replace("act:2:", "act:1:"))?;
     let waits = script.statements.iter().any(|statement| {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn view_key_table(state: &State, player: &Player) -> Html {
     let world = player.session.world();
     let stored = lesson::build_key_table(world);
-    let is_highlighted = player.highlights.has_ui_part(UiPart::Keys);
+    let is_highlighted = player.highlights().has_ui_part(UiPart::Keys);
     let files = lesson::file_rows(&player.session);
     let page = state.step_view_model.as_ref().filter(|_| is_highlighted);
     // Feedback on a question about a restore refers to the directory that etcd isn't using.
@@ -22,7 +22,7 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
         lesson::mentioned_rows(page, world, state.step_start_revision)
     });
     let members = stored.members.iter().map(|(member, term, _)| {
-        html! { <th scope="col" class="name" style={term_style(*term)}>{player.frame.names.member(*member)}</th> }
+        html! { <th scope="col" class="name" style={term_style(*term)}>{player.frame().names.member(*member)}</th> }
     });
     let view_cell = |text: Option<String>| html! { <td>{text.unwrap_or_else(|| "–".into())}</td> };
     let rows = stored.keys.iter().map(|(key, values)| {

@@ -11,7 +11,6 @@ use crate::lessons::{
 use crate::script::Failure;
 use crate::ui::player::{Chunk, Effect, Navigation, Player, ViewId};
 use crate::view::Wording;
-use crate::view::embed::EmbedContent;
 use crate::view::lesson::{self as view, source_urls};
 use crate::view::submissions::Assignment;
 use crate::words::{language, tr};
@@ -34,6 +33,11 @@ fn mentions_start_logs(text: &str) -> bool {
 impl State {
     pub(crate) fn has_deferred_lesson(&self) -> bool {
         self.deferred_lesson.is_some()
+    }
+
+    /// Abandons the lesson that is being fetched, if any.
+    pub(crate) fn cancel_loading(&mut self) {
+        (self.deferred_lesson, self.loading_name) = (None, None);
     }
 
     fn cancel_deferred(&mut self) {
@@ -83,12 +87,6 @@ impl State {
                 (self.error, self.loading_name) = (None, Some(name));
             }
         }
-    }
-
-    pub(super) fn switch_lesson(&mut self, name: String, player: &mut Player) {
-        let url = EmbedContent::Lesson(name.clone(), 1).url("", &[]);
-        player.emit(Effect::PushQuery(url));
-        self.load(name, player);
     }
 
     /// Replaces the text of the user's draft lesson and reopens it. Called after every edit.

@@ -66,10 +66,8 @@ const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestone
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Opens the lesson named in the URL: a lesson of the course, or a file if the name contains a dot.
+    /// Opens a lesson of the course, a file if the name contains a dot, or the user's draft if it is empty.
     Open(String),
-    /// Navigates to another lesson of the course, or to the user's draft if the name is empty.
-    SelectLesson(String),
     /// Delivers the result of fetching a lesson: its URL, and its text or an error.
     Loaded(String, Result<String, String>),
     /// Opens the lesson that was waiting for a Wasm chunk.
@@ -190,7 +188,6 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Open(name) => self.load(name, player),
-            Message::SelectLesson(name) => self.switch_lesson(name, player),
             Message::Loaded(from, text) => self.handle_loaded(&from, text, player),
             Message::OpenDeferred => self.open_deferred(player),
             Message::ToggleStepScript => self.shows_step_script = !self.shows_step_script,
@@ -455,7 +452,7 @@ impl State {
         match message {
             Message::Next if guide.forward_label() == ForwardLabel::NextLesson => {
                 if let Some(next) = self.next_in_course() {
-                    self.switch_lesson(next.slug.clone(), player);
+                    self.load(next.slug.clone(), player);
                 }
                 return;
             }

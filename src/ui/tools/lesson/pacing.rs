@@ -200,7 +200,7 @@ impl Pacer {
         };
         let is_idle = player.playback.is_sped_up() && (1..IDLE_SLOWDOWN_LEAD_US).contains(&left);
         let slowdown = if is_idle { IDLE_SPEED_DROP } else { 0 };
-        let has_kubernetes = player.kubernetes.is_some();
+        let has_kubernetes = player.kubernetes().is_some();
         let far = match guide.phase() {
             _ if left > 0 || has_kubernetes => left,
             // No key moment remains before the next step or the end of the task.

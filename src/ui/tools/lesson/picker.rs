@@ -32,7 +32,7 @@ pub fn view_picker(state: &State) -> Html {
         let lesson = course.get(selected_index(&event));
         // The option after the course's lessons is the user's draft.
         let name = lesson.map_or_else(String::new, |lesson| lesson.slug.clone());
-        dispatcher().emit(Message::SelectLesson(name));
+        dispatcher().emit(Message::Open(name));
     };
     let options = state.course.iter().map(|lesson| {
         let selected = open == Some(&lesson.slug);

@@ -103,7 +103,9 @@ impl State {
         };
         let generation = open.guide.session_generation();
         if std::mem::replace(&mut open.run_generation, generation) != generation {
-            player.emit(Effect::SessionReplaced(open.guide.take_replaced_session()));
+            // The page has saved the old run.
+            drop(open.guide.take_replaced_session());
+            player.emit(Effect::SessionReplaced);
         }
         let guide = &open.guide;
         // A glossary term that is removed from the DOM gets no event that would close its tooltip.

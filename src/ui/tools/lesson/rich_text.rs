@@ -5,8 +5,8 @@ use crate::cluster::Address;
 use crate::lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
 use crate::ui::components::{CopyableCommand, on_click};
 use crate::ui::player::Navigation;
+use crate::ui::router::Location;
 use crate::view::commands::CommandTarget;
-use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, Passage, linked_lesson_name};
 use yew::prelude::*;
 
@@ -87,8 +87,8 @@ pub fn view_spans(line: &[StyledSpan], rich: &Passage, from: &str) -> Html {
 fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
     match link {
         Link::Lesson(name) => {
-            let lesson = EmbedContent::Lesson(linked_lesson_name(from, name), 1);
-            html! { <a href={lesson.url("", &[])}>{text}</a> }
+            let lesson = Location::of_lesson(&linked_lesson_name(from, name));
+            html! { <a href={lesson.to_url()}>{text}</a> }
         }
         Link::Web(url) => html! { <a href={url.clone()} target="_blank" rel="noopener">{text}</a> },
         Link::Mark(index) => {

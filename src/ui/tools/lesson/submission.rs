@@ -11,6 +11,7 @@ use crate::ui::components::{
     AutoCopyField, Dialog, button, close_button, copy_status_text, on_click, on_input,
 };
 use crate::ui::player::{Effect, Player, dispatcher};
+use crate::ui::router::{Location, RouteId};
 use crate::view::Wording;
 use crate::view::submissions::{Assignment, Column};
 use crate::words::{key, tr};
@@ -148,7 +149,11 @@ impl State {
             (homework.lesson, text) = (handout.name(), handout.to_link().replace('#', "&"));
         }
         let link = homework.to_link().map_err(|error| error.wording());
-        Some(link.map(|link| format!("?proofs{link}{text}")))
+        Some(link.map(|link| {
+            Location::new(RouteId::Submissions)
+                .with_fragment(link + &text)
+                .to_url()
+        }))
     }
 }
 

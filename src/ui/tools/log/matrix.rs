@@ -8,7 +8,7 @@ use super::row::LogRowProps;
 use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeObserver;
 use crate::ui::components::on_click;
-use crate::ui::player::{Navigation, Player, ViewId};
+use crate::ui::player::{Navigation, Player, ViewId, WhyQuery};
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
 use crate::view::log_columns::common_prefix_len;
 use crate::view::{CellState, LogRow, MemberView};
@@ -84,7 +84,7 @@ pub enum MatrixStyle {
 
 /// Renders the log matrix: the Raft logs of all members, one row each.
 pub fn view(player: &Player, style: MatrixStyle) -> Html {
-    let (frame, wide) = (&player.side_panel_frame, style != MatrixStyle::Standard);
+    let (frame, wide) = (player.side_panel_frame(), style != MatrixStyle::Standard);
     let certain = match style {
         MatrixStyle::Lesson {
             marks_unlosable_entries: false,
@@ -92,7 +92,7 @@ pub fn view(player: &Player, style: MatrixStyle) -> Html {
         _ => frame.certain_index,
     };
     html! {
-        <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member}
+        <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member()}
             explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide={wide}
             has_load={frame.clients.iter().any(|it| it.load.is_some())} />
     }
@@ -100,12 +100,12 @@ pub fn view(player: &Player, style: MatrixStyle) -> Html {
 
 /// Renders the playground's log matrix, whose larger cells show the written values.
 pub fn view_with_values(player: &Player) -> Html {
-    let frame = &player.frame;
-    let overwritten = player.key_replication.overwritten.iter();
+    let frame = player.frame();
+    let overwritten = player.key_replication().overwritten.iter();
     let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
         <LogMatrix index_range={frame.log_range} last_certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
-            selected_member={player.selected_member} explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} has_load=false prefers_wide=false shows_values=true overwritten_cells={overwritten} />
+            selected_member={player.selected_member()} explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} has_load=false prefers_wide=false shows_values=true overwritten_cells={overwritten} />
     }
 }
 
@@ -114,13 +114,13 @@ pub fn view_with_values(player: &Player) -> Html {
 ///
 /// While *Why?* explains a sentence about an entry, only that entry is highlighted.
 pub(super) fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
-    let is_explained = player.explains_status_line && player.is_why_open;
-    if let Some((index, term)) = player.narration.entry.filter(|_| is_explained) {
+    let is_explained = player.why == WhyQuery::StatusLine;
+    if let Some((index, term)) = player.narration().entry.filter(|_| is_explained) {
         return vec![(index, Some(term))];
     }
-    let frame = &player.side_panel_frame;
+    let frame = player.side_panel_frame();
     let members = frame.log_rows.iter().map(|row| row.member);
-    let mut highlighted = members.filter(|member| player.highlights.has_member(*member));
+    let mut highlighted = members.filter(|member| player.highlights().has_member(*member));
     let owner = highlighted.next().filter(|_| highlighted.next().is_none());
     let row = frame.log_rows.iter().find(|row| Some(row.member) == owner);
     let term = |index: Index| {
@@ -128,7 +128,7 @@ pub(super) fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)>
         let cell = row?.cells.get(offset as usize)?;
         (cell.state != CellState::Missing).then_some(cell.term)
     };
-    let entries = player.highlights.log_indexes().into_iter();
+    let entries = player.highlights().log_indexes().into_iter();
     entries.map(|index| (index, term(index))).collect()
 }
 
@@ -358,6 +358,7 @@ mod tests {
     use crate::lessons::Highlight;
     use crate::timeline::Session;
     use crate::ui::player::Highlights;
+    use crate::ui::scheduler::Shared;
 
     #[test]
     fn highlighting_an_entry_and_a_member_selects_that_members_term() {
@@ -368,11 +369,11 @@ mod tests {
         player.refresh(0);
         player.sync_side_panels();
         let mut highlight = |items: Vec<Highlight>| {
-            player.highlights.set_if_changed(Highlights {
+            player.set_highlights(Shared::new(Highlights {
                 items,
                 dims_others: true,
                 student_member: None,
-            });
+            }));
             highlighted_entries(&player)
         };
         let (first, member) = (Highlight::Entry(Index(1)), Highlight::Members(vec![leader]));

@@ -66,7 +66,7 @@ impl Tool for State {
         let tooltip = self.hovered.map(|entry| EntryTooltipProps {
             history: entry_history(&player.session, entry.index, entry.term),
             anchor_position: entry.anchor_position,
-            names: player.frame.names.clone(),
+            names: player.frame().names.clone(),
         });
         Shared::set_option_if_changed(&mut self.tooltip_props, tooltip);
     }

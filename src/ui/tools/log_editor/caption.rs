@@ -31,7 +31,7 @@ impl Captions {
     /// Returns `None` once the user has left the prepared run.
     pub fn at_playhead(&self, player: &Player) -> Option<String> {
         let now = player.session.position();
-        if (player.run_generation, player.session.current_branch())
+        if (player.run_generation(), player.session.current_branch())
             != (self.run_generation, self.branch)
             || now.step > self.end.step
         {

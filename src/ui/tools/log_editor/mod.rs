@@ -9,9 +9,11 @@ pub use detail::view as view_detail;
 pub use figure::view as view_figure;
 pub use panel::view as view_panel;
 
+use crate::cluster::EtcdVersion;
 use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, WatchGoal};
 use crate::timeline::Position;
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
+use crate::ui::router::{Location, RouteId};
 use crate::words::tr;
 use caption::Captions;
 
@@ -123,8 +125,8 @@ pub struct State {
     captions: Option<Captions>,
     /// The text above the *Logs* view at the playhead.
     pub(crate) caption: Option<String>,
-    /// The URL query that opens these logs. `None` while the text is invalid.
-    pub(crate) query: Option<String>,
+    /// The location that opens these logs. `None` while the text is invalid.
+    pub(crate) link: Option<Location>,
 }
 
 impl Tool for State {
@@ -160,15 +162,12 @@ impl Tool for State {
                 self.copy = copy.map(|(format, _)| (format, Some(succeeded)))
             }
         }
-        let hiding = if self.hides_answers {
-            "&answers=hidden"
-        } else {
-            ""
-        };
-        self.query = self
-            .answers
-            .as_ref()
-            .map(|it| format!("?logs={}{hiding}", it.input.to_url_value()));
+        self.link = self.answers.as_ref().map(|it| {
+            let mut link = Location::new(RouteId::LogEditor)
+                .with("logs", &it.input.to_url_value().replace('+', " "));
+            link.set("answers", self.hides_answers.then_some("hidden"));
+            link
+        });
     }
 
     fn refresh(&mut self, player: &Player) {
@@ -185,7 +184,7 @@ impl State {
     pub(crate) fn owns_run(&self, player: &Player) -> bool {
         self.captions
             .as_ref()
-            .is_some_and(|it| it.run_generation == player.run_generation)
+            .is_some_and(|it| it.run_generation == player.run_generation())
     }
 
     fn open_from_run(&mut self, player: &mut Player) {
@@ -268,10 +267,10 @@ impl State {
         } else {
             None
         };
-        let Some(run) = history.demonstrate(goal) else {
+        let Some(run) = history.demonstrate_with_version(goal, EtcdVersion::LATEST) else {
             return self.error = Some(tr!("given.replay-failed").to_owned());
         };
-        self.captions = Some(Captions::new(&run, goal, player.run_generation + 1));
+        self.captions = Some(Captions::new(&run, goal, player.run_generation() + 1));
         let mut session = run.session;
         session.seek_position(if kind == RunKind::History {
             Position::START
@@ -282,7 +281,9 @@ impl State {
         player.status = Some(tr!("scenario.step-keys").to_owned());
         player.emit(Effect::ReplaceSession(Box::new(session), false));
         player.emit(Effect::SetStageView(ViewId::Logs));
-        player.effects.extend(end.map(Effect::PlayTo));
+        if let Some(end) = end {
+            player.emit(Effect::PlayTo(end));
+        }
         player.emit(Effect::Focus("[data-press=play]"));
     }
 }

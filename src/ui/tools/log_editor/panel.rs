@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 const IFRAME_HEIGHT_PX: u32 = 640;
 
-pub fn view(state: &State, is_embedded: bool) -> Html {
+pub fn view(state: &State, offers_sharing: bool) -> Html {
     let answers = state.answers.as_ref();
     let feasibility = answers
         .map(|it| &it.feasibility)
@@ -24,7 +24,7 @@ pub fn view(state: &State, is_embedded: bool) -> Html {
             {view_field(state)}
             <div class="given-verdict" id="given-verdict" role="status" tabindex="-1">{answers.map(|it| view_verdict(state, it))}</div>
             if let Some(Feasibility::Possible(history)) = feasibility { {view_history(history)} }
-            if let Some(query) = state.query.as_ref().filter(|_| !is_embedded) { {view_sharing(state, query)} }
+            if let Some(link) = state.link.as_ref().filter(|_| offers_sharing) { {view_sharing(state, &link.to_url())} }
         </div>
     }
 }

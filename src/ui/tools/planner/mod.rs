@@ -332,8 +332,7 @@ mod tests {
         let (mut state, mut player) = (State::default(), Player::new(session));
         state.update(Message::SetMembers(6), &mut player);
         state.update(Message::SimulateSplit(vec![3, 3]), &mut player);
-        let [Effect::ReplaceSession(session, true)] = &std::mem::take(&mut player.effects)[..]
-        else {
+        let [Effect::ReplaceSession(session, true)] = &player.take_effects()[..] else {
             panic!("expected a new run that plays");
         };
         assert_eq!(session.options().members, 6);
@@ -341,7 +340,7 @@ mod tests {
         assert!(player.status.as_ref().unwrap().contains("3 | 3"));
         assert_eq!(state.member_count, 6);
         state.update(Message::SimulateSplit(vec![]), &mut player);
-        assert!(player.effects.is_empty());
+        assert!(player.take_effects().is_empty());
         state.update(Message::SetMembers(99), &mut player);
         state.update(Message::SetFailureRate(99), &mut player);
         assert_eq!(state.member_count, MAX_CLUSTER_SIZE);
@@ -353,8 +352,7 @@ mod tests {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let (mut state, mut player) = (State::default(), Player::new(session));
         state.update(Message::SimulateZoneLoss(Zone::B), &mut player);
-        let [Effect::ReplaceSession(session, true)] = &std::mem::take(&mut player.effects)[..]
-        else {
+        let [Effect::ReplaceSession(session, true)] = &player.take_effects()[..] else {
             panic!("expected a new run that plays");
         };
         assert_eq!(session.options().members, 5);
@@ -363,6 +361,6 @@ mod tests {
         assert_eq!(state.zone_count, MAX_ZONES);
         state.update(Message::SetZones(1), &mut player);
         state.update(Message::SimulateZoneLoss(Zone::A), &mut player);
-        assert!(player.effects.is_empty());
+        assert!(player.take_effects().is_empty());
     }
 }

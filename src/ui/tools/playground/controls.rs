@@ -26,7 +26,7 @@ pub fn view_playback_bar(
         _ if crashed_members(player.session.world()).len() > 1 => {
             tr!("playground.restart-all").to_owned()
         }
-        CrashButton::Restart(id) => tr!("value.restart", member = player.frame.names.member(id)),
+        CrashButton::Restart(id) => tr!("value.restart", member = player.frame().names.member(id)),
         _ => tr!("playground.crash-leader").to_owned(),
     };
     let class = classes!(
@@ -91,7 +91,7 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
 
 /// Renders the member count with its − and + buttons, the quorum and the fault tolerance.
 pub fn view_cluster_size(player: &Player) -> Html {
-    let members = player.frame.member_ids.len();
+    let members = player.frame().member_ids.len();
     let quorum = majority(members);
     let resize = |grows: bool| {
         let (id, name, sign, limit) = if grows {

@@ -20,11 +20,8 @@ pub enum Notice {
     PartitionHint,
     /// The user has written a value such as `age=10`, and may have meant a key.
     KeyInValue,
-    /// A change of the size has discarded the user's requests.
-    NewCluster,
     NoNextStep,
     NoPreviousStep,
-    SaveFailed,
     RestoreFailed,
 }
 
@@ -55,7 +52,6 @@ impl Notice {
         match (shown, session.last_action()?.action) {
             // Several actions in one pause are undone together.
             (Some(Notice::Replaced { at, .. }), _) if at.time == session.now() => shown,
-            (Some(Notice::SaveFailed), _) => shown,
             (_, Action::Partition { .. }) if may_hint => Some(Notice::PartitionHint),
             (
                 _,
@@ -78,10 +74,8 @@ impl Notice {
             Notice::Replaced { count, .. } => return tr!("playground.replaced", n = count),
             Notice::PartitionHint => tr!("playground.partition-hint"),
             Notice::KeyInValue => tr!("playground.key-in-value"),
-            Notice::NewCluster => tr!("playground.new-cluster"),
             Notice::NoNextStep => tr!("playground.no-next-step"),
             Notice::NoPreviousStep => tr!("playground.no-previous-step"),
-            Notice::SaveFailed => tr!("playground.save-failed"),
             Notice::RestoreFailed => tr!("playground.restore-failed"),
         };
         text.to_owned()

@@ -3,7 +3,7 @@
 use super::State;
 use crate::raft::NodeId;
 use crate::ui::player::{Player, Speed};
-use crate::view::playground::{CLIENT_IDS, Tour};
+use crate::view::playground::{CLIENT_IDS, ClientSettings, Tour};
 
 /// Lines of the form `name value`. A line that is missing or malformed leaves the default.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -14,7 +14,7 @@ pub struct SavedState(pub String);
 const CLIENT_FIELDS: [(&str, &str); 2] = [("via-a", "key-a"), ("via-b", "key-b")];
 
 impl SavedState {
-    pub fn capture(state: &State, player: &Player) -> SavedState {
+    pub fn capture(state: &State, clients: &ClientSettings, player: &Player) -> SavedState {
         let mut saved = SavedState::default();
         if !player.playback.appears_playing() {
             saved.set("paused", &"");
@@ -26,14 +26,14 @@ impl SavedState {
             saved.set("tour", &tour.to_bits());
         }
         for (client, (via, key)) in CLIENT_IDS.into_iter().zip(CLIENT_FIELDS) {
-            saved.set(via, &state.client_settings.endpoint(client).0);
-            saved.set(key, &state.client_settings.key(client));
+            saved.set(via, &clients.endpoint(client).0);
+            saved.set(key, &clients.key(client));
         }
         saved
     }
 
     /// Initializes the playground for the player's session, which is the run that was saved with this state.
-    pub fn restore(&self, state: &mut State, player: &mut Player) {
+    pub fn restore(&self, state: &mut State, clients: &mut ClientSettings, player: &mut Player) {
         let number = |name| self.get(name)?.parse::<u64>().ok();
         state.init_for_session(player, false);
         state.tour = number("tour").map(Tour::from_bits);
@@ -46,10 +46,10 @@ impl SavedState {
             if let Some(member) =
                 number(via).and_then(|id| player.session.world().member(NodeId(id)))
             {
-                state.client_settings.set_endpoint(client, member.id());
+                clients.set_endpoint(client, member.id());
             }
             if let Some(key) = self.get(key) {
-                state.client_settings.set_key(client, key.to_owned());
+                clients.set_key(client, key.to_owned());
             }
         }
     }

@@ -8,12 +8,12 @@ use yew::prelude::*;
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often.
 pub fn view_status_line(player: &Player, announcement: &AttrValue) -> Html {
     let error = player.error_for_view(ViewId::Stage);
-    let status = error.is_none().then_some(&player.narration);
+    let status = error.is_none().then_some(player.narration());
     html! {
         <div class="pg-status">
             <p>
                 <span role="alert" class="pg-error">{error}</span>
-                <span data-testid="status" data-tone={status.map(|s| status_color_class(s.tone))}>{status.map(|s| view_markup(&s.text, &player.frame.names))}</span>
+                <span data-testid="status" data-tone={status.map(|s| status_color_class(s.tone))}>{status.map(|s| view_markup(&s.text, &player.frame().names))}</span>
                 {" "}
                 if status.is_some_and(|s| s.has_answer) { {button("say-why pg-why", tr!("why.page.ask"), Navigation::ExplainStatusLine)} }
             </p>

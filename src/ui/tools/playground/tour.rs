@@ -30,7 +30,7 @@ pub fn view_tour(state: &State, player: &Player, next: Html) -> Html {
             <h2>{tr!("tour.title")}</h2>
             <span class="pg-steps" role="img" aria-label={progress}>{for steps}</span>
             <p role="status">
-                {view_markup(&prompt.text, &player.frame.names)}
+                {view_markup(&prompt.text, &player.frame().names)}
                 if prompt.step == TOUR_STEP_COUNT { {" "}{next} }
             </p>
         </section>

@@ -1,19 +1,16 @@
 //! Handles the playground's messages, and reacts to the user's actions from any source.
 
 use super::{Message, Notice, State};
-use crate::cluster::{Action, ClientId, EtcdVersion};
+use crate::cluster::{Action, EtcdVersion};
 use crate::ui::player::{Effect, PlaybackHold, Player, ViewId};
-use crate::view::playground::{self, CLUSTER_SIZES, ClientCommand, CrashButton, TOUR_CLUSTER_SIZE};
+use crate::view::playground::{self, CLUSTER_SIZES, CrashButton, TOUR_CLUSTER_SIZE};
 use crate::words::tr;
 
 impl State {
     /// Reacts to an action since the last call, and returns whether there was one. A pause lasts, but a hold ends,
     /// unless the guided tour now waits for a write.
     pub fn after_update(&mut self, player: &mut Player) -> bool {
-        if !player.is_playground {
-            // An experiment has replaced the run.
-            self.init_for_session(player, false);
-        }
+        (self.clients_revision, self.error_age_us) = (None, 0);
         let (session, playback) = (&player.session, &mut player.playback);
         let edit = (session.current_branch(), session.edits());
         let before = self.last_edit.replace(edit).filter(|it| *it != edit);
@@ -27,7 +24,7 @@ impl State {
             } else {
                 PlaybackHold::None
             };
-            (self.is_edited, self.awaits_play, self.open_menu) = (true, true, None);
+            self.awaits_play = true;
             self.notice =
                 Notice::after_action(self.notice, session, branch, !self.has_shown_partition_hint);
             self.has_shown_partition_hint |= self.notice == Some(Notice::PartitionHint);
@@ -42,24 +39,7 @@ impl State {
         let members = player.session.options().members;
         self.notice.take_if(|it| it.is_about_step());
         match message {
-            Message::Send(client, command) => self.send(client, command, player)?,
-            Message::RetrySerializable(client, key) => {
-                self.client_settings.set_key(client, key);
-                self.send(client, ClientCommand::SerializableRead, player)?;
-                keep_focus_in_card(client, player);
-            }
-            Message::SetKey(client, text) => self.client_settings.set_key(client, text),
-            Message::SetValue(client, text) => self.client_settings.set_value(client, text),
-            Message::SetEndpoint(client, member) => {
-                self.client_settings.set_endpoint(client, member)
-            }
-            Message::ToggleMenu(client) if self.open_menu == Some(client) => {
-                self.open_menu = None;
-                keep_focus_in_card(client, player);
-            }
-            Message::ToggleMenu(client) => self.open_menu = Some(client),
             Message::CrashOrRestart => crash_or_restart(player)?,
-            Message::PartitionOrHeal => player.partition_or_heal(&mut self.client_settings),
             Message::Reset => {
                 let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
                 self.start_new_cluster(members, with_tour, player);
@@ -69,10 +49,7 @@ impl State {
                 if !CLUSTER_SIZES.contains(&members) {
                     return Err(tr!("playground.size-limit").to_owned());
                 }
-                let had_requests =
-                    self.requests.len() > 1 || self.notice == Some(Notice::NewCluster);
                 self.start_new_cluster(members, false, player);
-                self.notice = had_requests.then_some(Notice::NewCluster);
             }
             Message::RestartTour => {
                 player.playback.is_playing = true;
@@ -86,24 +63,6 @@ impl State {
             }
             Message::Undo => self.undo(player),
             Message::DismissNotice => self.notice = None,
-        }
-        Ok(())
-    }
-
-    fn send(
-        &mut self,
-        client: ClientId,
-        command: ClientCommand,
-        player: &mut Player,
-    ) -> Result<(), String> {
-        let card = self
-            .client_settings
-            .card_for_requests(client, &self.requests);
-        let action = self
-            .client_settings
-            .request_action(&card, command, player.session.world())?;
-        if player.try_action(action, ViewId::Stage) && self.open_menu == Some(client) {
-            keep_focus_in_card(client, player);
         }
         Ok(())
     }
@@ -140,9 +99,11 @@ impl State {
                 playground::new_cluster_with_version(members, EtcdVersion::LATEST)
             }
         });
-        player.replace_session(session, player.playback.is_playing);
-        self.init_for_session(player, with_tour);
-        player.emit(Effect::ClusterRestarted);
+        player.emit(Effect::RestartCluster {
+            session: Box::new(session),
+            with_tour,
+            experiment: None,
+        });
     }
 }
 
@@ -161,13 +122,4 @@ fn crash_or_restart(player: &mut Player) -> Result<(), String> {
         player.try_action(action, ViewId::Stage);
     }
     Ok(())
-}
-
-/// Moves the focus from a control that disappears to the client's menu button. After a click, the playground keeps it.
-fn keep_focus_in_card(client: ClientId, player: &mut Player) {
-    let selectors = [
-        ".pg:focus, [data-press=menu-a]",
-        ".pg:focus, [data-press=menu-b]",
-    ];
-    player.emit(Effect::Focus(selectors[usize::from(client.0 > 0)]));
 }

@@ -24,7 +24,7 @@ impl Fixture {
 
     fn send(&mut self, message: Message) {
         self.state.update(message, &mut self.player);
-        for effect in std::mem::take(&mut self.player.effects) {
+        for effect in self.player.take_effects() {
             if let Effect::ReplaceSession(session, plays) = effect {
                 self.load_session(*session, plays);
             }

@@ -104,7 +104,7 @@ impl Tool for State {
         let options = DiagramOptions {
             view: self.viewport.time_window,
             size: self.viewport.size,
-            member: Some(player.selected_member),
+            member: Some(player.selected_member()),
             message: selected_message(player),
             entry: player.explained_entry(),
         };
@@ -184,7 +184,7 @@ pub fn export_svg(state: &State, player: &Player) -> String {
 
 /// Returns the selected network message, falling back to the message that the *Why?* panel is explaining.
 fn selected_message(player: &Player) -> Option<FlightId> {
-    match (player.selection.target, player.why_topic) {
+    match (player.selection().target, player.why.topic()) {
         (CommandTarget::Message(flight), _) | (_, Some(Topic::Message(flight))) => Some(flight),
         _ => None,
     }

@@ -4,6 +4,7 @@ use super::*;
 use crate::cluster::WorldOptions;
 use crate::raft::NodeId;
 use crate::timeline::Session;
+use crate::ui::player::WhyQuery;
 
 /// A player paused after one simulated second, and its sequence diagram.
 struct Fixture {
@@ -28,7 +29,7 @@ impl Fixture {
     /// Sends a gesture, applies any resulting selection, and refreshes the diagram. Returns the remaining effects.
     fn send(&mut self, gesture: Gesture) -> Vec<Effect> {
         self.state.update(gesture, &mut self.player);
-        let mut effects = std::mem::take(&mut self.player.effects);
+        let mut effects = self.player.take_effects();
         effects.retain(|effect| match effect {
             Effect::Navigate(Navigation::Select(target, _)) => !self.player.select(*target),
             _ => true,
@@ -145,7 +146,7 @@ fn queried_message_is_highlighted_unless_another_is_selected() {
         _ => None,
     });
     let messages: Vec<FlightId> = messages.take(2).collect();
-    app.player.why_topic = Some(Topic::Message(messages[0]));
+    app.player.why = WhyQuery::Topic(Topic::Message(messages[0]));
     app.state.refresh(&app.player);
     assert_eq!(app.selected_message(), Some(messages[0]));
     let shapes = &app.state.diagram.as_ref().unwrap().shapes;

@@ -219,7 +219,7 @@ impl State {
             overrides: typed,
             rules: options.raft.rules,
             placement: Placement::from_session(&player.session),
-            has_kubernetes_demo: player.kubernetes.is_some(),
+            has_kubernetes_demo: player.kubernetes().is_some(),
             ..State::default()
         };
     }

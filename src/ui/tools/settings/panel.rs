@@ -20,7 +20,7 @@ pub fn view(state: &State, player: &Player) -> Html {
     memo(PanelProps {
         state: state.clone(),
         can_compare: state.placement == Placement::from_session(&player.session)
-            && state.has_kubernetes_demo == player.kubernetes.is_some(),
+            && state.has_kubernetes_demo == player.kubernetes().is_some(),
         start_error: player.error_for_view(ViewId::Settings),
     })
 }

@@ -23,7 +23,7 @@ impl Fixture {
     fn send(&mut self, message: Message) -> Option<&'static str> {
         let mut focus = None;
         self.state.update(message, &mut self.player);
-        for effect in std::mem::take(&mut self.player.effects) {
+        for effect in self.player.take_effects() {
             match effect {
                 Effect::ReplaceSession(session, plays) => {
                     self.player.replace_session(*session, plays);
@@ -122,11 +122,11 @@ fn disabled_rule_is_shown_in_the_frame() {
     page.send(Message::ToggleRule(Rule::PreVote));
     page.send(Message::ToggleRule(Rule::PreVote));
     page.send(Message::Start);
-    assert_eq!(page.player.frame.vitals.modified, ["commit-own-term"]);
+    assert_eq!(page.player.frame().vitals.modified, ["commit-own-term"]);
     assert!(!page.state.rules.all_on());
     page.send(Message::EnableAllRules);
     page.send(Message::Start);
-    assert!(page.player.frame.vitals.modified.is_empty());
+    assert!(page.player.frame().vitals.modified.is_empty());
 }
 
 #[test]

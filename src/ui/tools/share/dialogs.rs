@@ -1,4 +1,4 @@
-//! The progress and error dialogs for opening a saved simulation run.
+//! The progress and error dialogs for opening a saved simulation run, and for other actions that fail.
 
 use super::{Message, State};
 use crate::timeline::ReplayProgress;
@@ -11,8 +11,9 @@ use yew::prelude::*;
 pub fn view_dialogs(state: &State) -> Html {
     let opening = state.replay_progress().map(view_progress_dialog);
     let error = state.error().map(|text| view_error_dialog(text, state));
-    // Both slots are always rendered, so that Yew doesn't reuse one dialog for the other.
-    html! { <>{opening.unwrap_or_default()}{error.unwrap_or_default()}</> }
+    let failure = state.failure.as_deref().map(view_failure_dialog);
+    // All slots are always rendered, so that Yew doesn't reuse one dialog for another.
+    html! { <>{opening.unwrap_or_default()}{error.unwrap_or_default()}{failure.unwrap_or_default()}</> }
 }
 
 /// Renders the progress bar shown while a long simulation run is replayed.
@@ -43,6 +44,17 @@ fn view_error_dialog(text: &str, state: &State) -> Html {
                     {button("btn", tr!("recording.save-kept"), Message::SaveFailedRun)}
                 }
             </div>
+        </Dialog>
+    }
+}
+
+fn view_failure_dialog(reason: &str) -> Html {
+    let title = tr!("share.failed");
+    html! {
+        <Dialog label={title} alert_message_id="failure-text" on_close={dispatcher().reform(|()| Message::DismissError)}>
+            <h2>{title}</h2>
+            <p id="failure-text">{reason.to_owned()}</p>
+            <div class="row">{button("btn primary", tr!("stage.close"), Message::DismissError)}</div>
         </Dialog>
     }
 }

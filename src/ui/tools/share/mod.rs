@@ -1,8 +1,7 @@
 //! The share tool, which shares and opens simulation runs as links and files, and shares the open lesson.
 //!
 //! Opening a run replays it, in slices to keep the UI responsive. The current run stays until the replay is complete,
-//! so cancelling loses nothing. The replaced run is saved as the "previous run", which the user can restore. The run
-//! saved on the user's last visit also becomes the previous run, once a newer run takes its place in browser storage.
+//! so cancelling loses nothing.
 
 mod dialogs;
 mod panel;
@@ -13,7 +12,7 @@ use crate::timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
 };
 use crate::ui::browser::read_text_file;
-use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
+use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
 use crate::view::Wording;
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::words::tr;
@@ -47,26 +46,23 @@ pub enum Message {
     DismissError,
     /// Downloads the stored run that could not be opened, so that it isn't lost.
     SaveFailedRun,
-    /// Reopens the run saved on the user's last visit (`last_visit_run`) if there is one, and otherwise `previous_run`.
-    RestorePrevious,
+    /// Opens the files that the user has chosen or dropped, of any kind.
+    OpenFiles(Vec<File>),
+    /// Shows the reason why an action has failed.
+    ReportFailure(String),
 }
 
 /// The origin of a simulation run that is being opened.
-#[derive(Clone, Copy, PartialEq, Eq)]
 enum RunSource {
     LinkOrFile,
-    /// The run stored at the user's last visit, [`State::last_visit_run`].
-    LastVisit,
-    /// The run that the current one replaced, [`State::previous_run`].
-    PreviousRun,
+    /// Browser storage, which has this text.
+    Storage(Rc<str>),
 }
 
 #[derive(Default)]
 pub struct State {
     /// The simulation run or lesson that the share link opens, or the error from creating the link.
     link_target: Option<Result<EmbedContent, String>>,
-    /// The query parameters of the share link.
-    link_parameters: Vec<(&'static str, String)>,
     /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     copy_succeeded: Option<bool>,
     lesson: Option<ShareableLesson>,
@@ -76,13 +72,8 @@ pub struct State {
     error: Option<String>,
     /// The text of a run from browser storage that could not be opened.
     failed_run: Option<Rc<str>>,
-    /// The encoded simulation run that the current one replaced.
-    previous_run: Option<Rc<str>>,
-    /// The encoded simulation run from the user's last visit, which the user can resume. Cleared once the user opens a
-    /// run or makes a change to the current one.
-    last_visit_run: Option<Rc<str>>,
-    /// Whether the app is switching to the run from the user's last visit. If so, the outgoing run isn't saved.
-    is_resuming: bool,
+    /// The reason why another action than opening has failed, while its dialog is open.
+    failure: Option<String>,
     pending_replay: Option<(Box<Replayer>, RunSource)>,
 }
 
@@ -107,7 +98,7 @@ impl Tool for State {
                 None => {
                     let saved = player.session.save();
                     if let Err(error) = saved.check() {
-                        self.set_error(error.wording());
+                        self.report_failure(error.wording());
                     }
                     player.emit(download_run_effect("run", saved.to_file()));
                 }
@@ -119,42 +110,19 @@ impl Tool for State {
             Message::FileRead(Err(error)) => self.set_error(error),
             Message::ContinueOpening(steps) => self.continue_opening(steps, player),
             Message::CancelOpening => {
-                self.pending_replay = None;
-                player.status = Some(if self.last_visit_run.is_some() {
-                    tr!("recording.cancelled-kept").to_owned()
-                } else {
-                    tr!("recording.cancelled").to_owned()
-                });
+                self.cancel_opening();
+                player.status = Some(tr!("recording.cancelled").to_owned());
             }
             Message::DismissError => {
-                self.error = None;
-                if self.failed_run.take().is_some() {
-                    // Don't retry the broken run on every visit.
-                    self.demote_last_visit_run();
-                }
+                (self.error, self.failed_run, self.failure) = (None, None, None)
             }
             Message::SaveFailedRun => {
                 if let Some(text) = &self.failed_run {
                     player.emit(download_run_effect("kept", text.to_string()));
                 }
             }
-            Message::RestorePrevious => {
-                player.emit(Navigation::CloseView(ViewId::Share));
-                let (text, source) = match &self.last_visit_run {
-                    Some(text) => (Some(text.clone()), RunSource::LastVisit),
-                    None => (self.previous_run.clone(), RunSource::PreviousRun),
-                };
-                if let Some(text) = text {
-                    self.open_run(Saved::from_text(&text), source, player);
-                }
-            }
-        }
-    }
-
-    /// Moves `last_visit_run` to `previous_run` once the user has started to work in a new simulation run.
-    fn refresh(&mut self, player: &Player) {
-        if !player.is_unedited_first_run() {
-            self.demote_last_visit_run();
+            Message::OpenFiles(files) => player.emit(Effect::OpenFiles(files)),
+            Message::ReportFailure(reason) => self.report_failure(reason),
         }
     }
 
@@ -162,15 +130,29 @@ impl Tool for State {
         *self = State {
             error: self.error.take(),
             failed_run: self.failed_run.take(),
-            previous_run: self.previous_run.take(),
             ..State::default()
         };
     }
 }
 
 impl State {
-    fn can_restore_previous(&self) -> bool {
-        self.previous_run.is_some() || self.last_visit_run.is_some()
+    /// Opens a run from browser storage. `saved` is the result of parsing `text`.
+    pub fn open_stored_run(
+        &mut self,
+        text: &str,
+        saved: Result<Saved, OpenError>,
+        player: &mut Player,
+    ) {
+        self.open_run(saved, RunSource::Storage(text.into()), player);
+    }
+
+    pub fn cancel_opening(&mut self) {
+        self.pending_replay = None;
+    }
+
+    /// Opens a dialog with the reason why an action has failed.
+    pub fn report_failure(&mut self, reason: String) {
+        self.failure = Some(reason);
     }
 
     /// Returns the replay progress of the run that is being opened, if any. While it is `Some`, the caller must send
@@ -183,45 +165,6 @@ impl State {
     /// Returns whether a run from browser storage failed to open and can be saved as a file.
     pub fn has_failed_run(&self) -> bool {
         self.failed_run.is_some()
-    }
-
-    /// Returns whether the run from the last visit is still waiting to be resumed, and so must not be overwritten in
-    /// storage.
-    pub fn has_last_visit_run(&self) -> bool {
-        self.last_visit_run.is_some()
-    }
-
-    /// Remembers the simulation run from the user's last visit, so that it can be resumed later. `text` is the run as
-    /// read from browser storage, and `saved` is the result of parsing `text`.
-    pub fn set_last_visit_run(&mut self, text: String, saved: &Result<Saved, OpenError>) {
-        let text = saved.as_ref().map_or(text, Saved::to_base64url);
-        self.last_visit_run = Some(text.into());
-    }
-
-    /// Opens the run from the last visit. `text` is the stored text, and `saved` the result of parsing it.
-    pub fn restore_last_visit(
-        &mut self,
-        text: String,
-        saved: Result<Saved, OpenError>,
-        player: &mut Player,
-    ) {
-        self.set_last_visit_run(text, &saved);
-        self.open_run(saved, RunSource::LastVisit, player);
-    }
-
-    /// Returns the encoded run that the current one replaced, for saving to browser storage.
-    pub fn previous_run(&self) -> Option<&Rc<str>> {
-        self.previous_run.as_ref()
-    }
-
-    /// Sets the previous run, which the user can restore, from its text in browser storage.
-    pub fn set_previous_run(&mut self, text: String) {
-        self.previous_run = Some(text.into());
-    }
-
-    /// Moves `last_visit_run`, if set, to `previous_run`, overwriting the run there.
-    fn demote_last_visit_run(&mut self) {
-        self.previous_run = self.last_visit_run.take().or(self.previous_run.take());
     }
 
     /// Returns the message in the error dialog, until the user dismisses it.
@@ -258,30 +201,10 @@ impl State {
 
     fn make_link(&mut self, player: &Player) {
         self.copy_succeeded = None;
-        self.link_parameters.clear();
-        if player.is_playground {
-            self.link_parameters.push(("playground", "home".to_owned()));
-            if !player.playback.appears_playing() {
-                self.link_parameters.push(("play", "no".to_owned()));
-            }
-        }
-        if self.lesson_to_share().is_none() {
-            self.link_parameters.extend(player.view_parameter());
-        }
         self.link_target = Some(match self.lesson_to_share() {
             Some(lesson) => lesson.content_at_step(1),
             None => player.share_fragment().map(EmbedContent::Run),
         });
-    }
-
-    /// Saves the run that is being replaced in `previous_run`, so that the user can restore it. If the user did nothing
-    /// in the outgoing run (`is_untouched`), it is saved only if `previous_run` is empty.
-    pub fn store_outgoing_run(&mut self, outgoing: &Session, is_untouched: bool) {
-        self.demote_last_visit_run();
-        let is_resuming = std::mem::take(&mut self.is_resuming);
-        if !is_resuming && (!is_untouched || self.previous_run.is_none()) {
-            self.previous_run = Some(outgoing.save().to_base64url().into());
-        }
     }
 
     /// Starts replaying a saved run, or shows the error if it could not be parsed.
@@ -315,14 +238,8 @@ impl State {
     }
 
     fn finish_opening(&mut self, session: Box<Session>, source: RunSource, player: &mut Player) {
-        match source {
-            RunSource::LinkOrFile => {}
-            RunSource::LastVisit => {
-                (self.last_visit_run, self.is_resuming) = (None, true);
-                return player.emit(Effect::ResumeSession(session));
-            }
-            // The current run and the previous run swap places.
-            RunSource::PreviousRun => self.previous_run = None,
+        if let RunSource::Storage(_) = source {
+            return player.emit(Effect::ResumeSession(session));
         }
         let time = session.end().time;
         player.status = Some(tr!("recording.opened", time = time));
@@ -330,21 +247,13 @@ impl State {
     }
 
     fn fail_opening(&mut self, error: String, source: RunSource, player: &mut Player) {
-        self.error = Some(match source {
-            RunSource::LinkOrFile => error,
-            _ => tr!("recording.kept-error", error = error),
-        });
-        self.failed_run = match source {
-            RunSource::LinkOrFile => None,
-            RunSource::LastVisit => self.last_visit_run.clone(),
-            RunSource::PreviousRun => self.previous_run.clone(),
+        (self.error, self.failed_run) = match source {
+            RunSource::LinkOrFile => (Some(error), None),
+            RunSource::Storage(text) => {
+                (Some(tr!("recording.kept-error", error = error)), Some(text))
+            }
         };
-        // If a link or file fails to open, fall back to the run from the last visit.
-        if source == RunSource::LinkOrFile
-            && let Some(text) = self.last_visit_run.clone()
-        {
-            self.open_run(Saved::from_text(&text), RunSource::LastVisit, player);
-        }
+        player.emit(Effect::OpenFailed(self.failed_run.is_some()));
     }
 }
 

@@ -1,15 +1,17 @@
 //! Renders the share panel, with the link and the save and open buttons, and the *Share* button that toggles it.
 
-use super::{Message, State, read_first_file};
+use super::{Message, State};
 use crate::base::escape_markup;
 use crate::ui::browser::{
-    base_url, download_text, fetch_text, is_localhost_or_file, static_pages_url,
+    base_url, download_text, fetch_text, is_localhost_or_file, is_sandboxed, is_single_file,
+    static_pages_url,
 };
 use crate::ui::components::{
     self, AutoCopyField, close_button, copy_status_text, file_button, segment_button,
 };
 use crate::ui::layout::view_share_button;
 use crate::ui::player::{Navigation, ViewId, dispatcher};
+use crate::ui::router::{Location, RouteId};
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::view::lesson::page_url;
 use crate::words::{key, tr};
@@ -20,8 +22,13 @@ pub fn view_panel_toggle(is_open: bool) -> Html {
     view_share_button(Some(is_open), tr!("recording.share").into())
 }
 
-/// Renders the share panel. `image_buttons` holds the buttons for image export and printing.
-pub fn view_panel(state: &State, image_buttons: Html) -> Html {
+/// Renders the share panel. A link to the run opens at `destination`. `image_buttons` are for images and printing.
+pub fn view_panel(
+    state: &State,
+    destination: Location,
+    image_buttons: Html,
+    recent_runs: Html,
+) -> Html {
     html! {
         <section class="panel share" aria-label={tr!("recording.share")}>
             <div class="row between">
@@ -34,22 +41,22 @@ pub fn view_panel(state: &State, image_buttons: Html) -> Html {
                     {segment_button(tr!("embed.moment"), state.prefers_run, Message::SetPreferRun(true))}
                 </div>
             }
-            {view_link(state)}
+            {view_link(state, destination)}
             <div class="row">
                 {components::button("btn", tr!("embed.open"), Navigation::OpenView(ViewId::Embed))}
                 {components::button("btn", tr!("recording.save"), Message::SaveFile)}
                 {view_save_lesson_button(state)}
-                {file_button(tr!("recording.open"), ".quorum,text/plain", false, read_first_file)}
-                if state.can_restore_previous() && state.lesson_to_share().is_none() {
-                    {components::button("btn", tr!("recording.back"), Message::RestorePrevious)}
-                }
+                {file_button(tr!("recording.open"), ".quorum,.md,text/plain", true, |files| dispatcher().emit(Message::OpenFiles(files.to_vec())))}
             </div>
+            if state.lesson_to_share().is_some() && is_single_file() { <p class="dim">{tr!("share.needs-site")}</p> }
+            if is_sandboxed() { <p class="dim">{tr!("share.sandboxed")}</p> }
             <p class="dim">{tr(match state.lesson_to_share() {
                 Some(_) => key!("share.lesson"),
                 None => key!("recording.about"),
             })}</p>
             {image_buttons}
-            <p><a href="?incident">{tr!("incident.open")}</a></p>
+            {recent_runs}
+            <p><a href={RouteId::Incident.url()}>{tr!("incident.open")}</a></p>
         </section>
     }
 }
@@ -64,10 +71,10 @@ fn view_save_lesson_button(state: &State) -> Html {
     else {
         return Html::default();
     };
-    let url = EmbedContent::Lesson(name.clone(), 1).url("", &[("alone", String::new())]);
+    let url = Location::of_lesson(name).with("alone", "").to_url();
     let title = title.clone();
     let onclick = Callback::from(move |_: MouseEvent| save_standalone_lesson(&title, &url));
-    html! { <button type="button" class="btn" {onclick}>{tr!("share.page")}</button> }
+    html! { <button type="button" class="btn" disabled={is_single_file()} {onclick}>{tr!("share.page")}</button> }
 }
 
 /// Downloads the single-file build of the app, with a `<meta>` tag that makes it open the relative `url` on startup.
@@ -78,7 +85,7 @@ fn save_standalone_lesson(title: &str, url: &str) {
     let name = format!("{}.html", title.replace(['/', '\\', ':'], " "));
     let save = move |page: Result<String, String>| match page {
         Ok(page) => download_text(&name, &page.replacen(HEAD, &opens, 1)),
-        Err(_) => dispatcher().emit(Message::FileRead(Err(tr!("embed.no-site").to_owned()))),
+        Err(_) => dispatcher().emit(Message::ReportFailure(tr!("embed.no-site").to_owned())),
     };
     fetch_text("quorum.html", Callback::from(save));
 }
@@ -96,7 +103,7 @@ fn static_lesson_url(subject: &EmbedContent) -> Option<String> {
     Some(link)
 }
 
-fn view_link(state: &State) -> Html {
+fn view_link(state: &State, destination: Location) -> Html {
     let Some(link) = &state.link_target else {
         return Html::default();
     };
@@ -107,8 +114,12 @@ fn view_link(state: &State) -> Html {
     match link {
         Ok(subject) => {
             let home = base_url();
-            let link = static_lesson_url(subject)
-                .unwrap_or_else(|| subject.url(&home, &state.link_parameters));
+            let location = match subject {
+                EmbedContent::Run(run) => destination.with_fragment(run.clone()),
+                EmbedContent::Lesson(name, _) => Location::of_lesson(name),
+            };
+            let link =
+                static_lesson_url(subject).unwrap_or_else(|| home.clone() + &location.to_url());
             let length = tr!("recording.length", n = link.len());
             html! {
                 <>

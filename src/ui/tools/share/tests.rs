@@ -6,6 +6,7 @@ use crate::kv::Request;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::MAX_TIME;
+use crate::ui::player::ViewId;
 
 struct Harness {
     state: State,
@@ -48,7 +49,7 @@ impl Harness {
     }
 
     fn run_effects(&mut self) {
-        for effect in std::mem::take(&mut self.player.effects) {
+        for effect in self.player.take_effects() {
             match effect {
                 Effect::ReplaceSession(session, plays) => self.replace_session(*session, plays),
                 Effect::ResumeSession(session) => {
@@ -62,9 +63,7 @@ impl Harness {
     }
 
     fn replace_session(&mut self, session: Session, plays: bool) {
-        let is_untouched = self.player.is_unedited_first_run();
-        let left = self.player.replace_session(session, plays);
-        self.state.store_outgoing_run(&left, is_untouched);
+        self.player.replace_session(session, plays);
         self.state.reset();
     }
 
@@ -83,17 +82,9 @@ impl Harness {
     /// Opens `text` as the run stored at the last visit.
     fn restore(&mut self, text: &str) {
         let saved = Saved::from_text(text);
-        self.state
-            .restore_last_visit(text.to_owned(), saved, &mut self.player);
+        self.state.open_stored_run(text, saved, &mut self.player);
         self.run_effects();
         self.finish_opening();
-    }
-
-    /// Stores the run of `other` as the run from the last visit, without opening it.
-    fn set_last_visit(&mut self, other: &Harness) {
-        let code = other.player.session.save().to_base64url();
-        let saved = Saved::from_text(&code);
-        self.state.set_last_visit_run(code, &saved);
     }
 
     fn link(&mut self) -> String {
@@ -122,7 +113,7 @@ fn a_link_opens_the_same_run_paused() {
     assert_eq!(other.trace_hash(), page.trace_hash());
     assert!(!other.player.playback.is_playing);
     assert!(other.player.status.is_some());
-    assert_eq!(other.player.run_generation, 1, "it counts as a new run");
+    assert_eq!(other.player.run_generation(), 1, "it counts as a new run");
 }
 
 #[test]
@@ -210,95 +201,12 @@ fn opening_can_be_cancelled() {
 }
 
 #[test]
-fn last_visit_run_is_restorable_after_cancel() {
-    let mut long = Harness::new(5);
-    long.player.session.advance(30_000_000);
-    let mut page = Harness::new(3);
-    let code = long.player.session.save().to_base64url();
-    let saved = Saved::from_text(&code);
-    page.state.restore_last_visit(code, saved, &mut page.player);
-    page.send(Message::CancelOpening);
-    assert_eq!(page.member_count(), 3);
-    page.send(Message::RestorePrevious);
-    page.finish_opening();
-    assert_eq!(page.trace_hash(), long.trace_hash());
-}
-
-#[test]
-fn cancelled_link_preserves_last_visit_run() {
-    let mut long = Harness::new(5);
-    long.player.session.advance(30_000_000);
-    let long = long.player.session.save();
-    let stored = Harness::with_crash();
-    // Cancel while opening a valid link, and while opening the last visit's run after a corrupt link.
-    for (link, last_visit) in [
-        (long.to_base64url(), stored.player.session.save()),
-        ("#r=AAAA".to_owned(), long),
-    ] {
-        let mut page = Harness::new(3);
-        page.state
-            .set_last_visit_run(String::new(), &Ok(last_visit.clone()));
-        page.send(Message::OpenRun(link));
-        page.send(Message::CancelOpening);
-        assert_eq!(page.member_count(), 3);
-        page.send(Message::RestorePrevious);
-        page.finish_opening();
-        assert_eq!(page.player.session.save().branches, last_visit.branches);
-    }
-}
-
-#[test]
-fn restoring_previous_run_can_be_cancelled_and_retried() {
-    let mut long = Harness::new(5);
-    long.player.session.advance(30_000_000);
-    long.crash(NodeId(2));
-    let before = long.trace_hash();
-    long.open(&Harness::new(3).player.session.save().to_base64url());
-    for _ in 0..2 {
-        long.send(Message::RestorePrevious);
-        assert!(long.state.replay_progress().is_some());
-        long.send(Message::CancelOpening);
-    }
-    assert_eq!(long.member_count(), 3);
-    long.send(Message::RestorePrevious);
-    long.finish_opening();
-    assert_eq!(long.trace_hash(), before);
-}
-
-#[test]
-fn last_visit_run_becomes_previous_run_on_first_action() {
-    let stored = Harness::with_crash();
-    let mut page = Harness::new(3);
-    page.set_last_visit(&stored);
-    page.send(Message::SetPreferRun(true));
-    assert!(page.state.has_last_visit_run() && page.state.previous_run().is_none());
-    page.crash(NodeId(1));
-    page.send(Message::SetPreferRun(true));
-    assert!(!page.state.has_last_visit_run() && page.state.previous_run().is_some());
-    page.send(Message::RestorePrevious);
-    page.finish_opening();
-    assert_eq!(page.trace_hash(), stored.trace_hash());
-}
-
-#[test]
-fn previous_run_can_be_restored() {
-    let mut page = Harness::with_crash();
-    let before = page.trace_hash();
-    page.open(&Harness::new(3).player.session.save().to_base64url());
-    assert_eq!(page.member_count(), 3);
-    page.send(Message::RestorePrevious);
-    page.finish_opening();
-    assert_eq!(page.trace_hash(), before);
-}
-
-#[test]
-fn stored_run_resumes_without_previous_run() {
+fn stored_run_resumes_without_a_status_message() {
     let stored = Harness::with_crash();
     let mut page = Harness::new(3);
     page.restore(&stored.player.session.save().to_base64url());
     assert!(page.resumed);
     assert_eq!(page.trace_hash(), stored.trace_hash());
-    assert!(page.state.previous_run.is_none());
     assert_eq!(page.player.status, None);
 }
 
@@ -348,28 +256,5 @@ fn run_over_time_limit_shows_error_when_shared() {
     let link = page.state.link_target.clone().unwrap();
     assert!(link.unwrap_err().contains("too long"));
     page.send(Message::SaveFile);
-    assert!(page.state.error.is_some() && page.saved_file.is_some());
-}
-
-#[test]
-fn corrupt_link_falls_back_to_last_visit_run() {
-    let stored = Harness::with_crash();
-    let mut page = Harness::new(3);
-    page.set_last_visit(&stored);
-    page.open("#r=AAAA");
-    assert_eq!(page.trace_hash(), stored.trace_hash());
-    assert!(page.state.error.is_some(), "the link's error is shown");
-}
-
-#[test]
-fn last_visit_run_is_restorable_after_opening_link() {
-    let stored = Harness::with_crash();
-    let link = Harness::new(4).link();
-    let mut page = Harness::new(3);
-    page.set_last_visit(&stored);
-    page.open(&link);
-    assert_eq!(page.member_count(), 4);
-    page.send(Message::RestorePrevious);
-    page.finish_opening();
-    assert_eq!(page.trace_hash(), stored.trace_hash());
+    assert!(page.state.failure.is_some() && page.saved_file.is_some());
 }

@@ -2,6 +2,7 @@
 
 use super::StageProps;
 use crate::raft::NodeId;
+use crate::ui::player::{StageCorners, StageStyle};
 use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
 use crate::view::stage::partition_areas::{self, ClientRectAndEndpoint, PartitionLayout};
 use crate::view::stage::{partition_lines, playground_layout};
@@ -12,33 +13,21 @@ const NARROW_WIDTH_PX: f64 = 520.0;
 /// The stage's zoom from which `styles/projector.css` enlarges the client cards, and the factor by which it does.
 const ENLARGED_CARDS: (f64, f64) = (1.2, 1.3);
 
-/// The kind of page that hosts the stage (cluster diagram). Pages differ in which controls cover the diagram's corners.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum PageKind {
-    Lesson,
-    /// The main simulator page. The view switcher and the network button cover the diagram's upper corners.
-    Workbench,
-    /// A cluster embedded in another site.
-    Embed,
-    /// The playground page. A card for one client covers each upper corner of the diagram.
-    Playground,
-}
-
-impl PageKind {
+impl StageCorners {
     fn place_members(self, ids: &[NodeId], size: (f64, f64), corners: &[Rect]) -> StageLayout {
-        if self == PageKind::Playground {
+        if self == StageCorners::Clients {
             playground_layout::layout_members(ids, size, corners)
         } else {
             StageLayout::with_large_members(ids, size, corners)
         }
     }
 
-    /// Returns the rectangles in the cluster diagram's upper corners that are hidden behind this page's controls.
+    /// Returns the rectangles in the cluster diagram's upper corners that are hidden behind the controls.
     /// `zoom` is the diagram's scale factor. The hard-coded sizes must match the style sheets.
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
-            PageKind::Lesson | PageKind::Embed => return Vec::new(),
-            PageKind::Playground => {
+            StageCorners::Free => return Vec::new(),
+            StageCorners::Clients => {
                 let (min_zoom, factor) = ENLARGED_CARDS;
                 let zoom = if zoom >= min_zoom {
                     zoom / factor
@@ -47,8 +36,10 @@ impl PageKind {
                 };
                 return playground_layout::client_card_areas(size, zoom).to_vec();
             }
-            PageKind::Workbench if size.0 < NARROW_WIDTH_PX => (4.0, [(132.0, 46.0), (92.0, 46.0)]),
-            PageKind::Workbench => (8.0, [(206.0, 70.0), (100.0, 50.0)]),
+            StageCorners::Buttons if size.0 < NARROW_WIDTH_PX => {
+                (4.0, [(132.0, 46.0), (92.0, 46.0)])
+            }
+            StageCorners::Buttons => (8.0, [(206.0, 70.0), (100.0, 50.0)]),
         };
         let area = |start: f64, (width, height): (f64, f64)| Rect {
             left: start,
@@ -66,9 +57,11 @@ pub(crate) fn layout_members(
     ids: &[NodeId],
     size: (f64, f64),
     zoom: f64,
-    page: PageKind,
+    style: StageStyle,
 ) -> StageLayout {
-    page.place_members(ids, size, &page.covered_corners(size, zoom))
+    style
+        .corners
+        .place_members(ids, size, &style.corners.covered_corners(size, zoom))
 }
 
 /// The inputs of a [`BaseLayout`], which also serve as its cache key.
@@ -77,11 +70,11 @@ pub struct LayoutInputs {
     size: (f64, f64),
     zoom: f64,
     member_ids: Vec<NodeId>,
-    page: PageKind,
+    style: StageStyle,
     worker_node_count: Option<usize>,
     /// The members on each side of the network partition. At most one side if there is no partition.
     partition_sides: Vec<Vec<NodeId>>,
-    /// The member that each client is connected to, on the playground page.
+    /// The member that each client is connected to, if the clients are in the corners.
     client_endpoints: Vec<NodeId>,
 }
 
@@ -106,12 +99,12 @@ impl LayoutInputs {
                 .max_by_key(|index| sides[*index].len());
             sides.swap(0, largest.unwrap_or(0));
         }
-        let client_links = props.playground_links.iter().flatten();
+        let client_links = props.client_links.iter().flatten();
         LayoutInputs {
             size,
             zoom,
             member_ids: frame.member_ids.to_vec(),
-            page: props.page,
+            style: props.style,
             worker_node_count: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
             partition_sides: sides,
             client_endpoints: client_links.map(|link| link.member).collect(),
@@ -131,19 +124,19 @@ pub struct BaseLayout {
 
 impl BaseLayout {
     pub fn new(inputs: LayoutInputs) -> BaseLayout {
-        let (ids, size, page) = (&inputs.member_ids, inputs.size, inputs.page);
-        let in_lesson = page == PageKind::Lesson;
+        let (ids, size, style) = (&inputs.member_ids, inputs.size, inputs.style);
         let workers = inputs.worker_node_count;
-        let kubernetes = workers.map(|count| KubernetesLayout::new(count, size, in_lesson));
+        let kubernetes =
+            workers.map(|count| KubernetesLayout::new(count, size, style.has_compact_kubernetes));
         let (corners, size) = match &kubernetes {
             Some(demo) => (demo.cards.to_vec(), (size.0, size.1 - demo.height)),
-            None => (page.covered_corners(size, inputs.zoom), size),
+            None => (style.corners.covered_corners(size, inputs.zoom), size),
         };
-        let layout = page.place_members(ids, size, &corners);
+        let layout = style.corners.place_members(ids, size, &corners);
         let endpoints = inputs.client_endpoints.iter().copied();
         let cards: Vec<ClientRectAndEndpoint> = corners.iter().copied().zip(endpoints).collect();
         let sides = &inputs.partition_sides;
-        let partition = if page == PageKind::Playground {
+        let partition = if style.corners == StageCorners::Clients {
             playground_layout::layout_partition(&layout, sides, &cards)
         } else {
             partition_areas::layout_partition(&layout, sides, &cards, &corners)

@@ -1,9 +1,9 @@
 //! The HTML over the cluster diagram: the buttons in its corner, and the open card.
 
 use super::positions::Positions;
-use super::{Message, PageKind, StageProps};
+use super::{Message, StageProps};
 use crate::ui::components::{button, on_click};
-use crate::ui::player::Navigation;
+use crate::ui::player::{Navigation, StageCorners};
 use crate::view::commands::CommandTarget;
 use crate::view::stage::geometry::{Rect, flight_fraction, format_coord};
 use crate::words::tr;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn view_corner_buttons(props: &StageProps) -> Html {
     html! {
         <div class="stagebar">
-            if props.page == PageKind::Workbench && props.frame.member_ids.len() > 1 && props.can_cut {
+            if props.style.corners == StageCorners::Buttons && props.frame.member_ids.len() > 1 && props.can_cut {
                 <button type="button" class="btn" id="network"
                     onclick={on_click(Navigation::Select(CommandTarget::Network, true))}>{tr!("network.button")}</button>
             }

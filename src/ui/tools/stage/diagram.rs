@@ -11,11 +11,11 @@ use super::messages::{LostMessageProps, MessageProps};
 use super::network::{LinksProps, member_side_number, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
 use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
-use super::{PageKind, StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
+use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
 use crate::cluster::Address;
 use crate::ui::browser::{Listener, SizeObserver, initial_element_size, media_matches};
 use crate::ui::components::error_alert;
-use crate::ui::player::dispatcher;
+use crate::ui::player::{StageCorners, dispatcher};
 use crate::ui::scheduler::{Shared, keyed_memo, memo};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::{PartitionSide, truncate_key};
@@ -85,7 +85,7 @@ impl Component for StageDiagram {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         let should_observe = first && ctx.props().fixed_size.is_none();
         if should_observe && let Some(element) = self.container_ref.cast::<Element>() {
-            if ctx.props().playground_links.is_some() {
+            if ctx.props().client_links.is_some() {
                 self.touch_listener = Some(Listener::new(
                     &element,
                     "touchmove",
@@ -175,7 +175,7 @@ impl Component for StageDiagram {
                 <p class="visually-hidden" role="status" data-testid="sides">
                     {props.frame.names.partition_announcement(props.draft_sides().unwrap_or(&props.frame.partition_sides))}
                 </p>
-                if props.page != PageKind::Playground && props.fixed_size.is_none() {
+                if props.style.corners != StageCorners::Clients && props.fixed_size.is_none() {
                     {view_corner_buttons(props)}
                     <div class="stage-notice">{error_alert("stage-error", props.error.clone())}</div>
                 }
@@ -211,8 +211,7 @@ impl StageDiagram {
             matches!(&props.replication_status.quorum_meters[..], [meter] if meter.is_split_vote());
         if props.hides_spoilers && !is_split_vote
             || props.draft_sides().is_some()
-            || matches!(props.page, PageKind::Lesson | PageKind::Playground)
-                && props.frame.member_ids.len() == 1
+            || !props.style.meters_single_member && props.frame.member_ids.len() == 1
         {
             self.quorum_meters = MetersByPartitionSide::default();
         } else {
@@ -221,7 +220,7 @@ impl StageDiagram {
                 &positions.partition_layout,
             );
         }
-        if !positions.is_playground {
+        if !props.style.labels_all_messages {
             self.label_schedule
                 .refresh(positions, &props.frame.messages_in_flight);
         }
@@ -268,7 +267,7 @@ impl StageDiagram {
             return needs_render;
         }
         let positions = self.positions.as_ref();
-        let positions = positions.filter(|p| self.is_on_background(event) && !p.is_playground);
+        let positions = positions.filter(|p| self.is_on_background(event) && p.can_select_links);
         let hover = positions.and_then(|positions| positions.link_at(at, hit_radius(event)));
         let changed = hover != self.hovered_link;
         self.hovered_link = hover;
@@ -362,7 +361,7 @@ impl StageDiagram {
         let meters = self.meter_areas(props, positions);
         let is_drawn = |flight: &&Shared<FlightView>| {
             // During a pause on a commit, messages sent at that instant would pile up on their sender.
-            let is_at_sender = (positions.is_playground
+            let is_at_sender = (props.style.labels_all_messages
                 && matches!(flight.from, Address::Member(_))
                 || props.is_auto_paused)
                 && Some(flight.sent) == props.paused_at;
@@ -389,7 +388,7 @@ impl StageDiagram {
                         .label_schedule
                         .label_overlaps_areas(flight.id, now, &meters)
             };
-            let label_path = if is_selected || is_subject || positions.is_playground {
+            let label_path = if is_selected || is_subject || props.style.labels_all_messages {
                 Some(path)
             } else if props.paused_at.is_some_and(rests_on_meter) {
                 None
@@ -454,8 +453,8 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             member: member.clone(),
             short_name,
             positions: positions.clone(),
-            // The workbench's shortcuts act on the member that was selected last.
-            is_selected: if props.page == PageKind::Workbench {
+            // Shortcuts act on the member that was selected last.
+            is_selected: if props.style.marks_selection {
                 is_last_selected && !props.selection.target.is_worker_node()
             } else {
                 props.marks(CommandTarget::Member(member.id))
@@ -488,7 +487,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
 }
 
 fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    if let Some(links) = &props.playground_links {
+    if let Some(links) = &props.client_links {
         let lines = links.iter().filter_map(|link| {
             let (from, _) = positions.centre_and_radius(Address::Client(link.client))?;
             let (to, _) = positions.centre_and_radius(Address::Member(link.member))?;

@@ -97,7 +97,7 @@ impl Memo for MemberProps {
                     if let Some(value) = &self.key_value { {value.view_badges(pos, layout, self.hides_spoilers)} }
                     {fault_badges::view_badges(&member.machine, radius, scale)}
                 </g>
-                if self.has_power_button && (self.positions.is_playground || radius >= MIN_POWER_RADIUS_PX) { {self.view_power_button(pos, layout)} }
+                if self.has_power_button && (self.positions.has_corner_clients || radius >= MIN_POWER_RADIUS_PX) { {self.view_power_button(pos, layout)} }
             </>
         }
     }

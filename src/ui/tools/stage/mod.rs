@@ -27,14 +27,14 @@ use crate::cluster::{Action, ActionError, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::player::{
-    Chunk, Effect, Highlights, Permission, Player, Selection, SharedFrame, Tool, ViewId,
+    Chunk, Effect, Highlights, Permission, Player, Selection, SharedFrame, StageStyle, Tool, ViewId,
 };
 use crate::ui::scheduler::{FrozenAt, Shared};
 use crate::view::commands::{CommandTarget, move_member_action};
 use crate::view::kubernetes::KubernetesView;
 use crate::view::replication::ReplicationView;
 use crate::view::stage::partition_lines::groups_after_drag;
-pub(crate) use base_layout::{PageKind, layout_members};
+pub(crate) use base_layout::layout_members;
 use diagram::StageDiagram;
 pub(crate) use diagram::zoom_for_size;
 use yew::prelude::*;
@@ -89,7 +89,7 @@ impl Tool for State {
                 from_members,
                 to_members,
             } => player.repartition(groups_after_drag(
-                &player.frame.partition_sides,
+                &player.frame().partition_sides,
                 &from_members,
                 &to_members,
             )),
@@ -114,7 +114,8 @@ pub struct StageProps {
     pub highlights: Shared<Highlights>,
     /// Whether the user may partition the network.
     pub can_cut: bool,
-    pub(crate) page: PageKind,
+    pub(crate) can_select_links: bool,
+    pub(crate) style: StageStyle,
     /// An error to show over the stage.
     pub error: Option<String>,
     /// The stage's width and height in pixels, or `None` to fill its container.
@@ -128,9 +129,8 @@ pub struct StageProps {
     pub(crate) paused_at: Option<SimTime>,
     /// Whether playback has paused itself briefly to show a commit or an election win (in automatic speed mode).
     pub(crate) is_auto_paused: bool,
-    /// The lines from the playground page's two clients to their endpoints. That page renders the clients itself.
-    /// `None` on all other pages, where the diagram draws the clients.
-    pub(crate) playground_links: Option<Vec<ClientLink>>,
+    /// The lines from the clients in the corners to their endpoints, or `None` if the diagram draws the clients.
+    pub(crate) client_links: Option<Vec<ClientLink>>,
     /// Whether playback waits for the user.
     pub(crate) is_paused: bool,
     pub(crate) has_power_buttons: bool,
@@ -152,10 +152,10 @@ impl StageProps {
         self.open_card.as_ref().map(|it| it.target)
     }
 
-    /// Returns whether to mark `target` as selected. Only the workbench has a use for a selection without a card.
+    /// Returns whether to mark `target` as selected.
     fn marks(&self, target: CommandTarget) -> bool {
         self.card_target() == Some(target)
-            || self.page == PageKind::Workbench && self.selection.target == target
+            || self.style.marks_selection && self.selection.target == target
     }
 
     fn draft_sides(&self) -> Option<&Vec<Vec<NodeId>>> {
@@ -183,8 +183,8 @@ pub(crate) fn view_for_playground(
     let props = StageProps {
         open_card,
         fixed_size: size,
-        playground_links: Some(client_links),
-        ..base_props(player, PageKind::Playground)
+        client_links: Some(client_links),
+        ..base_props(player, StageStyle::WITH_CLIENTS)
     };
     html! { <StageDiagram ..props /> }
 }
@@ -192,7 +192,7 @@ pub(crate) fn view_for_playground(
 /// Renders the stage of any other page. `has_question` hides details that would give away a quiz answer.
 pub(crate) fn view(
     player: &Player,
-    page: PageKind,
+    style: StageStyle,
     open_card: Option<OpenCard>,
     has_question: bool,
 ) -> Html {
@@ -200,7 +200,7 @@ pub(crate) fn view(
         open_card,
         hides_spoilers: has_question,
         error: player.error_for_view(ViewId::Stage),
-        ..base_props(player, page)
+        ..base_props(player, style)
     };
     html! { <StageDiagram ..props /> }
 }
@@ -216,15 +216,15 @@ pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: 
     let props = StageProps {
         hides_spoilers: has_question,
         has_fast_heartbeats: false,
-        paused_at: Some(player.frame.time),
+        paused_at: Some(player.frame().time),
         last_selected_member: NodeId(0),
         can_cut: false,
         has_power_buttons: false,
         is_paused: false,
         fixed_size: Some(size),
-        ..base_props(player, PageKind::Lesson)
+        ..base_props(player, StageStyle::FIGURE)
     };
-    let time = player.frame.time;
+    let time = player.frame().time;
     let style = format!("width:{}px;height:{}px", size.0, size.1);
     html! {
         <div class="still" {style} inert=true>
@@ -234,7 +234,7 @@ pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: 
     }
 }
 
-fn base_props(player: &Player, page: PageKind) -> StageProps {
+fn base_props(player: &Player, style: StageStyle) -> StageProps {
     /// The fastest playback at which individual heartbeats are drawn, in simulated microseconds per millisecond.
     const MAX_HEARTBEAT_DRAW_RATE: f64 = 200.0;
     let (playback, rate) = (&player.playback, player.rate());
@@ -245,21 +245,22 @@ fn base_props(player: &Player, page: PageKind) -> StageProps {
         rate.min(playback.speed.us_per_ms())
     };
     StageProps {
-        frame: player.frame.clone(),
-        kubernetes: player.kubernetes.clone(),
-        last_selected_member: player.selected_member,
-        selection: player.selection.clone(),
-        highlights: player.highlights.clone(),
+        frame: player.frame().clone(),
+        kubernetes: player.kubernetes().clone(),
+        last_selected_member: player.selected_member(),
+        selection: player.selection().clone(),
+        highlights: player.highlights().clone(),
         can_cut: player.permits(Permission::Partition),
-        page,
+        can_select_links: player.policy.has_inspector_commands,
+        style,
         error: None,
         fixed_size: None,
-        replication_status: player.key_replication.clone(),
+        replication_status: player.key_replication().clone(),
         hides_spoilers: false,
         has_fast_heartbeats: shown_rate > MAX_HEARTBEAT_DRAW_RATE && player.incident.is_none(),
         paused_at: (rate == 0.0).then(|| player.scene().position().time),
         is_auto_paused: playback.is_auto_speed() && playback.is_on_hold(),
-        playground_links: None,
+        client_links: None,
         is_paused: !playback.appears_playing(),
         has_power_buttons: player.permits(Permission::Crash),
         open_card: None,

@@ -46,7 +46,9 @@ pub struct Positions {
     pub key_caption_position: Option<Point>,
     /// The areas that labels and buttons must not cover: members, clients and controls.
     pub occupied_areas: Vec<Rect>,
-    pub is_playground: bool,
+    pub has_corner_clients: bool,
+    pub can_select_links: bool,
+    labels_all_messages: bool,
 }
 
 impl Deref for Positions {
@@ -58,7 +60,7 @@ impl Deref for Positions {
 }
 
 fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId)> {
-    let links = &props.playground_links;
+    let links = &props.client_links;
     let clients = props.frame.clients.iter().filter(|_| links.is_none());
     let clients = clients.map(|client| (client.id, client.member));
     let links = links.iter().flatten();
@@ -91,8 +93,8 @@ impl Positions {
         let endpoints: Vec<_> = client_endpoints(props).collect();
         let members: Vec<NodeId> = endpoints.iter().map(|(_, member)| *member).collect();
         let metered: Vec<NodeId> = members_with_quorum_meter(props).collect();
-        let is_playground = props.playground_links.is_some();
-        let clients = if is_playground {
+        let has_corner_clients = props.client_links.is_some();
+        let clients = if has_corner_clients {
             corners
                 .iter()
                 .map(partition_areas::client_link_start)
@@ -100,7 +102,7 @@ impl Positions {
         } else {
             partition.place_client_cards(layout, &members, &metered, CLIENT_CARD_SIZE)
         };
-        let cards = clients.iter().filter(|_| !is_playground);
+        let cards = clients.iter().filter(|_| !has_corner_clients);
         let cards = cards.map(|at| Rect::around(*at, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1));
         let cards: Vec<Rect> = cards.collect();
         let names_key = layout.radius >= MIN_TWO_LINE_RADIUS_PX
@@ -108,7 +110,7 @@ impl Positions {
                 .members
                 .iter()
                 .all(|it| it.label != LabelPlace::Hidden);
-        let needs_caption = !(is_playground || layout.fits_key_name() || names_key);
+        let needs_caption = !(has_corner_clients || layout.fits_key_name() || names_key);
         Positions {
             partition_groups: props.frame.partition_groups.clone(),
             faulty_links: props.frame.faulty_links.clone(),
@@ -123,7 +125,9 @@ impl Positions {
                 .then(|| partition.place_caption(layout, CAPTION_SIZE, &cards))
                 .flatten(),
             occupied_areas: [layout.large_member_areas(), corners.clone(), cards].concat(),
-            is_playground,
+            has_corner_clients,
+            can_select_links: props.can_select_links,
+            labels_all_messages: props.style.labels_all_messages,
             base,
         }
     }
@@ -150,8 +154,8 @@ impl Positions {
             Address::Client(_) => {
                 let mut clients = self.client_endpoints.iter();
                 let index = clients.position(|(id, _)| *id == actor)?;
-                // The position of a playground card is already on its edge.
-                let radius = if self.is_playground {
+                // The position of a card in a corner is already on its edge.
+                let radius = if self.has_corner_clients {
                     4.0
                 } else {
                     CLIENT_MESSAGE_OFFSET_PX
@@ -191,7 +195,7 @@ impl Positions {
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
         self.path_for_card(
             flight,
-            self.is_playground || self.member_layout.fits_key_name(),
+            self.labels_all_messages || self.member_layout.fits_key_name(),
         )
     }
 

@@ -22,7 +22,7 @@ impl Fixture {
     /// Sends a message, applies any selection effects and refreshes the stage. Returns the remaining effects.
     fn send(&mut self, message: Message) -> Vec<Effect> {
         State.update(message, &mut self.player);
-        let mut effects = std::mem::take(&mut self.player.effects);
+        let mut effects = self.player.take_effects();
         effects.retain(|effect| match effect {
             Effect::OpenCard(target) => {
                 self.select(*target);
@@ -49,7 +49,7 @@ impl Fixture {
     }
 
     fn groups(&self) -> Vec<Vec<NodeId>> {
-        (*self.player.frame.partition_groups).clone()
+        (*self.player.frame().partition_groups).clone()
     }
 }
 
@@ -119,14 +119,14 @@ fn partition_and_heal_keep_individually_cut_links() {
 #[test]
 fn shortcuts_toggle_crash_pause_and_isolation() {
     let mut stage = new_fixture(3);
-    let role = |stage: &Fixture| stage.player.frame.member(NodeId(2)).unwrap().role;
+    let role = |stage: &Fixture| stage.player.frame().member(NodeId(2)).unwrap().role;
     stage.send_to_player(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     assert_eq!(role(&stage), RoleView::Crashed);
     stage.send_to_player(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     assert_ne!(role(&stage), RoleView::Crashed);
     for is_on in [true, false] {
         stage.send_to_player(PlayerMessage::ToggleFault(Command::Pause, NodeId(2)));
-        let member = stage.player.frame.member(NodeId(2)).unwrap();
+        let member = stage.player.frame().member(NodeId(2)).unwrap();
         assert_eq!(member.machine.paused, is_on);
         stage.send_to_player(PlayerMessage::ToggleFault(Command::Isolate, NodeId(2)));
         assert_eq!(stage.is_connected(1, 2), !is_on);
@@ -138,15 +138,15 @@ fn shortcut_cycles_through_messages_in_flight() {
     let mut stage = new_fixture(3);
     let effects = stage.send(Message::SelectNextMessage);
     assert!(effects.is_empty(), "no message is in flight yet");
-    while stage.player.frame.messages_in_flight.len() < 2 {
+    while stage.player.frame().messages_in_flight.len() < 2 {
         stage.player.session.advance(1_000);
         stage.player.refresh(0);
     }
     let mut seen = Vec::new();
-    for _ in 0..=stage.player.frame.messages_in_flight.len() {
+    for _ in 0..=stage.player.frame().messages_in_flight.len() {
         stage.send(Message::SelectNextMessage);
-        assert!(stage.player.selected_message.is_some());
-        seen.push(stage.player.selection.target);
+        assert!(stage.player.selected_message().is_some());
+        seen.push(stage.player.selection().target);
     }
     assert_ne!(seen[0], seen[1]);
     assert_eq!(seen.first(), seen.last(), "the selection wraps around");
@@ -159,7 +159,7 @@ fn shortcut_cycles_through_the_selected_members_links() {
     let mut seen = Vec::new();
     for _ in 0..3 {
         stage.send(Message::SelectNextLink);
-        seen.push(stage.player.selection.target);
+        seen.push(stage.player.selection().target);
     }
     assert_eq!(seen, [link(2, 1), link(2, 3), link(2, 1)]);
 }

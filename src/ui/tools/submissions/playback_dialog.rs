@@ -5,6 +5,7 @@ use super::{CellPosition, Message};
 use crate::ui::browser::base_url;
 use crate::ui::components::{Dialog, close_button};
 use crate::ui::player::dispatcher;
+use crate::ui::router::{Location, RouteId};
 use crate::view::submissions::{GradeTable, TaskGrade};
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -18,9 +19,20 @@ pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Ht
         return None;
     };
     let at = format!("{}.{:06}", start.0 / 1_000_000, start.0 % 1_000_000);
-    let (home, lang) = (base_url(), language().code());
-    let src =
-        format!("{home}?show=log&allow=time&speed=1/10&play=yes&at={at}&lang={lang}#r={code}");
+    let parameters = [
+        ("show", "log"),
+        ("allow", "time"),
+        ("speed", "1/10"),
+        ("play", "yes"),
+        ("at", &at),
+        ("lang", language().code()),
+    ];
+    let embed = Location::new(RouteId::Embed).with_fragment(format!("#r={code}"));
+    let src = base_url()
+        + &parameters
+            .iter()
+            .fold(embed, |it, (name, value)| it.with(name, value))
+            .to_url();
     let title = tr!("proofs.play-of", who = row.name, task = column.title);
     Some(html! {
         <Dialog label={tr!("proofs.run")} class="proof-run" on_close={dispatcher().reform(|()| Message::PlayRun(None))}>

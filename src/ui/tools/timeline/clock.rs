@@ -21,7 +21,7 @@ pub fn view_clock(player: &Player, branches_open: bool) -> Html {
         }
     };
     html! {
-        <div class="clock" data-step={player.side_panel_frame.event_count.to_string()} data-seed={player.session.seed().to_string()}>
+        <div class="clock" data-step={player.side_panel_frame().event_count.to_string()} data-seed={player.session.seed().to_string()}>
             <b class="time" data-testid="clock" role="timer" aria-label={tr!("play.time")}>
                 {view_animated("span", "", MotionKind::ClockText, Html::default())}
             </b>

@@ -140,7 +140,7 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
-        if player.is_playground {
+        if !player.policy.has_timeline {
             return;
         }
         let (scene, full) = (player.scene(), player.scene().whole());
@@ -185,7 +185,7 @@ impl Tool for State {
         let summary = is_run.then(|| timeline::outage_summary(scene.outline(), end));
         self.outage_summary = summary.flatten();
         let is_why_open = player.open_views.contains(&ViewId::Why);
-        self.selected_mark = match player.why_topic.filter(|_| is_why_open) {
+        self.selected_mark = match player.why.topic().filter(|_| is_why_open) {
             Some(Topic::Operation(id)) => self.timeline.mark_for_request(scene.outline(), id, end),
             _ => None,
         };
@@ -256,7 +256,7 @@ impl State {
         let summary = player.scene().outline();
         // Requests are numbered from 1, in the order in which they were sent.
         let sent = summary.count_requests_before(player.scene().position().time) as u64;
-        let (before, after) = match (player.why_topic, self.selected_mark) {
+        let (before, after) = match (player.why.topic(), self.selected_mark) {
             (Some(Topic::Operation(id)), Some(_)) => (id.0, id.0),
             _ => (sent + 1, sent),
         };

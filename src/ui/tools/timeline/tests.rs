@@ -8,7 +8,7 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{Session, StepFilter};
 use crate::ui::components::chart::Gesture;
-use crate::ui::player::{Effect, Navigation, Player, Speed, Tool, ViewId};
+use crate::ui::player::{Effect, Navigation, Player, Speed, Tool, ViewId, WhyQuery};
 use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::Window;
@@ -330,7 +330,7 @@ fn click_on_a_request_mark_selects_it_without_seeking() {
         page.gesture(Gesture::PointerDown(1, mark));
         page.gesture(Gesture::PointerUp(1, mark));
         assert_eq!(page.player.status, None);
-        let effect = page.player.effects.pop();
+        let effect = page.player.take_effects().pop();
         let Some(Effect::Navigate(Navigation::Explain(selected))) = effect else {
             panic!("expected a Why? explanation");
         };
@@ -341,7 +341,7 @@ fn click_on_a_request_mark_selects_it_without_seeking() {
         assert_eq!(page.state.hovered_request, None);
         page.gesture(Gesture::PointerDown(1, lanes));
         page.gesture(Gesture::PointerUp(1, lanes));
-        assert!(page.player.effects.is_empty());
+        assert!(page.player.take_effects().is_empty());
         assert!(page.now() < now, "a click on the lanes seeks");
     }
 }
@@ -356,7 +356,7 @@ fn click_on_a_future_mark_seeks_to_its_response_and_selects_it() {
     page.gesture(Gesture::PointerUp(1, mark));
     let request = page.player.session.summary().request(id);
     assert_eq!(Some(page.now()), request.unwrap().returned);
-    page.player.why_topic = Some(Topic::Operation(id));
+    page.player.why = WhyQuery::Topic(Topic::Operation(id));
     for (view, framed) in [(ViewId::Why, true), (ViewId::Keys, false)] {
         page.player.open_views = [view].into();
         page.refresh();
@@ -375,7 +375,7 @@ fn drag_from_a_mark_moves_the_playhead() {
     page.gesture(Gesture::PointerMove(1, target));
     page.gesture(Gesture::PointerUp(1, target));
     assert_eq!(page.now(), page.window().time_at(300, 1000));
-    assert!(page.player.effects.is_empty());
+    assert!(page.player.take_effects().is_empty());
 }
 
 #[test]

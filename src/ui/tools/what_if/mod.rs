@@ -7,6 +7,7 @@ use crate::cluster::WorldOptions;
 use crate::timeline::Session;
 use crate::ui::browser::WorkerPool;
 use crate::ui::player::{Effect, Navigation, Permissions, Player, RefreshFrequency, Tool, ViewId};
+use crate::view::commands::CommandTarget;
 use crate::view::what_if::{MAX_SEEDS, ViolationMoment, WhatIf};
 use crate::view::worker_tasks;
 use crate::words::tr;
@@ -134,7 +135,7 @@ impl Tool for State {
 
     fn language_changed(&mut self) {
         if let Some(other) = &mut self.variant_player {
-            other.refresh(other.look_ahead_us);
+            other.refresh(other.look_ahead_us());
         }
     }
 
@@ -249,11 +250,13 @@ impl State {
         } else {
             other.session.seek(now)
         }
-        other.selected_member = player.selected_member;
-        let shown = (other.frame.time, other.frame.event_count);
+        if other.selected_member() != player.selected_member() {
+            other.select(CommandTarget::Member(player.selected_member()));
+        }
+        let shown = (other.frame().time, other.frame().event_count);
         let current = (other.session.now(), other.session.steps());
-        if shown != current || other.look_ahead_us != player.look_ahead_us {
-            other.refresh(player.look_ahead_us);
+        if shown != current || other.look_ahead_us() != player.look_ahead_us() {
+            other.refresh(player.look_ahead_us());
         }
         let what_if = self.comparison.as_ref();
         let what_if = what_if.filter(|_| self.edits_at_comparison != player.session.edits());

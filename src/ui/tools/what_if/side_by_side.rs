@@ -14,7 +14,7 @@ pub fn view_side_by_side(baseline: Html, variant: Html, other: &Player) -> Html 
             <figure>
                 <div inert=true>{variant}</div>
                 <figcaption>
-                    <b>{tr!("what-if.there")}</b>{": "}{view_spans(&other.frame.status_line, &other.frame.names)}
+                    <b>{tr!("what-if.there")}</b>{": "}{view_spans(&other.frame().status_line, &other.frame().names)}
                 </figcaption>
             </figure>
         </div>

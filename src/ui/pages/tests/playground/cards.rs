@@ -17,7 +17,7 @@ impl Harness {
         let player = &self.page.player;
         let card = MemberCard::new(
             &player.session,
-            player.frame.member(NodeId(member)).unwrap(),
+            player.frame().member(NodeId(member)).unwrap(),
         );
         let action = card
             .actions
@@ -32,7 +32,7 @@ impl Harness {
     fn side_sizes(&self) -> Vec<usize> {
         self.page
             .player
-            .frame
+            .frame()
             .partition_groups
             .iter()
             .map(Vec::len)
@@ -102,7 +102,7 @@ fn message_card_pauses_and_closes_when_the_message_moves_on_or_is_dropped() {
     let mut visit = Harness::new();
     visit.click("write-a");
     visit.wait_for(STATUS_LINE, "replicates");
-    let mut flights = visit.page.player.frame.messages_in_flight.iter();
+    let mut flights = visit.page.player.frame().messages_in_flight.iter();
     let id = flights.find(|it| it.label == "ann").unwrap().id;
     let open = Navigation::Select(CommandTarget::Message(id), false);
     visit.send(open);
@@ -176,7 +176,7 @@ fn allow_values_grant_only_their_own_faults() {
             (dom.has(".power"), dom.has(".step-button")),
             (allow.contains("crash"), allow.contains("time"))
         );
-        page.send(Play::Send(A, ClientCommand::Read));
+        page.send(Client::Send(A, ClientCommand::Read));
         let (id, _) = page
             .player
             .session

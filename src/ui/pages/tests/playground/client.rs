@@ -28,13 +28,13 @@ fn read_without_a_quorum_times_out_soon_and_offers_a_stale_serializable_read() {
     seconds += visit.wait_for(".pg-response", "Read name: Timed out");
     assert!(seconds < 30.0, "{seconds}");
     visit.assert_shows("[data-press=serializable-b]", "Try a serializable read");
-    visit.send(Play::RetrySerializable(B, "name".into()));
+    visit.send(Client::RetrySerializable(B, "name".into()));
     visit.wait_for(".pg-response[data-tone=good]", "Read name: joe");
 
-    visit.send(Play::Send(A, ClientCommand::Delete));
+    visit.send(Client::Send(A, ClientCommand::Delete));
     visit.wait_for(".pg-response", "del name: ✓ OK");
     assert_eq!(visit.dom.count(".stale"), 2);
-    visit.send(Play::Send(B, ClientCommand::SerializableRead));
+    visit.send(Client::Send(B, ClientCommand::SerializableRead));
     visit.wait_for(".pg-response[data-tone=warning]", "joe · stale");
     visit.assert_shows(STATUS_LINE, "That is stale");
     assert_eq!(
@@ -46,10 +46,10 @@ fn read_without_a_quorum_times_out_soon_and_offers_a_stale_serializable_read() {
 #[test]
 fn members_show_the_last_used_key_and_count_the_others() {
     let mut visit = Harness::new();
-    visit.send(Play::SetKey(A, "age ".into()));
+    visit.send(Client::SetKey(A, "age ".into()));
     visit.click("read-a");
     visit.wait_for(".pg-response", "Read age: Key not found");
-    visit.send(Play::SetValue(A, "9".into()));
+    visit.send(Client::SetValue(A, "9".into()));
     assert_eq!(visit.dom.texts(".pg-value"), ["age=9", "bob"]);
     visit.click("write-a");
     visit.wait_for(STATUS_LINE, "5 of 5 members have age = 9");
@@ -73,7 +73,7 @@ fn members_show_the_last_used_key_and_count_the_others() {
 fn overwritten_entry_of_another_key_keeps_its_label() {
     let mut visit = Harness::new();
     visit.click("network");
-    visit.send(Play::SetKey(B, "age".into()));
+    visit.send(Client::SetKey(B, "age".into()));
     visit.click("write-b");
     visit.page.advance(3_000_000);
     visit.click("read-a");
@@ -84,18 +84,18 @@ fn overwritten_entry_of_another_key_keeps_its_label() {
 #[test]
 fn bad_keys_are_rejected_and_the_typed_value_stays() {
     let mut visit = Harness::new();
-    visit.send(Play::SetValue(A, "mine".into()));
+    visit.send(Client::SetValue(A, "mine".into()));
     for (key, error) in [
         (" ".to_owned(), "Enter a key for client A"),
         ("鍵".repeat(201), "Shorten it to 200"),
     ] {
-        visit.send(Play::SetKey(A, key));
+        visit.send(Client::SetKey(A, key));
         for button in ["write-a", "read-a"] {
             visit.click(button);
             visit.assert_shows(".pg-error", error);
         }
     }
-    visit.send(Play::SetKey(A, "<i>**[鍵]**".into()));
+    visit.send(Client::SetKey(A, "<i>**[鍵]**".into()));
     visit.click("read-a");
     visit.wait_for(STATUS_LINE, "found no key <i>**[鍵]**");
     visit.click("write-a");
@@ -108,7 +108,7 @@ fn bad_keys_are_rejected_and_the_typed_value_stays() {
 #[test]
 fn value_with_an_equals_sign_is_never_shown_as_another_key() {
     let mut visit = Harness::new();
-    visit.send(Play::SetValue(A, "age=10".into()));
+    visit.send(Client::SetValue(A, "age=10".into()));
     visit.click("write-a");
     visit.assert_shows(".pg-notice", "sent as part of the value");
     visit.assert_shows(STATUS_LINE, "name = age=10");

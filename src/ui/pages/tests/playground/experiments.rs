@@ -24,7 +24,7 @@ impl Harness {
         } else if self.dom.has(".suggests-power") {
             self.toggle_power(1 + self.dom.count(".member[data-role=crashed]") as u64);
         } else if self.suggested_buttons() == ["serializable-a"] {
-            self.send(Play::RetrySerializable(A, "name".into()));
+            self.send(Client::RetrySerializable(A, "name".into()));
         } else {
             let name = self.suggested_buttons().concat();
             self.click(&name);
@@ -93,15 +93,15 @@ fn prompt_follows_a_rewind_and_offers_to_start_again_after_a_detour() {
     assert!(!page.player.playback.is_playing);
     let start = page.player.session.now();
     page.advance(1_000);
-    page.send(Play::Send(B, ClientCommand::Read));
+    page.send(Client::Send(B, ClientCommand::Read));
     assert_contains(&page.text(PROMPT), "Press Play");
     page.advance(100_000);
     assert_contains(&page.text(PROMPT), "on the minority side");
     page.send(Play::Seek(start));
     assert_contains(&page.text(PROMPT), "on the majority side");
-    page.send(Play::SetEndpoint(B, NodeId(4)));
+    page.send(Client::SetEndpoint(B, NodeId(4)));
     assert_contains(&page.text(PROMPT), "Connect client A to infra1");
-    page.send(Play::PartitionOrHeal);
+    page.send(Client::PartitionOrHeal);
     assert_contains(&page.text(PROMPT), "Start again");
     page.send(Play::Reset);
     assert_contains(&page.text(PROMPT), "on the majority side");
@@ -125,7 +125,7 @@ fn url_reports_an_unknown_experiment_and_one_that_allow_prevents() {
 #[test]
 fn time_stops_for_the_crash_even_if_frames_are_far_apart() {
     let mut page = embed(&[("experiment", "mid-write")]);
-    page.send(Play::Send(A, ClientCommand::Write));
+    page.send(Client::Send(A, ClientCommand::Write));
     page.frame_after(100_000);
     (0..4).for_each(|_| page.frame_after(1_500_000));
     assert_contains(&page.text(PROMPT), "Crash the leader now");

@@ -12,11 +12,9 @@ use super::*;
 use crate::cluster::{Action, ClientId};
 use crate::ui::player::{Chunk, PlaybackHold};
 use crate::ui::tools::playground::Message as Play;
-use crate::ui::tools::share;
 use crate::view::narrator::narrate;
 use crate::view::playground::{CLIENT_IDS, ClientCommand};
 
-const A: ClientId = CLIENT_IDS[0];
 const B: ClientId = CLIENT_IDS[1];
 const FRAME_US: u64 = 20_000;
 const STATUS_LINE: &str = "[data-testid=status]";
@@ -105,7 +103,7 @@ impl Harness {
         }
         let player = &self.page.player;
         assert_eq!(
-            player.narration.text,
+            player.narration().text,
             narrate(&player.session).text,
             "the sentence trails the picture"
         );
@@ -172,7 +170,7 @@ fn write_through_a_follower_takes_three_to_six_seconds_with_a_hold_at_the_commit
         visit.wait(0.7);
         assert_eq!(visit.page.position(), committed);
         // Messages sent at the moment of the commit are hidden, because they would cover the leader.
-        let flights = &visit.page.player.frame.messages_in_flight;
+        let flights = &visit.page.player.frame().messages_in_flight;
         let hidden = flights
             .iter()
             .filter(|flight| flight.sent == committed.time);
@@ -325,7 +323,7 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
 fn markup_in_a_value_stays_text() {
     let mut visit = Harness::new();
     let value = "<i>**[x]**&1";
-    visit.send(Play::SetValue(CLIENT_IDS[1], value.to_owned()));
+    visit.send(Client::SetValue(CLIENT_IDS[1], value.to_owned()));
     visit.click("write-b");
     visit.wait_for(STATUS_LINE, "it is committed");
     assert_eq!(visit.dom.text("[data-testid=status] code"), value);
@@ -344,7 +342,7 @@ fn fifty_quick_writes_all_commit() {
     for _ in 0..50 {
         visit
             .page
-            .send(Play::Send(CLIENT_IDS[0], ClientCommand::Write));
+            .send(Client::Send(CLIENT_IDS[0], ClientCommand::Write));
         visit.page.elapse(100_000);
     }
     visit.page.elapse(1_000_000);
@@ -388,29 +386,6 @@ fn replay_repeats_a_write_and_acting_in_the_past_starts_a_branch() {
 }
 
 #[test]
-fn workbench_continues_the_run_and_keeps_the_saved_one() {
-    let mut saved = new_page(3).player.session;
-    saved.act(Action::Crash { member: NodeId(1) }).unwrap();
-    let code = saved.save().to_base64url();
-    let open_file = share::Message::FileRead(Ok(new_page(2).player.session.save().to_file()));
-    for leave in [button_message("workbench").unwrap(), open_file.into()] {
-        let mut visit = Harness::new();
-        visit.page.offer_last_run(&code, None);
-        visit.send(Play::Reset);
-        visit.click("write-a");
-        visit.wait(1.0);
-        let position = visit.page.position();
-        let is_same_run = matches!(leave, Message::Navigate(_));
-        let mut page = visit.page;
-        page.send(leave);
-        assert_eq!(page.route.name(), "workbench");
-        assert_eq!(page.position() == position, is_same_run);
-        assert!(page.player.playback.is_auto_speed() && !page.player.is_playground);
-        assert_eq!(page.tools.share.previous_run().unwrap()[..], code);
-    }
-}
-
-#[test]
 fn first_write_needs_no_other_chunk_and_respects_url_parameters() {
     Chunk::unload_all();
     futures::executor::block_on(Chunk::Playground.load());
@@ -430,8 +405,8 @@ fn first_write_needs_no_other_chunk_and_respects_url_parameters() {
 #[test]
 fn automatic_playback_continues_from_between_two_events_of_one_moment() {
     let mut page = Page::new_playground(false, true);
-    page.send(Play::Send(CLIENT_IDS[0], ClientCommand::Write));
-    page.send(Play::Send(CLIENT_IDS[1], ClientCommand::Write));
+    page.send(Client::Send(CLIENT_IDS[0], ClientCommand::Write));
+    page.send(Client::Send(CLIENT_IDS[1], ClientCommand::Write));
     let now = page.player.session.now();
     page.player.session.undo();
     let polls = std::cell::Cell::new(0);
@@ -461,10 +436,10 @@ fn messages_of_a_new_leader_are_not_drawn_ahead_of_the_hold() {
     page.frame_schedule = FrameSchedule::new_throttled(false);
     page.send(Play::CrashOrRestart);
     let shows_no_op = |page: &Page| {
-        let mut flights = page.player.frame.messages_in_flight.iter();
+        let mut flights = page.player.frame().messages_in_flight.iter();
         flights.any(|flight| flight.label == "no-op")
     };
-    while page.player.frame.vitals.leader.is_none() {
+    while page.player.frame().vitals.leader.is_none() {
         assert!(!shows_no_op(&page));
         page.frame_after(FRAME_US);
     }
@@ -540,11 +515,13 @@ fn tour_agrees_with_a_status_line_that_suggests_writing_again() {
 }
 
 #[test]
-fn changing_the_size_says_that_it_discards_the_users_writes() {
+fn changing_the_size_says_that_it_replaces_the_users_run() {
     let mut visit = Harness::new();
     visit.click("more");
-    assert_eq!(visit.dom.text(".pg-notice"), "");
+    assert_eq!(visit.dom.text(".run-notice"), "");
     visit.click("write-a");
-    visit.click("more");
-    visit.assert_shows(".pg-notice", "starts a new cluster");
+    for _ in 0..2 {
+        visit.click("more");
+        visit.assert_shows(".run-notice", "was replaced");
+    }
 }

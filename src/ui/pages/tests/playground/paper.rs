@@ -47,7 +47,7 @@ fn read_says_at_once_that_the_leader_has_committed_nothing() {
 fn repeated_elections_of_a_minority_dont_delay_a_timeout() {
     let mut visit = visit();
     visit.wait_for(STATUS_LINE, "leader of term 1");
-    let via = visit.page.tools.playground.client_settings.endpoint(A).0;
+    let via = visit.page.tools.client.settings.endpoint(A).0;
     for member in [3, 1, 2, 4].into_iter().filter(|it| *it != via).take(3) {
         visit.toggle_power(member);
     }

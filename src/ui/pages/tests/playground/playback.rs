@@ -58,7 +58,7 @@ fn steps_reach_back_to_the_first_election_and_say_when_they_end() {
 fn slider_gives_a_write_room_however_long_the_cluster_idles() {
     let mut page = Page::new_playground(false, true);
     page.advance(30_000_000);
-    page.send(Play::Send(A, ClientCommand::Write));
+    page.send(Client::Send(A, ClientCommand::Write));
     let sent = page.player.session.now();
     page.advance(30_000_000);
     let track = EventTrack::new(&page.player.session);

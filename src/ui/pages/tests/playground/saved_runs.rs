@@ -2,36 +2,33 @@
 
 use super::*;
 use crate::ui::tools::experiments::Message as Experiments;
-use crate::ui::tools::playground::SavedState;
 
-fn restored(run: String, state: SavedState) -> Page {
-    let mut page = Page::new_playground(false, false);
-    assert!(page.restore_playground(run, state));
-    while page.tools.share.replay_progress().is_some() {
-        assert_eq!(page.save_playground(), None, "it would overwrite the run");
-        page.send(share::Message::ContinueOpening(1_000));
-    }
-    assert!(page.is_playground() && page.tools.share.previous_run().is_none());
-    page
+fn restored(run: String, state: String) -> Page {
+    let mut tab = Tab::open("");
+    assert_eq!(tab.session.keys(), [""; 0], "the demo is not saved");
+    tab.session.insert("quorum.playground.home.run", &run);
+    tab.session.insert("quorum.playground.home.at", &state);
+    tab.reload();
+    assert!(tab.is_playground() && !tab.has_notice());
+    tab.page
 }
 
 #[test]
 fn restored_run_has_its_playhead_clients_pause_and_prompt() {
     for experiment in [None, Some("power-loss")] {
         let mut page = Page::new_playground(false, false);
-        assert_eq!(page.save_playground(), None);
         if let Some(name) = experiment {
             page.send(Experiments::Start(name.into()));
         }
-        page.send(Play::SetKey(A, "paused 鍵".into()));
-        page.send(Play::SetEndpoint(A, NodeId(1)));
-        page.send(Play::Send(A, ClientCommand::Write));
+        page.send(Client::SetKey(A, "paused 鍵".into()));
+        page.send(Client::SetEndpoint(A, NodeId(1)));
+        page.send(Client::Send(A, ClientCommand::Write));
         page.send(PlayerMessage::SetSpeed(Some(Speed::from_index(2))));
         page.advance(60_000_000);
         page.send(Play::Seek(crate::sim::SimTime(5_000_000)));
-        let (run, state) = page.save_playground().unwrap();
+        let (run, state) = page.encode_playground();
         let again = restored(run, state);
-        assert_eq!(again.save_playground(), page.save_playground());
+        assert_eq!(again.encode_playground(), page.encode_playground());
         assert_eq!(again.position(), page.position());
         let shown = ".pg-tour, .pg-experiment, .requests, option[selected], [data-testid=speed]";
         assert_eq!(again.dom().texts(shown), page.dom().texts(shown));
@@ -46,14 +43,13 @@ fn restored_run_has_its_playhead_clients_pause_and_prompt() {
 fn damaged_state_keeps_the_run_and_a_damaged_run_is_reported() {
     let mut page = Page::new_playground(false, false);
     page.send(Play::CrashOrRestart);
-    let (run, _) = page.save_playground().unwrap();
-    let state = SavedState("via-a 99\nvia-b x\nspeed 9999\ntour -1\nexperiment ?\n\0".into());
+    let (run, _) = page.encode_playground();
+    let state = String::from("via-a 99\nvia-b x\nspeed 9999\ntour -1\nexperiment ?\n\0");
     let dom = restored(run.clone(), state).dom();
     assert_eq!(dom.text("option[selected]"), "via infra5");
     assert_eq!(dom.member_roles()[2], "crashed");
 
-    let mut page = Page::new_playground(false, false);
-    assert!(!page.restore_playground(run[..run.len() / 2].into(), SavedState::default()));
+    let page = restored(run[..run.len() / 2].into(), String::new());
     assert_contains(&page.text(".pg-notice"), "is damaged");
 }
 
@@ -98,7 +94,7 @@ fn any_sequence_of_controls_gives_a_run_that_is_restored_exactly() {
             page.frame_after(FRAME_US);
             if turn % 10 == 9 {
                 page.refresh();
-                let (run, saved) = page.save_playground().unwrap();
+                let (run, saved) = page.encode_playground();
                 let again = restored(run, saved);
                 assert_eq!(
                     again.player.session.trace_hash(),

@@ -93,7 +93,7 @@ impl State {
         self.update(message);
         let open = self.selected_key.as_ref().filter(|_| selects);
         if let Some(key) = open.and_then(|key| std::str::from_utf8(key).ok()) {
-            player.displayed_etcd_key.select(key);
+            player.show_key(key);
         }
     }
 
@@ -121,7 +121,7 @@ impl State {
     /// Recomputes the key list and the selected key's details for the selected member at the playhead.
     pub fn refresh(&mut self, player: &Player) {
         let session = &player.session;
-        self.query.member = player.selected_member;
+        self.query.member = player.selected_member();
         let (query, open) = (&self.query, self.selected_key.as_ref());
         let cache_key = (session.current_branch(), session.steps(), query.clone());
         if self.cache_key.as_ref() != Some(&cache_key) {

@@ -55,7 +55,7 @@ fn list_shows_selected_members_keys_at_playhead() {
     let mut player = player_with_keys(1);
     let mut state = State::default();
     state.refresh(&player);
-    let follower = NodeId(player.selected_member.0 % 3 + 1);
+    let follower = NodeId(player.selected_member().0 % 3 + 1);
     player.select(CommandTarget::Member(follower));
     state.refresh(&player);
     assert_eq!(state.view_model.as_ref().unwrap().member, follower);

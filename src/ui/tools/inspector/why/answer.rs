@@ -1,6 +1,7 @@
 //! Renders the short answer to *Why?*: the question, a few sentences, the rule and the lesson.
 
 use crate::ui::components::view_spans;
+use crate::ui::router::Location;
 use crate::view::Names;
 use crate::view::narrator::{Answer, QuorumOverlap};
 use crate::words::{language, tr};
@@ -11,7 +12,9 @@ const MAX_NAMED_VOTERS: usize = 5;
 const MAX_NAME_CHARS: usize = 6;
 
 pub fn view(answer: &Answer, names: &Names) -> Html {
-    let lesson_url = format!("?lesson={}&lang={}", answer.lesson.name, language().code());
+    let lesson_url = Location::of_lesson(answer.lesson.name)
+        .with("lang", language().code())
+        .to_url();
     html! {
         <div class="why-answer">
             <h2 class="why-question" data-testid="why-question">{view_spans(&answer.question, names)}</h2>

@@ -13,7 +13,7 @@ use crate::cluster::OperationId;
 use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, RequestEnd, Session};
-use crate::ui::player::{Player, ViewId};
+use crate::ui::player::{Player, ViewId, WhyQuery};
 use crate::view::certainty::{
     CertaintyDiagram, certainty_diagram, latest_write_entry, scenario_actions,
 };
@@ -93,18 +93,17 @@ pub struct State {
 impl State {
     /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
     pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
-        player.explains_status_line = false;
-        self.open(topic, player);
+        self.open(topic.into(), player);
     }
 
     /// Explains the sentence in the status line, and keeps doing so when the sentence changes.
     pub fn follow_status_line(&mut self, player: &mut Player) {
-        (player.explains_status_line, self.shows_details) = (true, false);
-        self.open(None, player);
+        self.shows_details = false;
+        self.open(WhyQuery::StatusLine, player);
     }
 
-    fn open(&mut self, topic: Option<Topic>, player: &mut Player) {
-        (player.why_topic, self.final_explanation_key) = (topic, None);
+    fn open(&mut self, query: WhyQuery, player: &mut Player) {
+        (player.why, self.final_explanation_key) = (query, None);
         (self.explanation_frozen_on_branch, self.scenario_origin) = (None, None);
         self.refresh(player);
     }
@@ -121,8 +120,12 @@ impl State {
                 player.seek_time(time);
             }
             Message::PlayFailureScenario(time, without) => {
-                if std::mem::take(&mut player.explains_status_line) {
-                    player.why_topic = self.answer.as_ref().and_then(|answer| answer.details);
+                if player.why == WhyQuery::StatusLine {
+                    player.why = self
+                        .answer
+                        .as_ref()
+                        .and_then(|answer| answer.details)
+                        .into();
                 }
                 let origin = (player.session.current_branch(), self.asked_at);
                 self.scenario_origin.get_or_insert(origin);
@@ -142,7 +145,7 @@ impl State {
     /// Recomputes the *Why?* explanation for the playhead. Keeps the current explanation if it can no longer change, or
     /// if the user has rewound by clicking one of its timestamps.
     pub fn refresh(&mut self, player: &Player) {
-        let (session, mut topic) = (&player.session, player.why_topic);
+        let (session, mut topic) = (&player.session, player.why.topic());
         let branch = session.current_branch();
         self.current_position = session.position();
         self.scenario_origin.take_if(|(home, _)| *home == branch);
@@ -151,7 +154,7 @@ impl State {
         if is_frozen {
             return;
         }
-        if player.explains_status_line {
+        if player.why == WhyQuery::StatusLine {
             self.answer = narrator::answer(session);
             topic = self.answer.as_ref().and_then(|answer| answer.details);
         }
@@ -164,13 +167,13 @@ impl State {
             return;
         }
         self.suggestions = match topic {
-            None if !player.explains_status_line || self.answer.is_none() => {
+            None if player.why != WhyQuery::StatusLine || self.answer.is_none() => {
                 suggest_questions(session)
             }
             _ => Vec::new(),
         };
         self.explanation = topic.map(|topic| explain(session, topic));
-        if !player.explains_status_line {
+        if player.why != WhyQuery::StatusLine {
             let is_success = self
                 .explanation
                 .as_ref()
@@ -240,10 +243,10 @@ fn play_failure_scenario(time: SimTime, without: &[NodeId], player: &mut Player)
         return;
     }
     // The entry may never be created in the scenario, so query the client's write instead.
-    if let Some(Topic::Entry(index, term)) = player.why_topic
+    if let Some(Topic::Entry(index, term)) = player.why.topic()
         && let Some(write) = player.session.summary().write_for_entry(index, term)
     {
-        player.why_topic = Some(Topic::Operation(write));
+        player.why = WhyQuery::Topic(Topic::Operation(write));
     }
     player.seek_time(time);
     // When the playhead is in the past, the first action creates a branch by itself.
@@ -277,7 +280,7 @@ pub fn topic_for_log_index(index: Index, player: &Player) -> Option<Topic> {
         Some((Some(member.id()) == leader, entry?.term))
     });
     // An entry that is no longer in any member's log has been compacted into their snapshots.
-    let in_snapshot = index < player.frame.log_range.1;
+    let in_snapshot = index < player.frame().log_range.1;
     match terms.max() {
         Some((_, term)) => Some(Topic::Entry(index, term)),
         None => in_snapshot.then_some(Topic::Entry(index, Term(0))),

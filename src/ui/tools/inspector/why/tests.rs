@@ -145,7 +145,7 @@ fn scenario_preserves_original_branch_and_queries_the_write() {
         let scenario = Message::PlayFailureScenario(at, vec![NodeId(1)]);
         send(&mut state, scenario, &mut player);
         assert_ne!(player.session.current_branch(), main);
-        assert_eq!(player.why_topic, Some(Topic::Operation(OperationId(1))));
+        assert_eq!(player.why.topic(), Some(Topic::Operation(OperationId(1))));
         send(&mut state, Message::ReturnToQueryTime, &mut player);
         assert_eq!(player.session.end(), end);
     }

@@ -19,14 +19,14 @@ impl Legend {
     pub fn new(player: &Player, width: f64, height: f64) -> Legend {
         let world = player.session.world();
         let mut lines: Vec<String> = Vec::new();
-        if height < MIN_ROW_HEIGHT * player.frame.members.len().min(9) as f64 {
+        if height < MIN_ROW_HEIGHT * player.frame().members.len().min(9) as f64 {
             return Legend { lines };
         }
         let fits = |chars: usize| chars as f64 * CHAR_WIDTH <= width - 16.0;
         let text = Some(tr!("logs.legend"))
             .filter(|it| fits(it.chars().count()))
             .unwrap_or(tr!("logs.legend-short"));
-        let has_changed = world.members().count() + player.frame.unstarted_members.len()
+        let has_changed = world.members().count() + player.frame().unstarted_members.len()
             != world.options().members
             || !world.removed_members().is_empty();
         for item in text

@@ -21,7 +21,12 @@ pub fn view_at_rest(logs: &LogsView) -> Html {
 
 pub fn view_moving(logs: &LogsView, player: &Player, scale: f64) -> Html {
     // The frame leaves out the messages that will be sent after the next change of speed.
-    let last = player.frame.messages_in_flight.iter().map(|it| it.id).max();
+    let last = player
+        .frame()
+        .messages_in_flight
+        .iter()
+        .map(|it| it.id)
+        .max();
     let messages = logs.messages.iter().filter(|it| Some(it.flight.id) <= last);
     let messages =
         messages.map(|it| keyed_memo(it.flight.id.0, MovingMessage(it.clone(), logs.layout)));

@@ -68,8 +68,8 @@ pub fn view(
         has_question,
     );
     viewport.scroll_top = Some(f64::from(scroll_top) / scale);
-    viewport.look_ahead_us = player.look_ahead_us;
-    let logs = LogsView::new(&player.session, &player.key_replication, &viewport);
+    viewport.look_ahead_us = player.look_ahead_us();
+    let logs = LogsView::new(&player.session, player.key_replication(), &viewport);
     let ranges = logs.columns.iter().filter(|it| it.is_collapsed);
     let pages: Vec<(u64, u64)> = ranges
         .map(|it| (it.last, page_anchor(it, anchor, logs.layout.max_columns)))
@@ -83,12 +83,12 @@ pub fn view(
     };
     html! {
         <section class="logs-view" aria-label={tr!("log.title")}>
-            <Scroller selected={player.selected_member} pages={pages.clone()}>
+            <Scroller selected={player.selected_member()} pages={pages.clone()}>
                 if width > 0.0 { {drawing.view(&legend)} }
             </Scroller>
             if anchor.is_some() && !pages.is_empty() { {button("btn logs-latest", tr!("logs.latest"), Message::MoveTo(None))} }
             // The playground's status line shows its errors.
-            {error_alert("logs-error", player.error_for_view(ViewId::Stage).filter(|_| !player.is_playground))}
+            {error_alert("logs-error", player.error_for_view(ViewId::Stage).filter(|_| player.policy.shows_errors_on_stage))}
         </section>
     }
 }
@@ -100,10 +100,10 @@ pub fn view_still(
     (width, row_height): (f64, f64),
     has_question: bool,
 ) -> Html {
-    let rows = player.frame.members.len() + player.key_replication.partition_sides.len().min(1);
+    let rows = player.frame().members.len() + player.key_replication().partition_sides.len().min(1);
     let height = (rows as f64 * row_height).min(720.0) + HEADER_HEIGHT;
     let viewport = viewport(state, player, (width, height), has_question);
-    let mut logs = LogsView::new(&player.session, &player.key_replication, &viewport);
+    let mut logs = LogsView::new(&player.session, player.key_replication(), &viewport);
     // The symbols of the other messages need their tooltips.
     logs.messages.retain(|it| !it.entries.is_empty());
     let drawing = Drawing {
@@ -193,15 +193,15 @@ impl Drawing<'_> {
         let (player, layout) = (self.player, self.logs.layout);
         let mut highlighted = highlighted_entries(player);
         highlighted.extend(player.explained_entry().map(|index| (index, None)));
-        let short_names = player.frame.names.abbreviate_all(
-            &player.frame.member_ids,
+        let short_names = player.frame().names.abbreviate_all(
+            &player.frame().member_ids,
             if layout.shows_roles { 11 } else { 7 },
         );
-        let members = player.frame.members.iter().zip(short_names);
+        let members = player.frame().members.iter().zip(short_names);
         let rows = members.filter_map(|(member, name)| {
             let row = self.logs.rows.iter().find(|row| row.member == member.id)?;
             let hears_leader = player
-                .key_replication
+                .key_replication()
                 .heartbeat_links
                 .iter()
                 .any(|it| it.1 == member.id);
@@ -216,8 +216,8 @@ impl Drawing<'_> {
                 timer: member.timer.filter(|_| !hears_leader && !self.is_still),
                 has_power_button: !self.is_still && player.permits(Permission::Crash),
                 is_open: self.open_member == Some(member.id),
-                is_last_selected: player.selected_member == member.id,
-                is_highlighted: player.highlights.has_member(member.id),
+                is_last_selected: player.selected_member() == member.id,
+                is_highlighted: player.highlights().has_member(member.id),
                 highlighted_entries: highlighted.clone(),
             };
             Some(keyed_memo(member.id.0, props))

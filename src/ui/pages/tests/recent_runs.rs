@@ -1,0 +1,240 @@
+//! Tests that no run with user actions is lost.
+
+use super::*;
+use crate::cluster::Action;
+use crate::timeline::Saved;
+use crate::ui::tools::log_editor::{Message as Edit, RunKind};
+use crate::ui::tools::recent_runs::Message::{Reopen, ReopenReplaced};
+use crate::ui::tools::{experiments, lesson, playground, share};
+
+fn tab_with_write(url: &str) -> Tab {
+    let mut tab = Tab::open(url);
+    tab.write("mine");
+    tab
+}
+
+#[test]
+fn untouched_demo_never_replaces_the_workbenchs_run() {
+    let mut tab = tab_with_write("?workbench");
+    tab.follow_link("");
+    for _ in 0..3 {
+        tab.press("workbench");
+        assert!(tab.shows("mine") && !tab.has_notice());
+        tab.go(-1);
+        tab.send(playground::Message::Reset);
+    }
+}
+
+#[test]
+fn workbench_continues_the_playgrounds_run_and_offers_the_one_that_it_replaces() {
+    let mut tab = tab_with_write("?workbench");
+    tab.follow_link("");
+    tab.write("home");
+    let position = tab.position();
+    tab.press("workbench");
+    assert!(tab.position() == position && tab.player.playback.is_auto_speed() && tab.has_notice());
+    tab.write("more");
+    tab.go(-1);
+    assert!(tab.shows("home") && !tab.shows("more"));
+    tab.press("workbench");
+    assert!(tab.shows("more") && !tab.has_notice());
+    assert_eq!(
+        tab.recent_labels(),
+        [
+            "Workbench · 5 members · name = more",
+            "Workbench · 5 members · name = mine"
+        ]
+    );
+}
+
+#[test]
+fn every_replacement_has_a_notice_that_reopens_the_run_at_its_last_moment() {
+    let file = || {
+        Message::from(share::Message::FileRead(Ok(new_page(2)
+            .player
+            .session
+            .save()
+            .to_file())))
+    };
+    for (url, message) in [
+        ("", playground::Message::Reset.into()),
+        ("", playground::Message::GrowOrShrinkCluster(true).into()),
+        ("", file()),
+        (
+            "?playground",
+            experiments::Message::Start("race".into()).into(),
+        ),
+        ("?workbench", file()),
+        ("?show=write", file()),
+        (
+            "?lesson=keys&step=4",
+            lesson::Message::Open("one-member".into()).into(),
+        ),
+    ] {
+        let mut untouched = Tab::open(url);
+        untouched.send(message.clone());
+        assert!(
+            !untouched.has_notice() && untouched.runs.store.recent().is_empty(),
+            "{url}"
+        );
+        let mut tab = tab_with_write(url);
+        let hash = tab.player.session.trace_hash();
+        tab.send(message);
+        assert!(tab.has_notice() && !tab.shows("mine"), "{url}");
+        tab.send(ReopenReplaced);
+        assert!(
+            tab.player.session.trace_hash() == hash && !tab.has_notice(),
+            "{url}"
+        );
+    }
+}
+
+#[test]
+fn generated_runs_and_links_displace_nothing_from_the_list_or_the_next_visit() {
+    let mut tab = tab_with_write("?workbench");
+    for members in 1..7 {
+        tab.follow_link("?logs");
+        tab.send(Edit::Run(RunKind::History));
+        assert_eq!(tab.has_notice(), members == 1);
+        tab.follow_link(&tab_with_write("").player.share_fragment().unwrap());
+        tab.new_cluster(members);
+    }
+    assert_eq!(tab.recent_labels().len(), 1);
+    assert!(Tab::with_storage("?workbench", tab.local).shows("mine"));
+}
+
+#[test]
+fn list_has_the_five_latest_runs_once_each() {
+    let mut tab = Tab::open("?workbench");
+    for n in 1..=7 {
+        tab.new_cluster(3);
+        tab.write(&format!("first {n}"));
+        tab.reload();
+        tab.write(&format!("<b>|%{n}"));
+    }
+    for (index, n) in (3..=7).rev().enumerate() {
+        let mut other = Tab::with_storage("", tab.local.clone());
+        assert_eq!(other.recent_labels().len(), 5);
+        other.send(Reopen(index));
+        assert!(other.shows(&format!("<b>|%{n}")) && other.url() == "?workbench");
+        other.recent_labels();
+        assert_contains(&other.text(".recent-runs [disabled]"), &format!("<b>|%{n}"));
+    }
+}
+
+#[test]
+fn action_in_the_playgrounds_past_adds_no_second_entry() {
+    let mut tab = tab_with_write("");
+    tab.send(playground::Message::Seek(crate::sim::SimTime(1_000)));
+    tab.write("instead");
+    assert_eq!(
+        tab.recent_labels(),
+        ["Playground · 5 members · name = instead"]
+    );
+}
+
+#[test]
+fn two_tabs_that_continue_one_run_keep_both_versions() {
+    let mut first = tab_with_write("?workbench");
+    let mut second = Tab::with_storage("?workbench", first.local.clone());
+    first.write("left");
+    second.write("right");
+    first.reload();
+    assert!(first.shows("left") && !first.has_notice());
+    assert_eq!(first.recent_labels().len(), 2);
+}
+
+#[test]
+fn run_that_has_left_the_list_returns_to_it_when_it_is_replaced() {
+    let mut tab = tab_with_write("?workbench");
+    tab.follow_link("");
+    for n in 0..5 {
+        tab.send(playground::Message::Reset);
+        tab.write(&n.to_string());
+    }
+    assert!(!tab.recent_labels().concat().contains("mine"));
+    tab.press("workbench");
+    assert_contains(&tab.recent_labels()[0], "mine");
+}
+
+#[test]
+fn cancelled_opening_keeps_the_saved_run_and_the_link() {
+    let mut long = new_page(3);
+    long.advance(60_000_000);
+    for url in [
+        "?workbench",
+        &long.player.share_fragment().unwrap(),
+        "#r=AAAA",
+    ] {
+        let mut tab = tab_with_write("?workbench");
+        tab.advance(100_000_000);
+        tab.start_loading(url);
+        for _ in 0..2 {
+            assert!(tab.tools.share.replay_progress().is_some());
+            tab.send(share::Message::CancelOpening);
+            assert!(!tab.shows("mine") && tab.has_notice());
+            assert_eq!(tab.url() == url, url != "#r=AAAA");
+            tab.page.send(ReopenReplaced);
+        }
+        tab.follow_link("?workbench");
+        assert!(tab.shows("mine"));
+    }
+}
+
+#[test]
+fn runs_under_released_keys_open_whole() {
+    let kept = include_str!("../../../../tests/released/stored/kept.run").trim();
+    let mut tab = Tab::open("?proofs");
+    tab.local.insert("quorum.run", kept);
+    let backups = [
+        (2, "quorum.before"),
+        (3, "quorum.lesson.before"),
+        (4, "quorum.playground.home.before"),
+    ]
+    .map(|(members, key)| {
+        let mut session = new_page(members).player.session;
+        session.act(Action::Crash { member: NodeId(1) }).unwrap();
+        session.fork();
+        for area in [&tab.local, &tab.session] {
+            area.insert(key, &session.save().to_base64url());
+        }
+        session.save()
+    });
+    tab.follow_link("?workbench");
+    assert_eq!(tab.player.session.save(), Saved::from_text(kept).unwrap());
+    tab.new_cluster(1);
+    for (index, saved) in [Saved::from_text(kept).unwrap()]
+        .into_iter()
+        .chain(backups)
+        .enumerate()
+    {
+        tab.reload();
+        assert_eq!(tab.recent_labels().len(), 4);
+        tab.send(Reopen(index));
+        assert_eq!(tab.player.session.save(), saved);
+    }
+    assert!(!tab.local.keys().concat().contains("before"));
+}
+
+#[test]
+fn full_storage_gives_a_notice_and_keeps_the_runs_in_memory() {
+    for url in ["", "?workbench", "?lesson=keys&step=4"] {
+        let mut tab = Tab::open(url);
+        let set_full =
+            |tab: &Tab, is_full| [&tab.local, &tab.session].map(|it| it.is_full.set(is_full));
+        set_full(&tab, true);
+        tab.write("mine");
+        assert!(tab.shows("mine"));
+        assert_contains(&tab.text(".run-notice"), "storage is full");
+        tab.send(share::Message::OpenRun(
+            new_page(2).player.share_fragment().unwrap(),
+        ));
+        tab.recent_labels();
+        tab.send(Reopen(0));
+        set_full(&tab, false);
+        tab.write("more");
+        assert_eq!(tab.text(".run-notice"), "");
+        tab.reload();
+        assert!(tab.shows("mine"), "{url}");
+    }
+}

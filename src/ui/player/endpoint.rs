@@ -1,0 +1,54 @@
+//! The member that receives the console's commands, and the requests of an unnamed client.
+
+use super::Player;
+use crate::raft::NodeId;
+
+pub(super) struct EndpointChoice {
+    member: NodeId,
+    /// Whether the user has chosen `member`.
+    is_pinned: bool,
+}
+
+impl Default for EndpointChoice {
+    fn default() -> EndpointChoice {
+        EndpointChoice {
+            member: NodeId(1),
+            is_pinned: false,
+        }
+    }
+}
+
+impl Player {
+    pub fn endpoint(&self) -> NodeId {
+        self.endpoint.member
+    }
+
+    /// Sends client requests and console commands to `member` from now on.
+    pub fn pin_endpoint(&mut self, member: NodeId) {
+        (self.endpoint.member, self.endpoint.is_pinned) = (member, true);
+    }
+
+    /// Unpins the endpoint and resets it to the first member.
+    pub fn reset_endpoint(&mut self) {
+        let first = self.frame().member_ids.first().copied();
+        (self.endpoint.member, self.endpoint.is_pinned) =
+            (first.unwrap_or(self.endpoint.member), false);
+    }
+
+    /// During a network partition, moves the endpoint (the member that receives client requests) to the majority side.
+    /// An endpoint that the user has chosen is kept, unless that member is no longer in the cluster.
+    pub(super) fn auto_select_endpoint(&mut self) {
+        if !self.frame().member_ids.contains(&self.endpoint.member) {
+            // The member was removed, or has not joined yet.
+            self.reset_endpoint();
+        }
+        let members = self.frame().member_ids.len();
+        if let Some(largest) = self.frame().partition_groups.first()
+            && 2 * largest.len() > members
+            && !self.endpoint.is_pinned
+            && !largest.contains(&self.endpoint.member)
+        {
+            self.endpoint.member = largest[0];
+        }
+    }
+}

@@ -1,0 +1,211 @@
+//! The view models that tools share. They are computed together, so they always describe the same moment.
+
+use super::{Highlights, Player, RefreshFrequency, SharedFrame};
+use crate::ui::scheduler::Shared;
+use crate::view::commands::CommandTarget;
+use crate::view::kubernetes::{KubernetesView, kubernetes_view};
+use crate::view::narrator::{Narration, narrate};
+use crate::view::playground;
+use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
+use crate::view::stage::LookAhead;
+use crate::view::{Frame, WriteAvailability};
+
+#[derive(Default)]
+pub(super) struct ViewModels {
+    frame: SharedFrame,
+    side_panel_frame: SharedFrame,
+    kubernetes: Option<Shared<KubernetesView>>,
+    key_replication: Shared<ReplicationView>,
+    narration: Narration,
+    highlights: Shared<Highlights>,
+    /// The etcd key whose value each member shows, unless the clients are named.
+    pub shown_key: ShownKey,
+    pub replication_cache: replication::Cache,
+    /// The events predicted for the next `look_ahead_us`. Predicted network messages are in `frame` instead.
+    pub predicted_events: LookAhead,
+    look_ahead_us: u64,
+    /// A refresh counter for each [`RefreshFrequency`].
+    refresh_counters: [u64; 3],
+}
+
+impl Player {
+    /// Returns the view model for the stage.
+    pub fn frame(&self) -> &SharedFrame {
+        &self.models.frame
+    }
+
+    /// Returns a copy of [`Player::frame`] that is updated less often while the cluster stays busy.
+    pub fn side_panel_frame(&self) -> &SharedFrame {
+        &self.models.side_panel_frame
+    }
+
+    /// Returns the view model of the Kubernetes demo, if the run has one.
+    pub fn kubernetes(&self) -> &Option<Shared<KubernetesView>> {
+        &self.models.kubernetes
+    }
+
+    /// Returns each member's value of the key on the stage, and the replication progress.
+    pub fn key_replication(&self) -> &Shared<ReplicationView> {
+        &self.models.key_replication
+    }
+
+    /// Returns the status line.
+    pub fn narration(&self) -> &Narration {
+        &self.models.narration
+    }
+
+    /// Returns the items that the current lesson text highlights.
+    pub fn highlights(&self) -> &Shared<Highlights> {
+        &self.models.highlights
+    }
+
+    /// Returns the simulated time past the playhead for which the frame includes upcoming messages.
+    pub fn look_ahead_us(&self) -> u64 {
+        self.models.look_ahead_us
+    }
+
+    /// Shows the value of `key` in each member, until the user's next request.
+    pub fn show_key(&mut self, key: &str) {
+        self.models.shown_key.select(key);
+    }
+
+    /// Removes the messages in flight and *Why?* until the next refresh, because prerendered HTML can't operate them.
+    pub fn prepare_for_prerendering(&mut self) {
+        self.models.narration.has_answer = false;
+        self.models.frame.messages_in_flight = Default::default();
+    }
+
+    pub(super) fn init_view_models(&mut self) {
+        let frame = self.build_frame(0);
+        self.models.frame.update_from(frame);
+        self.models.side_panel_frame = self.models.frame.clone();
+        self.models.kubernetes = kubernetes_view(&self.session).map(Shared::new);
+    }
+
+    /// Returns the status line, which describes the latest event, as plain text.
+    pub fn status_line_text(&self) -> String {
+        let frame = &self.models.frame;
+        frame.names.plain_text(&frame.status_line)
+    }
+
+    /// Returns a counter that increases whenever the UI panels with the given refresh frequency need a refresh.
+    pub fn refresh_counter(&self, priority: RefreshFrequency) -> u64 {
+        self.models.refresh_counters[priority as usize]
+    }
+
+    /// Recomputes the cluster diagram's view model at the playhead, including messages to be sent within `ahead_us`.
+    pub fn refresh(&mut self, ahead_us: u64) {
+        self.models.look_ahead_us = ahead_us;
+        self.pacing.fast_forward = self
+            .pacing
+            .fast_forward
+            .filter(|_| self.playback.is_playing);
+        self.models.refresh_counters[RefreshFrequency::EveryFrame as usize] += 1;
+        if let Some(incident) = &self.incident {
+            let frame = incident.frame();
+            let replication = ReplicationView::from_incident(&frame);
+            self.models.key_replication.set_if_changed(replication);
+            self.models.frame.update_from(frame);
+            self.models.kubernetes = None;
+            return self.refresh_selection();
+        }
+        self.speed_up_if_idle();
+        let frame = self.build_frame(ahead_us);
+        self.models.frame.update_from(frame);
+        Shared::set_option_if_changed(&mut self.models.kubernetes, kubernetes_view(&self.session));
+        self.auto_select_endpoint();
+        self.refresh_selection();
+    }
+
+    /// Builds the view model at the playhead, and updates `self.models.key_replication` and `self.models.predicted_events`. If a
+    /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
+    fn build_frame(&mut self, ahead_us: u64) -> Frame {
+        let session = &self.session;
+        self.models.shown_key.update_with_reads(session);
+        let key = if self.policy.has_named_clients() {
+            playground::last_used_key(session)
+        } else {
+            self.models.shown_key.get()
+        };
+        let is_about_messages = self.models.highlights.has_messages()
+            || self.policy.has_inspector_commands
+                && matches!(self.selection().target, CommandTarget::Message(_));
+        let labelling = ValueLabeller::new(key, is_about_messages);
+        self.models.narration = narrate(session);
+        let mut frame = labelling.build_narrated_frame(session, &self.models.narration);
+        let mut state = ReplicationView::new(session, key, &mut self.models.replication_cache);
+        if self.policy.shows_log_values {
+            state.count_other_keys(session, &self.models.replication_cache);
+            let columns = (frame.log.first, frame.log.last);
+            frame.log.rows = replication::log_rows_with_values(
+                session,
+                playground::KEY,
+                columns,
+                &state.overwritten,
+            );
+        }
+        self.models.key_replication.set_if_changed(state);
+        self.models.predicted_events = match ahead_us {
+            0 => LookAhead::default(),
+            us => labelling.labelled_look_ahead(session, us),
+        };
+        self.trim_messages_at_speed_change();
+        frame
+            .flights
+            .append(&mut self.models.predicted_events.flights);
+        frame
+    }
+
+    /// Sets the items that the lesson highlights. Refreshes the cluster diagram if needed, because heartbeats are
+    /// labelled only while network messages are highlighted or selected.
+    pub fn set_highlights(&mut self, highlights: Shared<Highlights>) {
+        let before = std::mem::replace(&mut self.models.highlights, highlights);
+        if before.has_messages() != self.models.highlights.has_messages() {
+            self.refresh(self.models.look_ahead_us);
+        }
+    }
+
+    /// Copies the cluster diagram's view model to the side panels, and marks those panels as needing a refresh.
+    pub fn sync_side_panels(&mut self) {
+        // A tool that refreshes in every frame may keep part of its data in step with the side panels.
+        for frequency in [
+            RefreshFrequency::EveryFrame,
+            RefreshFrequency::WithSidePanels,
+        ] {
+            self.models.refresh_counters[frequency as usize] += 1;
+        }
+        self.models.side_panel_frame = self.models.frame.clone();
+    }
+
+    /// Marks the tools with [`RefreshFrequency::Throttled`] as stale, so that they recompute their expensive data.
+    pub fn invalidate_detail_panels(&mut self) {
+        self.models.refresh_counters[RefreshFrequency::Throttled as usize] += 1;
+    }
+
+    /// Returns whether a simulation event has happened since [`Player::refresh`], or will within `ahead_us`.
+    pub fn needs_refresh(&self, ahead_us: u64) -> bool {
+        let until = self.session.now().after(ahead_us);
+        let next = self.session.world().next_time();
+        let is_near = next.is_some_and(|at| at <= until) && self.incident.is_none();
+        self.scene().position().step != self.models.frame.event_count
+            || is_near
+            || self.is_outage_duration_stale()
+            || self.incident.is_none() && self.models.narration.is_expired_at(self.session.now())
+    }
+
+    /// Returns whether the displayed duration of the current write outage is noticeably out of date. The duration grows
+    /// even when no simulation event happens.
+    fn is_outage_duration_stale(&self) -> bool {
+        let WriteAvailability::NoneFor(us) = self.models.frame.vitals.writes else {
+            return false;
+        };
+        let grown = self.scene().position().time.since(self.models.frame.time);
+        grown >= (us / 10).clamp(10_000, 100_000)
+    }
+
+    /// Returns whether the side panels' view model is older than the cluster diagram's.
+    pub fn are_panels_stale(&self) -> bool {
+        self.models.side_panel_frame.event_count != self.models.frame.event_count
+            || self.models.side_panel_frame.vitals.writes != self.models.frame.vitals.writes
+    }
+}

@@ -1,0 +1,54 @@
+//! Compares runs by their actions. Runs have no ids, because two tabs can continue the same run differently.
+
+use crate::timeline::{RecordedAction, Saved};
+
+/// A run without regard to its playhead, its duration and the names of its branches.
+#[non_exhaustive]
+pub struct RunActions(Saved);
+
+impl RunActions {
+    pub fn new(saved: Saved) -> RunActions {
+        RunActions(saved)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0
+            .branches
+            .iter()
+            .flat_map(|it| &it.actions)
+            .all(|it| it.action.is_setup())
+    }
+
+    /// Returns whether this run is `other` or continues it, so that nothing is lost if it replaces `other`.
+    pub fn contains(&self, other: &RunActions) -> bool {
+        let own = self.histories();
+        (&self.0.options, self.0.seed) == (&other.0.options, other.0.seed)
+            && other
+                .histories()
+                .iter()
+                .all(|history| own.iter().any(|it| it.starts_with(history)))
+    }
+
+    pub fn is_same(&self, other: &RunActions) -> bool {
+        self.contains(other) && other.contains(self)
+    }
+
+    /// Returns the actions of each branch from the start of the run.
+    fn histories(&self) -> Vec<Vec<&RecordedAction>> {
+        let mut histories: Vec<Vec<&RecordedAction>> = Vec::new();
+        for branch in &self.0.branches {
+            let inherited = branch
+                .parent
+                .and_then(|it| histories.get(it))
+                .into_iter()
+                .flatten()
+                .copied();
+            let history = inherited
+                .take_while(|it| it.step <= branch.fork.step)
+                .chain(&branch.actions)
+                .collect();
+            histories.push(history);
+        }
+        histories
+    }
+}

@@ -1,0 +1,146 @@
+//! *Recent runs*, and the notices that a run was replaced or can't be saved.
+
+use crate::cluster::Action;
+use crate::kv::Request;
+use crate::timeline::Saved;
+use crate::ui::components::{button, close_button, on_click};
+use crate::ui::player::{Chunk, Effect, Player, Tool};
+use crate::ui::storage::{RunActions, RunSlot, StoredRun};
+use crate::view::replication::{truncate, truncate_key};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The maximum width of a key or a value, in monospace columns.
+const MAX_TEXT_WIDTH: usize = 16;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Message {
+    /// Opens the run at this index of the list.
+    Reopen(usize),
+    ReopenReplaced,
+    DismissNotice,
+}
+
+#[derive(Default)]
+#[non_exhaustive]
+pub struct State {
+    rows: Vec<RecentRow>,
+    /// The run that the notice offers to reopen.
+    pub replaced: Option<StoredRun>,
+    pub shows_storage_warning: bool,
+}
+
+struct RecentRow {
+    run: StoredRun,
+    label: String,
+    is_current: bool,
+}
+
+impl Tool for State {
+    type Message = Message;
+    const CHUNK: Chunk = Chunk::Core;
+
+    fn update(&mut self, message: Message, player: &mut Player) {
+        let run = match message {
+            Message::Reopen(index) => self.rows.get(index).map(|it| it.run.clone()),
+            Message::ReopenReplaced => self.replaced.clone(),
+            Message::DismissNotice => {
+                (self.replaced, self.shows_storage_warning) = (None, false);
+                None
+            }
+        };
+        if let Some(run) = run {
+            player.emit(Effect::ReopenRun(run));
+        }
+    }
+
+    fn language_changed(&mut self) {
+        for row in &mut self.rows {
+            row.label = describe(&row.run);
+        }
+    }
+}
+
+impl State {
+    /// Lists `runs`. `current` is the run on screen.
+    pub fn set_runs(&mut self, runs: Vec<StoredRun>, current: Option<&RunActions>) {
+        let row = |run: StoredRun| RecentRow {
+            label: describe(&run),
+            is_current: run
+                .actions()
+                .zip(current)
+                .is_some_and(|(it, current)| it.is_same(current)),
+            run,
+        };
+        self.rows = runs.into_iter().map(row).collect();
+    }
+}
+
+/// Returns the origin of a run, its initial size and its last write, such as `Workbench · 5 members · name = ann`.
+fn describe(run: &StoredRun) -> String {
+    let Ok(saved) = Saved::from_text(&run.code) else {
+        return tr!("recent.unreadable").to_owned();
+    };
+    let origin = match run.slot {
+        RunSlot::Workbench => Some(tr!("lesson.workbench")),
+        RunSlot::Lesson => Some(tr!("lesson.face")),
+        RunSlot::Home | RunSlot::Standalone => Some(tr!("embed.playground")),
+        RunSlot::Transient => None,
+    };
+    let size = match saved.options.members {
+        1 => tr!("playground.one-member").to_owned(),
+        n => tr!("playground.members", n = n),
+    };
+    let mut actions = saved.branches.iter().flat_map(|it| &it.actions).rev();
+    let write = actions.find_map(|it| match &it.action {
+        Action::Request {
+            request: Request::Put(put),
+            ..
+        } => {
+            let [key, value] = [&put.key, &put.value].map(|it| String::from_utf8_lossy(it));
+            Some(format!(
+                "{} = {}",
+                truncate_key(&key, MAX_TEXT_WIDTH),
+                truncate(&value, MAX_TEXT_WIDTH)
+            ))
+        }
+        _ => None,
+    });
+    let parts = [origin, Some(&size[..]), write.as_deref()];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+}
+
+pub fn view_list(state: &State) -> Html {
+    let rows = state.rows.iter().enumerate().map(|(index, row)| {
+        html! {
+            <li>
+                <button type="button" class="btn" disabled={row.is_current} onclick={on_click(Message::Reopen(index))}>
+                    <span>{row.label.clone()}</span>{" "}
+                    <b>{if row.is_current { tr!("recent.current") } else { tr!("recent.reopen") }}</b>
+                </button>
+            </li>
+        }
+    });
+    html! {
+        if !state.rows.is_empty() {
+            <section class="recent-runs" aria-label={tr!("recent.title")}><h3>{tr!("recent.title")}</h3><ol>{for rows}</ol></section>
+        }
+    }
+}
+
+/// Renders the notice. Its element is always there, so that screen readers announce new content.
+pub fn view_notice(state: &State) -> Html {
+    html! {
+        <div class="run-notice" aria-live="polite">
+            if state.replaced.is_some() || state.shows_storage_warning {
+                <p>
+                    if state.replaced.is_some() { {tr!("recent.replaced")}{" "} }
+                    if state.shows_storage_warning { {tr!("recording.full")} }
+                </p>
+                if state.replaced.is_some() { {button("btn", tr!("recent.reopen"), Message::ReopenReplaced)} }
+                {close_button("close-run-notice", Message::DismissNotice)}
+            }
+        </div>
+    }
+}
