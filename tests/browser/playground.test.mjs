@@ -625,9 +625,15 @@ loadTest('quorum.html, alone on a disk, runs the playground and opens the workbe
 
 // URLs. The test of Share covers #r=.
 
+for (const [address, root] of [['?lang=pt', 'html[lang=pt-BR]'], ['?theme=dark', 'html[data-theme=dark]']]) {
+  playgroundTest(`${address} opens the home page with that setting`, { address }, async (page) => {
+    await page.locator(`${root}:has(#welcome-bar) #app .pg`).waitFor();
+  });
+}
+
 for (const [address, selector] of [
-  ['?lang=pt', 'html[lang=pt-BR] #app [data-testid=clock]'],
-  ['?theme=dark', 'html[data-theme=dark] #app [data-testid=clock]'],
+  ['?workbench&lang=pt', 'html[lang=pt-BR] #app [data-testid=clock]'],
+  ['?speed=1&theme=dark', 'html[data-theme=dark] #app [data-testid=clock]'],
   ['?playground&lesson=keys', '#app #lesson-next'],
 ]) {
   playgroundTest(`${address} opens ${address.includes('lesson') ? 'the lesson' : 'the workbench'}, not the playground`, { address }, async (page) => {
