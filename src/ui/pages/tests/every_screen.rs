@@ -127,3 +127,18 @@ fn failed_image_export_is_reported() {
     tab.send(image_export::Message::CaptureFailed);
     assert_contains(&tab.text("#failure-text"), "Could not create the image");
 }
+
+#[test]
+fn idle_client_on_the_stage_is_a_button_only_with_an_inspector() {
+    for (url, role) in [("?workbench", "button"), ("?show=write", "img")] {
+        let mut tab = Tab::open(url);
+        tab.advance(3_000_000);
+        tab.press("write-a");
+        assert!(
+            tab.dom().has(".client [role=button]"),
+            "it has a pending request"
+        );
+        tab.advance(200_000);
+        assert_eq!(tab.dom().attribute(".client [role]", "role"), role);
+    }
+}

@@ -14,6 +14,8 @@ use yew::prelude::*;
 #[derive(PartialEq)]
 pub struct ClientProps {
     pub client: Shared<ClientView>,
+    /// Whether a click opens a card or the inspector.
+    pub is_selectable: bool,
     pub names: Shared<Names>,
     pub positions: Shared<Positions>,
 }
@@ -40,8 +42,8 @@ impl Memo for ClientProps {
             <g class="client" data-client={client.id.to_string()}>
                 <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={format_coord(at.x)} y1={format_coord(at.y)} x2={format_coord(end.x)}
                     y2={format_coord(end.y)} />
-                <g transform={svg_translate(at)} role="button" tabindex="0" {onkeydown}
-                    onclick={on_click(Navigation::Select(target, false))} aria-label={aria_label(client, &self.names)}>
+                <g transform={svg_translate(at)} role={if self.is_selectable { "button" } else { "img" }} tabindex={self.is_selectable.then_some("0")} {onkeydown}
+                    onclick={self.is_selectable.then(|| on_click(Navigation::Select(target, false)))} aria-label={aria_label(client, &self.names)}>
                     <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)}
                         height={format_coord(height)} rx="6" />
                 </g>

@@ -503,6 +503,11 @@ fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let clients = props.frame.clients.iter().map(|client| {
         let card = ClientProps {
             client: client.clone(),
+            // An idle client has no card.
+            is_selectable: props.style.marks_selection
+                || client.busy
+                || client.load.is_some()
+                || client.pending > 0,
             names: props.frame.names.clone(),
             positions: positions.clone(),
         };
