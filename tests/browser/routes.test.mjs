@@ -39,6 +39,24 @@ pageTest('Reset shows a notice that reopens the run', { address: '?utm_source=x'
   await expect(page.getByRole('region', { name: 'Recent runs' }).getByRole('button')).toBeDisabled();
 });
 
+for (const address of ['', '?workbench']) {
+  pageTest(`the focus stays in the app when the notice or the recent runs close at /${address}`, { address }, async (page) => {
+    const play = page.locator('#app [data-press=play]');
+    const replaceRun = async () => {
+      await page.locator('#app [data-press=write-a]').click();
+      for (const name of address ? ['New cluster', 'Start'] : ['Reset']) await button(page, name).click();
+    };
+    for (const control of [button(page, 'Reopen'), page.locator('#close-run-notice')]) {
+      await replaceRun();
+      await control.press('Enter');
+      await expect(play).toBeFocused();
+    }
+    await button(page, 'Share').click();
+    await page.getByRole('button', { name: 'Reopen' }).press('Enter');
+    await expect(button(page, 'Share')).toBeFocused();
+  });
+}
+
 pageTest('lang and theme last for the visit, follow the buttons, and are not stored', { address: '?lesson=keys&lang=pt&theme=dark' }, async (page) => {
   const expectSettings = (lang, theme) => expect(page.locator(`html[lang=${lang}][data-theme=${theme}]`)).toBeAttached();
   await follow(page, 'Curso', 'playground');
@@ -69,6 +87,24 @@ pageTest('an iframe without a route shows the workbench, and neither reads nor s
   await expect(frame.locator('#app [data-press=network]')).toContainText('Heal');
   await expect(frame.locator('.request-row')).toHaveCount(0);
   expect(await runs()).toEqual(before);
+});
+
+pageTest('an embedded lesson resumes its task after a reload, and can start anew after a crash', { address: '' }, async (page) => {
+  await embed(page, new URL('./?lesson=keys&step=4', page.url()).href);
+  const frame = page.frameLocator('iframe');
+  const write = frame.locator('#app .request-command', { hasText: 'MINE' });
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await frame.getByLabel('value', { exact: true }).fill('MINE');
+  await button(frame, 'Write').click();
+  await expect(write).toHaveCount(1);
+  await page.reload();
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await expect(write).toHaveCount(1);
+  await write.evaluate(() => dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') })));
+  await frame.locator('#broken-anew').click();
+  await expect(frame.locator('#broken')).toBeHidden();
+  await isThere(frame);
+  await expect(write).toHaveCount(0);
 });
 
 pageTest('the home page saves an image of its ring, and prints without the course', { address: '' }, async (page) => {

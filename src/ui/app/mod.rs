@@ -98,9 +98,13 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         preferences::init_language();
-        // Several iframes can share one tab, so they store no runs.
-        let store = (!browser::is_in_iframe()).then(RunStore::in_browser);
-        let mut page = Page::start(current_location(), store, preferences::has_finished_tour());
+        let is_framed = browser::is_in_iframe();
+        let mut page = Page::start(
+            current_location(),
+            RunStore::in_browser(is_framed),
+            is_framed,
+            preferences::has_finished_tour(),
+        );
         page.layout.sidebar_fits = preferences::is_desktop();
         let reduced = browser::media_matches("(prefers-reduced-motion: reduce)");
         page.frame_schedule = FrameSchedule::new_throttled(reduced);

@@ -43,7 +43,7 @@ impl LessonRoute {
                         {page.view_docked_card().unwrap_or_default()}
                         {lesson::view_exploring_notice(state)}
                         // *Reopen* leads to the workbench, and an iframe has no way back.
-                        if page.has_persistent_slot() { {page.view_run_notice()} }
+                        if page.resumes_from_storage() { {page.view_run_notice()} }
                     </section>
                     {lesson::view_footer(state)}
                     {match LessonRoute.viewed_member(page) {
@@ -90,7 +90,7 @@ impl Route for LessonRoute {
             .lesson
             .guide()
             .map(|it| (it.step_index() + 1).to_string());
-        if page.has_persistent_slot() && open.is_some_and(|it| location.get("step") != Some(&it)) {
+        if page.resumes_from_storage() && open.is_some_and(|it| location.get("step") != Some(&it)) {
             location.set("step", None);
         }
         location

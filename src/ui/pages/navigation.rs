@@ -10,7 +10,7 @@ use crate::ui::player::{Chunk, Effect, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{lesson, share};
-use crate::words::{Language, language};
+use crate::words::{Language, language, tr};
 
 /// The values of `view`, besides the default `ring`.
 const STAGE_VIEWS: [(&str, ViewId); 2] = [("logs", ViewId::Logs), ("sequence", ViewId::Sequence)];
@@ -130,11 +130,28 @@ impl Page {
                 .into_iter()
                 .find(|it| Some(it.0) == wanted)
                 .map(|it| it.1);
-            let has_view = |view: &ViewId| {
-                *view == ViewId::Logs
-                    || self.route.route_for_view(self, *view) == TargetRoute::ThisRoute
-            };
-            self.layout.stage_view = view.filter(has_view).unwrap_or(ViewId::Stage);
+            self.layout.stage_view = view
+                .filter(|it| self.has_stage_view(*it))
+                .unwrap_or(ViewId::Stage);
+        }
+    }
+
+    fn has_stage_view(&self, view: ViewId) -> bool {
+        view == ViewId::Logs || self.route.route_for_view(self, view) == TargetRoute::ThisRoute
+    }
+
+    /// Adds a notice if the location asks for a view that only the workbench has.
+    pub(super) fn report_unavailable_view(&mut self) {
+        for (value, view) in STAGE_VIEWS {
+            if self.location.get("view") == Some(value) && !self.has_stage_view(view) {
+                let expected = format!("workbench&view={value}");
+                self.url_errors.push(tr!(
+                    "embed.mistake",
+                    name = "view",
+                    value = value,
+                    expected = expected
+                ));
+            }
         }
     }
 
@@ -171,7 +188,7 @@ impl Page {
         };
         next.route = route;
         next.set("lesson", lesson);
-        if self.has_persistent_slot() {
+        if self.resumes_from_storage() {
             // A link whose opening was cancelled stays until the user acts.
             if next.run().is_some()
                 && (!self.is_initial_run() || self.tools.share.error().is_some())
@@ -210,7 +227,7 @@ impl Page {
         let mut location = self.location.clone();
         if self.transition.is_none() {
             location.clear_start();
-            let is_stored = self.has_persistent_slot() && !self.runs.store.has_failed();
+            let is_stored = self.resumes_from_storage() && !self.runs.store.has_failed();
             if !is_stored && !self.tools.lesson.is_active() && self.route.shows_run() {
                 match self.player.share_fragment() {
                     Ok(link) => location.fragment = link,

@@ -32,7 +32,7 @@ pub struct Page {
     pub location: Location,
     pub(super) transition: Option<Transition>,
     pub(super) runs: RunKeeper,
-    /// Whether the app is in an iframe, where it stores no runs and adds no history entries.
+    /// Whether the app is in an iframe, where it adds no history entries.
     pub(super) is_framed: bool,
     /// Whether the app is a part of a host page, from which the workbench can't be reached.
     pub is_embedded: bool,
@@ -130,7 +130,7 @@ impl Page {
             self.runs.user_generation = Some(generation);
         }
         if is_edited || is_scripted {
-            self.tools.recent_runs.replaced = None;
+            self.tools.recent_runs.offer = None;
         }
         self.apply_effects();
         self.route.after_update(self);

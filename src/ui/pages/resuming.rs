@@ -24,7 +24,7 @@ impl Page {
         };
         // Applied last, because URL parameters override the saved state.
         let parameters = self.url_parameters.take();
-        (self.player.status, self.tools.recent_runs.replaced) = (None, None);
+        (self.player.status, self.tools.recent_runs.offer) = (None, None);
         self.replace_session(session, false, Some(&run));
         self.layout.close_overlays();
         self.runs.user_generation = run.has_user_actions.then(|| self.player.run_generation());

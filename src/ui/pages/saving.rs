@@ -3,6 +3,7 @@
 use super::Page;
 use crate::ui::player::ViewId;
 use crate::ui::storage::{RunActions, RunSlot, RunStore, StoredRun};
+use crate::words::{Key, key};
 
 /// The state of the current run in storage.
 #[derive(Default)]
@@ -19,7 +20,8 @@ pub(super) struct RunKeeper {
     last_saved: Option<(StoredRun, RunActions)>,
     /// The stored run that is being replayed.
     pub opening: Option<StoredRun>,
-    has_reported_failure: bool,
+    /// The reason why the last write failed, if it did.
+    failure: Option<Key>,
 }
 
 impl Page {
@@ -44,8 +46,8 @@ impl Page {
             .filter(|it| self.player.policy.storage == Some(*it))
     }
 
-    /// Returns whether the route's run outlasts the document.
-    pub(super) fn has_persistent_slot(&self) -> bool {
+    /// Returns whether a reload depends on storage alone. An iframe gets its first URL again when its host page reloads.
+    pub(super) fn resumes_from_storage(&self) -> bool {
         !self.is_framed && self.player.policy.storage != Some(RunSlot::Transient)
     }
 
@@ -74,7 +76,7 @@ impl Page {
             // The user has cancelled the opening of that run, or of a link.
             if let Some(stored) = stored {
                 self.runs.store.keep(&stored);
-                self.tools.recent_runs.replaced = Some(stored);
+                self.tools.recent_runs.offer = Some((stored, key!("recent.kept")));
                 return true;
             }
         }
@@ -132,13 +134,12 @@ impl Page {
             state,
             has_user_actions: self.has_user_actions(),
         };
-        let (runs, notices) = (&mut self.runs, &mut *self.tools.recent_runs);
+        let runs = &mut self.runs;
         runs.saved_edits = self.player.session.edits();
         let Some(actions) = run.actions() else {
-            // The run exceeds the limits of a recording. Its last version stays.
-            notices.shows_storage_warning |=
-                !std::mem::replace(&mut runs.has_reported_failure, true);
-            return true;
+            // The run exceeds the limits of a recording. Its last version stays, with the playhead that belongs to it.
+            runs.last_saved = None;
+            return self.set_save_failure(Some(key!("recent.too-large")));
         };
         let (last, before) = runs.last_saved.take().unzip();
         let replaced = runs
@@ -151,19 +152,25 @@ impl Page {
             runs.store.record_action(&run, &actions, before.as_ref());
         }
         runs.last_saved = Some((run, actions));
-        let has_failed = runs.store.has_failed();
-        let has_changed =
-            std::mem::replace(&mut runs.has_reported_failure, has_failed) != has_failed;
-        if has_changed {
-            notices.shows_storage_warning = has_failed;
+        let failure = runs.store.has_failed().then_some(key!("recording.full"));
+        let has_notice = self.set_save_failure(failure) || replaced.is_some();
+        if let Some(run) = replaced {
+            self.tools.recent_runs.offer = Some((run, key!("recent.replaced")));
         }
-        let has_notice = has_changed || replaced.is_some();
-        notices.replaced = replaced.or(notices.replaced.take());
         let is_listed = self.layout.is_open(ViewId::Share);
         if is_listed {
             self.list_recent_runs();
         }
         has_notice || is_listed
+    }
+
+    /// Shows or removes the warning if `failure` differs from that of the last write. Returns whether it does.
+    fn set_save_failure(&mut self, failure: Option<Key>) -> bool {
+        let has_changed = std::mem::replace(&mut self.runs.failure, failure) != failure;
+        if has_changed {
+            self.tools.recent_runs.warning = failure;
+        }
+        has_changed
     }
 
     pub(super) fn list_recent_runs(&mut self) {

@@ -32,13 +32,13 @@ pub(super) fn etcd_version(location: &Location, is_framed: bool) -> EtcdVersion 
 }
 
 impl Page {
-    /// Creates the page for the first URL. [`Page::settle`] then opens its content. `store` is `None` in an iframe.
+    /// Creates the page for the first URL. [`Page::settle`] then opens its content.
     pub(crate) fn start(
         mut location: Location,
-        store: Option<RunStore>,
+        store: RunStore,
+        is_framed: bool,
         has_finished_tour: bool,
     ) -> Page {
-        let is_framed = store.is_none();
         let mut page = match location.route {
             RouteId::Home | RouteId::Playground if Chunk::Playground.is_loaded() => {
                 chunks::playground::create(location.route == RouteId::Playground, has_finished_tour)
@@ -60,9 +60,10 @@ impl Page {
             (page.layout.embed_views, page.is_embedded) = (views, true);
         }
         page.url_parameters = Some(parameters);
-        (page.runs.store, page.is_framed) = (store.unwrap_or_default(), is_framed);
+        (page.runs.store, page.is_framed) = (store, is_framed);
         (page.location, page.transition) = (location, Some(Transition::AwaitingChunks));
         page.set_route(route_for(page.location.route));
+        page.report_unavailable_view();
         page
     }
 

@@ -75,7 +75,7 @@ impl UrlParameters {
             "paper" if ["", "yes", "true", "1"].contains(&value) => self.uses_paper_preset = true,
             "paper" => return Err("playground&paper".to_owned()),
             "view" if !["ring", "logs", "sequence"].contains(&value) => {
-                return Err("view=ring, view=logs".to_owned());
+                return Err("view=ring, view=logs, workbench&view=sequence".to_owned());
             }
             "answers" if !["hidden", "shown"].contains(&value) => {
                 return Err("answers=hidden, answers=shown".to_owned());

@@ -117,7 +117,7 @@ impl Player {
         self.refresh_selection();
     }
 
-    /// Builds the view model at the playhead, and updates `self.models.key_replication` and `self.models.predicted_events`. If a
+    /// Builds the view model at the playhead, and updates `key_replication` and `predicted_events`. If a
     /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;

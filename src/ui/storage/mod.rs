@@ -4,6 +4,7 @@
 
 mod actions;
 mod area;
+mod iframe;
 mod recent;
 mod slot;
 
@@ -51,10 +52,14 @@ impl RunStore {
         store
     }
 
-    pub fn in_browser() -> RunStore {
+    pub fn in_browser(is_framed: bool) -> RunStore {
         let [tab, site] = [window().session_storage(), window().local_storage()]
             .map(|it| Rc::new(it.ok().flatten()));
-        RunStore::new(tab, site)
+        if is_framed {
+            RunStore::for_iframe(tab, site)
+        } else {
+            RunStore::new(tab, site)
+        }
     }
 
     /// Returns whether a run with user actions is only in memory, because storage is full or blocked.

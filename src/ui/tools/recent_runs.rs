@@ -7,7 +7,7 @@ use crate::ui::components::{button, close_button, on_click};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::storage::{RunActions, RunSlot, StoredRun};
 use crate::view::replication::{truncate, truncate_key};
-use crate::words::tr;
+use crate::words::{Key, tr};
 use yew::prelude::*;
 
 /// The maximum width of a key or a value, in monospace columns.
@@ -26,9 +26,10 @@ pub enum Message {
 #[non_exhaustive]
 pub struct State {
     rows: Vec<RecentRow>,
-    /// The run that the notice offers to reopen.
-    pub replaced: Option<StoredRun>,
-    pub shows_storage_warning: bool,
+    /// The run that the notice offers to reopen, and the sentence about it.
+    pub offer: Option<(StoredRun, Key)>,
+    /// The reason why the current run isn't saved, until the user dismisses it.
+    pub warning: Option<Key>,
 }
 
 struct RecentRow {
@@ -42,11 +43,16 @@ impl Tool for State {
     const CHUNK: Chunk = Chunk::Core;
 
     fn update(&mut self, message: Message, player: &mut Player) {
+        // Each of these buttons disappears when it is pressed.
+        player.emit(Effect::Focus(match message {
+            Message::Reopen(_) => "#share",
+            _ => "#app [data-press=play], #lesson-words",
+        }));
         let run = match message {
             Message::Reopen(index) => self.rows.get(index).map(|it| it.run.clone()),
-            Message::ReopenReplaced => self.replaced.clone(),
+            Message::ReopenReplaced => self.offer.clone().map(|it| it.0),
             Message::DismissNotice => {
-                (self.replaced, self.shows_storage_warning) = (None, false);
+                (self.offer, self.warning) = (None, None);
                 None
             }
         };
@@ -77,7 +83,8 @@ impl State {
     }
 }
 
-/// Returns the origin of a run, its initial size and its last write, such as `Workbench · 5 members · name = ann`.
+/// Returns the origin of a run, its initial size, its last write and its main kinds of fault, such as
+/// `Workbench · 5 members · name = ann · crash`.
 fn describe(run: &StoredRun) -> String {
     let Ok(saved) = Saved::from_text(&run.code) else {
         return tr!("recent.unreadable").to_owned();
@@ -92,8 +99,14 @@ fn describe(run: &StoredRun) -> String {
         1 => tr!("playground.one-member").to_owned(),
         n => tr!("playground.members", n = n),
     };
-    let mut actions = saved.branches.iter().flat_map(|it| &it.actions).rev();
-    let write = actions.find_map(|it| match &it.action {
+    let actions = || {
+        saved
+            .branches
+            .iter()
+            .flat_map(|it| &it.actions)
+            .map(|it| &it.action)
+    };
+    let write = actions().rev().find_map(|action| match action {
         Action::Request {
             request: Request::Put(put),
             ..
@@ -107,7 +120,15 @@ fn describe(run: &StoredRun) -> String {
         }
         _ => None,
     });
-    let parts = [origin, Some(&size[..]), write.as_deref()];
+    let has_crash = actions().any(|it| matches!(it, Action::Crash { .. }));
+    let has_partition = actions().any(|it| matches!(it, Action::Partition { .. }));
+    let parts = [
+        origin,
+        Some(&size[..]),
+        write.as_deref(),
+        has_crash.then(|| tr!("recent.crash")),
+        has_partition.then(|| tr!("recent.partition")),
+    ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
@@ -133,12 +154,12 @@ pub fn view_list(state: &State) -> Html {
 pub fn view_notice(state: &State) -> Html {
     html! {
         <div class="run-notice" aria-live="polite">
-            if state.replaced.is_some() || state.shows_storage_warning {
+            if state.offer.is_some() || state.warning.is_some() {
                 <p>
-                    if state.replaced.is_some() { {tr!("recent.replaced")}{" "} }
-                    if state.shows_storage_warning { {tr!("recording.full")} }
+                    if let Some((_, sentence)) = &state.offer { {tr(*sentence)}{" "} }
+                    {state.warning.map(tr)}
                 </p>
-                if state.replaced.is_some() { {button("btn", tr!("recent.reopen"), Message::ReopenReplaced)} }
+                if state.offer.is_some() { {button("btn", tr!("recent.reopen"), Message::ReopenReplaced)} }
                 {close_button("close-run-notice", Message::DismissNotice)}
             }
         </div>

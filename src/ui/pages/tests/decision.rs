@@ -247,7 +247,7 @@ fn run_changed_by_the_student_can_be_restored() {
     let explored = page.player.session.save().to_base64url();
     page.send(lesson::Message::GoToStep(5));
     assert_eq!(
-        page.tools.recent_runs.replaced.as_ref().unwrap().code,
+        page.tools.recent_runs.offer.as_ref().unwrap().0.code,
         explored
     );
 }

@@ -157,7 +157,8 @@ fn file_opens_on_the_home_page_unless_it_needs_the_workbench() {
 fn iframe_adds_no_history_entries() {
     let mut page = Page::start(
         Location::parse("?lesson=keys&allow=write", true),
-        None,
+        Default::default(),
+        true,
         false,
     );
     page.settle();
@@ -186,4 +187,33 @@ fn anchor_on_the_home_page_leaves_playback_suspended() {
     tab.open_location(Location::parse("#course", false));
     tab.settle();
     assert!(tab.player.playback.is_suspended());
+}
+
+#[test]
+fn view_that_the_screen_lacks_is_reported() {
+    for url in [
+        "?playground&view=sequence",
+        "?show=log&view=sequence",
+        "?workbench&view=chart",
+    ] {
+        assert_contains(
+            &Tab::open(url).url_errors.concat(),
+            "workbench&view=sequence",
+        );
+    }
+    for url in [
+        "?workbench&view=sequence",
+        "?playground&view=logs",
+        "?show=log&view=ring",
+    ] {
+        assert!(Tab::open(url).url_errors.is_empty(), "{url}");
+    }
+}
+
+#[test]
+fn router_knows_every_embeddable_panel() {
+    for (name, view) in ViewId::EMBEDDABLE {
+        let tab = Tab::open(&format!("?show={name}"));
+        assert!(tab.is_on(RouteId::Embed) && tab.layout.embed_views == [view]);
+    }
 }

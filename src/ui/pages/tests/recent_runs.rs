@@ -3,6 +3,7 @@
 use super::*;
 use crate::cluster::Action;
 use crate::timeline::Saved;
+use crate::ui::storage::{RunStore, StorageArea};
 use crate::ui::tools::log_editor::{Message as Edit, RunKind};
 use crate::ui::tools::recent_runs::Message::{Reopen, ReopenReplaced};
 use crate::ui::tools::{experiments, lesson, playground, share};
@@ -81,6 +82,7 @@ fn every_replacement_has_a_notice_that_reopens_the_run_at_its_last_moment() {
         let hash = tab.player.session.trace_hash();
         tab.send(message);
         assert!(tab.has_notice() && !tab.shows("mine"), "{url}");
+        assert_contains(&tab.text(".run-notice"), "was replaced");
         tab.send(ReopenReplaced);
         assert!(
             tab.player.session.trace_hash() == hash && !tab.has_notice(),
@@ -173,6 +175,7 @@ fn cancelled_opening_keeps_the_saved_run_and_the_link() {
             assert!(tab.tools.share.replay_progress().is_some());
             tab.send(share::Message::CancelOpening);
             assert!(!tab.shows("mine") && tab.has_notice());
+            assert_contains(&tab.text(".run-notice"), "is still saved");
             assert_eq!(tab.url() == url, url != "#r=AAAA");
             tab.page.send(ReopenReplaced);
         }
@@ -236,5 +239,79 @@ fn full_storage_gives_a_notice_and_keeps_the_runs_in_memory() {
         assert_eq!(tab.text(".run-notice"), "");
         tab.reload();
         assert!(tab.shows("mine"), "{url}");
+    }
+}
+
+#[test]
+fn run_beyond_the_limits_of_a_recording_says_so_and_keeps_its_last_version() {
+    for url in ["", "?workbench"] {
+        let mut tab = tab_with_write(url);
+        for byte in 0..6 {
+            let request = crate::kv::Request::put("big", vec![byte; 1_000_000]);
+            tab.player
+                .session
+                .act(Action::Request {
+                    client: A,
+                    member: NodeId(1),
+                    request,
+                })
+                .unwrap();
+        }
+        tab.save_run();
+        assert_contains(&tab.text(".run-notice"), "too large to save");
+        tab.reload();
+        assert!(tab.shows("mine"), "{url}");
+    }
+}
+
+#[test]
+fn labels_tell_a_crash_from_a_partition() {
+    let mut tab = Tab::open("");
+    tab.press("crash");
+    tab.send(playground::Message::Reset);
+    tab.press("network");
+    assert_eq!(
+        tab.recent_labels(),
+        [
+            "Playground · 5 members · name = joe · partition",
+            "Playground · 5 members · name = joe · crash"
+        ]
+    );
+}
+
+#[test]
+fn iframe_resumes_a_lesson_and_touches_no_other_key() {
+    for (url, is_stored) in [
+        ("?lesson=keys&step=4", true),
+        ("", false),
+        ("?playground", false),
+        ("?show=write", false),
+    ] {
+        let mut tab = tab_with_write("?workbench");
+        tab.local.insert("quorum.lesson.before", "backup");
+        let others = |tab: &Tab| {
+            ["quorum.run", "quorum.recent", "quorum.lesson.before"].map(|key| tab.local.get(key))
+        };
+        let load_iframe = |tab: &mut Tab| {
+            let store = RunStore::for_iframe(tab.session.clone(), tab.local.clone());
+            let progress = tab.tools.lesson.progress.clone();
+            tab.page = Page::start(Location::parse(url, true), store, true, false);
+            tab.tools.lesson.progress = progress;
+            tab.settle();
+            tab.fetch_files();
+        };
+        let before = others(&tab);
+        load_iframe(&mut tab);
+        tab.page.send(Client::SetValue(A, "framed".into()));
+        tab.page
+            .send(crate::ui::pages::button_message("write-a").unwrap());
+        tab.save_before_leaving();
+        assert!(tab.shows("framed") && !tab.shows("mine"), "{url}");
+        load_iframe(&mut tab);
+        assert_eq!(
+            (tab.shows("framed"), others(&tab)),
+            (is_stored, before),
+            "{url}"
+        );
     }
 }

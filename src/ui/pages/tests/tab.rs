@@ -92,7 +92,7 @@ impl Tab {
         self.history[self.index].0 = url.into();
         let store = RunStore::new(self.session.clone(), self.local.clone());
         let progress = self.tools.lesson.progress.clone();
-        self.page = Page::start(Location::parse(url, false), Some(store), false);
+        self.page = Page::start(Location::parse(url, false), store, false, false);
         self.tools.lesson.progress = progress;
         self.page.settle();
     }

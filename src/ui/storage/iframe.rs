@@ -1,0 +1,46 @@
+//! The storage of an iframe. Several iframes can share one tab, and each must show what its URL says, so their runs stay
+//! in memory. A lesson's run is stored, because it holds a student's unfinished task and only its own lesson resumes it.
+
+use super::{MemoryArea, RunSlot, RunStore, StorageArea};
+use std::rc::Rc;
+
+struct IframeArea {
+    browser: Rc<dyn StorageArea>,
+    memory: MemoryArea,
+}
+
+impl IframeArea {
+    fn area_for(&self, key: &str) -> &dyn StorageArea {
+        match key.strip_prefix(RunSlot::Lesson.prefix()) {
+            // A backup must not move to a list of recent runs that is only in memory.
+            None | Some("before") => &self.memory,
+            Some(_) => &*self.browser,
+        }
+    }
+}
+
+impl StorageArea for IframeArea {
+    fn get(&self, key: &str) -> Option<String> {
+        self.area_for(key).get(key)
+    }
+
+    fn set(&self, key: &str, value: &str) -> bool {
+        self.area_for(key).set(key, value)
+    }
+
+    fn remove(&self, key: &str) {
+        self.area_for(key).remove(key)
+    }
+}
+
+impl RunStore {
+    pub fn for_iframe(tab: Rc<dyn StorageArea>, site: Rc<dyn StorageArea>) -> RunStore {
+        let [tab, site] = [tab, site].map(|browser| {
+            Rc::new(IframeArea {
+                browser,
+                memory: MemoryArea::default(),
+            })
+        });
+        RunStore::new(tab, site)
+    }
+}
