@@ -95,7 +95,9 @@ impl UrlParameters {
             }
             known if KNOWN_PARAMETERS.contains(&known) || is_tracking_parameter(known) => {}
             other => {
-                if let Some(suggestion) = closest_match(other, KNOWN_PARAMETERS) {
+                // `members=3` is meant as a cluster size, which `member` doesn't set.
+                let names = KNOWN_PARAMETERS.into_iter().filter(|it| *it != "member");
+                if let Some(suggestion) = closest_match(other, names) {
                     return Err(suggestion.to_owned());
                 }
             }

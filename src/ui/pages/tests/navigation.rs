@@ -52,7 +52,7 @@ fn every_screen_of_a_visit_returns_with_back_and_forward_wherever_the_document_s
 
 #[test]
 fn unknown_parameters_change_nothing_and_typos_get_a_hint() {
-    let tab = Tab::open("?source=newsletter&campaign=raft");
+    let tab = Tab::open("?source=newsletter&campaign=raft&members=3");
     assert!(tab.is_on(RouteId::Home) && tab.url_errors.is_empty());
     assert_contains(&Tab::open("?lessons=keys").url_errors[0], "Try lesson");
     assert_contains(
