@@ -4,13 +4,11 @@ import { element } from './dom.js';
 
 /**
  * Returns the storage areas that may have the run, in order of precedence.
- * @param {string} prefix
  * @returns {Storage[]}
  */
-function areas(prefix) {
+function areas() {
   try {
-    // See src/ui/storage/iframe.rs.
-    return self === parent || prefix === 'quorum.lesson.' ? [sessionStorage, localStorage] : [];
+    return [sessionStorage, localStorage];
   } catch {
     return [];
   }
@@ -22,7 +20,7 @@ function areas(prefix) {
  * @param {string} run
  */
 function setAside(prefix, run) {
-  for (const area of areas(prefix).filter((one) => one.getItem(`${prefix}run`) === run)) {
+  for (const area of areas().filter((one) => one.getItem(`${prefix}run`) === run)) {
     const isUntouched = area.getItem(`${prefix}untouched`) === run.slice(-6);
     // This makes room for the copy.
     for (const name of ['run', 'at', 'untouched']) area.removeItem(prefix + name);
@@ -38,8 +36,9 @@ function report(error) {
   if (!isFromApp || dialog.open) return;
   // src/ui/app/autosave.rs sets it.
   const prefix = document.documentElement.dataset.slot;
-  const run = (prefix && areas(prefix).map((area) => area.getItem(`${prefix}run`)).find(Boolean)) ?? '';
+  const run = (prefix && areas().map((area) => area.getItem(`${prefix}run`)).find(Boolean)) ?? '';
   Object.assign(element('#broken-save'), { href: URL.createObjectURL(new Blob([run])), hidden: !run });
+  element('#broken-saved').hidden = !run;
   element('#broken-reload').addEventListener('click', () => location.reload());
   element('#broken-anew').addEventListener('click', () => {
     if (prefix) setAside(prefix, run);

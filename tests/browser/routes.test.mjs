@@ -9,6 +9,7 @@ import { accessibleInBothThemes, pageTest } from './support.mjs';
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
+const crashApp = () => dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') }));
 
 async function follow(page, name, screen) {
   await page.getByRole('link', { name, exact: true }).first().click();
@@ -100,11 +101,49 @@ pageTest('an embedded lesson resumes its task after a reload, and can start anew
   await page.reload();
   await page.locator('iframe').scrollIntoViewIfNeeded();
   await expect(write).toHaveCount(1);
-  await write.evaluate(() => dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') })));
+  await write.evaluate(crashApp);
+  await expect(frame.getByText('is saved in this browser')).toBeVisible();
   await frame.locator('#broken-anew').click();
   await expect(frame.locator('#broken')).toBeHidden();
   await isThere(frame);
   await expect(write).toHaveCount(0);
+});
+
+pageTest('a crash in an embedded workbench claims no saved run, and leaves that of the site alone', { paused: true }, async (page) => {
+  const url = page.url();
+  await page.getByLabel('value', { exact: true }).fill('MINE');
+  await button(page, 'Write').click();
+  const frame = await embed(page, url);
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await isThere(frame);
+  await frame.locator('body').evaluate(crashApp);
+  await expect(frame.locator('#broken p')).toHaveText('This is a bug in Quorum.', { useInnerText: true });
+  await button(frame, 'Start over').click();
+  await expect(frame.locator('#broken')).toBeHidden();
+  await isThere(frame);
+  await page.goto(url);
+  await expect(page.locator('#app .request-command')).toHaveText(['name = MINE']);
+});
+
+pageTest('an embedded lesson says when storage is full', { address: '' }, async (page) => {
+  const frame = await embed(page, new URL('./?lesson=keys&step=4', page.url()).href);
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await isThere(frame);
+  await page.evaluate(() => {
+    for (let size = 2 ** 23; size >= 1; size /= 2) {
+      try {
+        localStorage.setItem('filler', (localStorage.getItem('filler') ?? '') + 'x'.repeat(size));
+      } catch {
+        // Half as much may fit.
+      }
+    }
+  });
+  await frame.getByLabel('key', { exact: true }).fill('other');
+  await button(frame, 'Write').click();
+  await expect(frame.getByText('storage is full')).toBeInViewport({ ratio: 1 });
+  await frame.locator('#close-run-notice').click();
+  await expect(frame.locator('#app .run-notice')).toBeEmpty();
+  await expect(frame.locator('#app .request-command').first()).toHaveText('other = joe');
 });
 
 pageTest('the home page saves an image of its ring, and prints without the course', { address: '' }, async (page) => {

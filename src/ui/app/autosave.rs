@@ -49,11 +49,12 @@ impl App {
         has_notice
     }
 
-    /// Tells the crash dialog (`start/crash.js`) where the run is saved.
+    /// Tells the crash dialog (`start/crash.js`) where the run is in browser storage, if it is there.
     pub(super) fn publish_slot(&mut self) {
         let of_lesson = self.page.location.get("lesson").map(|_| RunSlot::Lesson);
         let slot = of_lesson.or(self.page.player.policy.storage);
         if std::mem::replace(&mut self.autosave.published_slot, slot) != slot {
+            let slot = slot.filter(|it| self.page.is_persistent(*it));
             set_root_attribute("data-slot", slot.map_or("", RunSlot::prefix));
         }
     }

@@ -33,9 +33,10 @@ const TABLET_QUERY: &str = "(min-width: 55em) and (min-height: 38.75em)";
 /// Media query for phones in either orientation, which fit only one panel at a time.
 const PHONE_QUERY: &str = "(width < 37.5em), (height < 30em)";
 /// The panic dialog's texts, as `(CSS selector, translation key)`. They are translated at startup, before any panic.
-const PANIC_DIALOG_TEXTS: [(&str, Key); 5] = [
+const PANIC_DIALOG_TEXTS: [(&str, Key); 6] = [
     ("#broken h2", key!("broken.title")),
-    ("#broken p", key!("broken.text")),
+    ("#broken-text", key!("broken.text")),
+    ("#broken-saved", key!("broken.saved")),
     ("#broken-save", key!("broken.save")),
     ("#broken-reload", key!("broken.reload")),
     ("#broken-anew", key!("broken.anew")),

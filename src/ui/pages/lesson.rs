@@ -42,8 +42,7 @@ impl LessonRoute {
                         if is_why_open { {page.view_inline_explanation()} }
                         {page.view_docked_card().unwrap_or_default()}
                         {lesson::view_exploring_notice(state)}
-                        // *Reopen* leads to the workbench, and an iframe has no way back.
-                        if page.resumes_from_storage() { {page.view_run_notice()} }
+                        {page.view_run_notice()}
                     </section>
                     {lesson::view_footer(state)}
                     {match LessonRoute.viewed_member(page) {

@@ -33,6 +33,7 @@ impl MemberRoute {
                     {knowledge::view_diagram(state)}
                     {knowledge::view_own_state(state, true)}
                     {knowledge::view_status_line(state, player)}
+                    {page.view_run_notice()}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>{bar.view(player)}</footer>
                 {page.view_overlays()}

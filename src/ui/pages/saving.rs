@@ -51,6 +51,10 @@ impl Page {
         !self.is_framed && self.player.policy.storage != Some(RunSlot::Transient)
     }
 
+    pub(crate) fn is_persistent(&self, slot: RunSlot) -> bool {
+        self.runs.store.is_persistent(slot)
+    }
+
     pub(crate) fn has_unsaved_actions(&self) -> bool {
         self.active_slot().is_some() && self.runs.saved_edits != self.player.session.edits()
     }
@@ -152,7 +156,12 @@ impl Page {
             runs.store.record_action(&run, &actions, before.as_ref());
         }
         runs.last_saved = Some((run, actions));
-        let failure = runs.store.has_failed().then_some(key!("recording.full"));
+        // An embedded lesson has no *Share*, and no way back from the workbench, to which *Reopen* leads.
+        let (warning, replaced) = match (slot, self.is_framed) {
+            (RunSlot::Lesson, true) => (key!("recent.not-stored"), None),
+            _ => (key!("recording.full"), replaced),
+        };
+        let failure = runs.store.has_failed().then_some(warning);
         let has_notice = self.set_save_failure(failure) || replaced.is_some();
         if let Some(run) = replaced {
             self.tools.recent_runs.offer = Some((run, key!("recent.replaced")));

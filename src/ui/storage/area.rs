@@ -8,6 +8,11 @@ pub trait StorageArea {
     /// Returns `false`, and keeps the old value, if the area is full or blocked.
     fn set(&self, key: &str, value: &str) -> bool;
     fn remove(&self, key: &str);
+
+    /// Returns whether the value of `key` is meant to survive a reload.
+    fn is_persistent(&self, _key: &str) -> bool {
+        true
+    }
 }
 
 /// Session or local storage, or `None` if the browser blocks it.
@@ -45,5 +50,9 @@ impl StorageArea for MemoryArea {
 
     fn remove(&self, key: &str) {
         self.0.borrow_mut().remove(key);
+    }
+
+    fn is_persistent(&self, _: &str) -> bool {
+        false
     }
 }

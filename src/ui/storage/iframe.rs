@@ -31,6 +31,10 @@ impl StorageArea for IframeArea {
     fn remove(&self, key: &str) {
         self.area_for(key).remove(key)
     }
+
+    fn is_persistent(&self, key: &str) -> bool {
+        self.area_for(key).is_persistent(key)
+    }
 }
 
 impl RunStore {

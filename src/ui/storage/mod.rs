@@ -67,6 +67,12 @@ impl RunStore {
         self.has_unsaved_run || self.unsaved_recent.is_some()
     }
 
+    /// Returns whether this document saves the run of `slot` in browser storage.
+    pub fn is_persistent(&self, slot: RunSlot) -> bool {
+        self.areas(slot)
+            .any(|it| it.is_persistent(&slot.key("run")))
+    }
+
     /// Returns the areas that can hold a slot's run, in order of precedence.
     fn areas(&self, slot: RunSlot) -> impl Iterator<Item = &dyn StorageArea> {
         let count = match slot {
@@ -129,7 +135,9 @@ impl RunStore {
                 }
             };
         }
-        self.has_unsaved_run = !fits && run.has_user_actions && slot != RunSlot::Transient;
+        // A failure lasts until a write succeeds, so that a dismissed warning doesn't return with each new run.
+        self.has_unsaved_run =
+            !fits && (run.has_user_actions || self.has_unsaved_run) && slot != RunSlot::Transient;
         replaced
     }
 

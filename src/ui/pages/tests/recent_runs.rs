@@ -5,13 +5,29 @@ use crate::cluster::Action;
 use crate::timeline::Saved;
 use crate::ui::storage::{RunStore, StorageArea};
 use crate::ui::tools::log_editor::{Message as Edit, RunKind};
-use crate::ui::tools::recent_runs::Message::{Reopen, ReopenReplaced};
+use crate::ui::tools::recent_runs::Message::{DismissNotice, Reopen, ReopenReplaced};
 use crate::ui::tools::{experiments, lesson, playground, share};
 
 fn tab_with_write(url: &str) -> Tab {
     let mut tab = Tab::open(url);
     tab.write("mine");
     tab
+}
+
+fn load_iframe(tab: &mut Tab, url: &str) {
+    let store = RunStore::for_iframe(tab.session.clone(), tab.local.clone());
+    let progress = tab.tools.lesson.progress.clone();
+    tab.page = Page::start(Location::parse(url, true), store, true, false);
+    tab.tools.lesson.progress = progress;
+    tab.settle();
+    tab.fetch_files();
+}
+
+fn write_in_iframe(tab: &mut Tab) {
+    tab.page.send(Client::SetValue(A, "framed".into()));
+    tab.page
+        .send(crate::ui::pages::button_message("write-a").unwrap());
+    tab.save_before_leaving();
 }
 
 #[test]
@@ -292,26 +308,52 @@ fn iframe_resumes_a_lesson_and_touches_no_other_key() {
         let others = |tab: &Tab| {
             ["quorum.run", "quorum.recent", "quorum.lesson.before"].map(|key| tab.local.get(key))
         };
-        let load_iframe = |tab: &mut Tab| {
-            let store = RunStore::for_iframe(tab.session.clone(), tab.local.clone());
-            let progress = tab.tools.lesson.progress.clone();
-            tab.page = Page::start(Location::parse(url, true), store, true, false);
-            tab.tools.lesson.progress = progress;
-            tab.settle();
-            tab.fetch_files();
-        };
         let before = others(&tab);
-        load_iframe(&mut tab);
-        tab.page.send(Client::SetValue(A, "framed".into()));
-        tab.page
-            .send(crate::ui::pages::button_message("write-a").unwrap());
-        tab.save_before_leaving();
+        load_iframe(&mut tab, url);
+        write_in_iframe(&mut tab);
+        assert_eq!(
+            tab.is_persistent(tab.claimed_slot().unwrap()),
+            is_stored,
+            "{url}"
+        );
         assert!(tab.shows("framed") && !tab.shows("mine"), "{url}");
-        load_iframe(&mut tab);
+        load_iframe(&mut tab, url);
+        assert_eq!(tab.text(".run-notice"), "", "{url}");
         assert_eq!(
             (tab.shows("framed"), others(&tab)),
             (is_stored, before),
             "{url}"
         );
     }
+}
+
+#[test]
+fn embedded_lesson_warns_once_about_full_storage_and_never_offers_reopen() {
+    let mut tab = Tab::open("");
+    load_iframe(&mut tab, "?lesson=keys&step=4");
+    tab.local.is_full.set(true);
+    write_in_iframe(&mut tab);
+    assert_contains(
+        &tab.text(".run-notice"),
+        "full or blocked, so this run may be lost",
+    );
+    tab.page.send(DismissNotice);
+    tab.page.send(lesson::Message::Open("one-member".into()));
+    tab.fetch_files();
+    assert!(!tab.shows("framed"));
+    assert_eq!(tab.text(".run-notice"), "");
+    write_in_iframe(&mut tab);
+    assert!(tab.has_user_actions());
+    assert_eq!(tab.text(".run-notice"), "");
+}
+
+#[test]
+fn link_to_a_members_view_offers_the_run_that_it_replaces() {
+    let mut tab = tab_with_write("?workbench");
+    let run = new_page(2).player.share_fragment().unwrap();
+    tab.follow_link(&format!("?workbench&member=2{run}"));
+    assert!(tab.route.id() == RouteId::Member && !tab.shows("mine"));
+    assert_contains(&tab.text(".run-notice"), "was replaced");
+    tab.send(ReopenReplaced);
+    assert!(tab.shows("mine") && !tab.has_notice());
 }
