@@ -125,6 +125,36 @@ pageTest('a crash in an embedded workbench claims no saved run, and leaves that 
   await expect(page.locator('#app .request-command')).toHaveText(['name = MINE']);
 });
 
+for (const address of ['', '?workbench']) {
+  pageTest(`a reload right after a slow frame keeps an action whose save was postponed at /${address}`, { address }, async (page) => {
+    const write = async (value) => {
+      await page.getByRole('textbox', { name: 'value' }).first().fill(value);
+      await page.locator('#app [data-press=write-a]').click();
+      await expect(page.locator('#app .request-command').first()).toHaveText(`name = ${value}`);
+    };
+    // The first save appears to take minutes, which postpones the second.
+    await page.evaluate(() => {
+      const [now, setItem] = [performance.now.bind(performance), Storage.prototype.setItem];
+      Storage.prototype.setItem = function (key, value) {
+        if (key.endsWith('.run')) performance.now = () => now() + 60_000;
+        setItem.call(this, key, value);
+      };
+    });
+    await write('first');
+    await write('second');
+    // The next frame appears slow, so Yew's scheduler yields to a timer, which doesn't fire before the reload.
+    await page.evaluate(() => new Promise((done) => {
+      let now = Date.now();
+      Date.now = () => (now += 20);
+      window.setTimeout = (_, delay) => (delay === 0 ? done() : 0);
+      dispatchEvent(new KeyboardEvent('keydown', { key: 'Shift' }));
+    }));
+    await page.reload();
+    await expect(page.locator('#app .request-command').first()).toHaveText('name = second');
+    await expect(page.locator('#app .run-notice')).toBeEmpty();
+  });
+}
+
 pageTest('an embedded lesson says when storage is full', { address: '' }, async (page) => {
   const frame = await embed(page, new URL('./?lesson=keys&step=4', page.url()).href);
   await page.locator('iframe').scrollIntoViewIfNeeded();

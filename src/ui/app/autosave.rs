@@ -1,10 +1,11 @@
 //! Decides when to save the run: after each action, and regularly during playback.
 
 use super::{App, AppMessage, send_after};
-use crate::ui::browser::{now_ms, set_root_attribute};
+use crate::ui::browser::{Listener, now_ms, set_root_attribute, window};
 use crate::ui::storage::RunSlot;
 use gloo_timers::callback::Timeout;
 use yew::Context;
+use yew::html::Scope;
 
 /// The minimum time between two writes of the playback state.
 const STATE_SAVE_INTERVAL_MS: f64 = 500.0;
@@ -20,6 +21,16 @@ pub struct Autosave {
     /// The timer of a postponed write.
     pub timer: Option<Timeout>,
     published_slot: Option<RunSlot>,
+}
+
+pub(super) fn listen_for_page_hide(link: Scope<App>) -> Listener {
+    Listener::new(&window(), "pagehide", move |_: web_sys::Event| {
+        // After a slow frame, Yew delivers messages from a timer, which no longer fires.
+        if let Some(app) = link.get_component() {
+            app.page.flush_actions();
+        }
+        link.send_message(AppMessage::PageHide);
+    })
 }
 
 impl App {

@@ -415,7 +415,7 @@ fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
         on("popstate", |_| AppMessage::UrlChanged),
         on("beforeprint", |_| AppMessage::SetPrinting(true)),
         on("afterprint", |_| AppMessage::SetPrinting(false)),
-        on("pagehide", |_| AppMessage::PageHide),
+        autosave::listen_for_page_hide(link.clone()),
         on(browser::STATIC_CLICK_EVENT, |_| AppMessage::StaticClick),
     ]
 }

@@ -129,15 +129,30 @@ impl Page {
         }
     }
 
-    /// Writes the whole run, which `is_edited` unless it has just been opened. Returns whether to re-render.
-    fn write_run(&mut self, slot: RunSlot, is_edited: bool) -> bool {
+    /// Writes unsaved actions over the run's last saved version, for a caller that can't change the page.
+    pub(crate) fn flush_actions(&self) {
+        if let Some((last, _)) = &self.runs.last_saved
+            && self.has_unsaved_actions()
+            && let run = self.to_stored_run(last.slot)
+            && run.actions().is_some()
+        {
+            self.runs.store.save_state(&run, &last.code);
+        }
+    }
+
+    fn to_stored_run(&self, slot: RunSlot) -> StoredRun {
         let (code, state) = self.route.encode_run(self, None);
-        let run = StoredRun {
+        StoredRun {
             slot,
             code,
             state,
             has_user_actions: self.has_user_actions(),
-        };
+        }
+    }
+
+    /// Writes the whole run, which `is_edited` unless it has just been opened. Returns whether to re-render.
+    fn write_run(&mut self, slot: RunSlot, is_edited: bool) -> bool {
+        let run = self.to_stored_run(slot);
         let runs = &mut self.runs;
         runs.saved_edits = self.player.session.edits();
         let Some(actions) = run.actions() else {

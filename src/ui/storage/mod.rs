@@ -141,7 +141,7 @@ impl RunStore {
         replaced
     }
 
-    /// Writes a new playback state of `run`, wherever the slot still has it as `last_code`.
+    /// Writes a newer state of `run`, wherever the slot still has it as `last_code`.
     pub fn save_state(&self, run: &StoredRun, last_code: &str) {
         for area in self.areas_with(run.slot, last_code) {
             // After a failure, the run resumes at an earlier moment.

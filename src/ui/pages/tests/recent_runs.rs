@@ -273,6 +273,7 @@ fn run_beyond_the_limits_of_a_recording_says_so_and_keeps_its_last_version() {
                 })
                 .unwrap();
         }
+        tab.flush_actions();
         tab.save_run();
         assert_contains(&tab.text(".run-notice"), "too large to save");
         tab.reload();
