@@ -136,6 +136,22 @@ fn crates_have_no_import_cycles() {
     }
 }
 
+/// A folder counts as one module here, so that a cycle through two of its files is found too.
+#[test]
+fn facts_and_narrator_have_no_cycles_between_their_modules() {
+    let files = without_tests(module_files("crates/presentation/view/src"));
+    let edges = import_edges(&files);
+    for parent in ["facts::", "narrator::"] {
+        let child = |path: &str| Some(path.strip_prefix(parent)?.split("::").next()?.to_owned());
+        let inner = edges
+            .iter()
+            .filter_map(|(from, to)| child(from).zip(child(to)));
+        let inner: ImportEdges = inner.filter(|(from, to)| from != to).collect();
+        assert!(!inner.is_empty());
+        assert_eq!(find_cycles(inner), [""; 0]);
+    }
+}
+
 /// Returns whether two top-level modules may import each other. Requests can manage users, who need permission to make
 /// requests. Options enable rules, and rules read the options.
 fn is_allowed_cycle(a: &str, b: &str) -> bool {

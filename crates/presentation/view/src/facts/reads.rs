@@ -3,9 +3,10 @@
 use super::entries::committed_index_before;
 use super::write_state::EntryId;
 use crate::members::log_entry;
+use crate::operation_lookup::single_key_read;
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{CallResponseBody, Operation, Outcome};
-use quorum_kv::{RangeRequest, Request, ResponseBody};
+use quorum_kv::{Request, ResponseBody};
 use quorum_timeline::{EntryOutcome, Session};
 
 /// The number of operations before a read's response that are searched for a newer write.
@@ -19,14 +20,6 @@ pub struct ReadResult {
     pub value: Option<String>,
     /// Whether a write that had committed before the read was sent has changed the value.
     pub is_stale: bool,
-}
-
-/// Returns an operation's request if it reads the current value of one key, without any options.
-pub(crate) fn single_key_read(operation: &Operation) -> Option<&RangeRequest> {
-    let request @ Request::Range(range) = operation.request()? else {
-        return None;
-    };
-    (*request == Request::get(range.key.clone(), range.serializable)).then_some(range)
 }
 
 /// Returns the result of a [`single_key_read`], or `None` unless it has succeeded.

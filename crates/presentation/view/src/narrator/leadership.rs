@@ -10,13 +10,13 @@ use crate::facts::reachability::{
     active_nodes, connected_nodes, could_lead, has_standard_quorums, is_quorum, reachable_members,
     reaches_quorum,
 };
-use crate::facts::reads::single_key_read;
 use crate::facts::shown_key::ShownKey;
 use crate::facts::sides::{SideState, partition_sides};
 use crate::members::{
     is_running_unpaused, leader_node, log_entry, main_cluster_leader, next_to_time_out, node_of,
     running_nodes, term_of,
 };
+use crate::operation_lookup::single_key_read;
 use crate::wording::labels::lossy_text;
 use quorum_cluster::Member;
 use quorum_raft::{Node, NodeId, Role};

@@ -1,7 +1,8 @@
 //! The rows of the playground's list of requests: reads, and the writes of [`super::writes`].
 
 use super::writes::{Response, WriteTone, WriteView};
-use crate::facts::reads::{ReadResult, read_result, single_key_read};
+use crate::facts::reads::{ReadResult, read_result};
+use crate::operation_lookup::single_key_read;
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{ClientId, Operation, OperationId};
 use quorum_raft::NodeId;
