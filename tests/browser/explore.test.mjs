@@ -109,16 +109,16 @@ exploreTest('after a click, Space pauses and the arrow keys step, except in a fi
   await page.keyboard.press('Space');
   await expect(page.getByTestId('speed')).toHaveText('paused');
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByTestId('status')).toContainText('replicates ann');
+  await expect(page.getByTestId('status')).toContainText('which forwards it');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.getByTestId('status')).toContainText('sends ann');
+  await expect(page.getByTestId('status')).toHaveText('Client A sends ann to infra5.');
 
   const field = page.getByLabel('Key for client B');
   for (const key of ['End', 'ArrowLeft', 'Space']) await field.press(key);
   await expect(field).toHaveValue('nam e');
   await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });
   await field.dispatchEvent('keydown', { key: 'Enter', keyCode: 229 });
-  await expect(page.getByTestId('status')).toContainText('sends ann');
+  await expect(page.getByTestId('status')).toHaveText('Client A sends ann to infra5.');
   await expect(find(page, '.request-row')).toHaveCount(2);
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
@@ -135,7 +135,7 @@ for (const size of [laptop, phone]) {
     await expect(member(page, 2)).toBeFocused();
 
     await button(page, 'write-a').click();
-    await advanceUntil(page, '[data-testid=status]', 'replicates');
+    await advanceUntil(page, '[data-testid=status]', 'appends and sends');
     await advance(page, 300);
     await find(page, '.flight.request rect').last().click({ force: true });
     await expect(card).toContainText('prevLogIndex');
@@ -210,7 +210,7 @@ exploreTest('a shared link opens the paused moment on the home page, which then 
   const link = await page.locator('#share-link').inputValue();
   const tab = await page.context().newPage();
   await tab.goto(link);
-  await expect(tab.getByTestId('status')).toContainText('replicates ann');
+  await expect(tab.getByTestId('status')).toContainText('which forwards it');
   await expect(tab.getByTestId('speed')).toHaveText('paused');
   await expect(tab.locator('#welcome-bar')).toBeVisible();
   await expect(tab).toHaveURL(home);
@@ -248,7 +248,7 @@ exploreTest('an experiment opens from its URL, survives a reload and is remember
   await visit(page);
   await expect(find(page, '.request-command')).toHaveText(['name = joe']);
   await named(page, 'Experiments').click();
-  await expect(find(page, '.pg-experiments')).toContainText('1 of 7 done');
+  await expect(find(page, '.pg-experiments')).toContainText('1 of 8 done');
 });
 
 exploreTest('a second click on Experiments closes the list and keeps the run', {}, async (page) => {

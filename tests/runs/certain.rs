@@ -163,8 +163,7 @@ fn nospace_alarm_blocks_writes_until_disarmed() {
 
 #[test]
 fn status_line_explains_blocked_writes_despite_a_leader() {
-    let no_quorum =
-        "b = 1 is durable, but infra3 cannot commit it: it reaches only 1 of 3 members.";
+    let no_quorum = "infra3 cannot commit b = 1: it reaches only 1 of 3 members.";
     for (actions, expected) in [
         (
             "cut followers -> leader\nput a 1 via leader\nput b 1 via leader as B",

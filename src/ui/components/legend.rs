@@ -122,7 +122,7 @@ impl LegendSymbol {
                 (member("follower", timer), key!("marks.timer"))
             }
             LegendSymbol::Term => {
-                let term = html! { <text class="term" text-anchor="middle" y="4">{"T1"}</text> };
+                let term = html! { <text class="term" text-anchor="middle" y="4">{tr!("value.term", term = 1)}</text> };
                 (member("follower", term), key!("marks.term"))
             }
             LegendSymbol::Request => (message("request", EXAMPLE_VALUE), key!("marks.request")),

@@ -238,10 +238,15 @@ impl Page {
         self.chunk_queue.failed_chunks.clear();
     }
 
-    /// Returns whether a click on the status line's *Why?* is waiting for a Wasm chunk.
+    /// Returns whether a click on *Why?* is waiting for a Wasm chunk.
     pub(super) fn is_answer_loading(&self) -> bool {
         let mut deferred = self.chunk_queue.deferred_messages.iter();
-        deferred.any(|it| matches!(it, Message::Navigate(Navigation::ExplainStatusLine)))
+        deferred.any(|it| {
+            matches!(
+                it,
+                Message::Navigate(Navigation::Explain(_) | Navigation::ExplainStatusLine)
+            )
+        })
     }
 
     /// Returns whether the console is open, but its Wasm chunk is still on its way.

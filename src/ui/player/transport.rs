@@ -22,6 +22,8 @@ pub(super) struct Pacing {
     /// The position at which playback pauses automatically.
     pub auto_pause_at: Option<Position>,
     pub fast_forward: Option<FastForward>,
+    /// The run generation and the position from which the last step found no next sentence.
+    pub no_next_sentence_at: Option<(u64, Position)>,
 }
 
 impl Player {
@@ -65,11 +67,22 @@ impl Player {
     pub fn step_sentence(&mut self, forward: bool) -> bool {
         (self.playback.is_playing, self.playback.hold, self.error) =
             (false, PlaybackHold::None, None);
-        if forward {
+        let has_moved = if forward {
             step_to_next_sentence(&mut self.session)
         } else {
             step_to_previous_sentence(&mut self.session)
-        }
+        };
+        self.pacing.no_next_sentence_at =
+            (forward && !has_moved).then(|| (self.run_generation(), self.session.position()));
+        has_moved
+    }
+
+    /// Returns whether the user has just tried to step past the last sentence.
+    pub fn has_no_next_sentence(&self) -> bool {
+        self.incident.is_none()
+            && !self.playback.is_playing
+            && self.pacing.no_next_sentence_at
+                == Some((self.run_generation(), self.session.position()))
     }
 
     /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`, and returns the unused time.

@@ -2,6 +2,7 @@
 
 use crate::ui::components::{button, view_spans};
 use crate::ui::player::{Navigation, Player, WhyPlacement};
+use crate::view::narrator::Outlook;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -9,6 +10,9 @@ use yew::prelude::*;
 /// keep up.
 pub fn view(player: &Player, announcement: &AttrValue) -> Html {
     let modified = &player.side_panel_frame().vitals.modified;
+    let notice = player
+        .has_no_next_sentence()
+        .then(|| Outlook::Unknown.text());
     html! {
         <div class="say">
             if !modified.is_empty() {
@@ -16,11 +20,13 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
                     {tr!("vital.modified-note", rules = modified.join(", "))}
                 </p>
             }
-            <p class="sentence" data-testid="sentence">{view_spans(&player.frame().status_line, &player.frame().names)}</p>
-            if player.policy.why != WhyPlacement::None && player.narration().has_answer {
+            <p class="sentence" data-testid="sentence">
+                if let Some(notice) = notice { {notice} } else { {view_spans(&player.frame().status_line, &player.frame().names)} }
+            </p>
+            if player.policy.why != WhyPlacement::None && player.narration().has_answer && notice.is_none() {
                 {button("btn ghost say-why", tr!("why.page.ask"), Navigation::ExplainStatusLine)}
             }
-            <p class="visually-hidden" aria-live="polite">{announcement}</p>
+            <p class="visually-hidden" aria-live="polite">{notice.map_or_else(|| announcement.clone(), AttrValue::from)}</p>
         </div>
     }
 }

@@ -260,9 +260,13 @@ fn status_line_narrates_each_phase_of_a_write() {
     let follower = NodeId(if leader == NodeId(1) { 2 } else { 1 });
     put(&mut session, follower, "joe");
     for sentence in [
-        format!("Client A sends joe via infra{follower}, which forwards writes to infra{leader}."),
-        format!("infra{leader} replicates joe. It has 1 of the 2 acknowledgements it needs."),
-        "2 of 3 members have acknowledged joe, so it is committed.".to_owned(),
+        format!(
+            "Client A sends joe to infra{follower}, which forwards it to its leader, infra{leader}."
+        ),
+        format!(
+            "infra{leader} appends and sends joe. It has 1 of the 2 acknowledgements it needs: its own."
+        ),
+        "A quorum, 2 of 3 members, has acknowledged joe, so it is committed.".to_owned(),
         format!("infra{leader} is the leader. 3 of 3 members have name = joe."),
     ] {
         step_until_status(&mut session, &sentence);

@@ -180,12 +180,11 @@ fn steps_follow_the_sentences_and_reach_a_tasks_goal() {
 }
 
 #[test]
-fn step_back_long_after_an_action_goes_to_the_previous_message() {
+fn step_back_long_after_an_action_goes_to_the_previous_sentence() {
     let (mut page, _) = page_after_put(3);
     page.advance(11_000_000);
-    let now = page.player.session.now();
     page.send(Navigation::Press(Control::Step(false)));
-    assert!((1..200_000).contains(&now.since(page.player.session.now())));
+    assert_contains(&page.player.status_line_text(), "has its OK");
 }
 
 #[test]

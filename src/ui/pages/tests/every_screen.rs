@@ -1,6 +1,7 @@
-//! Tests that the client and *Share* behave the same on every screen that has them.
+//! Tests that the client, *Step* and *Share* behave the same on every screen that has them.
 
 use super::*;
+use crate::ui::player::Control;
 use crate::ui::tools::{embed, experiments, image_export};
 
 const SCREENS: [&str; 5] = [
@@ -140,5 +141,33 @@ fn idle_client_on_the_stage_is_a_button_only_with_an_inspector() {
         );
         tab.advance(200_000);
         assert_eq!(tab.dom().attribute(".client [role]", "role"), role);
+    }
+}
+
+#[test]
+fn every_screen_steps_to_the_quorum_and_the_ok_and_then_says_that_no_step_follows() {
+    for url in &SCREENS[..4] {
+        let mut tab = Tab::open(url);
+        tab.advance(20_000_000);
+        tab.send(Client::SetValue(A, "ann".into()));
+        tab.press("write-a");
+        let mut step_to = |text: &str| {
+            let has_text = (0..6).any(|_| {
+                tab.send(Navigation::Press(Control::Step(true)));
+                tab.dom()
+                    .has_text(".sentence, .pg-status, .pg-notice", text)
+            });
+            assert!(has_text, "{url}: {text}");
+            tab.dom()
+                .count(".stage .meter[data-shown=true] .slot[data-filled=true]")
+        };
+        assert_eq!(step_to("2 of the 3"), 2, "{url}");
+        assert_eq!(step_to("A quorum, 3 of 5"), 3, "{url}");
+        step_to("has its OK");
+        step_to(if SCREENS[..2].contains(url) {
+            "Nothing new happens"
+        } else {
+            "No new sentence"
+        });
     }
 }

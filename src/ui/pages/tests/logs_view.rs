@@ -57,7 +57,7 @@ fn arrow_key_and_clicker_step_by_sentence_and_show_the_checks() {
         &page.text(".just-delivered [data-outcome=failed]"),
         "Is the candidate's log up to date?",
     );
-    for _ in 0..4 {
+    for _ in 0..7 {
         page.send(Time::SeekByTenthOfWindow(true));
     }
     let (sentence, card) = (page.text(SENTENCE), page.text(".just-delivered h2"));

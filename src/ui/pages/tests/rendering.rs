@@ -444,3 +444,11 @@ fn errors_have_the_alert_role() {
         assert_eq!(role, Some("alert"), "{}", text_content(error));
     }
 }
+
+#[test]
+fn goal_is_labelled_and_the_first_lesson_explains_the_term_as_it_is_drawn() {
+    let tab = Tab::open("?lesson=keys&step=4");
+    assert_eq!(tab.text(".goal"), "Goal: etcd has stored name.");
+    let tab = Tab::open("?lesson=keys");
+    assert_eq!(tab.dom().texts(".marks-list .term")[0], "term 1");
+}

@@ -5,9 +5,8 @@ use super::request_list::view_request_list;
 use super::{Message, State};
 use crate::cluster::OperationId;
 use crate::ui::components::{button, error_alert, resume_button};
-use crate::ui::player::{Navigation, Player, ViewId, WhyPlacement};
+use crate::ui::player::{Player, ViewId};
 use crate::ui::scheduler::{Memo, memo};
-use crate::view::inspector::why::Topic;
 use crate::view::playground::Response;
 use crate::view::request_form::RequestRow;
 use crate::words::tr;
@@ -53,7 +52,6 @@ pub fn view_list(state: &State, player: &Player, is_readable: bool, has_question
         let is_pending = row.response == Response::Waiting;
         let notes = RowNotesProps {
             operation: row.operation,
-            offers_why: player.policy.why != WhyPlacement::None,
             output: row.output(),
             retry_leader: row.retry_leader.map(|it| player.frame().names.member(it)),
             awaits_play: is_pending && !player.playback.appears_playing(),
@@ -64,11 +62,10 @@ pub fn view_list(state: &State, player: &Player, is_readable: bool, has_question
     view_request_list(&mut rows, player)
 }
 
-/// The additions to a request's row: *Why?*, the output of `etcdctl`, and a way to end the wait.
+/// The additions to a request's row: the output of `etcdctl`, and a way to end the wait.
 #[derive(PartialEq)]
 struct RowNotesProps {
     operation: OperationId,
-    offers_why: bool,
     output: Option<String>,
     retry_leader: Option<String>,
     awaits_play: bool,
@@ -79,7 +76,6 @@ impl Memo for RowNotesProps {
     fn view(&self) -> Html {
         html! {
             <>
-                if self.offers_why { {button("why-more", tr!("why.page.ask"), Navigation::Explain(Some(Topic::Operation(self.operation))))} }
                 if let Some(output) = &self.output { <p class="mono request-output">{output.clone()}</p> }
                 if self.awaits_play {
                     <p class="waits">{tr!("write.stands")}{" "}{resume_button()}</p>

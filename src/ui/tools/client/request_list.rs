@@ -1,8 +1,11 @@
 //! The list of recent requests on every screen. A click on a row replays the request.
 
-use crate::ui::components::{attempt_label, on_click, quorum_dots, status_color_class, term_style};
-use crate::ui::player::{Permission, Player, PlayerMessage};
+use crate::ui::components::{
+    attempt_label, button, on_click, quorum_dots, status_color_class, term_style,
+};
+use crate::ui::player::{Navigation, Permission, Player, PlayerMessage, WhyPlacement};
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
+use crate::view::inspector::why::Topic;
 use crate::view::playground::Response;
 use crate::view::replication::truncate;
 use crate::view::request_form::RequestRow;
@@ -30,6 +33,7 @@ pub(super) fn view_request_list(
                 extra,
                 names,
                 may_replay,
+                offers_why: player.policy.why != WhyPlacement::None,
             },
         )
     });
@@ -48,6 +52,7 @@ struct RequestRowProps {
     extra: Html,
     names: Shared<Names>,
     may_replay: bool,
+    offers_why: bool,
 }
 
 impl Memo for RequestRowProps {
@@ -88,6 +93,7 @@ impl Memo for RequestRowProps {
                         {read.map(|it| if it.is_serializable { tr!("writes.serializable") } else { tr!("writes.linearizable") })}
                     </span>
                 </button>
+                if self.offers_why { {button("why-more", tr!("why.page.ask"), Navigation::Explain(Some(Topic::Operation(row.operation))))} }
                 {self.extra.clone()}
             </li>
         }

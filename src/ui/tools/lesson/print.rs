@@ -76,7 +76,7 @@ fn view_step(page: &LessonPage, locator: &str) -> Html {
         if goal.is_empty() {
             html! { <li>{tr!("lesson.goal")}</li> }
         } else {
-            html! { <li>{view_spans(goal, &Passage::default(), locator)}</li> }
+            html! { <li><b>{tr!("lesson.goal-label")}</b>{" "}{view_spans(goal, &Passage::default(), locator)}</li> }
         }
     });
     html! {

@@ -198,7 +198,7 @@ fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
             <li class="goal" data-reached={is_reached.to_string()}>
                 <i aria-hidden="true">{sign}</i>
                 <span>
-                    if goal.is_empty() { {tr!("lesson.goal")} } else { {view_spans(goal, &nothing, &open.url_id)} }
+                    if goal.is_empty() { {tr!("lesson.goal")} } else { <b>{tr!("lesson.goal-label")}</b>{" "}{view_spans(goal, &nothing, &open.url_id)} }
                     if is_reached { <span class="visually-hidden">{tr!("lesson.reached")}</span> }
                 </span>
             </li>

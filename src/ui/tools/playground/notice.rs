@@ -5,6 +5,7 @@ use crate::cluster::Action;
 use crate::kv::Request;
 use crate::timeline::{BranchId, Position, Session};
 use crate::ui::components::{button, close_button};
+use crate::view::narrator::Outlook;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -20,7 +21,7 @@ pub enum Notice {
     PartitionHint,
     /// The user has written a value such as `age=10`, and may have meant a key.
     KeyInValue,
-    NoNextStep,
+    NoNextStep(Outlook),
     NoPreviousStep,
     RestoreFailed,
 }
@@ -65,7 +66,7 @@ impl Notice {
     }
 
     pub(super) fn is_about_step(self) -> bool {
-        matches!(self, Notice::NoNextStep | Notice::NoPreviousStep)
+        matches!(self, Notice::NoNextStep(_) | Notice::NoPreviousStep)
     }
 
     fn text(self) -> String {
@@ -74,7 +75,7 @@ impl Notice {
             Notice::Replaced { count, .. } => return tr!("playground.replaced", n = count),
             Notice::PartitionHint => tr!("playground.partition-hint"),
             Notice::KeyInValue => tr!("playground.key-in-value"),
-            Notice::NoNextStep => tr!("playground.no-next-step"),
+            Notice::NoNextStep(outlook) => outlook.text(),
             Notice::NoPreviousStep => tr!("playground.no-previous-step"),
             Notice::RestoreFailed => tr!("playground.restore-failed"),
         };

@@ -3,6 +3,7 @@
 use super::{Message, Notice, State};
 use crate::cluster::{Action, EtcdVersion};
 use crate::ui::player::{Effect, PlaybackHold, Player, ViewId};
+use crate::view::narrator::Outlook;
 use crate::view::playground::{self, CLUSTER_SIZES, CrashButton, TOUR_CLUSTER_SIZE};
 use crate::words::tr;
 
@@ -70,13 +71,12 @@ impl State {
     /// Pauses at the next or the previous sentence. It has no message of this tool, so that its code can load later.
     pub fn step(&mut self, forward: bool, player: &mut Player) {
         self.notice.take_if(|it| it.is_about_step());
-        let notice = if forward {
-            Notice::NoNextStep
-        } else {
-            Notice::NoPreviousStep
-        };
         if !player.step_sentence(forward) && !matches!(self.notice, Some(Notice::Replaced { .. })) {
-            self.notice = Some(notice);
+            self.notice = Some(if forward {
+                Notice::NoNextStep(Outlook::new(&player.session))
+            } else {
+                Notice::NoPreviousStep
+            });
         }
     }
 

@@ -37,7 +37,7 @@ impl KeyValueProps {
         html! {
             <>
                 if layout.fits_unapplied_badges() { {self.view_unapplied_chip(pos, layout)} }
-                if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.view_stale_badge(pos, layout)} }
+                if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.view_stale_badge(layout)} }
             </>
         }
     }
@@ -97,14 +97,8 @@ impl KeyValueProps {
         }
     }
 
-    /// Renders the *stale* badge on a member that has an outdated value or is a deposed leader. A deposed leader gets
-    /// no badge if its name and role are shown below its circle, because the role already says "stale".
-    fn view_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
-        let (is_shown, title) = if self.value.is_stale_leader {
-            (pos.label != LabelPlace::Below, tr!("word.stale-leader"))
-        } else {
-            (self.value.is_stale, tr!("word.stale"))
-        };
+    /// Renders the *stale* badge on a member that has an outdated value. A deposed leader has a hollow crown instead.
+    fn view_stale_badge(&self, layout: &StageLayout) -> Html {
         let text = tr!("value.stale");
         let width = text.chars().count() as f64 * 6.0 + 12.0;
         // On a small member, shrink and lower the badge so that it doesn't cover the value.
@@ -115,9 +109,9 @@ impl KeyValueProps {
             svg_translate(Point::new(0.0, layout.radius - 2.0))
         };
         html! {
-            if is_shown {
+            if self.value.is_stale {
                 <g class="stale" {transform}>
-                    <title>{title}</title>
+                    <title>{tr!("word.stale")}</title>
                     {view_centred_rect((width, 16.0), 8.0)}
                     <text dy="0.34em">{text}</text>
                 </g>

@@ -316,10 +316,13 @@ impl State {
         }
         let by_sentence =
             filter.is_none() && player.incident.is_none() && suits_sentence_steps(&player.session);
-        let found = by_sentence && player.step_sentence(forward)
-            || player
+        let found = if by_sentence {
+            player.step_sentence(forward)
+        } else {
+            player
                 .scene_mut()
-                .step(filter.unwrap_or(StepFilter::Message), forward);
+                .step(filter.unwrap_or(StepFilter::Message), forward)
+        };
         player.status = (!found).then(|| tr!("time.nowhere").to_owned());
     }
 

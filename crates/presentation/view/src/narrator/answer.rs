@@ -1,15 +1,20 @@
 //! The answer to the *Why?* beside a sentence.
 
-use super::answer_templates::{Source, template_for};
-use super::choose::{choose_claim, is_safe};
+use super::choose::choose_claim;
 use super::claim::Claim;
-use super::placeholders::Placeholders;
+use super::context::{Facts, is_safe};
+use super::statement::Source;
+use super::subjects::commits::CommitClaim;
+use super::subjects::events::EventClaim;
+use super::subjects::reads::ReadClaim;
+use super::subjects::writes::WriteClaim;
 use crate::course::{CHANGING_MEMBERS, LessonLink, MAJORITY_LOST, YOU_ARE_INFRA3, lesson_link};
 use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::EntryId;
 use crate::frame::TextSpan;
 use crate::inspector::why::{Topic, commit_quorum, explain};
-use crate::members::{leader_node, node_of};
+use crate::members::node_of;
+use crate::operation_lookup::find_operation;
 use crate::rules;
 use quorum_cluster::{TraceEvent, TraceEventKind};
 use quorum_raft::NodeId;
@@ -47,14 +52,33 @@ pub struct QuorumOverlap {
 /// Explains the sentence at the playhead. Returns `None` unless [`Narration::has_answer`](super::Narration::has_answer).
 pub fn answer(session: &Session) -> Option<Answer> {
     match choose_claim(session).0 {
-        Claim::Failure(event) => explain_failure(session, &event),
-        claim @ Claim::Committed { leader, .. } => explain_claim(
+        Claim::Event(EventClaim::Failure(event)) => explain_failure(session, &event),
+        claim @ Claim::Commit(CommitClaim::Committed { leader, .. }) => explain_claim(
             session,
             &claim,
             &node_of(session.world(), leader)?.conf().voters,
         ),
+        // The sentence says how many members were needed, and the commit's answer says why.
+        claim @ Claim::Write(WriteClaim::Succeeded {
+            entry,
+            has_deleted: None,
+            ..
+        }) => answer_for_commit(session, Topic::Entry(entry.index, entry.term))
+            .or_else(|| explain_claim(session, &claim, &[])),
         claim => explain_claim(session, &claim, &[]),
     }
+}
+
+/// Explains why a read found no key. Returns `None` for any other topic.
+#[doc(hidden)]
+pub fn answer_for_missing_key(session: &Session, topic: Topic) -> Option<Answer> {
+    let Topic::Operation(id) = topic else {
+        return None;
+    };
+    let claim = Facts::new(session).read_outcome(find_operation(session.operations(), id)?)?;
+    let is_missing =
+        matches!(&claim, ReadClaim::ReadReturned { result, .. } if result.value.is_none());
+    is_missing.then(|| explain_claim(session, &Claim::Read(claim), &[]))?
 }
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.
@@ -70,13 +94,13 @@ pub fn answer_for_commit(session: &Session, topic: Topic) -> Option<Answer> {
     };
     let commit = commit_quorum(session, entry.index, entry.term).filter(|_| is_safe(session))?;
     let acks = Some(Tally::new(&commit.voters, &commit.acked)).filter(|it| it.missing() == 0)?;
-    let claim = Claim::Committed {
+    let claim = Claim::Commit(CommitClaim::Committed {
         leader: commit.leader,
         term: commit.term,
         entry,
         acks,
         is_late: false,
-    };
+    });
     Some(Answer {
         details: Some(topic),
         ..explain_claim(session, &claim, &commit.voters)?
@@ -85,8 +109,8 @@ pub fn answer_for_commit(session: &Session, topic: Topic) -> Option<Answer> {
 
 /// Fills in a claim's template. `voters` are those among which a commit was counted.
 fn explain_claim(session: &Session, claim: &Claim, voters: &[NodeId]) -> Option<Answer> {
-    let template = template_for(claim, is_safe(session))?;
-    let placeholders = Placeholders::new(session, claim);
+    let (statement, placeholders) = claim.describe(session);
+    let template = statement.answer?;
     let (rule, disabled_rule) = match template.source {
         Source::Text(key) => (tr(key).to_owned(), None),
         Source::Raft(rule) => {
@@ -98,7 +122,9 @@ fn explain_claim(session: &Session, claim: &Claim, voters: &[NodeId]) -> Option<
         }
     };
     let overlap = match claim {
-        Claim::Committed { acks, .. } if template.text == key!("answer.committed") => {
+        Claim::Commit(CommitClaim::Committed { acks, .. })
+            if template.text == key!("answer.committed") =>
+        {
             let first = &acks.counted_voters[..acks.quorum];
             let others = voters.iter().filter(|id| !first.contains(id));
             Some(QuorumOverlap {
@@ -116,7 +142,7 @@ fn explain_claim(session: &Session, claim: &Claim, voters: &[NodeId]) -> Option<
         rule,
         disabled_rule,
         lesson: lesson_link(template.lesson),
-        details: details_topic(session, claim),
+        details: statement.details,
     })
 }
 
@@ -146,50 +172,4 @@ fn explain_failure(session: &Session, event: &TraceEvent) -> Option<Answer> {
 
 fn cite(property: &str, section: &str) -> String {
     tr!("answer.rule", property = property, section = section)
-}
-
-/// Returns the query whose events support a claim, unless it would answer a different question.
-fn details_topic(session: &Session, claim: &Claim) -> Option<Topic> {
-    let leader = leader_node(session.world()).map(|node| node.id());
-    match *claim {
-        Claim::VoteDenied {
-            voter,
-            candidate,
-            term,
-            pre,
-            ..
-        } => Some(Topic::Vote {
-            candidate,
-            voter,
-            term,
-            pre,
-        }),
-        Claim::Sending { write, .. }
-        | Claim::Lost { write, .. }
-        | Claim::CanRetry { write, .. }
-        | Claim::SentToDownMember(write)
-        | Claim::Reconnecting(write)
-        | Claim::AwaitsLeader(write)
-        | Claim::GaveUp(write) => Some(Topic::Operation(write.id)),
-        Claim::Read { read, .. }
-        | Claim::ConfirmsRead { read, .. }
-        | Claim::ReadWithoutQuorum { read, .. }
-        | Claim::ReadAwaitsCommit { read, .. }
-        | Claim::ReadReturned { read, .. } => Some(Topic::Operation(read.id)),
-        Claim::Elected { leader: id, .. } | Claim::Leads { leader: id, .. }
-            if leader == Some(id) =>
-        {
-            Some(Topic::Leader)
-        }
-        Claim::Campaign { .. }
-        | Claim::Rivals { .. }
-        | Claim::NoQuorum { .. }
-        | Claim::LeaderDown(_)
-        | Claim::NoLeader { .. }
-            if leader.is_none() =>
-        {
-            Some(Topic::Leader)
-        }
-        _ => claim.entry().map(|it| Topic::Entry(it.index, it.term)),
-    }
 }

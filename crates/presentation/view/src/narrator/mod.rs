@@ -6,25 +6,24 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `claim` | the kinds of claim |
-//! | `choose` | picks the most important claim from `decisions`, `requests`, `reads` and `leadership` |
-//! | `sentence`, `answer_templates` | the words for a claim and for its *Why?*, filled in by `placeholders` |
+//! | `subjects` | the claims about elections, writes, commits and so on, each with its sentence and its answer |
+//! | `context`, `statement`, `placeholders` | the facts, types and values from which the subjects build them |
+//! | `claim`, `choose`, `decisions` | a claim about any subject, and the choice of the most important one |
 //! | `answer` | assembles the answer to *Why?* |
 //! | `reading` | the time that automatic speed leaves for reading a sentence |
-//! | `stepping` | moves the playhead by one sentence |
+//! | `stepping`, `outlook` | moves the playhead by one sentence, or says why there is no next one |
 
 mod answer;
-mod answer_templates;
 mod choose;
 mod claim;
+mod context;
 mod decisions;
-mod leadership;
+mod outlook;
 mod placeholders;
 mod reading;
-mod reads;
-mod requests;
-mod sentence;
+mod statement;
 mod stepping;
+mod subjects;
 #[cfg(test)]
 mod tests;
 
@@ -32,6 +31,8 @@ pub use crate::course::LessonLink;
 pub use answer::{Answer, QuorumOverlap, answer, answer_for_commit};
 pub use reading::ReadingTimer;
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
+#[doc(hidden)]
+pub use {answer::answer_for_missing_key, outlook::Outlook};
 
 use crate::facts::write_state::WriteTone;
 use crate::frame::TextSpan;
@@ -40,6 +41,10 @@ use quorum_cluster::ClientId;
 use quorum_raft::{Index, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
+use statement::Sentence;
+use subjects::events::EventClaim;
+use subjects::health::HealthClaim;
+use subjects::writes::WriteClaim;
 
 /// The content of the status line.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -65,18 +70,20 @@ pub struct Narration {
 /// Describes the run at the playhead in one sentence.
 pub fn narrate(session: &Session) -> Narration {
     let (claim, shown_until) = choose::choose_claim(session);
+    let (statement, args) = claim.describe(session);
     Narration {
-        text: sentence::sentence(session, &claim),
-        tone: sentence::tone(&claim),
-        has_answer: !matches!(claim, Claim::Event(_) | Claim::Kubernetes(_)),
-        entry: claim.entry().map(|it| (it.index, it.term)),
+        text: statement.text(&args),
+        tone: statement.tone,
+        has_answer: statement.answer.is_some()
+            || matches!(claim, Claim::Event(EventClaim::Failure(_))),
+        entry: statement.entry.map(|it| (it.index, it.term)),
         retry_client: match claim {
-            Claim::CanRetry { write, .. } => Some(write.client),
+            Claim::Write(WriteClaim::CanRetry { write, .. }) => Some(write.client),
             _ => None,
         },
-        is_steady: matches!(claim, Claim::Leads { .. }),
+        is_steady: matches!(claim, Claim::Health(HealthClaim::Leads { .. })),
         shown_until,
-        is_verbatim: matches!(claim, Claim::Event(_) | Claim::Failure(_)),
+        is_verbatim: matches!(statement.sentence, Sentence::Verbatim(_)),
     }
 }
 

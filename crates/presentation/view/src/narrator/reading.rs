@@ -2,12 +2,10 @@
 
 use super::choose::choose_claim;
 use super::claim::Claim;
-use super::sentence::is_campaign_start;
+use super::statement::{Gist, Instance};
 use crate::auto_speed::has_workload;
-use quorum_raft::VoteRefusal;
 use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Session};
-use std::mem::{Discriminant, discriminant};
 
 /// The wall-clock time for reading a sentence, in microseconds.
 const READING_US: u64 = 1_500_000;
@@ -18,60 +16,13 @@ const MAX_NARRATED_WRITES: usize = 3;
 /// The maximum number of moments that one forecast examines.
 const MAX_FORECAST_STEPS: usize = 100;
 
-/// The part of a claim that makes it a new sentence. A count that rises, or a second member that takes the same decision,
-/// doesn't.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Gist(Discriminant<Claim>, u64);
-
-impl Gist {
-    pub fn new(claim: &Claim, session: &Session) -> Gist {
-        let is_burst = session.world().pending_operations().count() > MAX_NARRATED_WRITES;
-        let subject = match claim {
-            Claim::Event(event)
-            | Claim::Failure(event)
-            | Claim::Read {
-                response: Some(event),
-                ..
-            } => event.step,
-            Claim::AppendRejected { index, .. }
-            | Claim::BacksUp { next: index, .. }
-            | Claim::Truncated { from: index, .. } => index.0,
-            Claim::Campaign {
-                pre: false, votes, ..
-            } if is_campaign_start(session, votes) => 2,
-            Claim::EarlierTerm {
-                own: None,
-                has_majority,
-                ..
-            } => 1 + u64::from(*has_majority),
-            Claim::Campaign { pre: flag, .. }
-            | Claim::Rivals { is_split: flag, .. }
-            | Claim::Uncommitted {
-                is_durable: flag, ..
-            } => u64::from(*flag),
-            Claim::Sending { write, .. } | Claim::Lost { write, .. } | Claim::GaveUp(write)
-                if !is_burst =>
-            {
-                write.id.0
-            }
-            Claim::Replicating { is_sent: false, .. } => 0,
-            Claim::Replicating { entry, .. } | Claim::Committed { entry, .. } if !is_burst => {
-                entry.index.0
-            }
-            Claim::ConfirmsRead { acks, .. } => u64::from(acks.missing() == 0),
-            Claim::ReadWithoutQuorum { has_timed_out, .. }
-            | Claim::ReadAwaitsCommit { has_timed_out, .. } => u64::from(*has_timed_out),
-            Claim::ReadReturned { read, .. } if !is_burst => read.id.0,
-            Claim::VoteDenied { reason, .. } => match reason {
-                VoteRefusal::LogBehind { .. } => 1,
-                VoteRefusal::AlreadyVoted { .. } => 2,
-                VoteRefusal::StaleTerm { .. } => 3,
-                _ => 0,
-            },
-            _ => 0,
-        };
-        Gist(discriminant(claim), subject)
-    }
+/// Returns the part of a claim that needs reading time.
+fn gist_of(claim: &Claim, session: &Session) -> Gist {
+    let mut gist = claim.describe(session).0.gist;
+    let is_burst = session.world().pending_operations().count() > MAX_NARRATED_WRITES;
+    gist.instance
+        .take_if(|it| is_burst && matches!(it, Instance::Request(_) | Instance::Entry(_)));
+    gist
 }
 
 /// A period in which the sentence stays the same, unless the user acts.
@@ -112,7 +63,7 @@ impl ReadingTimer {
             None => _ = self.shown.drain(..self.shown.len().saturating_sub(1)),
         }
         let (claim, mut shown_until) = choose_claim(session);
-        let gist = Gist::new(&claim, session);
+        let gist = gist_of(&claim, session);
         let is_read = self.suspended_at_edits.take() == Some(session.edits());
         self.show(gist, if is_read { 0 } else { READING_US });
         let horizon = now.after(READING_US / u64::from(slowdown.max(1)));
@@ -126,8 +77,9 @@ impl ReadingTimer {
             ];
             let next = times.into_iter().flatten().fold(horizon, SimTime::min);
             future.advance(next.since(future.now()).max(1));
-            let (claim, until) = choose_claim(&future);
-            (is_replaced, shown_until) = (Gist::new(&claim, &future) != gist, until);
+            let (later, until) = choose_claim(&future);
+            (is_replaced, shown_until) =
+                (later != claim && gist_of(&later, &future) != gist, until);
             if is_replaced || future.now() >= horizon {
                 break;
             }

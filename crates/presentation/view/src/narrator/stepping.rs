@@ -1,81 +1,116 @@
-//! Moves the playhead by one sentence of the narrator. Each of the user's actions starts a sentence too.
+//! Moves the playhead by one sentence of the narrator. A count that rises makes a new sentence.
+//!
+//! Whether a moment is a stop depends only on that moment and the one before, so both directions find the same stops.
 
 use super::choose::choose_claim;
-use super::reading::Gist;
+use super::claim::Claim;
+use super::statement::{Gist, Stop};
 use crate::auto_speed::has_workload;
+use crate::member_names::Names;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 
-/// The time after an action by which its elections and timeouts are over. Later events are not searched.
-const SETTLING_US: u64 = 10_000_000;
+/// The time without a new sentence after which the search skips ahead. It covers etcd's default timeouts.
+pub(super) const SEARCH_US: u64 = 10_000_000;
 /// The distance from the start of a sentence at which a step ends, so that new messages have left their senders.
 const LANDING_US: u64 = 4_000;
+/// The most voters whose responses each get a step.
+const MAX_COUNTED_VOTERS: usize = 9;
 
-/// Returns whether stepping by sentence suits this moment of any run. Under load, every request has a sentence, and
-/// long after an action, scheduled faults and leases cause events that a step would skip.
+/// Returns whether stepping by sentence suits this moment of a run. Under load, the sentences leave out the requests.
 pub fn suits_sentence_steps(session: &Session) -> bool {
-    let acted = session.last_action().map_or(SimTime::ZERO, |it| it.time);
-    !has_workload(session.world()) && session.now() <= acted.after(SETTLING_US)
+    !has_workload(session.world())
 }
 
-/// Moves the playhead into the next sentence. Returns `false` if there is none until the user acts.
+/// Moves the playhead into the next sentence. Returns `false` if there is none within ten simulated seconds of the
+/// playhead or of a later action, commit or election in the recording.
 pub fn step_to_next_sentence(session: &mut Session) -> bool {
-    let mut scanner = Scanner::new(session.clone());
-    let Some(start) = scanner.next_start(SimTime(u64::MAX)) else {
-        return false;
-    };
-    land(
-        session,
-        start,
-        scanner.next_start(start.time.after(2 * LANDING_US)),
-    );
-    true
+    let start = Scanner::new(session.clone()).next_stop(SimTime(u64::MAX));
+    start.map(|it| land(session, it)).is_some()
 }
 
 /// Moves the playhead into the previous sentence. Returns `false` if the current one is the first.
 pub fn step_to_previous_sentence(session: &mut Session) -> bool {
-    // Sentences can only be found forwards, so scan from earlier and earlier actions.
-    let mut skipped = 0;
+    // Stops can only be found forwards, so scan earlier and earlier periods. The last stop is the current sentence.
+    let mut distances = [SEARCH_US / 200, SEARCH_US / 10, SEARCH_US].into_iter();
+    let (mut past, mut later_stops) = (session.clone(), Vec::new());
     loop {
-        let action = session.past_actions().nth(skipped).filter(|it| it.step > 0);
-        let mut past = session.clone();
-        past.seek_step(action.as_ref().map_or(0, |it| it.step));
-        let mut starts = vec![past.position()];
-        let mut scanner = Scanner::new(past);
-        while let Some(start) = scanner
-            .next_start(session.now())
-            .filter(|it| *it <= session.position())
+        let end = past.position();
+        if let Some(time) = distances
+            .next()
+            .and_then(|us| session.now().0.checked_sub(us))
         {
-            starts.push(start);
+            past.seek(SimTime(time));
+        } else if !past.undo() || past.position() >= end {
+            past.seek_step(0);
         }
-        if let [.., previous, current] = starts[..] {
-            land(session, previous, Some(current));
+        let is_at_start = past.position() == end;
+        let mut scanner = Scanner::new(past.clone());
+        let found = std::iter::from_fn(|| scanner.next_stop(end.time).filter(|it| *it <= end));
+        let stops = Vec::from_iter(
+            is_at_start
+                .then_some(end)
+                .into_iter()
+                .chain(found)
+                .chain(later_stops),
+        );
+        if let [.., previous, _] = stops[..] {
+            land(session, previous);
             return true;
         }
-        if action.is_none() {
+        if is_at_start {
             return false;
         }
-        skipped += 1;
+        later_stops = stops;
     }
 }
 
-/// Moves the playhead to just after `start`, at most halfway to the `next` sentence.
-fn land(session: &mut Session, start: Position, next: Option<Position>) {
+/// Moves the playhead to just after `start`, at most halfway to the next change.
+fn land(session: &mut Session, start: Position) {
     session.seek_position(start.min(session.end()));
     while session.steps() < start.step && session.step() {}
-    let offset_us = next.map_or(LANDING_US, |it| {
-        (it.time.since(start.time) / 2).min(LANDING_US)
-    });
-    let left_us = start.time.after(offset_us).since(session.now());
-    if left_us > 0 {
-        session.advance(left_us);
+    advance_to(session, start.time);
+    let mut scanner = Scanner::new(session.clone());
+    if scanner.shown.stop != Stop::AtQuorum {
+        let limit = start.time.after(2 * LANDING_US);
+        let change = scanner
+            .next_change(limit)
+            .map_or(limit, |_| scanner.session.now());
+        advance_to(session, start.time.after(change.since(start.time) / 2));
     }
 }
 
-/// A copy of a session that advances from one sentence to the next.
+/// Advances to a later time. Advancing a rewound session by no time would run the other events of the same moment.
+fn advance_to(session: &mut Session, time: SimTime) {
+    if time > session.now() {
+        session.advance(time.since(session.now()));
+    }
+}
+
+/// The status line at one moment.
+struct Shown {
+    claim: Claim,
+    text: String,
+    gist: Gist,
+    stop: Stop,
+}
+
+impl Shown {
+    fn new(claim: Claim, session: &Session) -> Shown {
+        let (statement, args) = claim.describe(session);
+        Shown {
+            claim,
+            text: Names::default().plain_text(&statement.text(&args)),
+            gist: statement.gist,
+            stop: statement.stop,
+        }
+    }
+}
+
+/// A copy of a session that advances one event at a time, since several acknowledgements can arrive at one moment.
 struct Scanner {
     session: Session,
-    gist: Gist,
+    shown: Shown,
     shown_until: Option<SimTime>,
 }
 
@@ -83,48 +118,94 @@ impl Scanner {
     fn new(session: Session) -> Scanner {
         let (claim, shown_until) = choose_claim(&session);
         Scanner {
-            gist: Gist::new(&claim, &session),
+            shown: Shown::new(claim, &session),
             session,
             shown_until,
         }
     }
 
-    /// Returns the start of the next sentence. Gives up once the time is past `limit`.
-    fn next_start(&mut self, limit: SimTime) -> Option<Position> {
-        let session = &mut self.session;
-        let settled = session
-            .last_action()
-            .map_or(SimTime::ZERO, |it| it.time)
-            .after(SETTLING_US);
-        let action = session.next_action();
-        while session.now() <= limit {
-            let times = [
-                session.world().next_time(),
-                self.shown_until.map(|at| at.after(1)),
-            ];
-            let next = times
-                .into_iter()
-                .flatten()
-                .min()
-                .filter(|at| *at <= settled);
-            let is_action = action
-                .as_ref()
-                .is_some_and(|it| next.is_none_or(|at| it.time <= at));
-            if is_action {
-                session.redo();
-            } else if next? <= session.now() && session.is_live() {
-                // The run ends between two events of the same moment, and advancing by no time would not run the second.
-                session.step().then_some(())?;
-            } else {
-                session.advance(next?.since(session.now()));
-            }
-            let (claim, shown_until) = choose_claim(session);
-            let gist = Gist::new(&claim, session);
-            self.shown_until = shown_until;
-            if std::mem::replace(&mut self.gist, gist) != gist || is_action {
+    /// Returns the start of the next sentence at which a step stops, up to the time `limit`.
+    fn next_stop(&mut self, limit: SimTime) -> Option<Position> {
+        let mut horizon = self.session.now().after(SEARCH_US);
+        loop {
+            let before = self.next_change(limit.min(horizon)).or_else(|| {
+                let before = self.skip_idle_time(limit);
+                horizon = self.session.now().after(SEARCH_US);
+                before
+            })?;
+            let (session, shown) = (&self.session, &self.shown);
+            let is_action = session
+                .last_action()
+                .is_some_and(|it| (it.step, it.time) == (session.steps(), session.now()));
+            let is_notable = is_action
+                || shown.gist != before.gist
+                || shown.stop != Stop::Normal
+                || session.world().conf_state().voters.len() <= MAX_COUNTED_VOTERS;
+            if is_notable && shown.text != before.text {
                 return Some(session.position());
             }
+            if is_action {
+                horizon = session.now().after(SEARCH_US);
+            }
         }
-        None
+    }
+
+    /// Advances to the next action or the next claim, up to the time `limit`. Returns what was shown before it.
+    fn next_change(&mut self, limit: SimTime) -> Option<Shown> {
+        let action = self.session.next_action();
+        loop {
+            let session = &mut self.session;
+            let due_action = action.as_ref().filter(|it| it.step == session.steps() + 1);
+            let event = due_action.map(|it| it.time).or(session.world().next_time());
+            let expiry = self.shown_until.map(|at| at.max(session.now()).after(1));
+            let next = event
+                .into_iter()
+                .chain(expiry)
+                .min()
+                .filter(|at| *at <= limit)?;
+            let is_event = event == Some(next);
+            if is_event {
+                session.step().then_some(())?;
+            } else {
+                advance_to(session, next);
+            }
+            if let Some(before) = self.observe(is_event && due_action.is_some()) {
+                return Some(before);
+            }
+        }
+    }
+
+    /// Skips to the next recorded action, or to shortly before a commit or an election, as after a lease expires.
+    fn skip_idle_time(&mut self, limit: SimTime) -> Option<Shown> {
+        let session = &mut self.session;
+        let (summary, world) = (session.summary(), session.world());
+        let markers = if world.has_kubernetes() || has_workload(world) {
+            summary.non_commit_markers()
+        } else {
+            summary.markers()
+        };
+        let marker = markers
+            .get(markers.partition_point(|it| it.at.step <= session.steps()))
+            .map(|it| it.at.time);
+        let action = session.next_action().map(|it| it.time);
+        let next = action
+            .into_iter()
+            .chain(marker)
+            .min()
+            .filter(|at| *at <= limit)?;
+        if action == Some(next) {
+            session.redo();
+        } else {
+            advance_to(session, SimTime(next.0.saturating_sub(SEARCH_US / 2)));
+        }
+        self.observe(true)
+    }
+
+    /// Updates the status line, and returns the old one if it may differ. An action can renumber a write's attempts.
+    fn observe(&mut self, is_action: bool) -> Option<Shown> {
+        let (claim, shown_until) = choose_claim(&self.session);
+        self.shown_until = shown_until;
+        (is_action || claim != self.shown.claim)
+            .then(|| std::mem::replace(&mut self.shown, Shown::new(claim, &self.session)))
     }
 }

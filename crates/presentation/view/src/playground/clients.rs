@@ -215,13 +215,19 @@ impl ClientSettings {
         let pending_put = waiting
             .and_then(RequestView::as_write)
             .filter(|it| !it.is_delete);
+        // The status line says "Write again" after a lost put, so its value stays in the field.
+        let lost_put = sent().find_map(RequestView::as_write).filter(|it| {
+            !it.is_delete
+                && it.operation > self.last_setup_op
+                && matches!(it.state, WriteState::RequestLost(_))
+        });
         let (via, pending_at) = (self.endpoint(client), waiting.map(|it| it.header().via));
         ClientCard {
             id: client,
             via,
             key: self.key(client).to_owned(),
             input: typed
-                .or_else(|| Some(pending_put?.value.clone()))
+                .or_else(|| Some(pending_put.or(lost_put)?.value.clone()))
                 .or_else(suggestion)
                 .unwrap_or_default(),
             pending_at: pending_at.filter(|it| *it != via),

@@ -5,14 +5,14 @@ use super::clients::{CLIENT_IDS, ClientSettings, is_running, letter};
 use super::faults::{CrashButton, crash_button, crashed_members, is_partitioned};
 use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
-use crate::facts::entries::was_leader_at_crash;
+use crate::facts::entries::{find_commit, latest_election, was_leader_at_crash};
 use crate::facts::reachability::{leader_with_quorum, reaches_quorum};
 use crate::frame::TextSpan;
 use crate::members::{leader_node, running_nodes};
 use crate::replication::{ReplicationView, truncate};
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member};
-use quorum_timeline::Session;
+use quorum_timeline::{MemberStatus, Session};
 use quorum_words::{Key, key};
 
 /// The cluster size that the tour's texts assume.
@@ -186,6 +186,11 @@ impl Tour {
         let (crash, network) = (Some(TourHighlight::Crash), Some(TourHighlight::Partition));
         let restarts_all = crashed_members(world).len() > 1;
         let offers_restart = restarts_all || matches!(button, CrashButton::Restart(_));
+        let latest = writes
+            .iter()
+            .filter(|it| it.state.is_committed())
+            .max_by_key(|it| session.summary().entry_for_write(it.operation))
+            .filter(|it| !it.is_delete);
         let mut client = None;
         let (text, highlight): (Key, _) = match step {
             TOUR_STEP_COUNT => (key!("tour.end"), None),
@@ -193,15 +198,20 @@ impl Tour {
             _ if !can_commit => (key!("tour.restart-first"), crash),
             STEP_WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
             STEP_FAILOVER if self.has_failed_over => {
-                let text = match world.members().all(|it| it.server().is_some()) {
-                    true => key!("tour.restarted"),
-                    false if is_old_leader_down(session) => key!("tour.restart"),
-                    false => key!("tour.restart-rest"),
+                let are_all_up = world.members().all(|it| it.server().is_some());
+                let has_survived = latest.is_some_and(|it| has_survived_failover(session, it));
+                let text = match (are_all_up, has_survived) {
+                    (true, true) => key!("tour.restarted"),
+                    (true, false) => key!("tour.all-running"),
+                    _ if !is_old_leader_down(session) => key!("tour.restart-rest"),
+                    (false, true) => key!("tour.restart"),
+                    (false, false) => key!("tour.restart-leader"),
                 };
                 (text, crash.filter(|_| offers_restart))
             }
             STEP_FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
             STEP_FAILOVER if restarts_all => (key!("tour.restart-rest"), crash),
+            STEP_FAILOVER if latest.is_none() => (key!("tour.crash-any"), crash),
             STEP_FAILOVER => (key!("tour.crash"), crash),
             STEP_MINORITY_PUT | STEP_MAJORITY_PUT if !split => (key!("tour.partition"), network),
             STEP_MINORITY_PUT => {
@@ -225,9 +235,9 @@ impl Tour {
             STEP_HEAL if split => (key!("tour.heal"), network),
             _ => (key!("tour.healed"), None),
         };
-        let committed = writes.iter().find(|write| write.state.is_committed());
+
         let value = truncate(
-            &committed.map(WriteView::short_command).unwrap_or_default(),
+            &latest.map(WriteView::short_command).unwrap_or_default(),
             10,
         );
         let args = [
@@ -245,4 +255,21 @@ impl Tour {
 fn is_old_leader_down(session: &Session) -> bool {
     let mut members = session.world().members().map(Member::id);
     members.any(|id| was_leader_at_crash(session, id))
+}
+
+/// Returns whether a leader has crashed since a write committed, and another has been elected.
+fn has_survived_failover(session: &Session, write: &WriteView) -> bool {
+    let Some((index, _)) = session.summary().entry_for_write(write.operation) else {
+        return false;
+    };
+    let committed = find_commit(session, index).map(|(_, at)| at);
+    let elected = latest_election(session).map(|(.., at)| at.step);
+    let timelines = session.summary().member_timelines().iter();
+    timelines
+        .flat_map(|it| it.stretches.windows(2))
+        .any(|pair| {
+            (pair[0].standing, pair[1].standing) == (MemberStatus::Leader, MemberStatus::Crashed)
+                && Some(pair[1].from.step) < elected
+                && committed.is_some_and(|at| at <= pair[1].from.time)
+        })
 }

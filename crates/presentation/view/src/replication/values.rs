@@ -53,9 +53,13 @@ impl MemberValue {
         };
         let unapplied = self.unapplied.as_ref().filter(|write| !write.was_discarded);
         let unapplied = unapplied.map(|write| tr!("value.unapplied", value = write.value));
-        let stale = self.is_stale || self.is_stale_leader;
-        let stale = stale.then(|| tr!("value.stale").to_owned());
-        let parts = [Some(applied), unapplied, stale].into_iter().flatten();
+        let stale = self.is_stale.then(|| tr!("value.stale").to_owned());
+        let role = self
+            .is_stale_leader
+            .then(|| tr!("value.stale-leader").to_owned());
+        let parts = [Some(applied), unapplied, stale, role]
+            .into_iter()
+            .flatten();
         parts.collect::<Vec<_>>().join(", ")
     }
 }

@@ -101,7 +101,7 @@ fn cards_and_lines_reach_any_partition_and_the_hint_appears_once() {
 fn message_card_pauses_and_closes_when_the_message_moves_on_or_is_dropped() {
     let mut visit = Harness::new();
     visit.click("write-a");
-    visit.wait_for(STATUS_LINE, "replicates");
+    visit.wait_for(STATUS_LINE, "appends and sends");
     let mut flights = visit.page.player.frame().messages_in_flight.iter();
     let id = flights.find(|it| it.label == "ann").unwrap().id;
     let open = Navigation::Select(CommandTarget::Message(id), false);

@@ -142,3 +142,19 @@ fn two_hundred_keys_are_counted_in_the_members_and_their_cards() {
         (12, "188 more")
     );
 }
+
+#[test]
+fn lost_value_stays_in_the_field_until_it_is_written_again() {
+    let mut page = Page::new_playground(false, true);
+    page.send(Play::CrashOrRestart);
+    for (status, value) in [("Write again", "ann"), ("is the leader", "eve")] {
+        page.send(Client::Send(A, ClientCommand::Write));
+        page.advance(10_000_000);
+        assert_contains(&page.text(STATUS_LINE), status);
+        assert_eq!(
+            page.dom()
+                .attribute(".pg-client.first input + input", "value"),
+            value
+        );
+    }
+}

@@ -63,6 +63,11 @@ fn each_experiment_takes_under_a_minute_and_links_to_its_lesson() {
             "split-network",
         ),
         ("power-loss", "The read returned ann", "when-certain"),
+        (
+            "odd-split",
+            "No: bob committed at 3 | 2, but kim timed out at 2 | 2 | 1",
+            "split-network",
+        ),
     ]) {
         visit.send(Experiments::Start(name.into()));
         assert!(!visit.dom.has(".pg-tour, .pg-experiments"));
@@ -81,7 +86,7 @@ fn each_experiment_takes_under_a_minute_and_links_to_its_lesson() {
             format!("?lesson={lesson}&lang=en")
         );
         visit.click("experiments");
-        visit.assert_shows(".pg-experiments", &format!("{done} of 7 done"));
+        visit.assert_shows(".pg-experiments", &format!("{done} of 8 done"));
     }
     visit.click("more");
     assert!(!visit.dom.has(".pg-experiment, .pg-experiments"));
@@ -146,4 +151,14 @@ fn prompt_asks_for_a_restart_before_a_crash_would_cost_the_quorum() {
         .for_each(|id| page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(id))));
     assert_contains(&page.text(PROMPT), "Restart all members first");
     assert_eq!(page.text(".suggested"), "Restart all");
+}
+
+#[test]
+fn second_write_of_mid_write_has_another_value_than_the_lost_one() {
+    let mut page = embed(&[("experiment", "mid-write"), ("play", "no")]);
+    page.send(Client::Send(A, ClientCommand::Write));
+    page.advance(8_000);
+    page.send(Play::CrashOrRestart);
+    page.advance(10_000_000);
+    assert_contains(&page.text(PROMPT), "lost a write. Write with client B");
 }

@@ -63,10 +63,15 @@ impl Harness {
     fn render(&mut self) {
         self.dom = self.page.dom();
         let status = self.dom.text(STATUS_LINE);
-        // A sentence stays the same one when only its counts or members change.
+        // A sentence stays the same one when only its counts, its members or its last clause change.
         let status = status
             .replace(char::is_numeric, "")
-            .replace("  were enough.", "");
+            .replace(": its own", "")
+            .replace(", which forwards it to its leader, infra", "")
+            .replace(
+                "won  of  pre-votes, and is saving its own vote",
+                "has  of the  votes it needs",
+            );
         if self.status_history.last().map(|(last, _)| last) != Some(&status) {
             self.status_history.push((status, self.wall_us));
         }

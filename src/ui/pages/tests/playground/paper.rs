@@ -14,7 +14,7 @@ fn timers_race_for_several_seconds_before_the_first_election() {
     let mut visit = visit();
     assert_eq!(visit.dom.member_roles(), ["follower"; 5]);
     assert!(!visit.dom.has(".pg-tour, .pg-guides, .cell"));
-    let seconds = visit.wait_for(STATUS_LINE, "S3 becomes a candidate in term 1");
+    let seconds = visit.wait_for(STATUS_LINE, "S3 is a candidate in term 1");
     assert!((3.0..8.0).contains(&seconds), "{seconds}");
     visit.wait_for(STATUS_LINE, "leader of term 1");
     assert!(crate::view::playground::supports_session(

@@ -29,7 +29,7 @@ fn actions_in_a_pause_show_at_once_and_wait_for_play() {
 
 #[test]
 fn one_step_decides_whether_a_write_survives_the_leaders_crash() {
-    for (steps, state) in [(0, "Lost: forwarded to a crashed leader"), (1, "Committed")] {
+    for (steps, state) in [(1, "Lost: forwarded to a crashed leader"), (2, "Committed")] {
         let mut visit = Harness::new();
         visit.click("write-a");
         (0..steps).for_each(|_| visit.click("step-forward"));
@@ -44,7 +44,7 @@ fn steps_reach_back_to_the_first_election_and_say_when_they_end() {
     let mut visit = Harness::new();
     visit.click("step-forward");
     visit.assert_shows(".pg-notice", "Nothing new happens");
-    (0..15).for_each(|_| visit.click("step-back"));
+    (0..25).for_each(|_| visit.click("step-back"));
     visit.assert_shows(".pg-notice", "start of the run");
     assert_eq!(visit.dom.member_roles(), ["follower"; 5]);
     visit.click("step-forward");
@@ -116,4 +116,12 @@ fn rewinding_past_a_crash_undoes_the_clients_failover() {
     visit.assert_shows(".second option[selected]", "via infra1");
     visit.click("step-back");
     visit.assert_shows(".second option[selected]", "via infra2");
+}
+
+#[test]
+fn last_step_without_a_quorum_says_that_elections_keep_failing() {
+    let mut visit = Harness::new();
+    (1..=3).for_each(|id| visit.toggle_power(id));
+    (0..4).for_each(|_| visit.click("step-forward"));
+    visit.assert_shows(".pg-notice", "only repeat campaigns");
 }

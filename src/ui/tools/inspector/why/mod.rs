@@ -178,9 +178,10 @@ impl State {
                 .explanation
                 .as_ref()
                 .is_some_and(|why| why.tone == OutcomeTone::Good);
-            self.answer = topic
-                .filter(|_| is_success)
-                .and_then(|it| narrator::answer_for_commit(session, it));
+            self.answer = topic.filter(|_| is_success).and_then(|it| {
+                narrator::answer_for_commit(session, it)
+                    .or_else(|| narrator::answer_for_missing_key(session, it))
+            });
         }
         let entry = match topic {
             Some(Topic::Entry(index, term)) => Some((index, term)),

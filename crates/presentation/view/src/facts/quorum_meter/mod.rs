@@ -414,7 +414,7 @@ pub(crate) fn meter_for_write(
 }
 
 /// Returns the quorum meter for a candidate's votes, or for the votes that have just elected a leader.
-fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
+pub(crate) fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
     let is_pre_vote = node.role() == Role::PreCandidate;
     let is_start =
         |event: &Event| matches!(event, Event::RoleChanged { role, .. } if *role != Role::Leader);
@@ -480,7 +480,7 @@ fn granted_voters(candidate: &Node) -> Vec<NodeId> {
 }
 
 /// Returns the recent Raft events of a member, newest first.
-fn member_raft_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
+pub(crate) fn member_raft_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
     let recent = session.trace().iter().rev().take(MAX_SCAN_EVENTS);
     recent.filter_map(move |traced| match &traced.fact {
         TraceEventKind::Learned { member, event } if *member == id => Some(event),

@@ -1,8 +1,9 @@
 //! A simulated student carries out each experiment, and does other things in between. The oracle checks each conclusion
 //! against the members' own state. `QUORUM_NARRATOR_RUNS` sets the number of runs.
 
+use super::coverage::Coverage;
 use super::fork::Fork;
-use super::random::{CheckedRun, playground_action};
+use super::random::{CheckedRun, playground_action, run_count};
 use super::truth::*;
 use crate::commands::move_member_action;
 use crate::frame::TextSpan;
@@ -12,7 +13,7 @@ use crate::playground::experiments::{EXPERIMENTS, Experiment, ExperimentPrompt};
 use crate::playground::{
     ClientCommand, ClientSettings, TourHighlight, WriteTracker, crashed_members, new_cluster,
 };
-use crate::test_support::Xorshift;
+use crate::test_support::{Xorshift, send};
 use crate::wording::labels::response_lines;
 use quorum_cluster::{Action, ClientError, ClientId, Operation, Outcome, World};
 use quorum_kv::Request;
@@ -200,7 +201,7 @@ impl Evidence {
             .truth
             .commits
             .iter()
-            .find(|it| it.1.0 == put.id)
+            .find(|it| it.1.0 == put.id && self.is_stored(put))
             .map(|(index, (_, at))| (index.0, *at))
     }
 
@@ -219,8 +220,66 @@ impl Evidence {
                 .any(|it| has_timed_out(it) && self.reach(it) == Some(reach[1]))
     }
 
-    /// Returns whether a conclusion is true. `a` and `b` are the values that it names, in order.
-    fn supports(&self, name: &str, [a, b]: [&str; 2]) -> bool {
+    /// Returns the result of a read, which has to be in the store at the revision of its response.
+    fn result(&self, read: &Operation) -> Option<String> {
+        let (_, Outcome::Answered(answer)) = read.returned.as_ref()? else {
+            return None;
+        };
+        let (store, value) = (
+            newest_store(self.0.session.world()),
+            response_lines(answer).pop(),
+        );
+        let versions = store
+            .history(read.request()?.key()?)
+            .filter(|it| it.mod_revision <= answer.revision());
+        let stored = versions
+            .max_by_key(|it| it.mod_revision)
+            .filter(|it| it.version > 0);
+        assert_eq!(
+            stored.map(|it| &it.value[..]),
+            value.as_ref().map(String::as_bytes)
+        );
+        Some(value.unwrap_or("no value".into()))
+    }
+
+    fn supports_race(&self, values: &[&str]) -> bool {
+        let (first, second, winner) = match *values {
+            [both] => (both, both, both),
+            [second, first] => (first, second, second),
+            [first, second, third] => (first, second, third),
+            _ => return false,
+        };
+        let store = newest_store(self.0.session.world());
+        self.puts(second).any(|later| {
+            let key = later.request().unwrap().key().unwrap();
+            let has_won = store.get(key).map_or(winner.starts_with("del "), |it| {
+                it.value == winner.as_bytes()
+            });
+            has_won
+                && self.puts(first).any(|earlier| {
+                    later.client != earlier.client
+                        && earlier.request().unwrap().key() == Some(key)
+                        && Some(later.called) < end_of(earlier)
+                        && self
+                            .commit(earlier)
+                            .is_some_and(|it| Some(it) < self.commit(later))
+                })
+        })
+    }
+
+    /// Returns whether the store's history has the value of a put.
+    fn is_stored(&self, put: &Operation) -> bool {
+        let Some(Request::Put(put)) = put.request() else {
+            return false;
+        };
+        newest_store(self.0.session.world())
+            .history(&put.key)
+            .any(|it| it.value == put.value)
+    }
+
+    /// Returns whether a conclusion is true, given the values that it names.
+    fn supports(&self, name: &str, values: &[&str], coverage: &mut Coverage) -> bool {
+        let (a, b) = (values[0], values[values.len() - 1]);
         let session = &self.0.session;
         match name {
             "minority-read" => {
@@ -229,31 +288,40 @@ impl Evidence {
                         .filter(move |it| self.reach(it) == Some((side, 0)))
                 };
                 reads(false, 2).any(has_timed_out)
-                    && reads(false, 2).all(|it| result(it).is_none())
+                    && reads(false, 2).all(|it| self.result(it).is_none())
                     && reads(true, 2).any(|late| {
-                        result(late) == Some(a.into())
+                        self.result(late) == Some(a.into())
                             && reads(false, 3).any(|it| {
-                                result(it) == Some(b.into()) && end_of(it) <= Some(late.called)
+                                self.result(it) == Some(b.into()) && end_of(it) <= Some(late.called)
                             })
                     })
             }
-            "race" => self.puts(a).any(|winner| {
-                self.puts(b).any(|loser| {
-                    winner.client != loser.client
-                        && winner.request().unwrap().key() == loser.request().unwrap().key()
-                        && Some(winner.called) < end_of(loser)
-                        && self
-                            .commit(loser)
-                            .is_some_and(|it| Some(it) < self.commit(winner))
-                })
-            }),
+            "race" => self.supports_race(values),
+            "odd-split" => {
+                let has_three_sides = |put: &Operation| {
+                    let world = self.world_at(put.called);
+                    let mut sizes =
+                        Vec::from_iter(running(&world).iter().map(|id| linked(&world, *id).len()));
+                    sizes.sort();
+                    sizes == [1, 2, 2, 2, 2]
+                };
+                self.puts(a)
+                    .any(|it| self.commit(it).is_some() && self.reach(it) == Some((3, 0)))
+                    && self
+                        .puts(b)
+                        .any(|it| has_timed_out(it) && has_three_sides(it))
+            }
             "mid-write" => {
                 let is_lost = |it: &&Operation| {
                     !self.0.truth.appended.contains(&it.id)
                         && self.has_leader_crash(it.called, session.now())
                 };
-                Fork::new(session.world(), &self.0.truth)
-                    .assert_write_is_lost(self.puts(a).find(is_lost).unwrap().id);
+                let lost = self.puts(a).find(is_lost).unwrap();
+                assert!(!self.is_stored(lost) || self.puts(a).count() > 1);
+                coverage.record(
+                    "mid-write: lost",
+                    Fork::new(session.world(), &self.0.truth).assert_write_is_lost(lost.id),
+                );
                 self.puts(b).any(|it| {
                     self.commit(it)
                         .is_some_and(|(_, at)| self.has_leader_crash(it.called, at))
@@ -275,7 +343,7 @@ impl Evidence {
                                 && it.request().unwrap().key() == put.request().unwrap().key()
                         });
                         self.commit(put).is_some_and(|it| it.1 <= cut.time)
-                            && later.any(|it| result(it) == Some(b.into()))
+                            && later.any(|it| self.result(it) == Some(b.into()))
                     })
                 })
             }
@@ -298,30 +366,58 @@ fn has_timed_out(request: &Operation) -> bool {
     )
 }
 
-fn result(read: &Operation) -> Option<String> {
-    let (_, Outcome::Answered(answer)) = read.returned.as_ref()? else {
-        return None;
-    };
-    Some(response_lines(answer).pop().unwrap_or("no value".into()))
+fn check_conclusion(name: &str, session: Session, text: &[TextSpan], coverage: &mut Coverage) {
+    let values = Vec::from_iter(text.iter().filter_map(|span| match span {
+        TextSpan::Code(value) => Some(&value[..]),
+        TextSpan::Text(text) => (text == "no value").then_some(&text[..]),
+        TextSpan::Member(..) => None,
+    }));
+    assert!(
+        Evidence(CheckedRun::replay(session)).supports(name, &values, coverage),
+        "{text:?}"
+    );
+    coverage.record(name, true);
 }
 
 #[test]
 fn oracle_accepts_each_conclusion_whatever_the_student_does_in_between() {
-    let runs: usize =
-        std::env::var("QUORUM_NARRATOR_RUNS").map_or(28, |it| it.parse::<usize>().unwrap() / 4);
-    for (seed, experiment) in (0..).zip(EXPERIMENTS.iter().cycle().take(runs)) {
-        let (session, text, _) = carry_out(experiment, seed, seed / 7 % 4 * 3);
-        let values = Vec::from_iter(text.iter().filter_map(|span| match span {
-            TextSpan::Code(value) => Some(&value[..]),
-            TextSpan::Text(text) => (text == "no value").then_some(&text[..]),
-            TextSpan::Member(..) => None,
-        }));
+    let (count, mut coverage) = (EXPERIMENTS.len() as u64, Coverage::default());
+    for (seed, experiment) in (0..run_count(4 * count, 4)).zip(EXPERIMENTS.iter().cycle()) {
         println!("{} with seed {seed}", experiment.name);
-        let evidence = Evidence(CheckedRun::replay(session));
+        let (session, text, _) = carry_out(experiment, seed, seed / count % 4 * 3);
+        check_conclusion(experiment.name, session, &text, &mut coverage);
+    }
+    coverage.assert_conclusive(&Vec::from_iter(EXPERIMENTS.iter().map(|it| it.name)));
+}
+
+#[test]
+fn race_is_won_by_a_third_write_that_comes_later_in_the_log() {
+    let race = Experiment::named("race").unwrap();
+    for (third, winner) in [
+        (Request::put("name", "kim"), "kim **won**"),
+        (Request::delete("name"), "del name **won**"),
+    ] {
+        let mut student = Student::new(race);
+        for (client, request) in [
+            (0, Request::put("name", "ann")),
+            (1, Request::put("name", "bob")),
+            (1, third),
+        ] {
+            send(
+                &mut student.session,
+                client,
+                student.clients.endpoint(ClientId(client)),
+                request,
+            );
+            student.session.advance(3_000);
+        }
+        student.session.advance(200_000);
+        let text = student.prompt(race).text;
         assert!(
-            evidence.supports(experiment.name, [values[0], values[values.len() - 1]]),
-            "seed {seed}: {text:?}"
+            Names::default().plain_text(&text).contains(winner),
+            "{text:?}"
         );
+        check_conclusion("race", student.session, &text, &mut Coverage::default());
     }
 }
 
@@ -329,7 +425,7 @@ fn oracle_accepts_each_conclusion_whatever_the_student_does_in_between() {
 fn each_experiment_takes_at_most_four_instructions() {
     let counts = Vec::from_iter(EXPERIMENTS.iter().map(|it| carry_out(it, 0, 0).2));
     // The first instruction of `fault-tolerance` takes two power buttons.
-    assert_eq!(counts, [3, 4, 4, 4 + 1, 4, 4, 4]);
+    assert_eq!(counts, [3, 4, 4, 4 + 1, 4, 4, 4, 4]);
 }
 
 #[test]

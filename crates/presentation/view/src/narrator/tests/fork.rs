@@ -1,4 +1,6 @@
 //! Experiments on copies of the world, with which the oracle tests predictions.
+//!
+//! Each `assert_` method panics if it refutes the prediction, and otherwise returns whether it was conclusive.
 
 use super::truth::*;
 use quorum_cluster::{
@@ -54,7 +56,21 @@ impl Fork {
         Some(true)
     }
 
-    fn write(&mut self, member: NodeId) -> OperationId {
+    #[track_caller]
+    pub fn assert_never(mut self, timeouts: u64, happens: impl FnMut(&Fork) -> bool) -> bool {
+        let result = self.run(timeouts, happens);
+        assert_ne!(result, Some(true), "it happens at {}", self.world.now());
+        result.is_some()
+    }
+
+    #[track_caller]
+    pub fn assert_eventually(mut self, timeouts: u64, happens: impl FnMut(&Fork) -> bool) -> bool {
+        let result = self.run(timeouts, happens);
+        assert_ne!(result, Some(false), "it doesn't happen");
+        result.is_some()
+    }
+
+    pub fn write(&mut self, member: NodeId) -> OperationId {
         self.world
             .act(Action::Request {
                 client: PROBE,
@@ -87,28 +103,27 @@ impl Fork {
     }
 
     /// Asserts that a write to `via` commits while the leader that `via` follows is still in office.
-    pub fn assert_write_commits(mut self, via: NodeId) {
+    pub fn assert_write_commits(mut self, via: NodeId) -> bool {
         let (term, leader) = (
             node(&self.world, via).term(),
             node(&self.world, via).leader().expect("no leader is known"),
         );
         let write = self.write(via);
-        let has_committed = self.run(5, |it| {
+        self.assert_eventually(5, |it| {
             assert!(
                 is_leader_of(&it.world, leader, term),
                 "a write via {via} needs an election"
             );
             it.truth.committed_writes.contains(&write)
-        });
-        assert_ne!(
-            has_committed,
-            Some(false),
-            "a write via {via} doesn't commit"
-        );
+        })
     }
 
     /// Asserts that no write to one of `members` commits for as long as `condition` holds.
-    pub fn assert_no_write_commits(mut self, members: &Ids, condition: impl Fn(&World) -> bool) {
+    pub fn assert_no_write_commits(
+        mut self,
+        members: &Ids,
+        condition: impl Fn(&World) -> bool,
+    ) -> bool {
         let mut writes = Vec::new();
         // The second round comes after any election.
         for _ in 0..2 {
@@ -121,12 +136,13 @@ impl Fork {
                 !condition(&it.world)
             });
             if result != Some(false) {
-                return;
+                return result.is_some();
             }
         }
+        true
     }
 
-    pub fn assert_read_is_not_confirmed(mut self, via: NodeId) {
+    pub fn assert_read_is_not_confirmed(mut self, via: NodeId) -> bool {
         let request = Request::get("probe", false);
         self.world
             .act(Action::Request {
@@ -140,14 +156,10 @@ impl Fork {
             let mut packets = it.world.messages_in_flight().map(|(_, it)| &*it.payload);
             packets.any(|it| matches!(it, Packet::Response { operation, result: Ok(_) } if *operation == read))
         };
-        assert_ne!(
-            self.run(1, is_answered),
-            Some(true),
-            "a read via {via} succeeds"
-        );
+        self.assert_never(1, is_answered)
     }
 
-    pub fn assert_put_has_no_effect(mut self, via: NodeId) {
+    pub fn assert_put_has_no_effect(mut self, via: NodeId) -> bool {
         self.write(via);
         let is_stored = |it: &Fork| {
             it.world
@@ -155,7 +167,7 @@ impl Fork {
                 .filter_map(|it| it.server())
                 .any(|it| it.store().get(b"probe").is_some())
         };
-        assert_ne!(self.run(1, is_stored), Some(true));
+        self.assert_never(1, is_stored)
     }
 
     /// Lets all acknowledgements arrive, and asserts that the leader commits `index` exactly when the entry `counted`
@@ -222,7 +234,7 @@ impl Fork {
         fork
     }
 
-    pub fn assert_write_is_lost(self, write: OperationId) {
+    pub fn assert_write_is_lost(self, write: OperationId) -> bool {
         let candidates = members_where(&self.world, |member| {
             let in_memory = member
                 .server()
@@ -231,26 +243,30 @@ impl Fork {
             let mut entries = in_memory.chain(member.persistent_state().entries.iter());
             entries.any(|it| OperationId::from_payload(&it.payload) == Some(write))
         });
-        for (truth, _) in self.continuations(&candidates) {
+        let ends = self.continuations(&candidates);
+        for (truth, _) in &ends {
             assert!(
                 !truth.committed_writes.contains(&write),
                 "the write commits after all"
             );
         }
+        ends.iter().all(|(_, has_progressed)| *has_progressed)
     }
 
-    pub fn assert_entry_survives(self, index: Index, term: Term) {
+    pub fn assert_entry_survives(self, index: Index, term: Term) -> bool {
         let lacking = &members_where(&self.world, |_| true) - &holders(&self.world, index, term);
-        for (truth, has_progressed) in self.continuations(&lacking) {
+        let ends = self.continuations(&lacking);
+        for (truth, has_progressed) in &ends {
             assert!(
                 !has_progressed || truth.committed.contains(&(index, term)),
                 "the entry is overwritten"
             );
         }
+        ends.iter().all(|(_, has_progressed)| *has_progressed)
     }
 
-    pub fn assert_member_times_out(mut self) {
+    pub fn assert_member_times_out(self) -> bool {
         let campaigns = |it: &Fork| nodes(&it.world).any(|node| node.role() != Role::Follower);
-        assert_ne!(self.run(4, campaigns), Some(false), "no member times out");
+        self.assert_eventually(4, campaigns)
     }
 }

@@ -9,7 +9,7 @@ use quorum_raft::{Node, Role};
 
 impl Oracle<'_> {
     pub fn check_side(&self, side: &PartitionSide) {
-        self.note("side ", side.state);
+        self.begin("side ", side.state);
         let world = self.world;
         let members = &running(world) & &side.members.iter().copied().collect();
         let has_leader = members
@@ -22,19 +22,19 @@ impl Oracle<'_> {
                     .iter()
                     .filter(|id| node(world, **id).conf().is_voter(**id))
                     .collect();
-                self.fork()
-                    .assert_write_commits(*voters[world.steps() as usize % voters.len()]);
+                let via = *voters[world.steps() as usize % voters.len()];
+                self.record("commits", self.fork().assert_write_commits(via));
             }
             SideState::HasLeader => assert!(has_leader),
             SideState::NoLeader => assert!(!has_leader),
-            SideState::CannotCommit => self.predict(side, |fork| {
+            SideState::CannotCommit => self.predict("no write commits", side, |fork| {
                 fork.assert_no_write_commits(&members, |_| true)
             }),
         }
     }
 
     pub fn check_meter(&self, meter: &QuorumMeter) {
-        self.note("meter ", meter.state);
+        self.begin("meter ", meter.state);
         let (node, tally) = (
             node(self.world, meter.leader_or_candidate),
             &meter.tallies[0],
@@ -107,7 +107,7 @@ impl Oracle<'_> {
     }
 
     pub fn check_write(&self, write: &WriteView) {
-        self.note("write ", write.state);
+        self.begin("write ", write.state);
         let (world, id) = (self.world, write.operation);
         let (operation, is_appended) =
             (self.operation_by_id(id), self.truth.appended.contains(&id));
@@ -129,9 +129,8 @@ impl Oracle<'_> {
                 .filter(has_it)
                 .any(|it| it.role() == Role::Leader),
             WriteState::NoMajority => {
-                self.predict((id, write.state), |mut fork| {
-                    let commits = fork.run(3, |it| it.truth.committed_writes.contains(&id));
-                    assert_ne!(commits, Some(true), "{write:?} commits without a repair");
+                self.predict("no commit", id, |fork| {
+                    fork.assert_never(3, |it| it.truth.committed_writes.contains(&id))
                 });
                 let conf = world.conf_state();
                 is_appended

@@ -1,6 +1,7 @@
 //! Seeded random runs, with the oracle's checks after every step. Even seeds use the playground's actions, and odd seeds
 //! the workbench's. `QUORUM_NARRATOR_RUNS` sets the number of runs, and `QUORUM_NARRATOR_SEED` the first seed.
 
+use super::coverage::Coverage;
 use super::oracle::Oracle;
 use super::truth::{Truth, members_where};
 use crate::commands::move_member_action;
@@ -26,10 +27,16 @@ use quorum_sim::{ClockRate, DiskOptions};
 use quorum_timeline::{Position, Session};
 use quorum_words::{Language, set_language};
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// Seeds whose runs reach a rare state in which a claim or label was false.
 const REGRESSION_SEEDS: [u64; 4] = [215, 395, 609, 1365];
+
+/// Returns `default`, or `QUORUM_NARRATOR_RUNS` divided by `divisor` if that is more.
+pub fn run_count(default: u64, divisor: u64) -> u64 {
+    let runs = std::env::var("QUORUM_NARRATOR_RUNS").map_or(0, |it| it.parse::<u64>().unwrap());
+    default.max(runs / divisor)
+}
 
 /// A session that is checked after every step.
 pub struct CheckedRun {
@@ -37,8 +44,8 @@ pub struct CheckedRun {
     /// Each claim, with the position at which it appeared.
     pub claims: Vec<(Position, Claim)>,
     pub truth: Truth,
-    tried: RefCell<BTreeSet<String>>,
-    seen: RefCell<BTreeSet<String>>,
+    tried: RefCell<BTreeMap<String, bool>>,
+    coverage: RefCell<Coverage>,
     caches: (Cache, WriteTracker),
 }
 
@@ -49,7 +56,7 @@ impl CheckedRun {
             claims: Vec::new(),
             truth: Truth::default(),
             tried: RefCell::default(),
-            seen: RefCell::default(),
+            coverage: RefCell::default(),
             caches: Default::default(),
         };
         run.check();
@@ -96,7 +103,8 @@ impl CheckedRun {
             world,
             truth: &self.truth,
             tried: &self.tried,
-            seen: &self.seen,
+            coverage: &self.coverage,
+            kind: RefCell::default(),
         };
         oracle.check_claim(&claim);
         if session.checker().is_violated() {
@@ -170,6 +178,11 @@ fn check_wording(session: &Session) {
             !text.is_empty() && !text.as_bytes().windows(4).any(is_ambiguous),
             "{text}"
         );
+        let is_campaign = text.to_lowercase().contains("candidat") || text.contains("votes");
+        assert!(
+            !(is_campaign && text.contains("has 0") || text.contains("durable")),
+            "{text}"
+        );
         assert_eq!(narration.has_answer, answer.is_some(), "{text}");
         if let Some(answer) = answer {
             let [question, text] =
@@ -207,7 +220,7 @@ pub fn playground_action(world: &World, random: &mut Xorshift) -> Option<Action>
     })
 }
 
-fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
+pub fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
     let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
     let down = Vec::from_iter(members_where(world, |it| it.server().is_none()));
     let member = random.pick(&all)?;
@@ -429,7 +442,7 @@ fn workbench_run(seed: u64, random: &mut Xorshift) -> CheckedRun {
     run
 }
 
-fn run_seed(seed: u64) -> BTreeSet<String> {
+fn run_seed(seed: u64) -> Coverage {
     let mut random = Xorshift::new(seed);
     let is_playground = seed.is_multiple_of(2);
     let mut run = if seed % 10 == 6 {
@@ -474,18 +487,26 @@ fn run_seed(seed: u64) -> BTreeSet<String> {
             "after rewinding to {position:?}"
         );
     }
-    run.seen.take()
+    run.coverage.take()
 }
 
-/// Returns the names of the variants of all enums in `claim.rs`, so that a new one has to occur too.
+/// Returns the names of all claims and their causes, so that a new one has to occur too.
 fn kinds_of_claim() -> Vec<&'static str> {
-    let variants = include_str!("../claim.rs")
-        .lines()
-        .filter_map(|line| line.strip_prefix("    "));
-    let variants = variants.filter(|line| line.starts_with(char::is_uppercase));
-    variants
-        .filter_map(|line| line.split([' ', '(', ',']).next())
-        .collect()
+    use crate::narrator::subjects::*;
+    use strum::VariantNames;
+    [
+        commits::CommitClaim::VARIANTS,
+        elections::ElectionClaim::VARIANTS,
+        events::EventClaim::VARIANTS,
+        health::HealthClaim::VARIANTS,
+        health::Blocker::VARIANTS,
+        health::Health::VARIANTS,
+        health::QuorumLoss::VARIANTS,
+        reads::ReadClaim::VARIANTS,
+        repair::RepairClaim::VARIANTS,
+        writes::WriteClaim::VARIANTS,
+    ]
+    .concat()
 }
 
 #[test]
@@ -494,7 +515,7 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
         |name, default| std::env::var(name).map_or(default, |it| it.parse::<u64>().unwrap());
     let first = setting("QUORUM_NARRATOR_SEED", 0);
     let seeds = first..first + setting("QUORUM_NARRATOR_RUNS", 72);
-    let (mut seen, mut failed) = (BTreeSet::new(), Vec::new());
+    let (mut coverage, mut failed) = (Coverage::default(), Vec::new());
     let seeds: Vec<u64> = seeds.chain(REGRESSION_SEEDS).collect();
     let run_all = |seeds: &[u64]| -> Vec<_> {
         seeds
@@ -510,7 +531,7 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
     });
     for (seed, result) in seeds.iter().zip(results.into_iter().flatten()) {
         match result {
-            Ok(kinds) => seen.extend(kinds),
+            Ok(kinds) => coverage.merge(kinds),
             Err(_) => {
                 println!("seed {seed} failed");
                 failed.push(seed);
@@ -523,11 +544,10 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
         "start 3 members with election 20s..30s pre-vote off rule one-vote-per-term off
         cut infra1 <-> infra2\ntime-out infra1\ntime-out infra2\nwait until not safe\nwait 200ms",
     );
-    seen.extend(unsafe_run.seen.take());
-    let mut missing = kinds_of_claim();
-    assert!(missing.contains(&"Committed"));
-    missing.extend([
-        "completed Tally",
+    coverage.merge(unsafe_run.coverage.take());
+    let mut required = kinds_of_claim();
+    required.extend([
+        "Replicating: commits at the quorum",
         "durable EntryId",
         "split Rivals",
         "denied LogBehind",
@@ -567,6 +587,5 @@ fn oracle_accepts_every_claim_and_label_in_random_runs() {
         "write Discarded",
         "write Uncommitted",
     ]);
-    missing.retain(|kind| !seen.contains(*kind));
-    assert!(missing.is_empty(), "no run reached {missing:?}");
+    coverage.assert_conclusive(&required);
 }

@@ -50,7 +50,7 @@ impl Oracle<'_> {
             Message::VoteRequest { .. } => "vote",
             _ => return,
         };
-        self.predict((kind, events), |_| {
+        self.check_once((kind, events), || {
             let card = ReceiverChecks::new(self.session, flight).unwrap();
             let mut past = self.session.clone();
             past.seek_step(self.session.steps() - 1);

@@ -77,16 +77,20 @@ impl CheckedRun {
 #[test]
 fn commit_is_explained_by_overlapping_quorums() {
     let mut run = play(5, "");
-    let all =
-        run.rewind_to("5 of 5 members have acknowledged joe, so it is committed. 3 were enough.");
+    let all = run.rewind_to("A quorum, 3 of 5 members, has acknowledged joe, so it is committed.");
+    assert_eq!(
+        run.view().quorum_meters[0].tallies[0].counted_voters.len(),
+        5
+    );
     assert_eq!(plain(&all.overlap.unwrap().label), "First 3 to acknowledge");
-    let answer = run.rewind_to("3 of 5 members have acknowledged joe, so it is committed.");
+    let answer = run.rewind_to("has its OK for joe. The commit needed only 3 of 5 members.");
+    assert!(plain(&answer.text).contains("own term (its time as leader)"));
     assert_eq!(plain(&answer.question), "Why are 3 of 5 enough?");
     assert_eq!(answer.rule, "Leader Completeness · Raft paper §5.4");
     assert_eq!(answer.lesson.name, "majority-commit");
     assert_eq!(
         answer.overlap.unwrap().voters[2..],
-        run.view().quorum_meters[0].tallies[0].counted_voters
+        run.view().quorum_meters[0].tallies[0].counted_voters[..3]
     );
 }
 
@@ -109,7 +113,7 @@ fn write_in_all_logs_outlives_its_leader() {
     );
     assert_eq!(meter.caption(true), "2 of 5 · needs 3");
     assert_eq!(run.write_state(), "Not committed: earlier term");
-    run.rewind_to("ann is committed together with a later entry from term 2.");
+    run.rewind_to("A quorum has acknowledged an entry from term 2, so ann is committed with it.");
 }
 
 #[test]
@@ -449,7 +453,7 @@ fn entry_that_a_new_leader_holds_back_is_only_appended() {
         "crash infra1\ntime-out infra2\nwait until infra2 leads\nput name ann via infra2\nwait 100ms",
     );
     run.rewind_to("infra2 has appended ann. It has 1 of the 2");
-    run.rewind_to("infra2 replicates ann. It has 1 of the 2");
+    run.rewind_to("infra2 appends and sends ann. It has 1 of the 2");
 }
 
 #[test]
@@ -504,4 +508,68 @@ fn restored_member_is_not_stale() {
         (value.applied.as_deref(), value.is_stale),
         (Some("joe"), false)
     );
+}
+
+#[test]
+fn write_on_one_of_two_members_is_not_called_durable() {
+    let mut run = play(2, "crash infra2\nput name ann via infra1\nwait 100ms");
+    assert_eq!(
+        run.sentence(),
+        "infra1 cannot commit ann: it reaches only 1 of 2 members. It has 1 of 2 acks."
+    );
+    let text = plain(&run.rewind_to("cannot commit").text);
+    assert!(text.contains("So ann is not committed") && !text.contains("Enough"));
+}
+
+#[test]
+fn delete_says_whether_there_was_a_key() {
+    let mut run = play(
+        3,
+        "delete name via infra2\nwait 300ms\ndelete city via infra2\nwait 100ms",
+    );
+    run.rewind_to("has acknowledged del name, so it is committed");
+    run.rewind_to("has its OK: del name is committed, and has deleted the key.");
+    let answer = run.rewind_to("has its OK: del city is committed, but there was no such key.");
+    assert!(plain(&answer.text).contains("even a delete"));
+}
+
+#[test]
+fn answer_for_a_missing_key_is_about_that_key() {
+    let answer = play(3, "get city via infra2\nwait 100ms").rewind_to("found no key city");
+    assert!(plain(&answer.text).contains("either never created city, or deleted it again"));
+}
+
+#[test]
+fn dropped_message_is_named_by_its_content_and_a_timeout_stays_to_be_asked_about() {
+    for (wait, expected, later) in [
+        (
+            "1ms",
+            "The message with bob from client A to infra2 was dropped.",
+            "gives up on bob",
+        ),
+        (
+            "9ms",
+            "The message with bob from infra2 to infra1 was dropped.",
+            "gives up on bob",
+        ),
+        (
+            "20ms",
+            "The message with bob from infra1 to infra3 was dropped.",
+            "has its OK",
+        ),
+    ] {
+        let mut run = play(
+            3,
+            &format!("wait 55ms\nput name bob via infra2\nwait {wait}"),
+        );
+        let (flight, _) = run.session.world().messages_in_flight().last().unwrap();
+        run.session.act(Action::DropMessage { flight }).unwrap();
+        assert_eq!(run.sentence(), expected);
+        assert!(answer(&run.session).is_some());
+        while run.session.world().pending_operations().next().is_some() {
+            run.session.step();
+        }
+        run.session.advance(400_000);
+        assert!(run.sentence().contains(later), "{}", run.sentence());
+    }
 }

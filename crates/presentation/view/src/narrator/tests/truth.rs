@@ -1,6 +1,7 @@
 //! The oracle's own knowledge of a run, read directly from the members and the links.
 
 use quorum_cluster::{Address, Member, OperationId, World};
+use quorum_kv::Store;
 use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
 use quorum_sim::SimTime;
 use std::collections::{BTreeMap, BTreeSet};
@@ -154,4 +155,13 @@ pub fn acks(leader: &Node, index: Index) -> Ids {
     voters
         .filter(|id| leader.progress(*id).unwrap().match_index >= index)
         .collect()
+}
+
+/// Returns the store with the highest revision, including those on the disks of crashed members.
+pub fn newest_store(world: &World) -> Store {
+    let stores = world.members().map(|member| match member.server() {
+        Some(server) => server.store().clone(),
+        None => member.clone_data_directory().store(world.options()),
+    });
+    stores.max_by_key(Store::revision).unwrap()
 }

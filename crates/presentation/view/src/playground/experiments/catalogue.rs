@@ -19,7 +19,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
         name: "minority-read",
         title: key!("experiment.minority-read"),
         members: 5,
-        setup: || vec![split(3, 5), Action::Request { client: CLIENT_IDS[1], member: NodeId(2), request: Request::put(KEY, "bob") }],
+        setup: || vec![split(&[3, 2]), Action::Request { client: CLIENT_IDS[1], member: NodeId(2), request: Request::put(KEY, "bob") }],
         steps: &[
             step(key!("experiment.read-majority"), Succeeds(Read, Situation::OnSideOf(3))),
             step(key!("experiment.read-minority"), TimesOut(Read, Situation::OnSideOf(2))),
@@ -95,9 +95,9 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 6,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.split-four"), Split(4)).with_button(key!("experiment.split-button"), |_| vec![split(4, 6)]),
+            step(key!("experiment.split-four"), Split(&[2, 4])).with_button(key!("experiment.split-button"), |_| vec![split(&[4, 2])]),
             step(key!("experiment.write-four"), Succeeds(Write, Situation::OnSideOf(4))),
-            step(key!("experiment.split-three"), Split(3)),
+            step(key!("experiment.split-three"), Split(&[3, 3])),
             step(key!("experiment.write-commits"), TimesOut(Write, Situation::OnSideOf(3))),
         ],
         conclusion: key!("experiment.even-split.end"),
@@ -119,6 +119,21 @@ pub static EXPERIMENTS: &[Experiment] = &[
         conclusion_if_equal: Some(key!("experiment.power-loss.end-equal")),
         lesson: course::WHEN_CERTAIN,
     },
+    Experiment {
+        name: "odd-split",
+        title: key!("experiment.odd-split"),
+        members: 5,
+        setup: Vec::new,
+        steps: &[
+            step(key!("experiment.split-four"), Split(&[2, 3])).with_button(key!("experiment.split-three-two"), |_| vec![split(&[3, 2])]),
+            step(key!("experiment.write-three"), Succeeds(Write, Situation::OnSideOf(3))),
+            step(key!("experiment.three-sides"), Split(&[1, 2, 2])).with_button(key!("experiment.split-two-two-one"), |_| vec![split(&[1, 2, 2])]),
+            step(key!("experiment.write-commits"), TimesOut(Write, Situation::Split(&[1, 2, 2]))),
+        ],
+        conclusion: key!("experiment.odd-split.end"),
+        conclusion_if_equal: None,
+        lesson: course::SPLIT_NETWORK,
+    },
 ];
 
 const fn step(prompt: Key, goal: Goal) -> Step {
@@ -138,11 +153,12 @@ impl Step {
     }
 }
 
-/// Separates the `first` members from the rest of `total`.
-fn split(first: u64, total: u64) -> Action {
-    let sides = [1..=first, first + 1..=total].map(|ids| ids.map(NodeId).collect());
+/// Divides the members, in the order of their ids, into sides of the given sizes.
+fn split(sizes: &[usize]) -> Action {
+    let mut ids = (1..).map(NodeId);
+    let sides = sizes.iter().map(|size| ids.by_ref().take(*size).collect());
     Action::Partition {
-        groups: sides.into(),
+        groups: sides.collect(),
     }
 }
 

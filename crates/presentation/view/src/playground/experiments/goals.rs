@@ -9,7 +9,7 @@ use crate::operation_lookup::find_operation;
 use crate::playground::KEY;
 use crate::playground::requests::{ClientCommand, RequestView};
 use crate::playground::writes::{DropCause, Response, WriteState, WriteView};
-use quorum_cluster::{OperationId, Packet};
+use quorum_cluster::{ClientId, OperationId, Packet};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, MarkerKind, Session};
@@ -22,8 +22,8 @@ pub(super) enum Goal {
     Paused,
     /// Exactly this many members are down.
     Down(usize),
-    /// The network has two sides, one of them of this size.
-    Split(usize),
+    /// The network has sides of these sizes.
+    Split(&'static [usize]),
     /// A put is pending.
     Writing,
     /// Both clients have put the same key at overlapping times, and at least one is still waiting.
@@ -59,6 +59,8 @@ pub(super) struct Progress<'a> {
     pub key: &'a str,
     /// The values that the observed requests wrote or read. `None` for a key that was not found.
     pub values: Vec<Option<&'a str>>,
+    /// The last committed write of a race's key, if it comes after both racing puts.
+    pub later_winner: Option<&'a WriteView>,
 }
 
 impl<'a> Progress<'a> {
@@ -72,6 +74,7 @@ impl<'a> Progress<'a> {
             since: SimTime::ZERO,
             key: KEY,
             values: Vec::new(),
+            later_winner: None,
         }
     }
 
@@ -111,6 +114,14 @@ impl<'a> Progress<'a> {
             .filter(|it| !it.is_delete)
     }
 
+    /// Returns whether a client's last write was lost, so that its field still has that value.
+    pub fn has_lost_write(&self, client: ClientId) -> bool {
+        let mut writes = self.requests.iter().filter_map(RequestView::as_write);
+        writes
+            .find(|it| it.client == client)
+            .is_some_and(|it| matches!(it.state, WriteState::RequestLost(_)))
+    }
+
     /// Returns the oldest new put that can still succeed.
     pub fn pending_put(&self) -> Option<&'a WriteView> {
         self.new_puts().find(|it| is_on_its_way(it))
@@ -144,9 +155,7 @@ impl<'a> Progress<'a> {
         Some(match goal {
             Goal::Paused => is_paused,
             Goal::Down(count) => faults.down.len() == count,
-            Goal::Split(size) => {
-                faults.sides.len() == 2 && faults.sides.iter().any(|it| it.len() == size)
-            }
+            Goal::Split(sizes) => faults.has_sides(sizes),
             Goal::Writing => pending.next().is_some(),
             Goal::Racing => pending.any(|put| {
                 self.rivals(put)
@@ -204,6 +213,12 @@ impl<'a> Progress<'a> {
                             ))
                         })?;
                 self.values.push(Some(&first.value));
+                let writes = self.new_requests().filter_map(RequestView::as_write);
+                self.later_winner = writes
+                    .filter(|it| {
+                        it.key == second.key && it.state.is_committed() && index(it) > index(second)
+                    })
+                    .max_by_key(|it| index(it));
                 (second, self.end_of(second.operation))
             }
             Goal::LostWithLeader => self.new_puts().find_map(|put| match put.state {

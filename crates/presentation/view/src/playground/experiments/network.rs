@@ -12,6 +12,8 @@ pub(super) enum Situation {
     WithDown(usize),
     /// The member is on a side of this size, there is one other side, and no member is down.
     OnSideOf(usize),
+    /// The sides have these sizes, and no member is down.
+    Split(&'static [usize]),
 }
 
 /// The faults from `since` until the next action that changes them.
@@ -41,8 +43,18 @@ impl FaultPeriod {
         periods
     }
 
+    /// Returns whether the sides have these sizes, in any order.
+    pub fn has_sides(&self, sizes: &[usize]) -> bool {
+        self.sides.len() == sizes.len()
+            && sizes.iter().all(|size| {
+                self.sides.iter().filter(|it| it.len() == *size).count()
+                    == sizes.iter().filter(|it| *it == size).count()
+            })
+    }
+
     pub fn puts_in(&self, situation: Situation, member: NodeId) -> bool {
         match situation {
+            Situation::Split(sizes) => self.down.is_empty() && self.has_sides(sizes),
             Situation::WithDown(count) => {
                 self.sides.is_empty() && self.down.len() == count && !self.down.contains(&member)
             }

@@ -5,7 +5,7 @@ use super::network::Situation;
 use super::{Experiment, Step};
 use crate::facts::reachability::{active_nodes, could_lead, leader_with_quorum};
 use crate::frame::TextSpan;
-use crate::members::{node_of, term_of};
+use crate::members::{leader_node, node_of, term_of};
 use crate::playground::clients::{CLIENT_IDS, ClientSettings, letter};
 use crate::playground::faults::{CrashButton, crash_button};
 use crate::playground::requests::{ClientCommand, RequestView};
@@ -71,7 +71,7 @@ impl Experiment {
         let mut progress = Progress::new(session, requests, setup_requests);
         let index = progress.advance(self.steps, is_paused);
         let prompt = match self.steps.get(index) {
-            None => self.conclude(&progress.values),
+            None => self.conclude(&progress),
             Some(step) => match choose_client(step.goal, &progress, clients) {
                 Ok(_) if step.goal == Goal::Raced && !is_paused => {
                     explain(Obstacle::PendingRequest, session, false)
@@ -87,11 +87,23 @@ impl Experiment {
         }
     }
 
-    fn conclude(&self, values: &[Option<&str>]) -> ExperimentPrompt {
-        let spans = values.iter().map(|value| match value {
-            Some(value) => TextSpan::Code(truncate(value, MAX_VALUE_WIDTH)),
-            None => text_span(tr!("value.none")),
+    fn conclude(&self, progress: &Progress) -> ExperimentPrompt {
+        let values = &progress.values;
+        let winner = progress.later_winner.map(|it| {
+            if it.is_delete {
+                it.command()
+            } else {
+                it.value.clone()
+            }
         });
+        let spans = values
+            .iter()
+            .copied()
+            .chain(winner.as_deref().map(Some))
+            .map(|value| match value {
+                Some(value) => TextSpan::Code(truncate(value, MAX_VALUE_WIDTH)),
+                None => text_span(tr!("value.none")),
+            });
         let args: Vec<(&str, TextSpan)> = ["first", "second", "third"]
             .into_iter()
             .zip(spans)
@@ -99,8 +111,14 @@ impl Experiment {
         let if_equal = self
             .conclusion_if_equal
             .filter(|_| values.first() == values.get(1));
+        let if_overwritten = winner
+            .is_some()
+            .then_some(key!("experiment.race.end-later"));
         ExperimentPrompt {
-            text: tr_spans(if_equal.unwrap_or(self.conclusion), &args),
+            text: tr_spans(
+                if_overwritten.or(if_equal).unwrap_or(self.conclusion),
+                &args,
+            ),
             is_conclusion: true,
             ..ExperimentPrompt::default()
         }
@@ -162,11 +180,24 @@ fn choose_client(
             .is_some_and(|it| it.client == *client)
     };
     let is_waiting = |client: &ClientId| world.pending_operations().any(|it| it.client == *client);
+    // A write that reaches the leader shows how far its count gets. Any other is just dropped.
+    let is_cut_off = |client: &ClientId| {
+        let via = clients.endpoint(*client);
+        matches!(situation, Situation::Split(_))
+            && leader_node(world).is_some_and(|it| it.id() != via && !world.connected(via, it.id()))
+    };
     let connected = CLIENT_IDS
         .into_iter()
         .filter(|it| is_suitable(&clients.endpoint(*it)));
     let client = connected
-        .min_by_key(|it| (is_writing(it), is_waiting(it)))
+        .min_by_key(|it| {
+            (
+                is_writing(it),
+                is_waiting(it),
+                progress.has_lost_write(*it),
+                is_cut_off(it),
+            )
+        })
         .ok_or(Obstacle::Endpoint(member))?;
     let known = node_of(world, clients.endpoint(client)).and_then(|it| it.leader());
     if needs_leader && (leader.is_none() || known != leader) {

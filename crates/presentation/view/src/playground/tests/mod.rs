@@ -2,7 +2,6 @@
 
 mod random;
 mod scenarios;
-mod tour;
 
 use super::*;
 use crate::auto_speed::{SpeedInputs, SpeedLevel};

@@ -154,7 +154,7 @@ impl Oracle {
     }
 }
 
-pub(super) fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
+fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     let member = NodeId(1 + random.below(size));
     let client = CLIENT_IDS[random.below(2) as usize];
     let world = fixture.session.world();

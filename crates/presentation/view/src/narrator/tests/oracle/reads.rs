@@ -1,16 +1,56 @@
-//! The oracle's checks of reads: their confirmations, their results and their staleness.
+//! Checks reads: their confirmations, their results and their staleness.
 
-use super::oracle::Oracle;
-use super::truth::*;
+use super::*;
+use crate::narrator::subjects::reads::ReadClaim;
 use crate::playground::ReadResult;
-use crate::replication::Tally;
 use crate::wording::labels::{lossy_text, response_lines};
-use quorum_cluster::{Operation, OperationId, Outcome, Packet, TraceEventKind, World};
+use quorum_cluster::{Outcome, Packet};
 use quorum_kv::Request;
-use quorum_raft::{Event, Message, NodeId, Term};
-use std::collections::BTreeMap;
+use quorum_raft::{Message, Term};
 
 impl Oracle<'_> {
+    #[deny(clippy::wildcard_enum_match_arm)]
+    pub(super) fn check_read_claim(&self, claim: &ReadClaim) {
+        self.begin("", claim);
+        match *claim {
+            ReadClaim::Read {
+                read,
+                is_serializable,
+                ref response,
+            } => {
+                let read = self.operation(read);
+                assert!(
+                    matches!(read.request(), Some(Request::Range(it)) if it.serializable == is_serializable)
+                );
+                assert_eq!(
+                    read.returned.as_ref().map(|it| it.0),
+                    response.as_ref().map(|it| it.time)
+                );
+            }
+            ReadClaim::ConfirmsRead {
+                read,
+                leader,
+                ref acks,
+            } => {
+                assert!(self.operation(read).returned.is_none());
+                self.check_confirmations(leader, read.id, acks);
+            }
+            ReadClaim::ReadAwaitsCommit {
+                read,
+                leader,
+                term,
+                has_timed_out,
+            } => self.check_read_awaits_commit(self.operation(read), leader, term, has_timed_out),
+            ReadClaim::ReadWithoutQuorum {
+                read,
+                has_timed_out,
+            } => self.check_read_without_quorum(self.operation(read), has_timed_out),
+            ReadClaim::ReadReturned {
+                read, ref result, ..
+            } => self.check_read_result(self.operation(read), result),
+        }
+    }
+
     /// Checks that the counted followers have answered one round of heartbeats, and that a quorum of them confirms a read.
     pub fn check_confirmations(&self, leader: NodeId, read: OperationId, tally: &Tally) {
         let (node, read) = (leader_node(self.world, leader), self.operation_by_id(read));
@@ -22,7 +62,7 @@ impl Oracle<'_> {
             .copied()
             .filter(|id| *id != leader)
             .collect();
-        self.predict((leader, read.id, tally), |_| {
+        self.check_once((leader, read.id, tally), || {
             let (mut rounds, mut is_confirmed) = (BTreeMap::<u64, Ids>::new(), false);
             for event in self.session.trace().iter() {
                 if let TraceEventKind::Delivered { packet, .. } = &event.fact
@@ -58,7 +98,7 @@ impl Oracle<'_> {
             (&read.returned, has_timed_out),
             (None, false) | (Some((_, Outcome::Failed(_))), true)
         ));
-        self.predict(("read", read.member), |fork| {
+        self.predict("no read succeeds", read.member, |fork| {
             fork.assert_read_is_not_confirmed(read.member)
         });
     }
@@ -78,11 +118,11 @@ impl Oracle<'_> {
         assert!(is_waiting(self.world));
         assert!(matches!(read.request(), Some(Request::Range(it)) if !it.serializable));
         assert_eq!(read.returned.is_some(), has_timed_out);
-        self.predict(("no commit", read.id), |_| {
+        self.predict("no result", read.id, |_| {
             let mut future = self.session.clone();
             for _ in 0..200 {
                 if !future.step() || !is_waiting(future.world()) {
-                    break;
+                    return false;
                 }
                 let later = future.operations().iter().find(|it| it.id == read.id);
                 assert!(!matches!(
@@ -90,6 +130,7 @@ impl Oracle<'_> {
                     Some((_, Outcome::Answered(_)))
                 ));
             }
+            true
         });
     }
 

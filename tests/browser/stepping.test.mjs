@@ -1,0 +1,54 @@
+// Step, and the Why? of a request, in a browser. The stops themselves are tested in crates/presentation/view/src/narrator.
+
+import { tools } from '../../scripts/tools.mjs';
+import { pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
+
+async function press(page, ...names) {
+  for (const name of names) await page.locator(`#app [data-press=${name}]`).click();
+}
+
+/** Steps until the status line contains `text`. Each step has to change the sentence. */
+async function stepTo(page, text) {
+  const status = page.locator('#app').getByTestId('status');
+  for (let before; !(before = await status.textContent()).includes(text);) {
+    await press(page, 'step-forward');
+    await expect(status).not.toHaveText(before);
+  }
+}
+
+for (const [width, height] of [[1280, 720], [390, 664]]) {
+  pageTest(`Step stops at each acknowledgement, at the quorum and at the OK at ${width}×${height}`, { width, height, address: '?playground' }, async (page) => {
+    const [ticks, response] = [page.locator('#app .meter .slot[data-filled=true]'), page.locator('#app .pg-response').first()];
+    await press(page, 'play', 'write-a');
+    for (const [count, text] of ['0 of the 3', '1 of the 3', '2 of the 3', 'A quorum, 3 of 5'].entries()) {
+      await stepTo(page, text);
+      await expect(ticks).toHaveCount(count);
+      await expect(response).not.toContainText('OK');
+    }
+    await press(page, 'step-forward');
+    await expect(response).toContainText('OK');
+    await press(page, 'step-back');
+    await expect(ticks).toHaveCount(3);
+  });
+}
+
+pageTest('a replaced leader has no stale badge while its value is current', { width: 390, height: 664, address: '?playground' }, async (page) => {
+  await press(page, 'play', 'network');
+  await stepTo(page, 'won 3 of 5');
+  await expect(page.locator('#app .member[data-stale-leader=true]')).toHaveCount(1);
+  await expect(page.locator('#app .stale')).toHaveCount(0);
+});
+
+pageTest('each request has its own Why?', { address: '?playground' }, async (page) => {
+  await page.getByLabel('Key for client B').fill('city');
+  await press(page, 'play', 'read-b');
+  await stepTo(page, 'found no key');
+  const buttons = page.locator('#app .requests').getByRole('button', { name: 'Why?' });
+  for (const [row, question] of ['Why did client B find no key city?', 'Why are 3 of 5 enough?'].entries()) {
+    await buttons.nth(row).click();
+    await expect(page.getByTestId('why-question')).toHaveText(question);
+    await page.locator('#lesson-why-close').click();
+  }
+});
