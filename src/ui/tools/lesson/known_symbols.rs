@@ -56,6 +56,8 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
     match symbol {
         // The *Logs* view has its own legend.
         _ if parts.contains(&UiPart::LogsView) => false,
+        // Beside the table of keys, the diagram has no room for terms.
+        LegendSymbol::Term if parts.contains(&UiPart::Keys) && !logs => false,
         LegendSymbol::Leader | LegendSymbol::Term => world.leader().is_some(),
         LegendSymbol::Follower | LegendSymbol::Timer => {
             nodes.flatten().any(|node| node.role() == Role::Follower)

@@ -67,6 +67,7 @@ impl Harness {
         let status = status
             .replace(char::is_numeric, "")
             .replace(": its own", "")
+            .replace(" Its no-op entry is committed.", "")
             .replace(", which forwards it to its leader, infra", "")
             .replace(
                 "won  of  pre-votes, and is saving its own vote",

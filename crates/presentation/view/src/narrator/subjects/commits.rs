@@ -3,7 +3,7 @@
 use crate::facts::entries::{committed_index, find_commit, markers_newest_first};
 use crate::facts::quorum_meter::{
     MeterState, MeterSubject, QuorumMeter, Tally, acked_members, can_reach_ack_quorum,
-    meter_for_write,
+    member_raft_events, meter_for_write,
 };
 use crate::facts::write_state::{EntryId, WriteState, write_state};
 use crate::members::{node_of, running_nodes};
@@ -14,7 +14,7 @@ use crate::narrator::statement::{CLIENT, COMMIT, Statement, say, why};
 use crate::operation_lookup::find_operation;
 use quorum_cluster::{Action, Member, Operation};
 use quorum_raft::rules::Rule;
-use quorum_raft::{Index, Node, NodeId, Payload, Role, Term};
+use quorum_raft::{Event, Index, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, MarkerKind};
 use quorum_words::key;
@@ -122,7 +122,6 @@ impl CommitClaim {
             }
             Self::NoopCommitted { leader, entry, ref acks } => {
                 args.leader(leader).text("term", &entry.term).tally(acks);
-                // This completes the election. Step stops here, but playback does not wait.
                 say(key!("status.no-op-committed"), why!("answer.no-op?", "answer.no-op", Raft(Rule::NoopAtStart), STORED_IS_NOT_COMMITTED))
                     .counting(acks).about_entry(entry).read_as(key!("status.elected"))
             }
@@ -193,12 +192,18 @@ impl<'a> Facts<'a> {
         let starts_term = entry.payload == Payload::Noop
             && entry.term == node.term()
             && node.term_at(Index(entry.index.0 - 1)) != Some(entry.term);
-        (starts_term && acks.missing() == 0 && node.conf().voters_outgoing.is_empty()).then(|| {
-            CommitClaim::NoopCommitted {
-                leader,
-                entry: EntryId::new(entry),
-                acks,
-            }
+        // The sentence repeats the election's count, which a membership change would have altered.
+        let mut since_election = member_raft_events(self.session, leader)
+            .take_while(|it| !matches!(it, Event::RoleChanged { .. }));
+        let has_same_voters = !since_election.any(|it| matches!(it, Event::ConfChanged { .. }));
+        (starts_term
+            && has_same_voters
+            && acks.missing() == 0
+            && node.conf().voters_outgoing.is_empty())
+        .then(|| CommitClaim::NoopCommitted {
+            leader,
+            entry: EntryId::new(entry),
+            acks,
         })
     }
 

@@ -72,7 +72,7 @@ fn steps_count_the_votes_of_a_failover() {
             "infra5 is a candidate in term 2. It has 1 of the 3 votes it needs.",
             "infra5 is a candidate in term 2. It has 2 of the 3 votes it needs.",
             "infra5 won 3 of 5 votes: it is the **leader** of term 2.",
-            "The new leader, infra5, has committed its no-op entry. That took 3 of 5 members.",
+            "infra5 won 3 of 5 votes: it is the **leader** of term 2. Its no-op entry is committed.",
             "infra5 is the leader. 4 of 5 members are running, and the quorum is 3.",
         ]
     );
@@ -80,7 +80,9 @@ fn steps_count_the_votes_of_a_failover() {
 
 /// Returns the first `n` of each "n of" in the sentences that contain `word`.
 fn counts(sentences: &[String], word: &str) -> Vec<usize> {
-    let counting = sentences.iter().filter(|it| it.contains(word));
+    let counting = sentences
+        .iter()
+        .filter(|it| it.contains(word) && !it.contains("no-op"));
     counting
         .filter_map(|it| it.split(" of ").next()?.rsplit(' ').next()?.parse().ok())
         .collect()

@@ -14,52 +14,7 @@ impl Oracle<'_> {
                 candidate,
                 term,
                 voters,
-            } => {
-                let node = node(world, candidate);
-                assert_eq!(
-                    (
-                        node.role(),
-                        node.term(),
-                        node.vote(),
-                        node.conf().voters.len()
-                    ),
-                    (Role::Candidate, term, Some(candidate), voters)
-                );
-                assert!(
-                    node.ballots()
-                        .iter()
-                        .all(|it| it.1 != Some(Ballot::Granted))
-                );
-                let events = self
-                    .session
-                    .trace()
-                    .iter()
-                    .rev()
-                    .filter_map(|it| match &it.fact {
-                        TraceEventKind::Learned { member, event } if *member == candidate => {
-                            Some(event)
-                        }
-                        _ => None,
-                    });
-                let round = events.take_while(|it| {
-                    !matches!(
-                        it,
-                        Event::RoleChanged {
-                            role: Role::PreCandidate,
-                            ..
-                        }
-                    )
-                });
-                let granted = round.filter_map(|it| match *it {
-                    Event::VoteCounted {
-                        voter,
-                        verdict: VoteVerdict::Granted,
-                        pre: true,
-                    } => Some(voter),
-                    _ => None,
-                });
-                assert_eq!(Ids::from_iter(granted).len(), voters / 2 + 1);
-            }
+            } => self.check_pre_vote_won(candidate, term, voters),
             ElectionClaim::VoteDenied {
                 voter,
                 candidate,
@@ -147,6 +102,51 @@ impl Oracle<'_> {
                 assert!(reached.count() < votes.quorum);
             }
         }
+    }
+
+    fn check_pre_vote_won(&self, candidate: NodeId, term: Term, voters: usize) {
+        let node = node(self.world, candidate);
+        assert_eq!(
+            (
+                node.role(),
+                node.term(),
+                node.vote(),
+                node.conf().voters.len()
+            ),
+            (Role::Candidate, term, Some(candidate), voters)
+        );
+        assert!(
+            node.ballots()
+                .iter()
+                .all(|it| it.1 != Some(Ballot::Granted))
+        );
+        let events = self
+            .session
+            .trace()
+            .iter()
+            .rev()
+            .filter_map(|it| match &it.fact {
+                TraceEventKind::Learned { member, event } if *member == candidate => Some(event),
+                _ => None,
+            });
+        let round = events.take_while(|it| {
+            !matches!(
+                it,
+                Event::RoleChanged {
+                    role: Role::PreCandidate,
+                    ..
+                }
+            )
+        });
+        let granted = round.filter_map(|it| match *it {
+            Event::VoteCounted {
+                voter,
+                verdict: VoteVerdict::Granted,
+                pre: true,
+            } => Some(voter),
+            _ => None,
+        });
+        assert_eq!(Ids::from_iter(granted).len(), voters / 2 + 1);
     }
 
     fn check_campaign(&self, candidate: NodeId, term: Term, pre: bool, votes: &Tally) {
