@@ -3,7 +3,7 @@
 use super::stepping::SEARCH_US;
 use crate::members::running_nodes;
 use quorum_cluster::{TICK_US, World};
-use quorum_raft::{Index, Role};
+use quorum_raft::{Index, NodeId, Role, Term};
 use quorum_timeline::Session;
 use quorum_words::tr;
 
@@ -35,7 +35,6 @@ impl Outlook {
             return Outlook::Unknown;
         }
         let (end, before) = (world.now().after(SEARCH_US), progress(&world));
-        let had_campaign = has_campaign(&world);
         while world.next_time().is_some_and(|at| at <= end) && world.step() {
             if progress(&world) != before {
                 return Outlook::Unknown;
@@ -43,11 +42,7 @@ impl Outlook {
         }
         if has_campaign(&world) {
             Outlook::FailingElections
-        } else if had_campaign
-            || !running_nodes(&world)
-                .map(|it| it.term())
-                .eq(running_nodes(session.world()).map(|it| it.term()))
-        {
+        } else if roles(&world) != roles(session.world()) {
             Outlook::Unknown
         } else {
             Outlook::Idle
@@ -73,6 +68,13 @@ fn progress(world: &World) -> Vec<(bool, Index, Index)> {
                 it.applied_index(),
             )
         })
+        .collect()
+}
+
+/// Returns the role, the term and the known leader of each running member.
+fn roles(world: &World) -> Vec<(Role, Term, Option<NodeId>)> {
+    running_nodes(world)
+        .map(|it| (it.role(), it.term(), it.leader()))
         .collect()
 }
 

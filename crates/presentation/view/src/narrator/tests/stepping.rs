@@ -230,3 +230,13 @@ fn steps_in_a_partition_count_the_minoritys_acks_and_report_the_majoritys_ok_onc
     send(&mut session, 0, NodeId(5), Request::put(KEY, "ann"));
     assert_eq!(counts(&steps(&mut session, 30), "**OK**"), [3]);
 }
+
+#[test]
+fn cluster_is_idle_only_once_a_restarted_member_knows_its_leader() {
+    let mut session = new_cluster(5);
+    crash(&mut session, &[1]);
+    session.act(Action::Restart { member: NodeId(1) }).unwrap();
+    assert_eq!(Outlook::new(&session), Outlook::Unknown);
+    session.advance(200_000);
+    assert_eq!(Outlook::new(&session), Outlook::Idle);
+}
