@@ -139,7 +139,7 @@ const pictures = [
       await page.locator('.scenario[data-scenario=figure-7]').click();
       await page.locator('.logs-view').waitFor();
       await alone(page);
-      for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowRight');
+      for (let i = 0; i < 7; i++) await page.keyboard.press('ArrowRight');
       await page.mouse.move(0, 0);
     },
   },

@@ -62,7 +62,7 @@ const TASKS = {
   async 'lose a write and keep one'(page, press) {
     for (const name of ['play', 'write-a', 'crash', 'play']) await press(button(page, name));
     await advanceUntil(page, '.request-state', 'Lost');
-    for (const name of ['play', 'reset', 'write-a', 'step-forward', 'crash', 'play']) await press(button(page, name));
+    for (const name of ['play', 'reset', 'write-a', 'step-forward', 'step-forward', 'crash', 'play']) await press(button(page, name));
     await advanceUntil(page, '.request-row', 'ann Committed');
   },
   async 'split six members 3|3 and 4|2'(page, press) {
