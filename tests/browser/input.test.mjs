@@ -2,8 +2,11 @@
 
 import assert from 'node:assert/strict';
 
+import { tools } from '../../scripts/tools.mjs';
 import { answers, clock, leftOpen, member, until, untilAnswered, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
 
 leftOpen('log', 'inspector');
 
@@ -11,8 +14,8 @@ pageTest('everything can be done with the keyboard alone', {}, async (page) => {
   const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
   await press(' ');
   const before = await clock(page);
-  await press('ArrowRight');
-  assert.notEqual(await clock(page), before);
+  // The key steps by one event, and several events can share the millisecond that the clock shows.
+  await expect.poll(() => press('ArrowRight').then(() => clock(page))).toBeGreaterThan(before);
   for (let i = 0; i < 12; i++) await press(']');
   assert.equal(await page.locator('.speed-menu :checked').textContent(), '10× faster');
   await press(' ');
