@@ -22,7 +22,7 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
     await expect(app.locator('.slot path')).toHaveCount(3);
     await expect(app.locator('.slot title').first()).toHaveText('infra3');
 
-    await app.getByRole('button', { name: 'Why?' }).click();
+    await app.locator('.pg-status').getByRole('button', { name: 'Why?' }).click();
     await expect(app.getByTestId('why-question')).toHaveText('Why are 3 of 5 enough?');
     await expect(app.getByTestId('why-answer')).toBeInViewport({ ratio: 0.99 });
     await expect(app.getByTestId('status')).toBeInViewport({ ratio: 0.99 });
@@ -71,7 +71,7 @@ pageTest('Why? marks the entry that it explains in a long log, until it is close
   for (let i = 0; i < 8; i++) await app.locator('[data-press=write-a]').click();
   await advanceUntil(page, '.meter[data-shown=true]', '2 of 5');
   const row = app.locator('.logrow[data-member="3"]');
-  await app.getByRole('button', { name: 'Why?' }).click();
+  await app.locator('.pg-status').getByRole('button', { name: 'Why?' }).click();
   await expect(row.locator('.asked')).toBeInViewport({ ratio: 0.9 });
   await expect(row.locator('.cell').last()).toBeInViewport();
   await app.locator('#lesson-why-close').click();

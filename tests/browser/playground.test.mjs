@@ -361,7 +361,7 @@ playgroundTest('the #r= fragment of a shared run alone opens the workbench, and 
 
 for (const size of [laptop, phone]) {
   playgroundTest(`Why? opens an explanation and holds the run until it is closed at ${size.width}×${size.height}`, { ...size, soak: size === phone }, async (page) => {
-    await page.getByRole('button', { name: 'Why?' }).click();
+    await page.locator('.pg-status').getByRole('button', { name: 'Why?' }).click();
     const answer = page.locator('#lesson-why');
     await answer.getByText('infra3').first().waitFor();
     await assertInViewport(answer);
