@@ -5,6 +5,9 @@ import { pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
 
+// Paused from the start, so that the run doesn't depend on the time of a click.
+const address = '?playground&play=no';
+
 async function press(page, ...names) {
   for (const name of names) await page.locator(`#app [data-press=${name}]`).click();
 }
@@ -19,9 +22,9 @@ async function stepTo(page, text) {
 }
 
 for (const [width, height] of [[1280, 720], [390, 664]]) {
-  pageTest(`Step stops at each acknowledgement, at the quorum and at the OK at ${width}×${height}`, { width, height, address: '?playground' }, async (page) => {
+  pageTest(`Step stops at each acknowledgement, at the quorum and at the OK at ${width}×${height}`, { width, height, address }, async (page) => {
     const [ticks, response] = [page.locator('#app .meter .slot[data-filled=true]'), page.locator('#app .pg-response').first()];
-    await press(page, 'play', 'write-a');
+    await press(page, 'write-a');
     for (const [count, text] of ['0 of the 3', '1 of the 3', '2 of the 3', 'A quorum, 3 of 5'].entries()) {
       await stepTo(page, text);
       await expect(ticks).toHaveCount(count);
@@ -34,16 +37,16 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
   });
 }
 
-pageTest('a replaced leader has no stale badge while its value is current', { width: 390, height: 664, address: '?playground' }, async (page) => {
-  await press(page, 'play', 'network');
-  await stepTo(page, 'won 3 of 5');
+pageTest('a replaced leader has no stale badge while its value is current', { width: 390, height: 664, address }, async (page) => {
+  await press(page, 'network');
+  await stepTo(page, 'won 3 of 5 votes');
   await expect(page.locator('#app .member[data-stale-leader=true]')).toHaveCount(1);
   await expect(page.locator('#app .stale')).toHaveCount(0);
 });
 
-pageTest('each request has its own Why?', { address: '?playground' }, async (page) => {
+pageTest('each request has its own Why?', { address }, async (page) => {
   await page.getByLabel('Key for client B').fill('city');
-  await press(page, 'play', 'read-b');
+  await press(page, 'read-b');
   await stepTo(page, 'found no key');
   const buttons = page.locator('#app .requests').getByRole('button', { name: 'Why?' });
   for (const [row, question] of ['Why did client B find no key city?', 'Why are 3 of 5 enough?'].entries()) {

@@ -36,13 +36,13 @@ impl CheckedRun {
             .plain_text(&narrate(&self.session).without_emphasis())
     }
 
-    /// Rewinds to the last sentence that contains `text`, and returns its answer.
+    /// Rewinds to the last sentence that contains `text`, and returns its answer. A newline matches the end.
     #[track_caller]
     fn rewind_to(&mut self, text: &str) -> Answer {
         let mut said = Vec::new();
         for (position, _) in self.claims.iter().rev() {
             self.session.seek_position(*position);
-            if self.sentence().contains(text) {
+            if (self.sentence() + "\n").contains(text) {
                 return answer(&self.session).unwrap();
             }
             said.push(self.sentence());
@@ -123,7 +123,7 @@ fn majority_can_commit_only_once_it_follows_a_leader() {
         "partition infra1 infra2 | others\nwait 50ms\ntime-out infra3\nwait 200ms",
     );
     assert_eq!(run.side_labels(), ["can commit", "cannot commit"]);
-    run.rewind_to("infra3 won 3 of 5 votes");
+    run.rewind_to("infra3 won 3 of 5 votes: it is the leader of term 2.\n");
     assert_eq!(run.side_labels(), ["has a leader", "cannot commit"]);
     run.rewind_to("The leader, infra1, reaches only 2 of 5 members");
     assert_eq!(run.side_labels(), ["no leader yet", "cannot commit"]);
