@@ -388,7 +388,6 @@ impl Facts<'_> {
                     {
                         Some((from, term))
                     }
-
                     _ => return None,
                 };
                 Some(ElectionClaim::SteppedDown {
@@ -396,7 +395,6 @@ impl Facts<'_> {
                     higher_term,
                 })
             }
-
             _ => None,
         }
     }

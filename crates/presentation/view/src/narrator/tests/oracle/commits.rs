@@ -131,6 +131,7 @@ impl Oracle<'_> {
                 assert_eq!((first.index, &first.payload), (entry.index, &Payload::Noop));
                 assert!(self.truth.committed.contains(&(entry.index, entry.term)));
                 assert_tally(tally, &node.conf().voters, &acks(node, entry.index));
+                assert_eq!(self.votes_won(leader, false), tally.quorum);
             }
         }
     }

@@ -120,6 +120,16 @@ impl Oracle<'_> {
                 .iter()
                 .all(|it| it.1 != Some(Ballot::Granted))
         );
+        assert_eq!(self.votes_won(candidate, true), voters / 2 + 1);
+    }
+
+    /// Returns the number of votes or pre-votes that a member counted in its latest campaign.
+    pub fn votes_won(&self, candidate: NodeId, is_pre_vote: bool) -> usize {
+        let campaign_role = if is_pre_vote {
+            Role::PreCandidate
+        } else {
+            Role::Candidate
+        };
         let events = self
             .session
             .trace()
@@ -132,21 +142,18 @@ impl Oracle<'_> {
         let round = events.take_while(|it| {
             !matches!(
                 it,
-                Event::RoleChanged {
-                    role: Role::PreCandidate,
-                    ..
-                }
+                Event::RoleChanged { role, .. } if *role == campaign_role
             )
         });
         let granted = round.filter_map(|it| match *it {
             Event::VoteCounted {
                 voter,
                 verdict: VoteVerdict::Granted,
-                pre: true,
-            } => Some(voter),
+                pre,
+            } if pre == is_pre_vote => Some(voter),
             _ => None,
         });
-        assert_eq!(Ids::from_iter(granted).len(), voters / 2 + 1);
+        Ids::from_iter(granted).len()
     }
 
     fn check_campaign(&self, candidate: NodeId, term: Term, pre: bool, votes: &Tally) {
