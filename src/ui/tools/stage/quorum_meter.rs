@@ -151,7 +151,8 @@ impl QuorumMeterProps {
             let x = left + i as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
             let member = tally.counted_voters.get(i);
             html! {
-                <g class="slot" transform={svg_translate(Point::new(x, centre.y))} data-filled={member.is_some().to_string()}>
+                <g class={classes!("slot", (i >= tally.quorum).then_some("after-quorum"))}
+                    transform={svg_translate(Point::new(x, centre.y))} data-filled={member.is_some().to_string()}>
                     if let Some(member) = member { <title>{self.names.member(*member)}</title> }
                     <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />
                     if member.is_some() && size.slot_diameter >= MIN_CHECKED_SLOT_PX {
