@@ -236,7 +236,7 @@ impl Page {
                     {self.view_table_if_shown(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
                     {self.view_input_panel(UiPart::Console, Page::view_console)}
                 </div>
-                <div class="lesson-say" data-plays={is_playing.to_string()}>
+                <div class={classes!("lesson-say", player.is_stepping().then_some("stepping"))} data-plays={is_playing.to_string()}>
                     // The status line would give away the answer to an open quiz question.
                     if state.is_asking(player) {
                         {lesson::view_question_prompt()}

@@ -22,8 +22,10 @@ pub(super) struct Pacing {
     /// The position at which playback pauses automatically.
     pub auto_pause_at: Option<Position>,
     pub fast_forward: Option<FastForward>,
-    /// The run generation and the position from which the last step found no next sentence.
-    pub no_next_sentence_at: Option<(u64, Position)>,
+    /// The run generation and the position after the last step by sentence.
+    pub stepped_to: Option<(u64, Position)>,
+    /// Whether that step went forward and found nothing.
+    pub found_no_next_sentence: bool,
 }
 
 impl Player {
@@ -72,17 +74,21 @@ impl Player {
         } else {
             step_to_previous_sentence(&mut self.session)
         };
-        self.pacing.no_next_sentence_at =
-            (forward && !has_moved).then(|| (self.run_generation(), self.session.position()));
+        self.pacing.stepped_to = Some((self.run_generation(), self.session.position()));
+        self.pacing.found_no_next_sentence = forward && !has_moved;
         has_moved
     }
 
     /// Returns whether the user has just tried to step past the last sentence.
     pub fn has_no_next_sentence(&self) -> bool {
+        self.is_stepping() && self.pacing.found_no_next_sentence
+    }
+
+    /// Returns whether the run is paused where a step by sentence has left it.
+    pub fn is_stepping(&self) -> bool {
         self.incident.is_none()
             && !self.playback.is_playing
-            && self.pacing.no_next_sentence_at
-                == Some((self.run_generation(), self.session.position()))
+            && self.pacing.stepped_to == Some((self.run_generation(), self.session.position()))
     }
 
     /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`, and returns the unused time.
