@@ -169,5 +169,6 @@ fn every_screen_steps_to_the_quorum_and_the_ok_and_then_says_that_no_step_follow
         } else {
             "No new sentence"
         });
+        assert!(!tab.dom().has_text(".page", "No more matching"), "{url}");
     }
 }

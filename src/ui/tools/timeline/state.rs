@@ -323,7 +323,9 @@ impl State {
                 .scene_mut()
                 .step(filter.unwrap_or(StepFilter::Message), forward)
         };
-        player.status = (!found).then(|| tr!("time.nowhere").to_owned());
+        // The status line reports that no sentence follows.
+        let is_reported = by_sentence && forward;
+        player.status = (!found && !is_reported).then(|| tr!("time.nowhere").to_owned());
     }
 
     fn undo(&mut self, player: &mut Player) {
