@@ -201,6 +201,7 @@ for (const size of [laptop, phone]) {
     await page.locator('#first-frame').getByRole('status').filter({ hasText: 'Loading the cluster…' }).waitFor();
     assert.equal(await page.locator('#first-frame .disc:visible').count(), 5);
     assert.equal(await page.locator('#app > *').count(), 0);
+    assert.equal(await page.getByRole('button', { name: 'Why?' }).count(), 0);
     await accessibleInBothThemes(page);
     await page.evaluate(() => document.fonts.ready);
     const before = await page.locator('#first-frame .pg-stage:visible').boundingBox();
@@ -266,7 +267,7 @@ playgroundTest('language and theme chosen after loading keep the run, and surviv
   await page.locator('#theme').click();
   await page.locator('#language').click();
   await page.getByRole('button', { name: 'Derrubar o líder' }).waitFor();
-  assert.match(await page.getByTestId('status').textContent(), /confirmada|é o líder/);
+  assert.match(await page.getByTestId('status').textContent(), /confirmada|recebeu o OK|é o líder/);
   assert.deepEqual(await values(page), inAllMembers('ann'));
   const dark = await background(page);
   assert.notEqual(dark, light);

@@ -69,6 +69,7 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
     };
     let now = player.session.now();
     let clock = format_duration(now.0);
+    let is_empty = player.session.end().time.0 == 0;
     html! {
         <>
             <label class="pg-rewind" title={tr!("playground.rewind")}>
@@ -81,7 +82,7 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
                     </svg>
                     <svg class="pg-marks" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true"><path d={marks} /></svg>
                     <input type="range" min="0" max={steps(100.0)} value={steps(track.percent_at(now))} data-us={now.0.to_string()} aria-valuetext={clock.clone()}
-                        aria-label={tr!("playground.rewind")} {oninput} />
+                        aria-label={tr!("playground.rewind")} aria-disabled={is_empty.then_some("true")} {oninput} />
                 </span>
             </label>
             <span class="pg-clock" title={tr!("play.time")}>{clock}</span>
