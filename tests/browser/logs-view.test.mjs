@@ -6,6 +6,7 @@ import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { advance, advanceUntil, installClock } from './clock.mjs';
 import { crashUnderLoad, newCluster } from './quorum.mjs';
+import { stepTo } from './steps.mjs';
 import { pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
@@ -53,20 +54,14 @@ pageTest('the small log drops its values to fit Figure 7', scenarios, async (pag
 
 pageTest('the arrow keys reach a rejection, whose note opens its checks, and a truncation', scenarios, async (page) => {
   await openFigure7(page);
-  const sentence = page.getByTestId('sentence');
-  const stepTo = async (text) => {
-    for (let before; !(before = await sentence.textContent()).includes(text);) {
-      await page.keyboard.press('ArrowRight');
-      await expect(sentence).not.toHaveText(before);
-    }
-  };
+  const pressArrow = () => page.keyboard.press('ArrowRight');
   const row = find(page, '.logrow[data-member="7"]');
-  await stepTo('S7 rejects');
+  await stepTo(page, 'S7 rejects', pressArrow);
   await expect(row.locator('[data-compared="10"][data-ok=false]')).toBeVisible();
   await expect(row.locator('[data-next="11"]')).toBeVisible();
   await row.getByRole('button', { name: 'rejects' }).press('Enter');
   await expect(find(page, '.detail-card [data-outcome=failed]')).toContainText('entry 10: term 3 ≠ 6');
-  await stepTo('S7 discards');
+  await stepTo(page, 'S7 discards', pressArrow);
   await expect(all(page, '.detail-card')).toHaveCount(0);
   await expect(row.locator('.deleted .cell-term')).toHaveText([...'22233333']);
 });

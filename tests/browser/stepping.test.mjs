@@ -1,6 +1,7 @@
 // Step, and the Why? of a request, in a browser. The stops themselves are tested in crates/presentation/view/src/narrator.
 
 import { tools } from '../../scripts/tools.mjs';
+import { stepTo } from './steps.mjs';
 import { pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
@@ -10,15 +11,6 @@ const address = '?playground&play=no';
 
 async function press(page, ...names) {
   for (const name of names) await page.locator(`#app [data-press=${name}]`).click();
-}
-
-/** Steps until the status line contains `text`. Each step has to change the sentence. */
-async function stepTo(page, text) {
-  const status = page.locator('#app').getByTestId('status');
-  for (let before; !(before = await status.textContent()).includes(text);) {
-    await press(page, 'step-forward');
-    await expect(status).not.toHaveText(before);
-  }
 }
 
 for (const [width, height] of [[1280, 720], [390, 664]]) {
@@ -32,6 +24,8 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
     }
     await press(page, 'step-forward');
     await expect(response).toContainText('OK');
+    await expect(ticks.nth(2).locator('circle')).toHaveCSS('fill-opacity', '1');
+    await expect(ticks.nth(3).locator('circle')).not.toHaveCSS('fill-opacity', '1');
     await press(page, 'step-back');
     await expect(ticks).toHaveCount(3);
   });
@@ -54,4 +48,20 @@ pageTest('each request has its own Why?', { address }, async (page) => {
     await expect(page.getByTestId('why-question')).toHaveText(question);
     await page.locator('#lesson-why-close').click();
   }
+});
+
+pageTest('the rewind slider is disabled until time has passed', { address: `${address}&paper` }, async (page) => {
+  const slider = page.getByRole('slider', { name: 'Rewind' });
+  await expect(slider).toBeDisabled();
+  await press(page, 'step-forward');
+  await expect(slider).toBeEnabled();
+});
+
+pageTest('a lesson on a phone shows the sentence of each step, and its Step button stays in place', { width: 390, height: 664, address: '?lesson=keys&step=4' }, async (page) => {
+  const [sentence, button] = [page.locator('#app').getByTestId('sentence'), page.locator('#app [data-press=step-forward]')];
+  await expect(sentence).toBeHidden();
+  const before = await button.boundingBox();
+  await press(page, 'write-a', 'step-forward');
+  await expect(sentence).toBeInViewport({ ratio: 1 });
+  expect(await button.boundingBox()).toEqual(before);
 });
