@@ -25,7 +25,7 @@ const FRAME_MS = 50;
 const REST_MS = 800;
 const FRAMES = (DURATION_MS - REST_MS) / FRAME_MS + 1;
 /** The speed of the recording, relative to the page. */
-const SPEED = 1.7;
+const SPEED = 1.9;
 const WINDOW = { width: 1160, height: 660, deviceScaleFactor: 1.25 };
 
 /**
