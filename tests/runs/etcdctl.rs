@@ -80,6 +80,7 @@ fn etcdctl_api_causes_a_warning_only_with_3_6() {
     let line = "ETCDCTL_API=3 ETCDCTL_DIAL_TIMEOUT=1s etcdctl get a\n";
     let printed = run_raw(&format!("@etcd 3.6\n{line}"));
     assert!(printed.contains(warning), "{printed}");
+    assert!(printed.contains("this warning is harmless"), "{printed}");
     assert_eq!(printed.matches("unrecognized").count(), 1, "{printed}");
     assert!(!run_raw(line).contains("unrecognized"));
     // `version` creates no client, so it doesn't read the environment.

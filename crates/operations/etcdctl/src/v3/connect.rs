@@ -161,6 +161,9 @@ fn warn_of_unused_variables(call: &mut Invocation) {
             call.out.eprintln(&format!(
                 r#"{{"level":"warn","caller":"flags/flag.go","msg":"unrecognized environment variable","environment-variable":{variable}}}"#
             ));
+            if name == "ETCDCTL_API" && value == "3" {
+                call.out.hint("this warning is harmless: since 3.6, etcdctl always uses API 3. To avoid it, don't set ETCDCTL_API.");
+            }
         }
     }
 }
