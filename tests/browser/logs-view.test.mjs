@@ -156,3 +156,29 @@ pageTest('an embedded playground without a first frame says that it is loading',
   await isThere(page);
   await expect(page.locator('#loading-text')).toHaveCount(0);
 });
+
+for (const size of [laptop, phone]) {
+  pageTest(`a click shows each panel of Figure 8, and keeps the focus, ${size.width} px wide`, { ...scenarios, ...size }, async (page) => {
+    await find(page, '.scenario[data-scenario=figure-8]').click();
+    for (const [name, terms] of [['(c)', '1241212113'], ['(e)', '124124124113'], ['(d)', '1313131313']]) {
+      const panel = page.getByRole('button', { name, exact: true });
+      await panel.click();
+      await expect(all(page, '.logs-view .logrow .cell-term')).toHaveText([...terms]);
+      await expect(find(page, '.logs-caption')).toContainText(name);
+      await expect(panel).toBeFocused();
+    }
+  });
+}
+
+pageTest('Figure 7 keeps its captions and notes in a link and in a narrow embed', scenarios, async (page) => {
+  await openFigure7(page);
+  await find(page, '#share').click();
+  const { hash } = new URL(await find(page, '#share-link').inputValue());
+  await page.setViewportSize({ width: 688, height: 500 });
+  for (const route of ['workbench', 'show=', 'playground']) {
+    await visit(page, `?${route}&view=logs&play=no${hash}`);
+    await expect(find(page, '.logs-caption')).toContainText('The seven logs now match the figure');
+  }
+  await expect(find(page, '.row-note')).toBeVisible();
+  await expect(find(page, '.logrow[data-member="7"] .cell[data-index="11"]')).toBeInViewport({ ratio: 0.99 });
+});

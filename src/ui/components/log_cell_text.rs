@@ -1,6 +1,7 @@
 //! The text, state name and ARIA label of a cell (one entry) in the Raft log view.
 
 use crate::cluster::kubernetes::is_lease_key;
+use crate::view::replication::Abbreviations;
 use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, tr, tr_with};
 use yew::prelude::*;
@@ -8,14 +9,22 @@ use yew::prelude::*;
 /// The label that a [`LogCell`] has for the no-op entry that starts a term.
 const RAW_NO_OP_LABEL: &str = "∅";
 
-pub fn cell_text(cell: &LogCell) -> String {
+pub fn cell_text(cell: &LogCell, abbreviations: &Abbreviations) -> String {
     let text = match cell.state {
         CellState::Snapshot => tr!("log.snap"),
         CellState::Missing => "",
         // The entry is not yet persisted, so a crash would lose it.
         CellState::Unsynced => "…",
         _ if cell.label == RAW_NO_OP_LABEL => tr!("value.no-op"),
-        _ => shorten_label(&cell.label),
+        // A Kubernetes Lease renewal is a dot, so that other writes stand out.
+        _ if cell
+            .label
+            .split_once('=')
+            .is_some_and(|it| is_lease_key(it.0.as_bytes())) =>
+        {
+            "·"
+        }
+        _ => abbreviations.get(&cell.label),
     };
     text.to_owned()
 }
@@ -33,16 +42,6 @@ pub fn view_cell_content(cell: &LogCell, text: String) -> Html {
 /// Returns the `data-state` attribute of a log cell, for CSS and tests.
 pub fn cell_state_attribute(state: CellState) -> &'static str {
     state_attribute_and_label(state).0
-}
-
-/// Shortens a log entry's label to fit a cell. A long `key=value` becomes `value`, so that writes to the same key still
-/// look different. A Kubernetes Lease renewal becomes a dot, so that other writes stand out.
-fn shorten_label(label: &str) -> &str {
-    match label.split_once('=') {
-        Some((key, _)) if is_lease_key(key.as_bytes()) => "·",
-        Some((_, value)) if label.len() > 8 && !value.is_empty() => value,
-        _ => label,
-    }
 }
 
 pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {

@@ -148,6 +148,7 @@ chunk! { controls with the tools of Chunk::Controls {
 
 chunk! { logs {
     fn view(page: &Page, has_question: bool) -> Html { page.view_logs(has_question) }
+    fn figure_caption(player: &Player) -> Option<&'static str> { crate::view::scenarios::figure_caption(&player.session) }
     fn view_still(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
         tools::log::enlarged::view_still(state, player, size, has_question)
     }

@@ -34,11 +34,18 @@ impl EmbedRoute {
             </>
         };
         let editor = &page.tools.log_editor;
-        let has_caption = editor.owns_run(player) && page.shows_logs_view();
+        let is_exercise = editor.owns_run(player) && page.shows_logs_view();
+        let caption = if is_exercise {
+            editor.caption.as_deref()
+        } else {
+            page.figure_caption()
+        };
+        let has_caption = is_exercise || caption.is_some();
         let stage = html! {
             <div class={classes!("stagewrap", has_caption.then_some("with-caption"))}>
                 {page.view_logs_or(|| page.view_stage())}
-                if has_caption { <p class="logs-caption">{editor.caption.clone()}</p>{page.view_edit_logs_button()} }
+                if has_caption { <p class="logs-caption">{caption}</p> }
+                if is_exercise { {page.view_edit_logs_button()} }
             </div>
         };
         let open = button(

@@ -33,6 +33,12 @@ impl Page {
         log::enlarged::view(&self.tools.log, &self.player, open_member, has_question)
     }
 
+    /// Returns the caption of the figure from the Raft paper that the *Logs* view shows, if any.
+    pub(super) fn figure_caption(&self) -> Option<&'static str> {
+        (self.shows_logs_view() && Chunk::Logs.is_loaded())
+            .then(|| chunks::logs::figure_caption(&self.player))?
+    }
+
     pub(super) fn view_edit_logs_button(&self) -> Html {
         html! { <button type="button" class="btn" id="edit-logs" onclick={on_click(log_editor::Message::Open)}>{tr!("given.title")}</button> }
     }

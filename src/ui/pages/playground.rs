@@ -286,6 +286,7 @@ impl Page {
                     {client::view_cards(&self.tools.client, player, suggested)}
                     if self.shows_logs_view() { <button type="button" class="btn" id="show-ring" onclick={on_click(Navigation::CloseView(ViewId::Logs))}>{tr!("logs.shrink")}</button> }
                     {stage}
+                    if let Some(caption) = self.figure_caption() { <p class="logs-caption">{caption}</p> }
                 </div>
                 {playground::view_status_line(player, &self.announcement)}
                 {playground::view_playback_bar(state, player, suggested, share.unwrap_or_default())}

@@ -6,6 +6,7 @@ use crate::ui::components::chart::Gesture;
 use crate::ui::player::{Playback, Tool as _};
 use crate::ui::router::RouteId;
 use crate::view::incident::IncidentPlayback;
+use crate::view::narrator::EntryNaming;
 
 impl Page {
     pub fn is_on(&self, route: RouteId) -> bool {
@@ -18,7 +19,10 @@ impl Page {
 
     /// Passes the route's policy to the tools.
     pub(super) fn apply_policy(&mut self) {
-        let policy = self.route.policy(self);
+        let mut policy = self.route.policy(self);
+        if self.shows_logs_view() {
+            policy.entry_naming = EntryNaming::Index;
+        }
         if std::mem::replace(&mut self.player.policy, policy).clients != policy.clients {
             self.tools.client.start(&self.player);
         }

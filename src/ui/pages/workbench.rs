@@ -10,7 +10,8 @@ use crate::ui::router::RouteId;
 use crate::ui::scheduler::Slot;
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{
-    image_export, inspector, log, sequence, settings, share, stage, timeline, vitals, what_if,
+    image_export, inspector, log, scenarios, sequence, settings, share, stage, timeline, vitals,
+    what_if,
 };
 use crate::words::tr;
 use yew::prelude::*;
@@ -140,7 +141,11 @@ impl Page {
                     ViewId::SideBySide => self.view_compared_stages(),
                     _ => self.view_logs_or(|| self.view_stage()),
                 }}
-                if self.shows_logs_view() { <p class="logs-caption">{self.logs_caption()}</p>{self.view_edit_logs_button()} }
+                if self.shows_logs_view() {
+                    <p class="logs-caption">{self.logs_caption()}</p>
+                    {self.view_edit_logs_button()}
+                    {scenarios::view_panel_buttons(&self.tools.scenarios)}
+                }
                 if shown == ViewId::Stage {
                     <button type="button" class="btn ghost ask-marks"
                         onclick={on_click(Navigation::ToggleView(ViewId::Help))}>{tr!("marks.title")}</button>
@@ -155,6 +160,7 @@ impl Page {
             .tools
             .scenarios
             .current_caption()
+            .or_else(|| self.figure_caption())
             .filter(|_| !self.layout.is_open(ViewId::Scenarios));
         caption.or(self.tools.log_editor.caption.as_deref()).or(self
             .player

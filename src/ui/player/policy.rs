@@ -2,6 +2,7 @@
 
 use crate::cluster::ClientId;
 use crate::ui::storage::RunSlot;
+use crate::view::narrator::EntryNaming;
 use crate::view::playground::CLIENT_IDS;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,6 +25,8 @@ pub struct Policy {
     pub shows_log_values: bool,
     /// Whether the stage shows the errors of actions. Otherwise the status line does.
     pub shows_errors_on_stage: bool,
+    /// The way in which the narrator names entries. It follows the view on the stage, on every route.
+    pub entry_naming: EntryNaming,
 }
 
 impl Default for Policy {
@@ -40,6 +43,7 @@ impl Default for Policy {
             has_timeline: true,
             shows_log_values: false,
             shows_errors_on_stage: true,
+            entry_naming: EntryNaming::Value,
         }
     }
 }
@@ -109,7 +113,7 @@ pub struct StageStyle {
     pub meters_single_member: bool,
     /// Whether the Kubernetes demo leaves no room for controls.
     pub has_compact_kubernetes: bool,
-    /// Whether every message has its label. Otherwise labels take turns where they would overlap.
+    /// Whether moving messages keep their labels unless they crowd. Otherwise labels take turns where they would overlap.
     pub labels_all_messages: bool,
 }
 

@@ -4,7 +4,7 @@ use super::{Highlights, Player, RefreshFrequency, SharedFrame};
 use crate::ui::scheduler::Shared;
 use crate::view::commands::CommandTarget;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
-use crate::view::narrator::{Narration, narrate};
+use crate::view::narrator::{Narration, narrate_with};
 use crate::view::playground;
 use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
 use crate::view::stage::LookAhead;
@@ -131,7 +131,7 @@ impl Player {
             || self.policy.has_inspector_commands
                 && matches!(self.selection().target, CommandTarget::Message(_));
         let labelling = ValueLabeller::new(key, is_about_messages);
-        self.models.narration = narrate(session);
+        self.models.narration = narrate_with(session, self.policy.entry_naming);
         let mut frame = labelling.build_narrated_frame(session, &self.models.narration);
         let mut state = ReplicationView::new(session, key, &mut self.models.replication_cache);
         if self.policy.shows_log_values {

@@ -97,6 +97,75 @@ fn figure_7_from_an_earlier_release_plays_without_todays_captions() {
 }
 
 #[test]
+fn stored_figure_8_of_release_551ebc13_plays_without_captions() {
+    const RECORDING: &str = "Ay2NvUoDQRSF99w7s7nOsnARAjKiSGy2CYxdakurfYW8gBFd8aeSBUGwMaDgE1iktlAQghbW1ja-gJLGB8jsZrtTnO_7Ctlc3yqSkNTIDyeTo-G4Gp5U4-PqinBD6R0lxT_C2-2uFBthZ_T0STzjhEpSyXSxgBclj_MB9kS29X7OJfoy0PcZ7-fOOAI565iNdfEJj4v2mev0mQJ6Qvp4ehB1th91vzVFiB2sS50BsWkg63HZQqnOHxBsT7CCRqASImv6MqWmmunfdScwncCKOP155SaVdpSNNRFpqTgy_aqjSsXrxzevemextwRCLndR";
+    let saved = crate::timeline::Saved::from_text(RECORDING).unwrap();
+    let mut old = open("figure-8");
+    assert!(reloaded(&old).tools.scenarios.is_scenario_open());
+    old.player.session = saved.replay().unwrap();
+    old.player.session.go_live();
+    let page = reloaded(&old);
+    assert_eq!(
+        page.player.session.trace_hash(),
+        old.player.session.trace_hash()
+    );
+    assert_eq!(terms(&page), "135 135 135 135 135");
+    assert_eq!(page.text(".logs-caption"), "Basic Raft (Figure 2)");
+    assert_eq!(page.figure_caption(), None);
+    assert!(!page.tools.scenarios.is_scenario_open() && !page.dom().has(".figure-panels"));
+}
+
+/// Returns the terms in the five rows of the *Logs* view, from the top.
+fn terms(page: &Page) -> String {
+    let dom = page.dom();
+    [1, 2, 3, 4, 5]
+        .map(|row| {
+            dom.texts(&format!(".logrow:nth-child({row}) .cell-term"))
+                .concat()
+        })
+        .join(" ")
+}
+
+#[test]
+fn each_panel_of_figure_8_is_one_click_from_any_other() {
+    let panels = [
+        ("(a)", "12 12 1 1 1"),
+        ("(b)", "12 12 1 1 13"),
+        ("(c)", "124 12 12 1 13"),
+        ("(d)", "13 13 13 13 13"),
+        ("(e)", "124 124 124 1 13"),
+    ];
+    let mut page = open("figure-8");
+    for (from, _) in panels {
+        for (label, logs) in panels {
+            page.send(scenarios::Message::ShowPanel(from));
+            page.player
+                .session
+                .act(crate::cluster::Action::Heal)
+                .unwrap();
+            page.send(scenarios::Message::ShowPanel(label));
+            assert_eq!(terms(&page), logs, "{from} to {label}");
+            assert_eq!(page.text(".figure-panels [aria-current]"), label);
+            assert!(page.figure_caption().unwrap().starts_with(label));
+        }
+    }
+    assert!(!open("figure-7").dom().has(".figure-panels"));
+}
+
+#[test]
+fn narrator_names_an_entry_as_the_view_shows_it() {
+    let mut page = open("figure-8");
+    page.send(scenarios::Message::ShowPanel("(b)"));
+    assert_contains(&page.text(SENTENCE), "entry 2 (term 3)");
+    page.send(scenarios::Message::ShowPanel("(c)"));
+    assert_contains(&page.text(SENTENCE), "Entry 2 is from term 2");
+    page.send(Navigation::ExplainStatusLine);
+    assert!(!page.text(".inspector h2").contains("y = 1"));
+    page.send(Navigation::OpenView(ViewId::Stage));
+    assert_contains(&page.text(SENTENCE), "y = 1 is from term 2");
+}
+
+#[test]
 fn ring_returns_only_while_the_user_chooses_sides() {
     let mut page = open("figure-7");
     page.send(Navigation::ChooseSides);

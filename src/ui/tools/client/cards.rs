@@ -7,13 +7,15 @@ use crate::ui::components::{on_click, status_color_class};
 use crate::ui::player::{Permission, Player};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::playground::{CLIENT_IDS, ClientCard, RequestView, TourHighlight};
-use crate::view::replication::truncate;
+use crate::view::replication::{truncate, truncate_command};
 use crate::view::request_form::RequestRow;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The maximum width of a key or a value on a card, in monospace columns.
 const MAX_TEXT_WIDTH: usize = 12;
+/// The same for a whole request.
+const MAX_SUBJECT_WIDTH: usize = 20;
 
 pub fn view_short_list(state: &State, player: &Player) -> Html {
     view_request_list(
@@ -105,7 +107,7 @@ impl ClientCardProps {
         };
         Some(html! {
             <>
-                <span><bdi title={subject.clone()}>{truncate(&subject, 2 * MAX_TEXT_WIDTH)}</bdi>{": "}</span>
+                <span><bdi title={subject.clone()}>{truncate_command(&subject, MAX_SUBJECT_WIDTH)}</bdi>{": "}</span>
                 <span>
                     <bdi>{response}</bdi>
                     if request.as_read().is_some_and(|it| it.is_stale()) { {" · "}{tr!("value.stale")} }

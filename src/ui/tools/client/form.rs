@@ -8,7 +8,7 @@ use crate::ui::player::{Control, Navigation, Permission, Player, dispatcher};
 use crate::ui::scheduler::Memo;
 use crate::view::RoleView;
 use crate::view::playground::{ClientCard, ClientCommand, KEY, TourHighlight};
-use crate::view::replication::{truncate, truncate_key};
+use crate::view::replication::{Abbreviations, truncate, truncate_key};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
@@ -65,11 +65,20 @@ impl Memo for ClientForm {
             truncate_key(self.key.trim(), MAX_TEXT_WIDTH),
             truncate(&self.value, MAX_TEXT_WIDTH),
         );
-        // A small card has no key field, so its button names any other key.
+        // A small card has no key field, so its button names any other key if that fits.
         let value = if key == KEY {
             value
         } else {
             format!("{key}={value}")
+        };
+        let short = Abbreviations::of_entries(&mut [&value[..]].into_iter(), MAX_TEXT_WIDTH)
+            .get(&value)
+            .to_owned();
+        // An accessible name has to contain the visible text.
+        let (short, value) = if key == KEY || short == value {
+            (value.clone(), value)
+        } else {
+            (short.clone(), format!("{short} ({value})"))
         };
         let label = |with_client, plain| match self.letter {
             Some(letter) => tr_with(
@@ -87,7 +96,7 @@ impl Memo for ClientForm {
                     disabled={!self.may_send} onclick={on_click(Navigation::Press(Control::Send(id, command)))}>{content}</button>
             }
         };
-        let write = html! { <>{tr!("playground.write")}if self.letter.is_some() { {" "}<span class="pg-value">{value.clone()}</span> }</> };
+        let write = html! { <>{tr!("playground.write")}if self.letter.is_some() { {" "}<span class="pg-value">{short}</span> }</> };
         let more = label(key!("playground.menu-label"), key!("write.more"));
         let onchange = dispatcher().reform(move |event: Event| {
             Message::SetEndpoint(id, NodeId(input_value(&event).parse().unwrap_or(1)))

@@ -7,7 +7,7 @@ use crate::ui::player::{Navigation, Permission, Player, PlayerMessage, WhyPlacem
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
 use crate::view::inspector::why::Topic;
 use crate::view::playground::Response;
-use crate::view::replication::truncate;
+use crate::view::replication::{truncate, truncate_key};
 use crate::view::request_form::RequestRow;
 use crate::view::{Names, names};
 use crate::words::tr;
@@ -15,6 +15,8 @@ use yew::prelude::*;
 
 /// The maximum width of a read's result, in monospace columns.
 const MAX_RESULT_WIDTH: usize = 18;
+/// The maximum width of a written key, which has to leave room for the value.
+const MAX_KEY_WIDTH: usize = 14;
 /// The largest number of voters whose dots fit on one line.
 const MAX_VOTER_DOTS: usize = 9;
 
@@ -61,7 +63,9 @@ impl Memo for RequestRowProps {
         let (write, read, (state, tone)) = (row.write(), row.read(), row.state());
         // Isolating the key keeps a right-to-left key and value in their order.
         let text = match row.assignment.clone() {
-            Some((key, value)) => html! { <><bdi>{key}</bdi>{" = "}<bdi>{value}</bdi></> },
+            Some((key, value)) => {
+                html! { <><bdi>{truncate_key(&key, MAX_KEY_WIDTH)}</bdi>{" = "}<bdi>{value}</bdi></> }
+            }
             None => row.command.clone().into(),
         };
         let source = tr!(

@@ -8,6 +8,7 @@ use crate::ui::components::{
 };
 use crate::view::LogCell;
 use crate::view::knowledge::{Knowledge, Peer};
+use crate::view::replication::Abbreviations;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -51,11 +52,16 @@ pub fn view_own_state(state: &State, can_seek: bool) -> Html {
 }
 
 fn view_own_log(known: &Knowledge, me: &Peer) -> Html {
+    const MAX_LABEL_WIDTH: usize = 8;
+    let abbreviations = Abbreviations::of_entries(
+        &mut known.log.iter().map(|it| &it.1.label[..]),
+        MAX_LABEL_WIDTH,
+    );
     let entry = |(index, cell): &(Index, LogCell)| {
         html! {
             <span class="entry" style={term_style(cell.term)} role="img" aria-label={cell_aria_label(index.0, cell)}>
                 <span class="index">{index.to_string()}</span>
-                <span class="cell" data-state={cell_state_attribute(cell.state)}>{view_cell_content(cell, cell_text(cell))}</span>
+                <span class="cell" data-state={cell_state_attribute(cell.state)}>{view_cell_content(cell, cell_text(cell, &abbreviations))}</span>
             </span>
         }
     };

@@ -11,8 +11,10 @@ use crate::ui::components::on_click;
 use crate::ui::player::{Navigation, Player, ViewId, WhyQuery};
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
 use crate::view::log_columns::common_prefix_len;
+use crate::view::replication::Abbreviations;
 use crate::view::{CellState, LogRow, MemberView};
 use crate::words::tr;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -289,6 +291,7 @@ impl LogMatrix {
             // Clamped, so that a change beyond the last column doesn't re-render the header.
             last_certain_index: props.last_certain_index.min(props.index_range.1),
         };
+        let abbreviations = Rc::new(abbreviate_labels(props, columns));
         let rows = props.rows.iter().zip(props.members.iter());
         let rows = rows.map(|(row, member)| {
             let row_props = LogRowProps {
@@ -297,6 +300,7 @@ impl LogMatrix {
                 term: member.term,
                 role: member.role,
                 first_index: first,
+                abbreviations: abbreviations.clone(),
                 columns: columns.clone(),
                 is_selected: props.selected_member == row.member,
                 explained_index: props.explained_index,
@@ -316,6 +320,23 @@ impl LogMatrix {
             </div>
         }
     }
+}
+
+/// Shortens the labels of the rendered cells to the width that their terms leave.
+fn abbreviate_labels(props: &LogMatrixProps, columns: &MatrixColumns) -> Abbreviations {
+    let shown = columns
+        .rendered
+        .iter()
+        .filter(|it| columns.has_values && !it.is_collapsed);
+    let offsets = shown.map(|it| (it.first - props.index_range.0.0) as usize);
+    let cells = offsets.flat_map(|at| props.rows.iter().map(move |row| &row.cells[at]));
+    let term_digits = cells.clone().map(|it| it.term.0).fold(1, u64::max).ilog10() + 1;
+    let width = f64::from(columns.column_width.saturating_sub(13 + 8 * term_digits));
+    let char_width = if props.shows_values { 6.2 } else { 6.6 };
+    Abbreviations::of_entries(
+        &mut cells.map(|it| &it.label[..]),
+        ((width / char_width) as usize).max(5),
+    )
 }
 
 /// Props of the log matrix's header row, which shows the log indexes.

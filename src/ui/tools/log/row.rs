@@ -7,8 +7,10 @@ use crate::ui::components::{
 };
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::log_columns::Column;
+use crate::view::replication::Abbreviations;
 use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::tr;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The length above which a value gets a smaller font, so that an entry such as `age=ann` fits into its cell.
@@ -23,12 +25,13 @@ pub struct LogRowProps {
     /// The log index of the first of `row`'s cells.
     pub first_index: u64,
     pub columns: MatrixColumns,
+    pub abbreviations: Rc<Abbreviations>,
     pub is_selected: bool,
     /// The index of the log entry whose *Why?* explanation is open.
     pub explained_index: Option<Index>,
     /// The log entries that the lesson highlights, by index and term. A term of `None` matches any term.
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
-    /// Whether the cells are labelled with the values that clients wrote. Such labels are rendered verbatim.
+    /// Whether the cells are labelled with the values that clients wrote.
     pub shows_values: bool,
     /// The indexes of the entries that were just overwritten.
     pub overwritten_indexes: Vec<Index>,
@@ -73,9 +76,9 @@ impl LogRowProps {
         let text = if !self.columns.has_values {
             String::new()
         } else if has_value {
-            cell.label.clone()
+            self.abbreviations.get(&cell.label).to_owned()
         } else {
-            cell_text(cell)
+            cell_text(cell, &self.abbreviations)
         };
         let label = if is_overwritten {
             tr!(
@@ -84,8 +87,8 @@ impl LogRowProps {
                 term = cell.term,
                 label = cell.label
             )
-        } else if text != cell.label && !text.is_empty() && cell.label.ends_with(&text) {
-            // An accessible name has to contain the visible text, which leaves out the key.
+        } else if text != cell.label && text == self.abbreviations.get(&cell.label) {
+            // An accessible name has to contain the visible text, which is abbreviated.
             cell_aria_label(
                 index,
                 &LogCell {

@@ -4,13 +4,15 @@ mod page;
 #[cfg(test)]
 mod tests;
 
+pub use page::view_panel_buttons;
+
 use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
 use crate::ui::browser::media_matches;
 use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId};
 use crate::view::scenarios::{
-    PaperOpening, ScriptProgress, ScriptTimeline, load_recording, script_progress, script_timeline,
-    translate_comment,
+    PaperOpening, ScriptProgress, ScriptTimeline, find_panel, follows_script, load_recording,
+    script_progress, script_timeline,
 };
 use crate::words::tr;
 use yew::Html;
@@ -22,6 +24,8 @@ const NO_ROOM_FOR_FIGURE_QUERY: &str = "(width < 100em)";
 pub enum Message {
     Open(&'static Scenario),
     ShowList,
+    /// Shows the panel of Figure 8 with this label, and opens the other ending if necessary.
+    ShowPanel(&'static str),
     /// Switches to the history branch that holds the scenario's scripted run, seeks to the given position, and pauses.
     Seek(Position),
     /// Plays up to the next script step, or the script's end. If sent again during that playback, jumps straight there.
@@ -90,6 +94,7 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Open(scenario) => self.open_scenario(scenario, player),
+            Message::ShowPanel(label) => self.show_panel(label, player),
             Message::ShowList => {
                 self.shows_list = true;
                 player.emit(Effect::Focus(".scenario[aria-current], .scenario"));
@@ -146,13 +151,9 @@ impl State {
     /// Returns the script's comment at the playhead, unless the user has left the scripted run.
     pub fn current_caption(&self) -> Option<&'static str> {
         let active = self.active.as_ref().filter(|it| !it.progress.is_own)?;
-        let steps = active.script_steps().steps;
-        let current = steps.get(active.progress.done).or(steps.last())?;
-        let lines = active.scenario.script.lines().zip(1..=current.line);
-        let (english, line) = lines
-            .filter_map(|(text, line)| Some((text.strip_prefix("# ")?, line)))
-            .last()?;
-        Some(translate_comment(active.scenario, line, english))
+        active
+            .script_steps()
+            .caption(active.scenario, active.progress.done)
     }
 
     fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {
@@ -177,6 +178,26 @@ impl State {
             player.emit(Navigation::CloseView(ViewId::Scenarios));
         }
         player.emit(Effect::Focus("#scenario-next, [data-press=step-forward]"));
+    }
+
+    fn show_panel(&mut self, label: &str, player: &mut Player) {
+        let Some(active) = &self.active else { return };
+        let Some((scenario, position)) = find_panel(active.scenario, label) else {
+            return;
+        };
+        if scenario == active.scenario && player.session.switch_branch(active.branch).is_ok() {
+            return seek_and_pause(player, position);
+        }
+        match load_recording(scenario) {
+            Ok((mut session, _)) => {
+                session.seek_position(position);
+                self.pending_scenario =
+                    Some(ActiveScenario::new(scenario, session.current_branch()));
+                player.emit(Effect::ReplaceSession(Box::new(session), false));
+                player.emit(Effect::SetStageView(ViewId::Logs));
+            }
+            Err(error) => player.emit(Effect::ShowOpenError(error)),
+        }
     }
 
     fn move_to_step(
@@ -217,15 +238,18 @@ impl State {
     /// Reactivates a saved scenario after its run has been restored into `player`.
     pub fn restore(&mut self, saved: SavedScenario, player: &mut Player) {
         let opening = PaperOpening::of(saved.scenario);
-        // Earlier releases recorded these scenarios without the preset. Such a run plays, but today's script isn't its own.
-        if opening.is_some() && !player.session.world().uses_paper_preset() {
-            return;
-        }
-        select_view(opening, player);
+        select_view(
+            opening.filter(|_| player.session.world().uses_paper_preset()),
+            player,
+        );
         let branch = saved.branch_number.checked_sub(1);
         let branch = branch.and_then(|index| player.session.branches().nth(index));
         // No branch has this id, so a deleted branch is never the current one.
         let branch = branch.map_or(BranchId(u32::MAX), |branch| branch.id);
+        // Earlier releases had other scripts for these scenarios. Such a run plays, but today's captions aren't its own.
+        if opening.is_some() && !follows_script(saved.scenario, &player.session, branch) {
+            return;
+        }
         self.active = Some(ActiveScenario::new(saved.scenario, branch));
         self.shows_list = saved.shows_list;
     }

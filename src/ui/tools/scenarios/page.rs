@@ -6,7 +6,9 @@ use crate::ui::browser::{reveal_in_container, static_pages_url};
 use crate::ui::components::{button, on_click};
 use crate::view::lesson::faq_url;
 use crate::view::names::format_seconds;
-use crate::view::scenarios::{ScriptProgress, Step, listed_groups, translate_comment};
+use crate::view::scenarios::{
+    FIGURE_8_PANELS, ScriptProgress, Step, is_figure_8, listed_groups, translate_comment,
+};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -15,6 +17,21 @@ pub fn view(state: &State) -> Html {
         Some(active) if !state.shows_list => active.view(),
         _ => view_list(),
     }
+}
+
+/// Renders a button for each panel of Figure 8, if that is the open scenario.
+pub fn view_panel_buttons(state: &State) -> Option<Html> {
+    state
+        .active
+        .as_ref()
+        .filter(|it| is_figure_8(it.scenario))?;
+    let caption = state.current_caption().unwrap_or_default();
+    let buttons = FIGURE_8_PANELS.map(|label| html! {
+        <button type="button" class="btn" aria-current={caption.starts_with(label).then_some("step")} onclick={on_click(Message::ShowPanel(label))}>{label}</button>
+    });
+    Some(
+        html! { <div class="figure-panels" role="group" aria-label={tr!("scenario.panels")}>{for buttons}</div> },
+    )
 }
 
 fn view_list() -> Html {

@@ -27,6 +27,7 @@ use crate::member_names::Names;
 use crate::members::{is_running_unpaused, last_index, term_of};
 use crate::replication::{PartitionSide, ReplicationView};
 use notes::{Note, Notes};
+use quorum_base::SharedSort;
 use quorum_cluster::Member;
 use quorum_raft::{Index, NodeId};
 use quorum_timeline::Session;
@@ -85,8 +86,16 @@ pub struct Row {
 impl LogsView {
     pub fn new(session: &Session, replication: &ReplicationView, viewport: &Viewport) -> LogsView {
         let (world, notes) = (session.world(), Notes::new(session));
-        let (members, names): (Vec<&Member>, _) =
+        let (mut members, names): (Vec<&Member>, _) =
             (world.visible_members().collect(), Names::from_world(world));
+        // The rows of a side stay together, below its heading.
+        members.shared_sort_by_key(|it| {
+            replication.partition_sides[replication.side_index(it.id())?]
+                .members
+                .iter()
+                .min()
+                .copied()
+        });
         let mut rows = annotated_rows(&members, &notes, replication, &names, viewport.hides_notes);
         let last = members.iter().map(|it| last_index(it).0).max().unwrap_or(0);
         let deleted = replication.overwritten.iter().map(|it| it.index.0);
@@ -207,7 +216,7 @@ fn annotated_rows(
     rows
 }
 
-/// Names a side and its running members, because its rows may not be adjacent.
+/// Names a side and its running members, which are those that it counts.
 fn side_label(
     side: &PartitionSide,
     members: &[&Member],

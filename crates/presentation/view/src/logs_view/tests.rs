@@ -190,13 +190,14 @@ fn steps_of_figure_8_show_all_five_pictures() {
         Some("Majority: 3 of 5 (S1, S2, S3)")
     );
     assert_eq!(terms(&replicated), "12 12 12 1 13");
+    assert_eq!(terms(&step_until(session, 1, "entry 3:")), "124 12 12 1 13");
     assert_eq!(
-        terms(&step_until(session, 1, "overwrites entry 2")),
+        terms(&step_until(session, 1, "deletes 2–3, appends 2")),
         "13 13 13 13 13"
     );
 
     let session = &mut open("figure-8e");
-    assert_eq!(draw(session, &laptop()).rows, replicated.rows);
+    assert_eq!(terms(&draw(session, &laptop())), "124 12 12 1 13");
     assert_eq!(
         terms(&step_until(session, 1, "✓ committed up to 3")),
         "124 124 124 1 13"
@@ -332,4 +333,51 @@ fn large_cluster_with_a_long_log_yields_only_what_is_on_screen() {
     let view = draw(&session, &viewport);
     assert!(view.rows.len() <= 13 && view.rows.last().unwrap().member == NodeId(25));
     assert!((145..=155).all(|it| shows(&view, it)));
+}
+
+#[test]
+fn heading_of_a_side_stands_over_all_its_rows() {
+    let session = &mut open("figure-8");
+    let groups = vec![
+        vec![NodeId(1), NodeId(3), NodeId(5)],
+        vec![NodeId(2), NodeId(4)],
+    ];
+    session.act(quorum_cluster::Action::Heal).unwrap();
+    session
+        .act(quorum_cluster::Action::Partition { groups })
+        .unwrap();
+    let view = draw(session, &laptop());
+    let rows = Vec::from_iter(
+        view.rows
+            .iter()
+            .map(|it| (it.member.0, it.side_label.as_deref())),
+    );
+    assert_eq!(
+        rows,
+        [
+            (1, Some("Majority: 3 of 5 (S1, S3, S5)")),
+            (3, None),
+            (5, None),
+            (2, Some("Minority: 2 of 5 (S2, S4)")),
+            (4, None)
+        ]
+    );
+}
+
+#[test]
+fn steps_reach_the_caption_of_each_panel() {
+    for (name, labels) in [
+        ("figure-8", &["(a)", "(b)", "(c)", "(d)"][..]),
+        ("figure-8e", &["(c)", "(e)"]),
+    ] {
+        let session = &mut open(name);
+        for label in labels {
+            while !crate::scenarios::figure_caption(session)
+                .expect(label)
+                .starts_with(label)
+            {
+                assert!(step_to_next_sentence(session), "{label}");
+            }
+        }
+    }
 }

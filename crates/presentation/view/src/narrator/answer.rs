@@ -3,6 +3,7 @@
 use super::choose::choose_claim;
 use super::claim::Claim;
 use super::context::{Facts, is_safe};
+use super::placeholders::EntryNaming;
 use super::statement::Source;
 use super::subjects::commits::CommitClaim;
 use super::subjects::events::EventClaim;
@@ -51,21 +52,28 @@ pub struct QuorumOverlap {
 
 /// Explains the sentence at the playhead. Returns `None` unless [`Narration::has_answer`](super::Narration::has_answer).
 pub fn answer(session: &Session) -> Option<Answer> {
+    answer_with(session, EntryNaming::Value)
+}
+
+/// Like [`answer`], with a choice of how entries are named.
+#[doc(hidden)]
+pub fn answer_with(session: &Session, naming: EntryNaming) -> Option<Answer> {
     match choose_claim(session).0 {
         Claim::Event(EventClaim::Failure(event)) => explain_failure(session, &event),
         claim @ Claim::Commit(CommitClaim::Committed { leader, .. }) => explain_claim(
             session,
             &claim,
             &node_of(session.world(), leader)?.conf().voters,
+            naming,
         ),
         // The sentence says how many members were needed, and the commit's answer says why.
         claim @ Claim::Write(WriteClaim::Succeeded {
             entry,
             has_deleted: None,
             ..
-        }) => answer_for_commit(session, Topic::Entry(entry.index, entry.term))
-            .or_else(|| explain_claim(session, &claim, &[])),
-        claim => explain_claim(session, &claim, &[]),
+        }) => answer_for_commit_with(session, Topic::Entry(entry.index, entry.term), naming)
+            .or_else(|| explain_claim(session, &claim, &[], naming)),
+        claim => explain_claim(session, &claim, &[], naming),
     }
 }
 
@@ -78,11 +86,21 @@ pub fn answer_for_missing_key(session: &Session, topic: Topic) -> Option<Answer>
     let claim = Facts::new(session).read_outcome(find_operation(session.operations(), id)?)?;
     let is_missing =
         matches!(&claim, ReadClaim::ReadReturned { result, .. } if result.value.is_none());
-    is_missing.then(|| explain_claim(session, &Claim::Read(claim), &[]))?
+    is_missing.then(|| explain_claim(session, &Claim::Read(claim), &[], EntryNaming::Value))?
 }
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.
 pub fn answer_for_commit(session: &Session, topic: Topic) -> Option<Answer> {
+    answer_for_commit_with(session, topic, EntryNaming::Value)
+}
+
+/// Like [`answer_for_commit`], with a choice of how entries are named.
+#[doc(hidden)]
+pub fn answer_for_commit_with(
+    session: &Session,
+    topic: Topic,
+    naming: EntryNaming,
+) -> Option<Answer> {
     let entry = match topic {
         Topic::Entry(index, term) => EntryId {
             index,
@@ -103,13 +121,19 @@ pub fn answer_for_commit(session: &Session, topic: Topic) -> Option<Answer> {
     });
     Some(Answer {
         details: Some(topic),
-        ..explain_claim(session, &claim, &commit.voters)?
+        ..explain_claim(session, &claim, &commit.voters, naming)?
     })
 }
 
 /// Fills in a claim's template. `voters` are those among which a commit was counted.
-fn explain_claim(session: &Session, claim: &Claim, voters: &[NodeId]) -> Option<Answer> {
-    let (statement, placeholders) = claim.describe(session);
+fn explain_claim(
+    session: &Session,
+    claim: &Claim,
+    voters: &[NodeId],
+    naming: EntryNaming,
+) -> Option<Answer> {
+    let (statement, mut placeholders) = claim.describe(session);
+    placeholders.naming = naming;
     let template = statement.answer?;
     let (rule, disabled_rule) = match template.source {
         Source::Text(key) => (tr(key).to_owned(), None),

@@ -32,7 +32,11 @@ pub use answer::{Answer, QuorumOverlap, answer, answer_for_commit};
 pub use reading::ReadingTimer;
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 #[doc(hidden)]
-pub use {answer::answer_for_missing_key, outlook::Outlook};
+pub use {
+    answer::{answer_for_commit_with, answer_for_missing_key, answer_with},
+    outlook::Outlook,
+    placeholders::EntryNaming,
+};
 
 use crate::facts::write_state::WriteTone;
 use crate::frame::TextSpan;
@@ -69,8 +73,15 @@ pub struct Narration {
 
 /// Describes the run at the playhead in one sentence.
 pub fn narrate(session: &Session) -> Narration {
+    narrate_with(session, EntryNaming::Value)
+}
+
+/// Like [`narrate`], with a choice of how entries are named.
+#[doc(hidden)]
+pub fn narrate_with(session: &Session, naming: EntryNaming) -> Narration {
     let (claim, shown_until) = choose::choose_claim(session);
-    let (statement, args) = claim.describe(session);
+    let (statement, mut args) = claim.describe(session);
+    args.naming = naming;
     Narration {
         text: statement.text(&args),
         tone: statement.tone,

@@ -7,12 +7,12 @@ use crate::facts::shown_key::is_clear_without_key;
 use crate::facts::write_state::EntryId;
 use crate::frame::TextSpan;
 use crate::member_names::Names;
-use crate::members::term_of;
+use crate::members::{log_entry, term_of};
 use crate::operation_lookup::find_operation;
 use crate::wording::describe::entry_range_text;
 use crate::wording::labels::{client_name, format_call, lossy_text};
 use crate::wording::spans::{text_span, tr_spans};
-use crate::wording::text_width::{truncate, truncate_key};
+use crate::wording::text_width::{truncate, truncate_command, truncate_key};
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -25,12 +25,25 @@ use std::fmt::Display;
 const MAX_VALUE_WIDTH: usize = 12;
 const MAX_COMMAND_WIDTH: usize = 32;
 
+/// The way in which a sentence refers to a log entry.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum EntryNaming {
+    /// By the value that it writes, as the ring shows it.
+    Value,
+    /// By its index, as the *Logs* view shows it. The term is added if the logs differ at that index.
+    Index,
+}
+
 /// The values for the placeholders of a claim's messages.
 pub(super) struct Placeholders<'a> {
     pub session: &'a Session,
     values: Vec<(&'static str, TextSpan)>,
     /// The number that tells a write apart from identical ones, if there are any.
     attempt: Option<usize>,
+    /// The entry that `{value}` stands for.
+    named_entry: Option<EntryId>,
+    pub naming: EntryNaming,
 }
 
 impl<'a> Placeholders<'a> {
@@ -40,6 +53,8 @@ impl<'a> Placeholders<'a> {
             session,
             values: Vec::new(),
             attempt: None,
+            named_entry: None,
+            naming: EntryNaming::Value,
         };
         let conf = session.world().conf_state();
         let noun = if conf.learners.is_empty() {
@@ -58,7 +73,15 @@ impl<'a> Placeholders<'a> {
             template_parts(key).all(is_filled),
             "{key:?} has an unknown placeholder"
         );
-        let mut spans = tr_spans(key, &self.values);
+        let mut values = self.values.clone();
+        if let Some(entry) = self
+            .named_entry
+            .filter(|_| self.naming == EntryNaming::Index)
+        {
+            values.retain(|it| it.0 != "value");
+            values.push(("value", text_span(self.name_by_index(entry, key))));
+        }
+        let mut spans = tr_spans(key, &values);
         spans.retain(|span| !matches!(span, TextSpan::Text(text) if text.is_empty()));
         if let Some((n, at)) = self
             .attempt
@@ -75,6 +98,24 @@ impl<'a> Placeholders<'a> {
             initial.make_ascii_uppercase();
         }
         spans
+    }
+
+    fn name_by_index(&self, entry: EntryId, message: Key) -> String {
+        let has_term = template_parts(message).any(|it| matches!(it, TemplatePart::Place("old")));
+        let mut copies = self
+            .session
+            .world()
+            .visible_members()
+            .filter_map(|it| log_entry(it, entry.index));
+        if !has_term && copies.any(|it| it.term != entry.term) {
+            tr!(
+                "status.entry-of-term",
+                index = entry.index,
+                term = entry.term
+            )
+        } else {
+            entry_range_text(Some((entry.index, entry.index)))
+        }
     }
 
     pub fn request(&mut self, request: ClientRequest) -> &mut Self {
@@ -106,6 +147,7 @@ impl<'a> Placeholders<'a> {
         let value = entry.write.and_then(|id| self.written(id));
         let number = || text_span(entry_range_text(Some((entry.index, entry.index))));
         self.add("value", value.unwrap_or_else(number));
+        self.named_entry = Some(entry);
         self.text("index", &entry.index).text("old", &entry.term)
     }
 
@@ -190,5 +232,8 @@ pub(super) fn key_and_value(key: &str, value: &str) -> TextSpan {
 }
 
 fn command(operation: &Operation) -> TextSpan {
-    TextSpan::Code(truncate(&format_call(&operation.call), MAX_COMMAND_WIDTH))
+    TextSpan::Code(truncate_command(
+        &format_call(&operation.call),
+        MAX_COMMAND_WIDTH,
+    ))
 }

@@ -12,6 +12,8 @@ mod paper;
 #[expect(deprecated, reason = "a released name, for programs that use it")]
 pub use keyword_search::found;
 pub use paper::PaperOpening;
+#[doc(hidden)]
+pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_figure_8};
 
 use crate::wording::Wording;
 use quorum_script::{SCENARIOS, Scenario, Theme};
@@ -117,6 +119,17 @@ pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str
 }
 
 impl ScriptTimeline {
+    /// Returns the translated comment that applies once `done` steps have completed.
+    #[doc(hidden)]
+    pub fn caption(&self, scenario: &Scenario, done: usize) -> Option<&'static str> {
+        let current = self.steps.get(done).or(self.steps.last())?;
+        let lines = scenario.script.lines().zip(1..=current.line);
+        let (english, line) = lines
+            .filter_map(|(text, line)| Some((text.strip_prefix("# ")?, line)))
+            .last()?;
+        Some(translate_comment(scenario, line, english))
+    }
+
     /// Returns a coarser timeline in which all statements under the same script comment are merged into one step.
     pub fn grouped_by_comment(&self, scenario: &Scenario) -> ScriptTimeline {
         let lines: Vec<&str> = scenario.script.lines().collect();

@@ -2,7 +2,7 @@
 
 use super::script_timeline;
 use quorum_script::{SCENARIOS, Scenario};
-use quorum_timeline::Position;
+use quorum_timeline::{BranchId, Position, Recording, Saved, Session};
 
 /// Each scenario's name, and for a figure of logs, the start of the comment at which it opens.
 const PAPER_SCENARIOS: [(&str, Option<&str>); 5] = [
@@ -28,17 +28,7 @@ impl PaperOpening {
         let (_, comment) = PAPER_SCENARIOS.iter().find(|it| it.0 == scenario.name)?;
         let position = match comment {
             None => Position::START,
-            Some(comment) => {
-                let line = 1 + scenario
-                    .script
-                    .lines()
-                    .position(|it| it.starts_with(comment))?;
-                script_timeline(scenario)
-                    .steps
-                    .iter()
-                    .find(|it| it.line > line)?
-                    .from
-            }
+            Some(comment) => position_of_comment(scenario, comment)?,
         };
         Some(PaperOpening {
             position,
@@ -50,4 +40,62 @@ impl PaperOpening {
 pub(super) fn paper_scenarios() -> Vec<&'static Scenario> {
     let is_listed = |scenario: &&Scenario| PAPER_SCENARIOS.iter().any(|it| it.0 == scenario.name);
     SCENARIOS.iter().filter(is_listed).collect()
+}
+
+/// Returns the position at which the last comment that starts with `prefix` applies.
+fn position_of_comment(scenario: &Scenario, prefix: &str) -> Option<Position> {
+    let (_, line) = scenario
+        .script
+        .lines()
+        .zip(1..)
+        .filter(|it| it.0.starts_with(prefix))
+        .last()?;
+    let steps = script_timeline(scenario).steps;
+    Some(steps.iter().find(|it| it.line > line)?.from)
+}
+
+/// The labels of the panels of Figure 8. A panel's caption starts with its label.
+pub const FIGURE_8_PANELS: [&str; 5] = ["(a)", "(b)", "(c)", "(d)", "(e)"];
+
+/// Returns whether `scenario` is one of the two endings of Figure 8.
+pub fn is_figure_8(scenario: &Scenario) -> bool {
+    scenario.name.starts_with("figure-8")
+}
+
+/// Returns the scenario and the position that show a panel of Figure 8. Prefers `open` if both endings have the panel.
+pub fn find_panel(open: &'static Scenario, label: &str) -> Option<(&'static Scenario, Position)> {
+    let mut endings = [open]
+        .into_iter()
+        .chain(SCENARIOS.iter())
+        .filter(|it| is_figure_8(it));
+    endings.find_map(|it| Some((it, position_of_comment(it, &format!("# {label}"))?)))
+}
+
+/// Returns whether `branch` holds the scenario's run. A run that an earlier release stored may follow another script.
+pub fn follows_script(scenario: &Scenario, session: &Session, branch: BranchId) -> bool {
+    let mut stored = session.clone();
+    stored.switch_branch(branch).is_ok() && starts_with_script(scenario, &stored.recording())
+}
+
+fn starts_with_script(scenario: &Scenario, run: &Recording) -> bool {
+    let code = scenario.played.lines().next().unwrap_or_default();
+    Saved::from_text(code).is_ok_and(|it| {
+        it.seed == run.seed
+            && it.options == run.options
+            && run.actions.starts_with(&it.branches[0].actions)
+    })
+}
+
+/// Returns the caption at the playhead if the run is one of the figures, as it is in a link to one or an embed of it.
+pub fn figure_caption(session: &Session) -> Option<&'static str> {
+    let run = session
+        .world()
+        .uses_paper_preset()
+        .then(|| session.recording())?;
+    let scenario = paper_scenarios()
+        .into_iter()
+        .find(|it| it.name.starts_with("figure") && starts_with_script(it, &run))?;
+    let timeline = script_timeline(scenario);
+    let caption = timeline.caption(scenario, timeline.completed_steps(session.position()));
+    caption.filter(|_| session.position() <= timeline.end)
 }

@@ -6,11 +6,12 @@
 //! | short labels for messages, log entries and commands | `labels` |
 //! | descriptions of trace events | `describe` |
 //! | rich text with clickable member names | `spans` |
-//! | truncation to a number of columns | `text_width` |
+//! | truncation to a number of columns | `text_width`, `abbreviations` |
 //! | the engine's errors | `localize` |
 //!
 //! The strings themselves are in the message catalogue, `crates/presentation/words`.
 
+pub(crate) mod abbreviations;
 pub(crate) mod describe;
 mod engine_messages;
 pub(crate) mod labels;

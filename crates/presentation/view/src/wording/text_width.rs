@@ -31,14 +31,56 @@ pub fn truncate(text: &str, limit: usize) -> String {
     text.chars().take_while(fits).chain(['…']).collect()
 }
 
-/// Truncates an etcd key to `limit` columns. A path keeps its last segment, since Kubernetes keys share a long prefix.
-pub fn truncate_key(key: &str, limit: usize) -> String {
-    match key.rsplit_once('/') {
-        Some((_, name)) if display_width(key) > limit && !name.is_empty() => {
-            truncate(&format!("…/{name}"), limit)
-        }
-        _ => truncate(key, limit),
+/// Truncates `text` to `limit` columns by replacing its middle with an ellipsis.
+pub(super) fn truncate_middle(text: &str, limit: usize) -> String {
+    if display_width(text) <= limit {
+        return text.to_owned();
     }
+    let (mut used, mut start) = (0, text.len());
+    for (at, character) in text.char_indices().rev() {
+        used += char_width(character);
+        if used > limit.saturating_sub(1) / 2 {
+            break;
+        }
+        // A combining mark must not lose its letter.
+        if char_width(character) > 0 {
+            start = at;
+        }
+    }
+    truncate(text, limit - display_width(&text[start..])) + &text[start..]
+}
+
+/// Returns the last segment of a path, or all of `key` if that is empty.
+pub(super) fn last_segment(key: &str) -> &str {
+    key.rsplit('/')
+        .next()
+        .filter(|it| !it.is_empty())
+        .unwrap_or(key)
+}
+
+/// Truncates an etcd key to `limit` columns. A path keeps its last segment, since Kubernetes keys share a long prefix.
+/// If that is too long as well it keeps both ends, since the names of replicas differ only in a suffix.
+pub fn truncate_key(key: &str, limit: usize) -> String {
+    let name = last_segment(key);
+    if name == key || display_width(key) <= limit {
+        truncate(key, limit)
+    } else if display_width(name) + 2 <= limit {
+        format!("…/{name}")
+    } else {
+        truncate_middle(name, limit)
+    }
+}
+
+/// Truncates a command such as `del /a/b` or `/a/b = c` to `limit` columns. Its paths lose their prefixes first.
+#[doc(hidden)]
+pub fn truncate_command(command: &str, limit: usize) -> String {
+    if display_width(command) <= limit {
+        return command.to_owned();
+    }
+    let words = command
+        .split(' ')
+        .map(|word| truncate_key(word, display_width(last_segment(word)) + 2));
+    truncate_middle(&words.collect::<Vec<_>>().join(" "), limit)
 }
 
 #[cfg(test)]
@@ -49,13 +91,28 @@ mod tests {
     fn long_path_keeps_its_last_segment() {
         for (key, shown) in [
             ("/registry/pods/default/web", "…/web"),
-            ("/registry/namespaces/default", "…/defau…"),
+            ("/registry/namespaces/default", "default"),
+            ("/registry/pods/nginx-7c5d-x2k", "ngin…x2k"),
+            ("/a/日本語日本語", "日本…語"),
             ("load/3", "load/3"),
             ("/registry/", "/regist…"),
             ("temperature", "tempera…"),
         ] {
             assert_eq!(truncate_key(key, 8), shown);
         }
+    }
+
+    #[test]
+    fn long_command_keeps_the_name_and_the_value() {
+        assert_eq!(
+            truncate_command("/registry/pods/nginx = v2", 20),
+            "…/nginx = v2"
+        );
+        assert_eq!(
+            truncate_command("del /registry/pods/nginx", 20),
+            "del …/nginx"
+        );
+        assert_eq!(truncate_command("del /pods/nginx", 20), "del /pods/nginx");
     }
 
     #[test]

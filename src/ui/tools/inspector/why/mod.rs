@@ -155,7 +155,7 @@ impl State {
             return;
         }
         if player.why == WhyQuery::StatusLine {
-            self.answer = narrator::answer(session);
+            self.answer = narrator::answer_with(session, player.policy.entry_naming);
             topic = self.answer.as_ref().and_then(|answer| answer.details);
         }
         let query = topic.map(|topic| (topic, branch));
@@ -179,7 +179,7 @@ impl State {
                 .as_ref()
                 .is_some_and(|why| why.tone == OutcomeTone::Good);
             self.answer = topic.filter(|_| is_success).and_then(|it| {
-                narrator::answer_for_commit(session, it)
+                narrator::answer_for_commit_with(session, it, player.policy.entry_naming)
                     .or_else(|| narrator::answer_for_missing_key(session, it))
             });
         }

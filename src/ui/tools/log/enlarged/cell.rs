@@ -2,8 +2,8 @@
 
 use super::{view_lines, view_rect, view_text};
 use crate::ui::components::{cell_aria_label, cell_state_attribute, cell_text, term_style};
-use crate::view::logs_view::{Cell, Layout};
-use crate::view::replication::truncate;
+use crate::view::logs_view::{Cell, Layout, LogsView};
+use crate::view::replication::{Abbreviations, truncate};
 use crate::view::{CellState, LogCell};
 use crate::words::tr;
 use yew::prelude::*;
@@ -11,7 +11,13 @@ use yew::prelude::*;
 /// The width of a character of a value.
 const CHAR_WIDTH: f64 = 6.7;
 
-pub fn view_cell(cell: &Cell, position: usize, layout: &Layout, is_highlighted: bool) -> Html {
+pub fn view_cell(
+    cell: &Cell,
+    position: usize,
+    layout: &Layout,
+    abbreviations: &Abbreviations,
+    is_highlighted: bool,
+) -> Html {
     let (column, entry) = (cell.column, &cell.entry);
     let (left, top, centre, middle) = (
         layout.column_left(position),
@@ -48,11 +54,11 @@ pub fn view_cell(cell: &Cell, position: usize, layout: &Layout, is_highlighted: 
     } else if term.0 == 0 {
         Html::default()
     } else if layout.stacks_values {
-        let value = fitted_value(entry, width - 6.0);
+        let value = fitted_value(entry, abbreviations, width - 6.0);
         html! { <>{view_term(middle - 6.0, term.to_string())}{view_text("cell-value", (centre, middle + 0.4 * layout.term_font_size + 2.0), None, value)}</> }
     } else if layout.shows_values {
-        let term_width = 0.65 * layout.term_font_size * term.to_string().len() as f64 + 8.0;
-        let value = fitted_value(entry, width - term_width - 3.0);
+        let term_width = term_width(term.0, layout);
+        let value = fitted_value(entry, abbreviations, width - term_width - 3.0);
         html! {
             <>
                 {view_text("cell-term", (left + term_width / 2.0 + 1.0, middle), Some(layout.term_font_size), term.to_string())}
@@ -70,20 +76,40 @@ pub fn view_cell(cell: &Cell, position: usize, layout: &Layout, is_highlighted: 
     }
 }
 
-/// Shortens an entry's label to `width` pixels. The key goes first, so that writes to one key still look different.
-fn fitted_value(entry: &LogCell, width: f64) -> String {
-    let limit = (width / CHAR_WIDTH) as usize;
-    let text = match entry.state {
-        CellState::Unsynced => cell_text(&LogCell {
-            state: CellState::Stored,
-            ..entry.clone()
-        }),
-        _ => cell_text(entry),
+/// Returns the width of a term that stands beside its entry's value.
+fn term_width(term: u64, layout: &Layout) -> f64 {
+    0.65 * layout.term_font_size * term.to_string().len() as f64 + 8.0
+}
+
+/// Shortens the labels of all entries in view to the width of a cell.
+pub fn abbreviate_labels(logs: &LogsView) -> Abbreviations {
+    let layout = &logs.layout;
+    let cells = logs
+        .rows
+        .iter()
+        .flat_map(|row| &row.cells)
+        .filter(|it| layout.shows_values && !it.column.is_collapsed);
+    let last_term = cells.clone().map(|it| it.entry.term.0).fold(0, u64::max);
+    let taken = if layout.stacks_values {
+        6.0
+    } else {
+        term_width(last_term, layout) + 3.0
     };
-    let value = text
-        .split_once('=')
-        .filter(|it| text.chars().count() > limit && !it.1.is_empty());
-    truncate(value.map_or(&text, |it| it.1), limit)
+    Abbreviations::of_entries(
+        &mut cells.map(|it| &it.entry.label[..]),
+        ((layout.cell_width - taken) / CHAR_WIDTH) as usize,
+    )
+}
+
+fn fitted_value(entry: &LogCell, abbreviations: &Abbreviations, width: f64) -> String {
+    let mut entry = entry.clone();
+    if entry.state == CellState::Unsynced {
+        entry.state = CellState::Stored;
+    }
+    truncate(
+        &cell_text(&entry, abbreviations),
+        (width / CHAR_WIDTH) as usize,
+    )
 }
 
 /// Renders one bar behind the cells that a snapshot has replaced.

@@ -21,6 +21,7 @@ use crate::words::tr;
 use legend::Legend;
 use row::RowProps;
 use scroller::Scroller;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The size above which the whole drawing is scaled up, as for a projector.
@@ -197,9 +198,10 @@ impl Drawing<'_> {
             &player.frame().member_ids,
             if layout.shows_roles { 11 } else { 7 },
         );
-        let members = player.frame().members.iter().zip(short_names);
-        let rows = members.filter_map(|(member, name)| {
-            let row = self.logs.rows.iter().find(|row| row.member == member.id)?;
+        let abbreviations = Rc::new(cell::abbreviate_labels(&self.logs));
+        let rows = self.logs.rows.iter().filter_map(|row| {
+            let mut members = player.frame().members.iter().zip(&short_names);
+            let (member, name) = members.find(|it| it.0.id == row.member)?;
             let hears_leader = player
                 .key_replication()
                 .heartbeat_links
@@ -208,7 +210,8 @@ impl Drawing<'_> {
             let props = RowProps {
                 row: row.clone(),
                 layout,
-                name,
+                name: name.clone(),
+                abbreviations: abbreviations.clone(),
                 role: member.role,
                 role_name: member.note,
                 is_learner: member.learner,

@@ -12,10 +12,11 @@ use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::Memo;
 use crate::view::commands::CommandTarget;
 use crate::view::logs_view::{Layout, NotePlace, NoteText, Row, SIDE_LABEL_HEIGHT};
-use crate::view::replication::truncate;
+use crate::view::replication::{Abbreviations, truncate};
 use crate::view::stage::geometry::{Point, svg_translate};
 use crate::view::{CellState, RoleView, TimerView};
 use crate::words::tr;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// An upper estimate of the average width of a character in small text.
@@ -25,6 +26,7 @@ const CHAR_WIDTH: f64 = 5.7;
 pub struct RowProps {
     pub row: Row,
     pub layout: Layout,
+    pub abbreviations: Rc<Abbreviations>,
     pub name: String,
     pub role: RoleView,
     pub role_name: &'static str,
@@ -54,6 +56,7 @@ impl Memo for RowProps {
                 cell,
                 position,
                 layout,
+                &self.abbreviations,
                 is_persisted && self.highlighted_entries.iter().any(is_match),
             )
         });
