@@ -121,7 +121,7 @@ for (const size of sizes) {
       assert.deepEqual(await cutOff(page), []);
       assert.deepEqual(await overlaps(page), []);
       // The stage has room, and nothing lies over a member; the sentence and the button that plays are in sight.
-      const { height } = await page.locator('.stage > svg').boundingBox();
+      const { height } = await page.locator('.stage > .foreground').boundingBox();
       assert.ok(height > 150, `the stage has ${height} pixels`);
       const covered = await page.locator('.member .disc, [data-testid=sentence], .play-button').evaluateAll((all) => all.filter((one) => {
         const { left, right, top, bottom } = one.getClientRects()[0];
@@ -169,7 +169,7 @@ pageTest('on a phone the actions leave the stage free', { width: 390, height: 84
   // The sheet, which would cover the stage, opens by its own button.
   assert.equal(await page.locator('#sheet-member').isVisible(), false);
   const bar = await page.locator('.detail-card').boundingBox();
-  const stage = await page.locator('.stage > svg').boundingBox();
+  const stage = await page.locator('.stage > .foreground').boundingBox();
   assert.ok(bar.y >= stage.y + stage.height - 1, 'it is below the stage');
   assert.ok(bar.x >= 0 && bar.x + bar.width <= 390);
   await page.locator('.detail-card').getByRole('button', { name: 'Crash' }).tap();

@@ -20,7 +20,7 @@ for (const [width, height] of [[800, 500], [640, 400], [320, 320]]) {
     assert.equal(await page.locator('.topbar').count(), 0);
     assert.equal(await page.locator('.logrow[data-member]').count(), 5);
     assert.equal(await page.locator('[data-press=network]').isVisible(), false);
-    const stage = await page.locator('.stage > svg').boundingBox();
+    const stage = await page.locator('.stage > .foreground').boundingBox();
     assert.ok(stage.height >= 100 && stage.y + stage.height <= height, `the stage is ${stage.height} px high`);
     // In a small frame a message may lie over it.
     await page.keyboard.press('2');

@@ -112,7 +112,7 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
 pageTest('any two groups can be cut by choosing the sides', { paused: true }, async (page) => {
   await cut(page, [1, 3]);
   assert.equal(await page.getByTestId('wall').count(), 2, 'members that are not neighbours get a wall each');
-  assert.match(await member(page, 3).getAttribute('aria-label'), /side 2 of the partition/);
+  assert.match(await member(page, 3).getAttribute('aria-label'), /side B of the partition/);
   await page.locator('[data-press=network]').click();
   await cut(page, [5]);
   assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /partitioned into infra1, infra2, infra3, infra4 and infra5/);

@@ -13,7 +13,7 @@ const elected = '?workbench&at=1.6';
 const hidden = (frame, selector) => frame.locator(selector).evaluateAll((all) => all.filter((one) => {
   const { x, y, width, height } = one.getBoundingClientRect();
   const top = document.elementsFromPoint(x + width / 2, y + height / 2).find((other) => !other.closest('.flights'));
-  return !top || !(one.closest('.stage > svg') ?? one).contains(top);
+  return !top || !(one.closest('.stage > svg') ? top.closest('.stage > svg') : one.contains(top));
 }).map((one) => one.outerHTML.slice(0, 80)));
 
 const panels = {

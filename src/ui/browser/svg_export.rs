@@ -5,7 +5,7 @@
 
 use super::files::download_blob;
 use super::{document, download_text, window};
-use crate::base::escape_markup;
+use crate::base::{SharedSort, escape_markup};
 use crate::view::image_export::{BoundingBox, SvgFragment};
 use crate::view::stage::geometry::format_coord;
 use wasm_bindgen::{JsCast, JsValue};
@@ -180,8 +180,16 @@ impl SvgSerializer<'_> {
     }
 
     fn serialize_children(&mut self, element: &Element) -> String {
-        std::iter::successors(element.first_element_child(), Element::next_element_sibling)
-            .filter_map(|child| self.serialize(&child))
+        let children =
+            std::iter::successors(element.first_element_child(), Element::next_element_sibling);
+        let mut children: Vec<Element> = children.collect();
+        // An SVG is painted in document order.
+        children.shared_sort_by_key(|child| {
+            ComputedStyle::new(child).and_then(|it| it.get("z-index").parse::<u32>().ok())
+        });
+        children
+            .iter()
+            .filter_map(|child| self.serialize(child))
             .collect()
     }
 

@@ -20,9 +20,9 @@ pub fn member_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-/// Renders the cross on a crashed member that shows no value.
+/// Renders the cross on a crashed member.
 pub fn crash_cross(radius: f64) -> Html {
-    let r = format_coord(radius * 0.62);
+    let r = format_coord(radius * 0.7);
     html! { <path class="cross" d={format!("M-{r} -{r}L{r} {r}M{r} -{r}L-{r} {r}")} /> }
 }
 

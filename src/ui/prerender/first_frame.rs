@@ -1,17 +1,33 @@
 //! The playground as static HTML, which the home page shows until the Wasm module has loaded.
 
 use super::markup::{disable_controls, raw_html, remove_attributes, remove_between};
+use super::stage_placeholder::layout_table_json;
 use crate::ui::components::render_to_string;
 use crate::ui::pages::Page;
-use crate::ui::player::Player;
+use crate::ui::player::{Player, StageStyle};
 use crate::ui::scheduler::FrozenAt;
 use crate::ui::tools::stage;
+use crate::view::playground::TOUR_CLUSTER_SIZE;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The CSS class and pixel size of the desktop and phone cluster diagrams. CSS shows one, scaled to the window.
 const STAGE_SIZES: [(&str, (f64, f64)); 2] =
     [("roomy", (993.0, 620.0)), ("compact", (390.0, 340.0))];
+
+/// Returns the ring's geometry on the stages of common phones, to which `start/first-frame.js` fits the first frame.
+pub(super) fn phone_layouts_json() -> String {
+    let widths = [
+        320, 344, 360, 375, 384, 390, 393, 402, 412, 430, 440, 480, 560, 639,
+    ];
+    let heights: Vec<u32> = (220..540).step_by(10).chain([600, 680, 770]).collect();
+    layout_table_json(
+        TOUR_CLUSTER_SIZE,
+        StageStyle::WITH_CLIENTS,
+        &widths,
+        &heights,
+    )
+}
 
 /// Renders the playground's initial state as static HTML in the current language.
 pub(super) async fn render_first_frame() -> String {
@@ -54,5 +70,5 @@ async fn render_static_stage(player: &Player, class: &str, (width, height): (f64
     let svg_start = format!("<svg viewBox=\"0 0 {width} {height}\" ");
     remove_attributes(&html, &["role", "tabindex", "aria-label", "aria-hidden"])
         .replace("class=\"stage\"", &stage_attributes)
-        .replacen("<svg ", &svg_start, 1)
+        .replace("<svg ", &svg_start)
 }

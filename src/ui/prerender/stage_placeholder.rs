@@ -58,7 +58,7 @@ pub(super) fn draw_posters() -> Html {
 }
 
 /// Computes the ellipse on which the stage (cluster diagram) places the members, for a grid of stage sizes, as JSON.
-/// The actual size is known only in the browser, where `start/preview.js` interpolates between these samples.
+/// The actual size is known only in the browser, where `start/ring-layout.js` interpolates between these samples.
 ///
 /// `rings[i][j]` is for a stage of `widths[i]` × `heights[j]`. It holds the y of the ellipse's centre, the two
 /// semi-axes and the radius of a member, in pixels. Each is stored as the difference from `rings[i][j - 1]`, which
@@ -69,6 +69,16 @@ pub(super) fn layout_samples_json(members: usize, style: StageStyle) -> String {
         let large = (0..20).map(|i| 600 + 20 * i + 4 * i * i);
         (min..600).step_by(8).chain(large).collect::<Vec<u32>>()
     };
+    layout_table_json(members, style, &sizes(200), &sizes(120))
+}
+
+/// Like [`layout_samples_json`], for the given sizes.
+pub(super) fn layout_table_json(
+    members: usize,
+    style: StageStyle,
+    widths: &[u32],
+    heights: &[u32],
+) -> String {
     let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
     let ring = |width: u32, height: u32| {
         let size = (f64::from(width), f64::from(height));
@@ -77,7 +87,6 @@ pub(super) fn layout_samples_json(members: usize, style: StageStyle) -> String {
         [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
             .map(|pixels| (pixels * zoom).round() as i32)
     };
-    let (widths, heights) = (sizes(200), sizes(120));
     let rings = widths.iter().map(|width| {
         let mut previous = [0; 4];
         let row = heights.iter().map(|height| {

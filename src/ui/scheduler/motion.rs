@@ -31,16 +31,16 @@ pub struct MessagePath {
 
 impl MessagePath {
     /// Returns the fraction of the path covered so far. With reduced motion, messages stay in the middle.
-    fn progress(&self, timing: Timing) -> f64 {
-        if timing.reduced_motion {
+    pub fn progress(&self, now: SimTime, reduced_motion: bool) -> f64 {
+        if reduced_motion {
             return 0.5 * self.max_progress;
         }
-        let now = timing.now.min(self.held_since.unwrap_or(timing.now));
+        let now = now.min(self.held_since.unwrap_or(now));
         flight_fraction(self.sent_at.0, self.arrives_at.0, now.0).min(self.max_progress)
     }
 
     /// Returns whether the message is visible. A held message, or one stopped by a cut link, stays visible.
-    fn is_visible(&self, now: SimTime) -> bool {
+    pub fn is_visible(&self, now: SimTime) -> bool {
         self.held_since.is_some()
             || self.max_progress < 1.0
             || (self.sent_at..=self.arrives_at).contains(&now)
@@ -150,8 +150,10 @@ impl MotionKind {
                 format!("{}px", format_coord(now.since(*since) as f64 * scale))
             }
             MotionKind::Message(path) => {
-                let offset =
-                    format_point_px(path.start_point.lerp(path.end_point, path.progress(timing)));
+                let offset = format_point_px(
+                    path.start_point
+                        .lerp(path.end_point, path.progress(now, timing.reduced_motion)),
+                );
                 let mut style = format!("transform:translate({offset})");
                 if !path.is_visible(now) {
                     style += ";opacity:0";

@@ -45,17 +45,17 @@ fn clicks_and_gestures_edit_the_sides_until_they_are_applied_or_discarded() {
     page.click_members(&[1, 2, 2]);
     assert_eq!(
         page.text(SIDES),
-        "Side 1: infra3. Side 2: infra1. Side 3: infra2."
+        "Side A: infra3. Side B: infra1. Side C: infra2."
     );
     page.click_members(&[2]);
     page.send(stage::Message::ClickBackground);
-    assert_eq!(page.text(SIDES), "Side 1: infra2, infra3. Side 2: infra1.");
+    assert_eq!(page.text(SIDES), "Side A: infra2, infra3. Side B: infra1.");
     page.cut_off(vec![NodeId(3)]);
     page.send(stage::Message::MoveMember {
         member: NodeId(2),
         peer: NodeId(3),
     });
-    let sides = "Side 1: infra1. Side 2: infra2, infra3.";
+    let sides = "Side A: infra1. Side B: infra2, infra3.";
     assert_eq!(
         (&page.text(SIDES)[..], page.player.session.edits()),
         (sides, 0)

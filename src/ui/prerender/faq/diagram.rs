@@ -184,11 +184,11 @@ impl DiagramLayout {
                 data-stale-leader={(member.role == FaqRole::StaleLeader).then_some("true")} transform={svg_translate(self.positions[&id])}>
                 if role == "leader" { {leader_crown(radius - 3.0 * sizes.decoration_scale, sizes.decoration_scale)} }
                 {member_shape(member.role == FaqRole::Learner, "disc", radius)}
+                if role == "crashed" && member.role != FaqRole::Unstarted { {crash_cross(radius)} }
                 {draw_vote_meter(&member.granted_by_voter, -radius - 14.0)}
                 if has_values {
                     {self.draw_values(member, sizes, self.positions[&id])}
                 } else {
-                    if role == "crashed" && member.role != FaqRole::Unstarted { {crash_cross(radius)} }
                     <text class="number" dy="0.35em" font-size={format_coord(sizes.value_font_size(1))}>{id}</text>
                 }
                 <g class="member-label" data-quorum={side.map(|side| has_quorum(state, side).to_string())} font-size={format_coord(sizes.name_font_size)}>

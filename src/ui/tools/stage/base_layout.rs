@@ -5,7 +5,7 @@ use crate::raft::NodeId;
 use crate::ui::player::{StageCorners, StageStyle};
 use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
 use crate::view::stage::partition_areas::{self, ClientRectAndEndpoint, PartitionLayout};
-use crate::view::stage::{partition_lines, playground_layout};
+use crate::view::stage::{partition_lines, playground_layout, side_letters};
 
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
@@ -120,6 +120,8 @@ pub struct BaseLayout {
     /// The areas in the stage's upper corners that controls or cards cover.
     pub covered_corners: Vec<Rect>,
     pub partition_layout: PartitionLayout,
+    /// Whether the members and the labels show the letters of their sides.
+    pub has_side_letters: bool,
 }
 
 impl BaseLayout {
@@ -142,6 +144,7 @@ impl BaseLayout {
             partition_areas::layout_partition(&layout, sides, &cards, &corners)
         };
         BaseLayout {
+            has_side_letters: side_letters::needs_letters(&layout, sides),
             inputs,
             kubernetes,
             member_layout: layout,

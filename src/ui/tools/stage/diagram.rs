@@ -4,11 +4,10 @@
 use super::base_layout::LayoutInputs;
 use super::controls::{view_corner_buttons, view_open_card};
 use super::gesture::{Gesture, hit_radius, prevent_scroll_during_drag};
-use super::label_schedule::LabelSchedule;
 use super::member::MemberProps;
-use super::member_value::KeyValueProps;
-use super::messages::{LostMessageProps, MessageProps};
-use super::network::{LinksProps, member_side_number, view_line, view_partition_lines};
+use super::member_value::{KeyValueProps, value_columns};
+use super::message_layer::{MessageLayer, view_lost_messages};
+use super::network::{LinksProps, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
 use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
 use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
@@ -18,18 +17,15 @@ use crate::ui::components::error_alert;
 use crate::ui::player::{StageCorners, dispatcher};
 use crate::ui::scheduler::{Shared, keyed_memo, memo};
 use crate::view::commands::CommandTarget;
-use crate::view::replication::{PartitionSide, truncate_key};
+use crate::view::names;
+use crate::view::replication::{Abbreviations, PartitionSide, display_width, truncate_key};
 use crate::view::stage::geometry::{Point, Rect, format_coord, stage_zoom};
-use crate::view::{FlightView, MessageShape, names};
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The minimum height of a cluster diagram that includes Kubernetes components. A shorter diagram is scaled down.
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
-
-/// The minimum height of a cluster diagram on which highlighted messages always have their labels.
-const MIN_LABELLED_HEIGHT_PX: f64 = 195.0;
 
 /// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
 pub(crate) fn zoom_for_size((width, height): (f64, f64), has_kubernetes: bool) -> f64 {
@@ -60,7 +56,7 @@ pub struct StageDiagram {
     size: (f64, f64),
     has_kubernetes: bool,
     positions: Option<Shared<Positions>>,
-    label_schedule: LabelSchedule,
+    messages: MessageLayer,
     quorum_meters: MetersByPartitionSide,
     gesture: Option<Gesture>,
     hovered_link: Option<CommandTarget>,
@@ -75,7 +71,7 @@ impl Component for StageDiagram {
     fn create(ctx: &Context<Self>) -> Self {
         let mut stage = StageDiagram {
             size: ctx.props().fixed_size.unwrap_or_else(initial_element_size),
-            label_schedule: LabelSchedule::new(media_matches("(prefers-reduced-motion: reduce)")),
+            messages: MessageLayer::new(media_matches("(prefers-reduced-motion: reduce)")),
             ..StageDiagram::default()
         };
         stage.update_layout(ctx.props());
@@ -163,13 +159,17 @@ impl Component for StageDiagram {
         html! {
             // Cancel `selectstart`, or drawing a line in Safari would select the members' names.
             <div class={classes!("stage", props.draft_sides().map(|_| "choosing-sides"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref} data-alone={props.highlights.dims_others.to_string()}
+                role="group" data-testid="stage" aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.partition_sides)}
                 onselectstart={|event: Event| event.prevent_default()}>
-                <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
-                    aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.partition_sides)}>
-                    if let Some(positions) = &self.positions { {self.view_svg_layers(ctx, positions)} }
+                <svg width={width.clone()} height={height.clone()} viewBox={view_box.clone()} class="backdrop" role="none">
+                    if let Some(positions) = &self.positions { {self.view_backdrop(ctx, positions)} }
                 </svg>
+                <svg {width} {height} viewBox={view_box} class="foreground" role="none">
+                    if let Some(positions) = &self.positions { {self.view_foreground(ctx, positions)} }
+                </svg>
+                // The messages are drawn between the two, but Tab reaches them after the members.
                 <div class="flights" style={scaled}>
-                    if let Some(positions) = &self.positions { {self.view_messages(props, positions)} }
+                    if let Some(positions) = &self.positions { {self.messages.view(props, positions, &self.meter_areas(props, positions))} }
                 </div>
                 if let Some(positions) = &self.positions { {view_open_card(props, positions, zoom)} }
                 <p class="visually-hidden" role="status" data-testid="sides">
@@ -220,10 +220,7 @@ impl StageDiagram {
                 &positions.partition_layout,
             );
         }
-        if !props.style.labels_all_messages {
-            self.label_schedule
-                .refresh(positions, &props.frame.messages_in_flight);
-        }
+        self.messages.refresh(props, positions);
     }
 
     /// Returns the pointer's position in stage coordinates.
@@ -274,8 +271,8 @@ impl StageDiagram {
         changed
     }
 
-    /// Renders all layers of the stage except the in-flight messages, from back to front.
-    fn view_svg_layers(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
+    /// Renders everything below the messages, from back to front.
+    fn view_backdrop(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
         let (props, link) = (ctx.props(), ctx.link());
         let heartbeat_links = props.replication_status.heartbeat_links.clone();
         let links = LinksProps {
@@ -298,13 +295,22 @@ impl StageDiagram {
                 // A client's card may have to overlap a partition line, and must not hide it.
                 <g>{view_clients(props, positions)}</g>
                 {view_partition_lines(positions, &props.frame.names, (props.can_cut && props.draft_sides().is_none()).then_some(&grab))}
-                {partition_sides::view_labels(positions, sides)}
+                <g>{view_lost_messages(props, positions, self.meter_areas(props, positions))}</g>
+            </>
+        }
+    }
+
+    /// Renders everything that a message must not cover, from back to front.
+    fn view_foreground(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
+        let (props, link) = (ctx.props(), ctx.link());
+        html! {
+            <>
+                {partition_sides::view_labels(positions, tinted_sides(props), &props.frame.partition_sides)}
                 {view_etcd_key_caption(&props.replication_status.key, positions)}
                 <g>{for self.meter_props(props, positions).map(|(region, card)| keyed_memo(region as u64, card))}</g>
                 <g onpointerdown={link.callback(DiagramMessage::PointerDown)} onpointermove={link.callback(DiagramMessage::PointerMove)}
                     onpointercancel={link.callback(|_| DiagramMessage::CancelGesture)}
                     onpointerup={link.callback(|_| DiagramMessage::CancelGesture)}>{view_members(props, positions)}</g>
-                <g>{view_lost_messages(props, positions, self.meter_areas(props, positions))}</g>
                 if let Some(gesture) = &self.gesture { {gesture.view(positions)} }
             </>
         }
@@ -355,61 +361,6 @@ impl StageDiagram {
             .map(|(_, card)| Rect::around(card.position, card.size.width, card.size.height))
             .collect()
     }
-
-    /// Renders the in-flight messages, in a layer above the SVG.
-    fn view_messages(&self, props: &StageProps, positions: &Positions) -> Html {
-        let meters = self.meter_areas(props, positions);
-        let is_drawn = |flight: &&Shared<FlightView>| {
-            // During a pause on a commit, messages sent at that instant would pile up on their sender.
-            let is_at_sender = (props.style.labels_all_messages
-                && matches!(flight.from, Address::Member(_))
-                || props.is_auto_paused)
-                && Some(flight.sent) == props.paused_at;
-            !(is_at_sender || flight.label.is_empty() && props.has_fast_heartbeats)
-        };
-        let is_request = |flight: &Shared<FlightView>| flight.shape == MessageShape::Request;
-        let flights = props.frame.messages_in_flight.iter().filter(is_drawn);
-        let messages = flights.filter_map(|flight| {
-            let is_selected = props.marks(CommandTarget::Message(flight.id));
-            // A lesson that highlights messages means the requests, not the replies.
-            let highlight = props.highlights.message_highlight(flight.from, flight.to);
-            let highlight = highlight.filter(|is_self| !is_self || is_request(flight));
-            let is_subject =
-                highlight == Some(true) && positions.member_layout.height >= MIN_LABELLED_HEIGHT_PX;
-            let path = if is_subject {
-                positions.path_for_card(flight, true)?
-            } else {
-                positions.message_path(flight)?
-            };
-            // A label may pass over a quorum meter, but must not cover it during a pause.
-            let rests_on_meter = |now| {
-                flight.stopped.is_none()
-                    && self
-                        .label_schedule
-                        .label_overlaps_areas(flight.id, now, &meters)
-            };
-            let label_path = if is_selected || is_subject || props.style.labels_all_messages {
-                Some(path)
-            } else if props.paused_at.is_some_and(rests_on_meter) {
-                None
-            } else {
-                self.label_schedule.label_path(flight.id, &path)
-            };
-            let message = MessageProps {
-                path,
-                message: flight.clone(),
-                is_selected,
-                is_highlight_direct: highlight,
-                label_path,
-                names: props.frame.names.clone(),
-                is_button: props.is_paused,
-                size_metrics: positions.member_layout.member_metrics(),
-                unlabelled_scale: positions.member_layout.decoration_scale(),
-            };
-            Some(keyed_memo(flight.id.0, message))
-        });
-        messages.collect()
-    }
 }
 
 /// Returns the partition sides to tint by whether they have a quorum. Empty if the tint would reveal a quiz answer.
@@ -443,6 +394,16 @@ fn view_etcd_key_caption(key: &str, positions: &Positions) -> Html {
 
 fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let (members, replication) = (&props.frame.members, &props.replication_status);
+    let values = || {
+        members
+            .iter()
+            .filter_map(|it| replication.member_value(it.id)?.applied.as_deref())
+    };
+    let columns = value_columns(
+        &positions.member_layout,
+        values().map(display_width).max().unwrap_or(0),
+    );
+    let short_values = Abbreviations::of_values(&mut values(), columns);
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
     let members = members.iter().zip(names::ascii_monograms(&names));
     let members = members.map(|(member, short_name)| {
@@ -463,7 +424,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             has_power_button: props.has_power_buttons && props.draft_sides().is_none(),
             is_highlighted: is_student || props.highlights.has_member(member.id),
             is_played_by_student: is_student,
-            side_number: member_side_number(
+            side_letter: partition_sides::letter_of(
                 props.draft_sides().unwrap_or(&props.frame.partition_sides),
                 member.id,
             ),
@@ -476,6 +437,10 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
                 .map(|value| KeyValueProps {
                     key: replication.key.clone(),
                     value: value.clone(),
+                    short_value: value
+                        .applied
+                        .as_deref()
+                        .map(|it| short_values.get(it).to_owned()),
                 }),
             hides_spoilers: props.hides_spoilers,
             has_fast_heartbeats: props.has_fast_heartbeats
@@ -514,31 +479,4 @@ fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
         keyed_memo(client.id.0.into(), card)
     });
     clients.collect()
-}
-
-/// Renders a cross for each lost message. Its label is omitted if it would overlap another item in the diagram or one
-/// of `meters`, the bounding boxes of the vote and acknowledgement counters.
-fn view_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rect>) -> Html {
-    if props.frame.lost_messages.is_empty() {
-        return Html::default();
-    }
-    let losses = props.frame.lost_messages.iter().filter_map(|loss| {
-        let path = positions.message_path(&loss.flight)?;
-        Some((loss, LostMessageProps::marker_placement(loss, &path)))
-    });
-    let (losses, markers): (Vec<_>, Vec<_>) = losses.unzip();
-    let occupied = [positions.occupied_areas.clone(), meters].concat();
-    let sides = positions
-        .member_layout
-        .marker_sides_avoiding(&markers, occupied);
-    let losses = losses.into_iter().zip(markers.iter().zip(sides));
-    let losses = losses.map(|(loss, (marker, label_side))| {
-        let cross = LostMessageProps {
-            loss: loss.clone(),
-            position: marker.at,
-            label_side,
-        };
-        keyed_memo(loss.flight.id.0, cross)
-    });
-    losses.collect()
 }

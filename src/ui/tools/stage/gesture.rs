@@ -46,7 +46,7 @@ pub fn hit_radius(event: &PointerEvent) -> f64 {
 /// ignore `touch-action` inside an SVG, and Yew's touch listeners are passive.
 pub fn prevent_scroll_during_drag(event: Event) {
     let target = event.target_unchecked_into::<web_sys::Element>();
-    if let Ok(Some(_)) = target.closest("svg:has(.wall) :is(.member, .member-text, .wall)") {
+    if let Ok(Some(_)) = target.closest(".stage:has(.wall) :is(.member, .member-text, .wall)") {
         event.prevent_default();
     }
 }

@@ -2,10 +2,9 @@
 
 use super::positions::Positions;
 use crate::sim::{FlightId, SimTime};
-use crate::ui::scheduler::{MessagePath, Shared};
-use crate::view::FlightView;
-use crate::view::replication::display_width;
-use crate::view::stage::geometry::{LabelInterval, Rect, Trajectory};
+use crate::ui::scheduler::MessagePath;
+use crate::view::stage::geometry::{LabelInterval, Trajectory};
+use crate::view::stage::message_placement::labels_crowd;
 
 /// The stage area needed per message label, in square pixels. Messages beyond that density are drawn unlabelled.
 const AREA_PER_LABEL_PX2: f64 = 19_000.0;
@@ -13,36 +12,29 @@ const AREA_PER_LABEL_PX2: f64 = 19_000.0;
 /// The time interval in which each in-flight message shows its label, chosen so that the label covers nothing.
 #[derive(Default)]
 pub struct LabelSchedule {
-    /// Whether the user prefers reduced motion, in which case messages stay at the midpoint of their path.
-    reduced_motion: bool,
     label_intervals: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
 }
 
 impl LabelSchedule {
-    pub fn new(reduced_motion: bool) -> LabelSchedule {
-        LabelSchedule {
-            reduced_motion,
-            label_intervals: Vec::new(),
-        }
-    }
-
     /// Chooses when each message in `flights` shows its label. Keeps the previous choice if the trajectory is the same.
-    pub fn refresh(&mut self, positions: &Positions, flights: &[Shared<FlightView>]) {
+    /// Each comes with its path and the size of its label. With `keeps_labels`, a label is shown along the whole path
+    /// unless the labels crowd.
+    pub fn refresh(
+        &mut self,
+        positions: &Positions,
+        flights: &[(FlightId, MessagePath, (f64, f64))],
+        keeps_labels: bool,
+    ) {
         let (layout, occupied) = (&positions.member_layout, &positions.occupied_areas);
         let max_labels = (positions.area_px2() / AREA_PER_LABEL_PX2).max(6.0) as usize;
         let before = std::mem::take(&mut self.label_intervals);
-        let course = |flight: &Shared<FlightView>| {
-            let card = layout
-                .member_metrics()
-                .text_badge_size(display_width(&flight.label));
-            let course = to_trajectory(&positions.message_path(flight)?, card, self.reduced_motion);
+        let courses = Vec::from_iter(flights.iter().map(|(flight, path, size)| {
+            let course = to_trajectory(path, *size);
             let known = before
                 .iter()
-                .find(|(id, old, _)| *id == flight.id && *old == course);
-            Some((flight.id, course, known.map(|(.., shown)| *shown)))
-        };
-        let labelled = flights.iter().filter(|flight| !flight.label.is_empty());
-        let courses: Vec<_> = labelled.filter_map(course).collect();
+                .find(|(id, old, _)| id == flight && *old == course);
+            (*flight, course, known.map(|(.., shown)| *shown))
+        }));
         let mut decided: Vec<_> = courses.iter().map(|(.., known)| *known).collect();
         for (i, (_, course, _)) in courses.iter().enumerate() {
             if decided[i].is_some() {
@@ -54,28 +46,24 @@ impl LabelSchedule {
             let (sent, ends) = (course.from.1, course.to.1);
             let concurrent = others.filter(|(other, _)| other.from.1 <= ends && sent <= other.to.1);
             let concurrent: Vec<(Trajectory, Option<LabelInterval>)> = concurrent.collect();
-            decided[i] = Some(if concurrent.len() < max_labels {
-                layout.label_times_avoiding(course, &concurrent, occupied)
-            } else {
-                None
-            });
+            let halfway = courses
+                .iter()
+                .filter(|it| it.1.at(sent.midpoint(ends)).is_some());
+            decided[i] = Some(
+                if keeps_labels
+                    && !labels_crowd(layout, halfway.map(|it| it.1.card.0 * it.1.card.1).sum())
+                {
+                    Some((sent, ends))
+                } else if concurrent.len() < max_labels {
+                    layout.label_times_avoiding(course, &concurrent, occupied)
+                } else {
+                    None
+                },
+            );
         }
         let known = courses.into_iter().zip(decided);
         let known = known.map(|((id, course, _), shown)| (id, course, shown.flatten()));
         self.label_intervals = known.collect();
-    }
-
-    /// Returns whether the label of message `id` overlaps any of `areas` at time `now`.
-    pub fn label_overlaps_areas(&self, id: FlightId, now: SimTime, areas: &[Rect]) -> bool {
-        let mut known = self
-            .label_intervals
-            .iter()
-            .filter(|(known, ..)| *known == id);
-        known.any(|(_, course, _)| {
-            let (width, height) = course.card;
-            let label = course.at(now.0).map(|at| Rect::around(at, width, height));
-            label.is_some_and(|label| areas.iter().any(|area| area.overlap(&label) > 0.0))
-        })
     }
 
     /// Returns the part of a message's path along which its label is shown, or `None` if it is never shown.
@@ -84,11 +72,10 @@ impl LabelSchedule {
             .label_intervals
             .iter()
             .find(|(known, ..)| *known == id)?;
-        // A held message always shows its label, so that the user can identify it.
-        if path.held_since.is_some() {
+        let (from, until) = (*shown)?;
+        if (from, until) == (course.from.1, course.to.1) {
             return Some(*path);
         }
-        let (from, until) = (*shown)?;
         Some(MessagePath {
             sent_at: SimTime(from),
             arrives_at: SimTime(until),
@@ -100,18 +87,13 @@ impl LabelSchedule {
     }
 }
 
-fn to_trajectory(path: &MessagePath, card: (f64, f64), is_static: bool) -> Trajectory {
+fn to_trajectory(path: &MessagePath, card: (f64, f64)) -> Trajectory {
     let stops = path.start_point.lerp(path.end_point, path.max_progress);
     let total_us = path.arrives_at.since(path.sent_at) as f64;
     let ends = path.sent_at.0 + (total_us * path.max_progress) as u64;
-    let (start, end) = if is_static {
-        [path.start_point.lerp(stops, 0.5); 2].into()
-    } else {
-        (path.start_point, stops)
-    };
     Trajectory {
-        from: (start, path.sent_at.0),
-        to: (end, ends),
+        from: (path.start_point, path.sent_at.0),
+        to: (stops, ends),
         card,
     }
 }

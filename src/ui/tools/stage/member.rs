@@ -2,6 +2,7 @@
 
 use super::fault_badges;
 use super::member_value::KeyValueProps;
+use super::partition_sides::view_letter;
 use super::positions::{MIN_TWO_LINE_RADIUS_PX, Positions};
 use crate::ui::components::{
     crash_cross, election_timer_arc, leader_crown, member_shape, on_activation_key, on_click,
@@ -15,6 +16,7 @@ use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, StageLayout, format_coord, svg_translate,
 };
+use crate::view::stage::side_letters::letter_badge;
 use crate::view::{MemberView, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
@@ -36,8 +38,8 @@ pub struct MemberProps {
     pub is_highlighted: bool,
     /// Whether the student is playing the role of this member.
     pub is_played_by_student: bool,
-    /// The number of the member's side of the partition, or `None` if there is no partition.
-    pub side_number: Option<usize>,
+    /// The letter of the member's side of the partition, or `None` if there is no partition.
+    pub side_letter: Option<String>,
     /// Whether the member's side of the partition has a quorum. `None` if the side isn't tinted.
     pub side_has_quorum: Option<bool>,
     /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
@@ -63,6 +65,11 @@ impl Memo for MemberProps {
         // On the selected member, Space is left to the play/pause shortcut.
         let onkeydown = on_activation_key(Navigation::Select(target, true), !self.is_selected);
         let (at, hue) = (svg_translate(pos.at), color_style(member));
+        let chip_top = self
+            .key_value
+            .as_ref()
+            .and_then(|it| it.chip_top_at_crown(pos, layout));
+        let crown_base = chip_top.unwrap_or(0.0).max(radius);
         let role = role_attribute(member.role);
         let paused = member.machine.paused.to_string();
         let highlighted = self.is_highlighted.to_string();
@@ -83,12 +90,10 @@ impl Memo for MemberProps {
                             {election_timer_arc(running, arc, (radius / 50.0).max(0.6 * scale), self.has_fast_heartbeats)}
                         </g>
                     }
-                    if member.role == RoleView::Leader { {leader_crown(radius - 3.0 * decoration, decoration)} }
+                    if member.role == RoleView::Leader { {leader_crown(crown_base - 3.0 * decoration, decoration)} }
                     {member_shape(member.learner, "disc", radius)}
                     if member.machine.paused { {member_shape(member.learner, "hatching", radius)} }
-                    if member.role == RoleView::Crashed && self.shown_value().is_none() {
-                        {crash_cross(radius)}
-                    }
+                    if member.role == RoleView::Crashed { {crash_cross(radius)} }
                 </g>
                 <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
                     data-role={role} data-paused={paused} data-spoken={highlighted} {onclick}>
@@ -96,6 +101,7 @@ impl Memo for MemberProps {
                     {self.view_label(pos, layout)}
                     if let Some(value) = &self.key_value { {value.view_badges(pos, layout, self.hides_spoilers)} }
                     {fault_badges::view_badges(&member.machine, radius, scale)}
+                    {self.side_letter.as_ref().filter(|_| self.positions.has_side_letters).map(|it| view_letter(it, letter_badge(layout)))}
                 </g>
                 if self.has_power_button && (self.positions.has_corner_clients || radius >= MIN_POWER_RADIUS_PX) { {self.view_power_button(pos, layout)} }
             </>
@@ -147,7 +153,7 @@ impl MemberProps {
 
     fn accessible_name(&self) -> String {
         let mut name = member_label(&self.member, None);
-        if let Some(side) = self.side_number {
+        if let Some(side) = &self.side_letter {
             name += &tr!("stage.side", side = side);
         }
         if let Some(shown) = self.key_value.as_ref().filter(|v| !v.key.is_empty()) {

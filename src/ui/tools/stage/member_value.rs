@@ -17,12 +17,29 @@ const MAX_TOOLTIP_CHARS: usize = 2_000;
 /// The minimum radius at which a member's circle fits a key, its value and the number of other keys, in pixels.
 const MIN_THREE_LINE_RADIUS_PX: f64 = 20.0;
 
+/// The greatest width of a value, as a multiple of the member's radius.
+const MAX_VALUE_RADII: f64 = 1.9;
+const MIN_VALUE_FONT_PX: f64 = 9.0;
+const CHAR_WIDTH_EM: f64 = 0.6;
+
+/// Returns the number of columns for the members' values, of which the longest has `widest`. The font shrinks below its
+/// usual minimum if that shows them whole.
+pub fn value_columns(layout: &StageLayout, widest: usize) -> usize {
+    if widest as f64 * CHAR_WIDTH_EM * MIN_VALUE_FONT_PX <= MAX_VALUE_RADII * layout.radius {
+        widest
+    } else {
+        layout.member_metrics().max_value_chars()
+    }
+}
+
 /// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
 pub struct KeyValueProps {
     /// The etcd key whose value is shown in each member's circle, or an empty string if there is none.
     pub key: String,
     pub value: MemberValue,
+    /// The applied value, shortened to [`value_columns`].
+    pub short_value: Option<String>,
 }
 
 impl KeyValueProps {
@@ -36,7 +53,7 @@ impl KeyValueProps {
     ) -> Html {
         html! {
             <>
-                if layout.fits_unapplied_badges() { {self.view_unapplied_chip(pos, layout)} }
+                {self.view_unapplied_chip(pos, layout)}
                 if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.view_stale_badge(layout)} }
             </>
         }
@@ -46,14 +63,18 @@ impl KeyValueProps {
     pub fn view_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
         let sizes = layout.member_metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
-        let shown = truncate(full, sizes.max_value_chars());
-        let font = sizes.value_font_size(display_width(&shown));
+        let shown = self.short_value.as_deref().unwrap_or(full);
+        let columns = display_width(shown).max(1);
+        let is_condensed = columns > sizes.max_value_chars();
+        let font = sizes
+            .value_font_size(columns)
+            .min(MAX_VALUE_RADII * layout.radius / (CHAR_WIDTH_EM * columns as f64));
         let full = truncate(full, MAX_TOOLTIP_CHARS);
         // A new Yew key recreates the element, which restarts the CSS animation that slides it in from the chip.
         let value = html! {
             <text key={&full[..]} class={classes!("applied", self.value.is_just_applied.then_some("merging"))}
-                y={format_coord(font * 0.33 + dy)} font-size={format_coord(font)}>
-                if shown != full { <title>{full.clone()}</title> }
+                y={format_coord(font * 0.33 + dy)} font-size={format_coord(font)} letter-spacing={is_condensed.then_some("-0.6")}>
+                if shown != full || is_condensed { <title>{full.clone()}</title> }
                 {shown}
             </text>
         };
@@ -77,16 +98,39 @@ impl KeyValueProps {
         )
     }
 
-    fn view_unapplied_chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
-        let Some(write) = &self.value.unapplied else {
-            return Html::default();
-        };
+    /// Returns the text, the centre and the size of the chip for an unapplied write, if the member shows one.
+    fn chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Option<(String, Point, (f64, f64))> {
+        let write = self
+            .value
+            .unapplied
+            .as_ref()
+            .filter(|_| layout.fits_unapplied_badges())?;
         let sizes = layout.member_metrics();
         let text = format!("+{}", truncate(&write.value, MAX_UNAPPLIED_CHARS));
         let size = sizes.text_badge_size(display_width(&text));
+        Some((
+            text,
+            sizes.unapplied_badge_centre(size.0, layout.width - pos.at.x),
+            size,
+        ))
+    }
+
+    /// Returns the height of the chip's top above the member's centre, if the edge of the stage has pushed the chip
+    /// into the crown's place.
+    pub fn chip_top_at_crown(&self, pos: &MemberPlace, layout: &StageLayout) -> Option<f64> {
+        let (_, at, (width, height)) = self.chip(pos, layout)?;
+        (at.x - width / 2.0 < 0.3 * layout.radius).then_some(height / 2.0 - at.y)
+    }
+
+    fn view_unapplied_chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+        let Some((write, (text, at, size))) =
+            self.value.unapplied.as_ref().zip(self.chip(pos, layout))
+        else {
+            return Html::default();
+        };
+        let sizes = layout.member_metrics();
         let full = truncate(&write.value, MAX_TOOLTIP_CHARS);
         let title = tr!("value.unapplied", value = full);
-        let at = sizes.unapplied_badge_centre(size.0, layout.width - pos.at.x);
         html! {
             <g class="unapplied" transform={svg_translate(at)} style={term_style(write.term)}
                 data-discarded={write.was_discarded.to_string()}>

@@ -10,6 +10,7 @@ use crate::view::stage::geometry::{
     LABEL_OFFSET_PX, LabelSide, MemberMetrics, Point, StageMarker, flight_fraction, format_coord,
     svg_translate,
 };
+use crate::view::stage::message_placement::UNLABELLED_SIZE;
 use crate::view::{FlightView, LossView, MessageShape, Names};
 use yew::prelude::*;
 
@@ -31,9 +32,6 @@ pub struct MessageProps {
     /// The scale factor, at most 1, at which the message is drawn when it has no label.
     pub unlabelled_scale: f64,
 }
-
-/// The width and height of a message card without a label, in pixels.
-pub const UNLABELLED_SIZE: (f64, f64) = (15.0, 10.0);
 
 /// Estimates the width of a label in the monospace font, in pixels.
 fn label_width(label: &str) -> f64 {

@@ -14,6 +14,7 @@ mod kubernetes;
 mod label_schedule;
 mod member;
 mod member_value;
+mod message_layer;
 mod messages;
 mod network;
 mod partition_sides;

@@ -9,19 +9,13 @@ use crate::ui::player::{Highlights, dispatcher};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
 use crate::view::stage::geometry::{Point, format_coord, svg_translate, wavy_line_path};
-use crate::view::stage::partition_lines::{self, polyline};
+use crate::view::stage::partition_lines::{self, Cut, polyline};
 use crate::view::{LinkView, Names};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The maximum number of faulty links that get text labels. If there are more, none is labelled.
 const MAX_LABELLED_LINKS: usize = 8;
-
-/// Returns the number of a member's side, as in the partition's announcement, or `None` if there is no partition.
-pub fn member_side_number(sides: &[Vec<NodeId>], id: NodeId) -> Option<usize> {
-    let index = sides.iter().position(|side| side.contains(&id))?;
-    (sides.len() > 1).then_some(index + 1)
-}
 
 #[derive(PartialEq)]
 pub struct LinksProps {
@@ -209,6 +203,17 @@ fn view_link_faults(
     })
 }
 
+/// Returns the SVG path of a partition line. Neighbouring lines share a border, which both draw from the hub outwards so
+/// that their dashes coincide.
+fn partition_line_path(cut: &Cut, positions: &Positions) -> AttrValue {
+    match cut.points[..] {
+        [first_exit, first_gap, hub, gap, exit] if positions.partition_lines().len() > 1 => {
+            (polyline(&[hub, first_gap, first_exit]) + &polyline(&[hub, gap, exit])).into()
+        }
+        _ => cut.path().into(),
+    }
+}
+
 /// Renders the partition lines. With `on_grab`, each line can be dragged, or clicked to heal it, and `on_grab` receives
 /// the line's index on `pointerdown`. Without it, the lines are read-only.
 pub fn view_partition_lines(
@@ -218,7 +223,7 @@ pub fn view_partition_lines(
 ) -> Html {
     let Some(on_grab) = on_grab else {
         let lines = positions.partition_lines().iter().map(|cut| {
-            let path = AttrValue::from(cut.path());
+            let path = partition_line_path(cut, positions);
             html! {
                 <g class="wall" role="img" data-testid="wall" aria-label={names.cut_label(&cut.behind)}>
                     <path class="wall-glow" d={path.clone()} />
@@ -240,7 +245,7 @@ pub fn view_partition_lines(
             }
         };
         let on_grab = on_grab.reform(move |event: PointerEvent| (i, event));
-        let path = AttrValue::from(cut.path());
+        let path = partition_line_path(cut, positions);
         html! {
             <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={on_grab}
                 onkeydown={on_key} aria-label={names.cut_label(&cut.behind)}>

@@ -1,10 +1,13 @@
-//! The background tint and the label of each side of a network partition.
+//! The background tint, the label and the letter of each side of a network partition.
 
 use super::positions::Positions;
+use crate::raft::NodeId;
+use crate::ui::components::view_centred_rect;
 use crate::view::replication::PartitionSide;
-use crate::view::stage::geometry::svg_translate;
+use crate::view::stage::geometry::{Point, format_coord, svg_translate};
 use crate::view::stage::partition_areas::PartitionArea;
 use crate::view::stage::partition_lines::polyline;
+use crate::view::stage::side_letters::side_letter;
 use yew::prelude::*;
 
 fn zip_with_areas<'a>(
@@ -28,7 +31,27 @@ pub fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
     html! { <g>{for tints}</g> }
 }
 
-pub fn view_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
+/// Returns the letter of a member's side, as in the partition's announcement, or `None` if there is no partition.
+pub fn letter_of(ordered_sides: &[Vec<NodeId>], id: NodeId) -> Option<String> {
+    let index = ordered_sides.iter().position(|side| side.contains(&id))?;
+    (ordered_sides.len() > 1).then(|| side_letter(index))
+}
+
+/// Renders a side's letter in a square of `size` pixels.
+pub fn view_letter(letter: &str, (at, size): (Point, f64)) -> Html {
+    html! {
+        <g class="side-letter" transform={svg_translate(at)}>
+            {view_centred_rect((size, size), 3.0)}
+            <text dy="0.36em" font-size={format_coord((0.7 * size).max(11.0))}>{letter}</text>
+        </g>
+    }
+}
+
+pub fn view_labels(
+    positions: &Positions,
+    sides: &[PartitionSide],
+    ordered_sides: &[Vec<NodeId>],
+) -> Html {
     let labels = zip_with_areas(positions, sides).filter_map(|(side, region)| {
         let (at, is_full) = region.label_placement?;
         let (class, title, detail) = if is_full {
@@ -38,10 +61,15 @@ pub fn view_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
             let title = side.majority_label().to_owned();
             ("side-label small", title, side.voter_count_text())
         };
+        let letter = letter_of(ordered_sides, *side.members.first()?).filter(|_| positions.has_side_letters);
+        // A short label has room for the letter only beside its second line.
+        let badge = if is_full { (Point::new(-63.0, -2.0), 20.0) } else { (Point::new(-19.0, 6.0), 13.0) };
+        let indent = letter.as_ref().map(|_| "10");
         Some(html! {
             <g class={classes!(class, leaderless_class(side))} transform={svg_translate(at)} data-quorum={side.has_quorum.to_string()}>
-                <text class="side-title" dy="-0.35em">{title}</text>
-                <text class="side-verdict" dy="0.85em">{detail}</text>
+                {letter.map(|it| view_letter(&it, badge))}
+                <text class="side-title" x={indent.filter(|_| is_full)} dy="-0.35em">{title}</text>
+                <text class="side-verdict" x={indent} dy="0.85em">{detail}</text>
             </g>
         })
     });

@@ -1,13 +1,14 @@
 //! The positions of members, clients and messages on the stage, and hit testing for links.
 
+use super::StageProps;
 use super::base_layout::{BaseLayout, LayoutInputs};
-use super::{StageProps, messages};
 use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::scheduler::{MessagePath, Shared};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::display_width;
 use crate::view::stage::geometry::{LabelPlace, Point, Rect, distance_to_segment, message_path};
+use crate::view::stage::message_placement::UNLABELLED_SIZE;
 use crate::view::stage::partition_areas;
 use crate::view::stage::partition_lines::{self, Cut};
 use crate::view::{FlightView, LinkView};
@@ -207,7 +208,7 @@ impl Positions {
                 .member_metrics()
                 .text_badge_size(display_width(&flight.label))
         } else {
-            messages::UNLABELLED_SIZE
+            UNLABELLED_SIZE
         };
         let (start, full_end) = self.link_segment(flight.from, flight.to, card)?;
         let beyond_names = |from, to| layout.first_point_past_labels(from, to, card);

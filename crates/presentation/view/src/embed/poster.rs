@@ -89,14 +89,18 @@ fn member_svg(member: &MemberView, radius: f64) -> String {
     });
     let (fill, ink) = match member.role {
         RoleView::Leader => (hue, "#fff"),
+        RoleView::Crashed => ("#dcd9d1", "#1c2128"),
         _ => ("#fff", "#1c2128"),
     };
     let dashes = match member.role {
-        RoleView::Crashed => " stroke-dasharray=\"1 6\"",
         RoleView::Candidate | RoleView::PreCandidate => " stroke-dasharray=\"9 5\"",
         _ => "",
     };
-    let crown = match member.role {
+    let mark = match member.role {
+        RoleView::Crashed => format!(
+            "<path d=\"M-{0} -{0}L{0} {0}M{0} -{0}L-{0} {0}\" stroke=\"{hue}\"/>",
+            format_coord(radius * 0.7)
+        ),
         RoleView::Leader => format!(
             "<path d=\"M-11 0l4-11 7 7 7-7 4 11z\" transform=\"translate(0 {})\" fill=\"{hue}\"/>",
             format_coord(-radius - 6.0)
@@ -105,7 +109,7 @@ fn member_svg(member: &MemberView, radius: f64) -> String {
     };
     let (r, id) = (format_coord(radius), member.id);
     format!(
-        "{crown}<circle r=\"{r}\" fill=\"{fill}\" stroke=\"{hue}\" stroke-width=\"2.5\"{dashes}/>\
+        "<circle r=\"{r}\" fill=\"{fill}\" stroke=\"{hue}\" stroke-width=\"2.5\"{dashes}/>{mark}\
          <text y=\"5\" fill=\"{ink}\" font-weight=\"650\">{id}</text>"
     )
 }

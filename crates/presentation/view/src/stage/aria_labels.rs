@@ -37,11 +37,11 @@ impl Names {
 
     /// Returns a sentence for each side of a partition that names its members. Empty without a partition.
     pub fn partition_announcement(&self, sides: &[Vec<NodeId>]) -> String {
-        let numbered = sides.iter().zip(1..).filter(|_| sides.len() > 1);
+        let numbered = sides.iter().zip(0..).filter(|_| sides.len() > 1);
         let sentence = |(side, n): (&Vec<NodeId>, usize)| {
             tr!(
                 "stage.side-members",
-                n = n,
+                n = super::side_letters::side_letter(n),
                 members = self.comma_separated(side)
             )
         };

@@ -6,12 +6,16 @@ pub(crate) mod fault_views;
 pub mod geometry;
 mod hit_test;
 pub(crate) mod look_ahead;
+#[doc(hidden)]
+pub mod message_placement;
 pub mod meter_size;
 pub mod partition_areas;
 mod partition_draft;
 pub mod partition_lines;
 pub(crate) mod partition_side_order;
 pub mod playground_layout;
+#[doc(hidden)]
+pub mod side_letters;
 
 pub use look_ahead::{LookAhead, look_ahead};
 pub use partition_draft::CutDraft;

@@ -3,6 +3,7 @@
 
 use super::layout::{LabelPlace, MemberPlace, StageLayout};
 use super::{Point, Rect, ring_angle};
+use crate::stage::side_letters::letter_areas;
 use quorum_raft::NodeId;
 
 /// The largest radius of a member's circle, in pixels.
@@ -312,12 +313,17 @@ impl StageLayout {
         )
     }
 
-    fn members_avoid(&self, reserved: &[Rect], has_power_buttons: bool) -> bool {
+    fn members_avoid(&self, reserved: &[Rect], is_playground: bool) -> bool {
+        // The client cards would hide the letter of a member's side.
+        let is_hidden = |letter: Rect| reserved.iter().any(|it| it.overlap(&letter) > 0.0);
+        if is_playground && letter_areas(self).any(is_hidden) {
+            return false;
+        }
         let mut taken = reserved.to_vec();
         self.members.iter().all(|member| {
             let [circle, label, crown, chip] = self.member_part_areas(member);
             let areas = [circle, label, crown, chip, self.power_button_area(member)];
-            let areas = &areas[..4 + usize::from(has_power_buttons)];
+            let areas = &areas[..4 + usize::from(is_playground)];
             let is_free = |area: &Rect| taken.iter().all(|other| area.overlap(other) == 0.0);
             let is_clear = areas.iter().all(is_free);
             taken.extend_from_slice(areas);

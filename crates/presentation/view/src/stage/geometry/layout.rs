@@ -329,7 +329,7 @@ impl StageLayout {
         inside && apart
     }
 
-    pub(super) fn stage_rect(&self) -> Rect {
+    pub(in crate::stage) fn stage_rect(&self) -> Rect {
         Rect {
             left: 0.0,
             top: 0.0,

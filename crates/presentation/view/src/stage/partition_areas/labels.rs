@@ -10,6 +10,7 @@ use super::{
 use crate::facts::quorum_meter::QuorumMeter;
 use crate::stage::geometry::{Point, QuorumMeterSize, Rect, StageLayout};
 use crate::stage::meter_size::empty_meter_sizes;
+use crate::stage::side_letters::{letter_areas, needs_letters};
 use quorum_raft::NodeId;
 
 /// The maximum number of partition sides that get a label and a quorum meter (vote counter). Placing these is slow.
@@ -153,6 +154,40 @@ impl PartitionArea {
 }
 
 impl PartitionLayout {
+    /// Returns the areas of the members, with their badges and buttons, and of the sides' labels.
+    #[doc(hidden)]
+    pub fn foreground_areas(
+        &self,
+        layout: &StageLayout,
+        has_unapplied_write: &dyn Fn(NodeId) -> bool,
+    ) -> Vec<Rect> {
+        let sides = Vec::from_iter(self.side_areas.iter().map(|it| it.members.clone()));
+        let mut areas = Vec::new();
+        if needs_letters(layout, &sides) {
+            areas.extend(letter_areas(layout));
+        }
+        for member in &layout.members {
+            let [circle, label, crown, chip] = layout.member_part_areas(member);
+            areas.extend([circle, label, crown, layout.power_button_area(member)]);
+            areas.extend(has_unapplied_write(member.id).then_some(chip));
+        }
+        for (at, is_full) in self.side_areas.iter().filter_map(|it| it.label_placement) {
+            let (width, height) = if is_full {
+                FULL_LABEL_SIZE
+            } else {
+                SHORT_LABEL_SIZE
+            };
+            areas.push(Rect::around(at, width, height));
+        }
+        areas
+    }
+
+    /// Returns the areas that are kept free for meters, members, labels and controls, whether or not they are shown.
+    #[doc(hidden)]
+    pub fn reserved_areas(&self) -> &[Rect] {
+        &self.occupied_rects
+    }
+
     /// Returns the centre of each client's card (box). `endpoints` lists the member that each client is connected to. A
     /// card lies near its member, on the same side of a partition, and outside the ring if there is space.
     ///

@@ -16,6 +16,7 @@ pub(crate) use division::contains_point;
 
 use super::geometry::{Point, Rect, StageLayout};
 use super::partition_lines::Cut;
+use super::side_letters::{letter_areas, needs_letters};
 use division::{Polygons, side_outlines};
 use labels::{place_central_meter, place_meters, place_side_labels};
 use quorum_raft::NodeId;
@@ -113,6 +114,9 @@ pub(super) fn divide_stage(
         (cuts, polygons) = side_outlines(layout, sides, &taken, cards, packing);
         for (members, polygons) in sides.iter().zip(polygons) {
             side_areas.push(PartitionArea::new(members.clone(), polygons));
+        }
+        if needs_letters(layout, sides) {
+            taken.extend(letter_areas(layout));
         }
         place_meters(layout, &mut side_areas, cards, &mut taken, packing);
         place_side_labels(layout, &mut side_areas, cards, &mut taken, packing);

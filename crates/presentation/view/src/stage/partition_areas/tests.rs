@@ -85,7 +85,7 @@ fn meters_of_three_sides_cover_nothing() {
         let partition = layout_partition(&layout, &sides, &[], &[]);
         let (members, meters_and_labels) = partition
             .occupied_rects
-            .split_at(occupied_areas(&layout, &[]).len());
+            .split_at(occupied_areas(&layout, &[]).len() + letter_areas(&layout).count());
         let areas = partition.side_areas.iter();
         let count = areas.filter_map(|it| it.quorum_meter_centre).count();
         assert!(meters.contains(&count), "{count} meters at {size:?}");

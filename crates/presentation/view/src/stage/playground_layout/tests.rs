@@ -2,8 +2,10 @@
 
 use super::*;
 use crate::replication::{MeterState, MeterSubject, QuorumMeter, Tally};
-use crate::stage::geometry::{Point, QuorumMeterSize, stage_zoom};
+use crate::stage::geometry::{Point, QuorumMeterSize, message_path, stage_zoom};
+use crate::stage::message_placement::{RestingMessage, place_resting_messages};
 use crate::stage::partition_areas::{FULL_LABEL_SIZE, SHORT_LABEL_SIZE, contains_point};
+use crate::stage::side_letters::{letter_areas, needs_letters};
 use crate::test_support::Xorshift;
 use quorum_raft::Term;
 use std::cmp::Reverse;
@@ -33,6 +35,7 @@ struct Stage {
     cards: [Rect; 2],
     layout: StageLayout,
     partition: PartitionLayout,
+    messages: Vec<RestingMessage>,
 }
 
 /// Returns the size of the stage in a random window, following `styles/playground/layout.css`.
@@ -70,7 +73,7 @@ impl State {
         let mut random = Xorshift::new(seed);
         let size = random_size(&mut random);
         let ids: Vec<NodeId> = (1..=1 + random.below(9)).map(NodeId).collect();
-        let count = 1 + random.below(3);
+        let count = 1 + random.below(5);
         let mut sides = vec![Vec::new(); count as usize];
         for id in &ids {
             sides[random.below(count) as usize].push(*id);
@@ -113,6 +116,7 @@ impl State {
             cards,
             layout,
             partition,
+            messages: Vec::new(),
         }
     }
 }
@@ -147,6 +151,10 @@ impl Stage {
             let parts = parts.chain([self.layout.power_button_area(member)]);
             items.extend(parts.map(|part| (format!("member {}", member.id), part)));
         }
+        if self.has_letters() {
+            let letters = self.layout.members.iter().zip(letter_areas(&self.layout));
+            items.extend(letters.map(|(member, area)| (format!("member {}", member.id), area)));
+        }
         for (side, area) in self.partition.side_areas.iter().enumerate() {
             for (at, size) in (1..=area.members.len()).filter_map(|count| self.meter(side, count)) {
                 items.push((
@@ -166,8 +174,55 @@ impl Stage {
         items
     }
 
+    fn has_letters(&self) -> bool {
+        let sides = self
+            .partition
+            .side_areas
+            .iter()
+            .map(|it| it.members.clone());
+        needs_letters(&self.layout, &sides.collect::<Vec<_>>())
+    }
+
+    /// Pauses a broadcast from each of the `senders`, after a fraction of the way, with labels of `columns` characters.
+    fn pause_broadcasts(&mut self, senders: &[NodeId], fraction: f64, columns: usize) {
+        let layout = &self.layout;
+        let label = layout.member_metrics().text_badge_size(columns);
+        for from in senders.iter().filter_map(|id| layout.member(*id)) {
+            for to in layout.members.iter().filter(|it| it.id != from.id) {
+                let path = message_path(
+                    (from.at, layout.outer_radius()),
+                    (to.at, layout.outer_radius()),
+                    label,
+                );
+                self.messages.push(RestingMessage::new(
+                    path,
+                    path.0.lerp(path.1, fraction),
+                    Some(label),
+                ));
+            }
+        }
+        let mut obstacles = [
+            &self.partition.foreground_areas(layout, &|_| true)[..],
+            &self.cards,
+        ]
+        .concat();
+        obstacles.extend(
+            self.items()
+                .iter()
+                .filter(|it| it.0.starts_with("meter"))
+                .map(|it| it.1),
+        );
+        place_resting_messages(layout, &obstacles, &mut self.messages);
+    }
+
     fn first_defect(&self) -> Option<String> {
-        let items = self.items();
+        let mut items = self.items();
+        items.extend(
+            self.messages
+                .iter()
+                .enumerate()
+                .map(|(i, it)| (format!("message {i}"), it.area())),
+        );
         let stage = Rect {
             left: 0.0,
             top: 0.0,
@@ -197,6 +252,10 @@ impl Stage {
                 return Some(format!("member {} is on another side", member.id));
             }
         }
+        let parts: usize = sides.iter().map(|side| side.polygons.len()).sum();
+        if self.has_letters() != (parts > 2) {
+            return Some(format!("the letters don't suit {parts} parts"));
+        }
         let stray = sides.iter().position(|side| {
             side.quorum_meter_centre
                 .is_some_and(|at| !contains_point(&side.polygons, at))
@@ -210,7 +269,13 @@ fn nothing_overlaps_or_leaves_the_stage_in_random_states() {
     let runs = std::env::var("QUORUM_GEOMETRY_RUNS").map_or(200, |runs| runs.parse().unwrap());
     let check = |seed| {
         let state = State::random(seed);
-        let defect = state.lay_out().first_defect()?;
+        let mut stage = state.lay_out();
+        stage.pause_broadcasts(
+            &state.endpoints[..1 + seed as usize % 2],
+            (seed % 11) as f64 / 10.0,
+            [1, 3, 9][seed as usize % 3],
+        );
+        let defect = stage.first_defect()?;
         Some(format!("seed {seed}: {defect} in {state:?}"))
     };
     let defects: Vec<String> = (0..runs).filter_map(check).collect();
@@ -258,4 +323,19 @@ fn five_members_stay_large_at_real_sizes() {
             .radius
     };
     assert_eq!(REAL_SIZES.map(radius), [41.0, 50.0, 26.0, 25.0, 32.0, 16.0]);
+}
+
+#[test]
+fn paused_write_keeps_its_labels_unless_they_crowd() {
+    let labels = |size, count, columns, tenths| {
+        let mut stage = State::with_adjacent_sides(size, count, 0, 0).lay_out();
+        stage.pause_broadcasts(&[NodeId(3)], f64::from(tenths) / 10.0, columns);
+        assert_eq!(stage.first_defect(), None);
+        stage.messages.iter().filter_map(|it| it.label_size).count()
+    };
+    for tenths in 0..=10 {
+        assert_eq!(labels(LAPTOP, 5, 3, tenths), 4, "{tenths}");
+        assert!(labels(PHONE, 5, 3, tenths) >= 3, "{tenths}");
+        assert!(labels(PHONE, 9, 9, tenths) < 8, "{tenths}");
+    }
 }

@@ -1,0 +1,129 @@
+//! Places the messages of a paused run.
+//!
+//! Messages are drawn below meters and names, where they could be neither read nor clicked. A message that has stopped
+//! there moves to the nearest free position, and keeps its label only if that fits too.
+
+use super::geometry::{Point, Rect, StageLayout};
+
+/// The width and height of a message without a label, in pixels.
+pub const UNLABELLED_SIZE: (f64, f64) = (15.0, 10.0);
+/// The most messages that avoid each other and can have labels, which takes quadratic time.
+const MAX_SEPARATED: usize = 48;
+/// The distance between the positions that are tried, in pixels.
+const STEP_PX: f64 = 4.0;
+/// The greatest distances that a message moves along and across its link, in pixels.
+const MESSAGE_REACH: (f64, f64) = (160.0, 200.0);
+/// The same for making room for a label.
+const LABEL_REACH: (f64, f64) = (56.0, 24.0);
+/// The share of the stage that the labels of moving messages can fill before they crowd.
+const MAX_LABEL_SHARE: f64 = 0.025;
+
+/// A message on its link.
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct RestingMessage {
+    path: (Point, Point),
+    pub at: Point,
+    /// The width and height of the label, or `None` if the message shows none.
+    pub label_size: Option<(f64, f64)>,
+}
+
+impl RestingMessage {
+    pub fn new(path: (Point, Point), at: Point, label_size: Option<(f64, f64)>) -> RestingMessage {
+        RestingMessage {
+            path,
+            at,
+            label_size,
+        }
+    }
+
+    pub(super) fn area(&self) -> Rect {
+        let (width, height) = self.label_size.unwrap_or(UNLABELLED_SIZE);
+        Rect::around(self.at, width, height)
+    }
+
+    /// Returns the nearest position within reach at which the message overlaps nothing. Any position on the link is
+    /// better than one beside it.
+    fn free_position(
+        &self,
+        (along, across): (f64, f64),
+        stage: &Rect,
+        taken: &[Rect],
+    ) -> Option<Point> {
+        let (start, end) = self.path;
+        let length = start.distance(end);
+        let direction = Point::on_unit_circle((end.y - start.y).atan2(end.x - start.x));
+        let (x, y) = (direction.x, direction.y);
+        let travelled = (self.at.x - start.x) * x + (self.at.y - start.y) * y;
+        let (width, height) = self.label_size.unwrap_or(UNLABELLED_SIZE);
+        for aside in offsets(across) {
+            for ahead in
+                offsets(along).filter(|it| (-1.0..length + 1.0).contains(&(travelled + it)))
+            {
+                let at = self.at.moved(x * ahead - y * aside, y * ahead + x * aside);
+                let outline = Rect::around(at, width + 3.0, height + 3.0);
+                if stage.contains_rect(&outline)
+                    && taken.iter().all(|it| it.overlap(&outline) == 0.0)
+                {
+                    return Some(at);
+                }
+            }
+        }
+        None
+    }
+}
+
+/// Returns 0, and then positive and negative offsets in turn up to `reach`.
+fn offsets(reach: f64) -> impl Iterator<Item = f64> {
+    (0..=2 * (reach / STEP_PX) as u32)
+        .map(|i| f64::from(i.div_ceil(2)) * if i % 2 == 0 { -STEP_PX } else { STEP_PX })
+}
+
+/// Moves the `messages` clear of the `obstacles` and of each other, and removes the labels that don't fit. Earlier
+/// messages choose first.
+pub fn place_resting_messages(
+    layout: &StageLayout,
+    obstacles: &[Rect],
+    messages: &mut [RestingMessage],
+) {
+    let (stage, mut taken) = (layout.stage_rect(), obstacles.to_vec());
+    let labels: Vec<_> = messages.iter_mut().map(|it| it.label_size.take()).collect();
+    let place = |message: &mut RestingMessage, taken: &[Rect]| {
+        let free = |taken| message.free_position(MESSAGE_REACH, &stage, taken);
+        message.at = free(taken)
+            .or_else(|| free(obstacles))
+            .unwrap_or(message.at);
+        message.area()
+    };
+    if messages.len() > MAX_SEPARATED {
+        for message in messages {
+            place(message, obstacles);
+        }
+        return;
+    }
+    // Every message gets a position before any label takes room. Those without a label are routine, and come last.
+    let labelled: Vec<usize> = (0..labels.len()).filter(|i| labels[*i].is_some()).collect();
+    for &i in &labelled {
+        taken.push(place(&mut messages[i], &taken));
+    }
+    for &i in &labelled {
+        // The areas after the obstacles are a queue, with this message's at the front.
+        taken.remove(obstacles.len());
+        let with_label = RestingMessage {
+            label_size: labels[i],
+            ..messages[i]
+        };
+        if let Some(at) = with_label.free_position(LABEL_REACH, &stage, &taken) {
+            messages[i] = RestingMessage { at, ..with_label };
+        }
+        taken.push(messages[i].area());
+    }
+    for i in (0..labels.len()).filter(|i| labels[*i].is_none()) {
+        taken.push(place(&mut messages[i], &taken));
+    }
+}
+
+/// Returns whether labels with a total of `area` square pixels are too many to show along their whole paths.
+pub fn labels_crowd(layout: &StageLayout, area: f64) -> bool {
+    area > MAX_LABEL_SHARE * layout.width * layout.height
+}
