@@ -2,9 +2,9 @@
 
 import { courseLink, element } from './dom.js';
 import { coverApp } from './handover.js';
+import { ringAt } from './ring-layout.js';
 
 /** @typedef {{ title: string, html: number[], placeholder?: number[], layout?: string }} Step The numbers are indexes of `parts`. */
-/** @typedef {{ widths: number[], heights: number[], rings: number[][][] }} LayoutTable */
 
 const parameters = new URLSearchParams(location.search);
 const lesson = parameters.get('lesson');
@@ -35,23 +35,13 @@ function previewName() {
 }
 
 /**
- * Moves the placeholder ring to where the stage will have its members, by bilinear interpolation.
+ * Moves the placeholder ring to where the stage will have its members.
  * @param {HTMLElement} stage
- * @param {LayoutTable} table
+ * @param {import('./ring-layout.js').LayoutTable} table
  */
-function placeRing(stage, { widths, heights, rings }) {
-  /** @type {(samples: number[], size: number) => number[][]} The indexes of the two nearest samples, each with its weight. */
-  const weigh = (samples, size) => {
-    const i = Math.max(0, samples.slice(0, -1).findLastIndex((sample) => sample <= size));
-    const fraction = (size - samples[i]) / (samples[i + 1] - samples[i]);
-    return [[i, 1 - fraction], [i + 1, fraction]];
-  };
-  /** @type {(i: number, j: number, k: number) => number} The table holds differences. */
-  const valueAt = (i, j, k) => rings[i].slice(0, j + 1).reduce((sum, differences) => sum + differences[k], 0);
-  ['center', 'axis-x', 'axis-y', 'radius'].forEach((name, k) => {
-    const terms = weigh(widths, stage.clientWidth).flatMap(([i, a]) => weigh(heights, stage.clientHeight).map(([j, b]) => a * b * valueAt(i, j, k)));
-    stage.style.setProperty(`--${name}`, String(terms.reduce((sum, term) => sum + term)));
-  });
+function placeRing(stage, table) {
+  const ring = ringAt(table, stage.clientWidth, stage.clientHeight);
+  ['center', 'axis-x', 'axis-y', 'radius'].forEach((name, k) => stage.style.setProperty(`--${name}`, String(ring[k])));
 }
 
 /** Measures the height that a question leaves for the picture above it. The style sheet uses that on phones. */

@@ -4,6 +4,7 @@
 import { filesOf, firstChunks } from './chunks.js';
 import { handleStaticButtons } from './early-press.js';
 import { failed } from './failed.js';
+import { fitFirstFrame } from './first-frame.js';
 import { followHost } from './follow.js';
 import { coverApp, handOver } from './handover.js';
 import { nameFiles } from './links.js';
@@ -122,6 +123,7 @@ addEventListener('click', ({ target }) => {
 const firstFrame = document.getElementById('first-frame');
 if (!playground || hasRun(location.hash) || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
 else coverApp(firstFrame);
+fitFirstFrame(firstFrame);
 // Without a preview, the loading text shows. A blank page would also keep `painted` waiting.
 if (playground === 'alone' && !firstFrame.isConnected) document.getElementById('preview').remove();
 // The playground is visible before the course below it is laid out.

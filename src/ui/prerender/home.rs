@@ -25,6 +25,10 @@ pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Resu
         ("languages", languages),
         ("top bar", raw_html(render_top_bar().await)),
         ("first frame", raw_html(frames)),
+        (
+            "phone layouts",
+            raw_html(super::first_frame::phone_layouts_json()),
+        ),
         ("contents", view_content_counts(content)),
         ("first lesson", first_lesson_link(content.first_lesson())),
         ("course", view_course(content)),
@@ -82,6 +86,8 @@ async fn render_top_bar() -> String {
     let items = html! {
         <>
             <p class="tagline">{label(key!("welcome.tagline"))}</p>
+            // On a phone, the playground's own button is below the first screen.
+            <button type="button" class="topbar-item" id="welcome-experiments" data-press="experiments">{label(key!("experiment.title"))}</button>
             // `start/welcome.js` points this link at a returning student's next lesson.
             <a class="topbar-item" id="welcome-continue" href="#course">{label(key!("welcome.nav-course"))}</a>
             {view_share_button(None, label(key!("recording.share")))}

@@ -45,7 +45,7 @@ impl Tool for State {
             Message::ToggleList => {
                 self.is_list_open = !self.is_list_open;
                 player.emit(Effect::Focus(
-                    ".pg-experiments, .pg-experiment, [data-press=experiments]",
+                    ".pg-experiments, .pg-experiment, #welcome-experiments, .pg [data-press=experiments]",
                 ));
             }
             Message::Start(name) => {

@@ -85,7 +85,7 @@ impl Notice {
 
 pub fn view_notice(state: &State) -> Html {
     html! {
-        <div class="pg-notice" role="status">
+        <div class={classes!("pg-notice", (state.notice == Some(Notice::PartitionHint)).then_some("pg-hint"))} role="status">
             if let Some(notice) = state.notice {
                 <p>{notice.text()}</p>
                 if matches!(notice, Notice::Replaced { .. }) { {button("btn", tr!("playground.undo"), Message::Undo)} }
