@@ -118,6 +118,7 @@ clockTest("an unapplied write doesn't hide the crown of a leader at the edge of 
 
 clockTest('the preview of a partition looks different from the partition', { ...laptop, address: '?workbench' }, async (page) => {
   await page.keyboard.press('x');
+  await find(page, '.choosing-sides .member').click();
   const preview = await find(page, '.wall-line').evaluate((one) => getComputedStyle(one).stroke);
   await page.getByRole('button', { name: 'Apply' }).click();
   await expect(find(page, '.wall-line')).not.toHaveCSS('stroke', preview);
@@ -187,9 +188,9 @@ for (const [width, height] of [[360, 740], [375, 667], [390, 844], [412, 785]]) 
 
 clockTest("the workbench's console has eight lines at 1366×650, also beside the inspector", { ...laptop, address: '?workbench' }, async (page) => {
   const lines = () => find(page, '.screen').evaluate((one) => one.clientHeight / Number.parseFloat(getComputedStyle(one).lineHeight));
-  for (const name of ['etcdctl', 'Inspector']) {
+  for (const [name, stageHeight] of [['etcdctl', 380], ['Inspector', 170]]) {
     await page.getByRole('button', { name, exact: true }).click();
     await expect.poll(lines).toBeGreaterThanOrEqual(8);
-    await expect(find(page, '.stage')).toBeInViewport(whole);
+    await expect.poll(async () => (await find(page, '.stage').boundingBox()).height).toBeGreaterThan(stageHeight);
   }
 });

@@ -15,7 +15,7 @@ async function openWithClock(page) {
 }
 
 for (const [width, height] of [[1280, 720], [390, 664]]) {
-  pageTest(`Why? explains a commit with the sentence and the log in view at ${width}×${height}`, { width, height, address: '?poster' }, async (page) => {
+  pageTest(`Why? explains a commit with the sentence and the cluster in view at ${width}×${height}`, { width, height, address: '?poster' }, async (page) => {
     const app = await openWithClock(page);
     await app.locator('[data-press=write-a]').click();
     await advanceUntil(page, '.meter', 'Committed at 3 of 5');
@@ -26,7 +26,9 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
     await expect(app.getByTestId('why-question')).toHaveText('Why are 3 of 5 enough?');
     await expect(app.getByTestId('why-answer')).toBeInViewport({ ratio: 0.99 });
     await expect(app.getByTestId('status')).toBeInViewport({ ratio: 0.99 });
-    await expect(app.locator('.logrow[data-member="5"] .cell').last()).toBeInViewport({ ratio: 0.9 });
+    await expect(app.getByTestId('stage')).toBeInViewport({ ratio: 0.99 });
+    // A phone has room for the cluster or the log, but not for both.
+    if (page.viewportSize().width >= 640) await expect(app.locator('.logrow[data-member="5"] .cell').last()).toBeInViewport({ ratio: 0.9 });
     await expect(app.locator('.why-overlap .in-both')).toHaveCount(1);
     await expect(app.getByRole('link', { name: 'Lesson 6' })).toHaveAttribute('href', '?lesson=majority-commit&lang=en');
     await expect(app.getByTestId('certainty')).toHaveCount(0);

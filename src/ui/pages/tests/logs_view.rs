@@ -141,7 +141,9 @@ fn each_panel_of_figure_8_is_one_click_from_any_other() {
             page.send(scenarios::Message::ShowPanel(from));
             page.player
                 .session
-                .act(crate::cluster::Action::Heal)
+                .act(crate::cluster::Action::Partition {
+                    groups: vec![vec![NodeId(2)]],
+                })
                 .unwrap();
             page.send(scenarios::Message::ShowPanel(label));
             assert_eq!(terms(&page), logs, "{from} to {label}");

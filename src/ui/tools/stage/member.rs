@@ -178,7 +178,7 @@ impl MemberProps {
             Some(value) if pos.label != LabelPlace::Hidden && radius >= MIN_TWO_LINE_RADIUS_PX => {
                 Some((
                     "applied-key",
-                    truncate_key(&value.key, 4.max((radius / 4.8) as usize)),
+                    truncate_key(&value.key, 5.max((radius / 4.8) as usize)),
                 ))
             }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
