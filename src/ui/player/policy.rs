@@ -114,7 +114,7 @@ pub struct StageStyle {
     /// Whether the Kubernetes demo leaves no room for controls.
     pub has_compact_kubernetes: bool,
     /// Whether moving messages keep their labels unless they crowd. Otherwise labels take turns where they would overlap.
-    pub labels_all_messages: bool,
+    pub keeps_message_labels: bool,
 }
 
 impl StageStyle {
@@ -123,7 +123,7 @@ impl StageStyle {
         marks_selection: false,
         meters_single_member: true,
         has_compact_kubernetes: false,
-        labels_all_messages: false,
+        keeps_message_labels: false,
     };
     /// The style for a stage beside a text, and for stills.
     pub const FIGURE: StageStyle = StageStyle {
@@ -139,7 +139,7 @@ impl StageStyle {
     pub const WITH_CLIENTS: StageStyle = StageStyle {
         corners: StageCorners::Clients,
         meters_single_member: false,
-        labels_all_messages: true,
+        keeps_message_labels: true,
         ..StageStyle::PLAIN
     };
 }

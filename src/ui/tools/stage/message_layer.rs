@@ -42,7 +42,7 @@ impl MessageLayer {
                 size,
             ))
         });
-        let keeps_labels = props.style.labels_all_messages && !self.reduced_motion;
+        let keeps_labels = props.style.keeps_message_labels && !self.reduced_motion;
         self.labels
             .refresh(positions, &labelled.collect::<Vec<_>>(), keeps_labels);
     }
@@ -90,6 +90,7 @@ impl MessageLayer {
             [self.resting_message(&path, path.held_since.unwrap_or(path.sent_at), None)];
         place_resting_messages(
             &positions.member_layout,
+            &positions.partition_layout,
             positions.partition_layout.reserved_areas(),
             &mut resting,
         );
@@ -132,7 +133,12 @@ impl MessageLayer {
                 .foreground_areas(layout, &has_unapplied_write),
         ]
         .concat();
-        place_resting_messages(layout, &obstacles, &mut resting);
+        place_resting_messages(
+            layout,
+            &positions.partition_layout,
+            &obstacles,
+            &mut resting,
+        );
         for (message, place) in visible.into_iter().zip(resting) {
             message.path = fixed_at(message.path, place.at);
             message.label_path = place.label_size.map(|_| message.path);
@@ -146,8 +152,14 @@ impl MessageLayer {
         label_size: Option<(f64, f64)>,
     ) -> RestingMessage {
         let point = |fraction| path.start_point.lerp(path.end_point, fraction);
-        let at = point(path.progress(now, self.reduced_motion));
-        RestingMessage::new((path.start_point, point(path.max_progress)), at, label_size)
+        // A message that a partition line has stopped rests just before it, so that its side is unambiguous.
+        let end = if path.max_progress < 1.0 {
+            0.95 * path.max_progress
+        } else {
+            1.0
+        };
+        let at = point(path.progress(now, self.reduced_motion).min(end));
+        RestingMessage::new((path.start_point, point(end)), at, label_size)
     }
 }
 
@@ -166,7 +178,7 @@ fn label_size(flight: &FlightView, positions: &Positions) -> Option<(f64, f64)> 
 
 fn is_drawn(flight: &FlightView, props: &StageProps) -> bool {
     // During a pause on a commit, messages sent at that instant would pile up on their sender.
-    let is_at_sender = (props.style.labels_all_messages
+    let is_at_sender = (props.style.keeps_message_labels
         && matches!(flight.from, Address::Member(_))
         || props.is_auto_paused)
         && Some(flight.sent) == props.paused_at;

@@ -49,7 +49,7 @@ pub struct Positions {
     pub occupied_areas: Vec<Rect>,
     pub has_corner_clients: bool,
     pub can_select_links: bool,
-    labels_all_messages: bool,
+    keeps_message_labels: bool,
 }
 
 impl Deref for Positions {
@@ -128,7 +128,7 @@ impl Positions {
             occupied_areas: [layout.large_member_areas(), corners.clone(), cards].concat(),
             has_corner_clients,
             can_select_links: props.can_select_links,
-            labels_all_messages: props.style.labels_all_messages,
+            keeps_message_labels: props.style.keeps_message_labels,
             base,
         }
     }
@@ -196,7 +196,7 @@ impl Positions {
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
         self.path_for_card(
             flight,
-            self.labels_all_messages || self.member_layout.fits_key_name(),
+            self.keeps_message_labels || self.member_layout.fits_key_name(),
         )
     }
 
@@ -219,6 +219,14 @@ impl Positions {
         // On a cut link, use the full length: the partition line may lie past the name label where messages usually
         // end.
         let end = if is_cut { full_end } else { end };
+        // With a wide label or a narrow side, the message would start beyond the line that stops it.
+        let is_behind_line = |sender: &Point| {
+            is_cut
+                && partition_lines::cut_crossing_fraction(self.partition_lines(), *sender, start)
+                    .is_some()
+        };
+        let sender = self.centre_and_radius(flight.from).map(|it| it.0);
+        let start = sender.filter(is_behind_line).unwrap_or(start);
         let stop = if is_cut {
             partition_lines::cut_crossing_fraction(self.partition_lines(), start, end)
                 .unwrap_or(DEFAULT_CUT_FRACTION)

@@ -1,9 +1,10 @@
 //! Places the messages of a paused run.
 //!
 //! Messages are drawn below meters and names, where they could be neither read nor clicked. A message that has stopped
-//! there moves to the nearest free position, and keeps its label only if that fits too.
+//! there moves to the nearest free position on its side of a partition, and keeps its label only if that fits too.
 
 use super::geometry::{Point, Rect, StageLayout};
+use super::partition_areas::PartitionLayout;
 
 /// The width and height of a message without a label, in pixels.
 pub const UNLABELLED_SIZE: (f64, f64) = (15.0, 10.0);
@@ -11,12 +12,31 @@ pub const UNLABELLED_SIZE: (f64, f64) = (15.0, 10.0);
 const MAX_SEPARATED: usize = 48;
 /// The distance between the positions that are tried, in pixels.
 const STEP_PX: f64 = 4.0;
-/// The greatest distances that a message moves along and across its link, in pixels.
-const MESSAGE_REACH: (f64, f64) = (160.0, 200.0);
-/// The same for making room for a label.
-const LABEL_REACH: (f64, f64) = (56.0, 24.0);
+const MESSAGE_REACH: Reach = Reach {
+    along: 160.0,
+    across: 200.0,
+    past_ends: 1.0,
+};
+/// The reach on a side of a partition that is too small to have room beside the link.
+const EXTENDED_REACH: Reach = Reach {
+    past_ends: 160.0,
+    ..MESSAGE_REACH
+};
+/// The reach for making room for a label.
+const LABEL_REACH: Reach = Reach {
+    along: 56.0,
+    across: 24.0,
+    ..MESSAGE_REACH
+};
 /// The share of the stage that the labels of moving messages can fill before they crowd.
 const MAX_LABEL_SHARE: f64 = 0.025;
+
+/// The greatest distances that a message moves relative to its link, in pixels.
+struct Reach {
+    along: f64,
+    across: f64,
+    past_ends: f64,
+}
 
 /// A message on its link.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -43,11 +63,12 @@ impl RestingMessage {
     }
 
     /// Returns the nearest position within reach at which the message overlaps nothing. Any position on the link is
-    /// better than one beside it.
+    /// better than one beside it. The message may return to its sender's side of the `partition`, but enters no other.
     fn free_position(
         &self,
-        (along, across): (f64, f64),
+        reach: Reach,
         stage: &Rect,
+        partition: &PartitionLayout,
         taken: &[Rect],
     ) -> Option<Point> {
         let (start, end) = self.path;
@@ -56,14 +77,15 @@ impl RestingMessage {
         let (x, y) = (direction.x, direction.y);
         let travelled = (self.at.x - start.x) * x + (self.at.y - start.y) * y;
         let (width, height) = self.label_size.unwrap_or(UNLABELLED_SIZE);
-        for aside in offsets(across) {
-            for ahead in
-                offsets(along).filter(|it| (-1.0..length + 1.0).contains(&(travelled + it)))
-            {
+        let sides = [self.at, start].map(|it| partition.side_at(it));
+        let span = -reach.past_ends..length + reach.past_ends;
+        for aside in offsets(reach.across) {
+            for ahead in offsets(reach.along).filter(|it| span.contains(&(travelled + it))) {
                 let at = self.at.moved(x * ahead - y * aside, y * ahead + x * aside);
                 let outline = Rect::around(at, width + 3.0, height + 3.0);
                 if stage.contains_rect(&outline)
                     && taken.iter().all(|it| it.overlap(&outline) == 0.0)
+                    && sides.contains(&partition.side_at(at))
                 {
                     return Some(at);
                 }
@@ -83,15 +105,17 @@ fn offsets(reach: f64) -> impl Iterator<Item = f64> {
 /// messages choose first.
 pub fn place_resting_messages(
     layout: &StageLayout,
+    partition: &PartitionLayout,
     obstacles: &[Rect],
     messages: &mut [RestingMessage],
 ) {
     let (stage, mut taken) = (layout.stage_rect(), obstacles.to_vec());
     let labels: Vec<_> = messages.iter_mut().map(|it| it.label_size.take()).collect();
     let place = |message: &mut RestingMessage, taken: &[Rect]| {
-        let free = |taken| message.free_position(MESSAGE_REACH, &stage, taken);
-        message.at = free(taken)
-            .or_else(|| free(obstacles))
+        let free = |reach, taken| message.free_position(reach, &stage, partition, taken);
+        message.at = free(MESSAGE_REACH, taken)
+            .or_else(|| free(EXTENDED_REACH, taken))
+            .or_else(|| free(EXTENDED_REACH, obstacles))
             .unwrap_or(message.at);
         message.area()
     };
@@ -113,7 +137,7 @@ pub fn place_resting_messages(
             label_size: labels[i],
             ..messages[i]
         };
-        if let Some(at) = with_label.free_position(LABEL_REACH, &stage, &taken) {
+        if let Some(at) = with_label.free_position(LABEL_REACH, &stage, partition, &taken) {
             messages[i] = RestingMessage { at, ..with_label };
         }
         taken.push(messages[i].area());

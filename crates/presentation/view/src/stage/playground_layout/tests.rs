@@ -36,6 +36,8 @@ struct Stage {
     layout: StageLayout,
     partition: PartitionLayout,
     messages: Vec<RestingMessage>,
+    /// The start of each message's path, and its position before it was moved.
+    message_origins: Vec<[Point; 2]>,
 }
 
 /// Returns the size of the stage in a random window, following `styles/playground/layout.css`.
@@ -117,6 +119,7 @@ impl State {
             layout,
             partition,
             messages: Vec::new(),
+            message_origins: Vec::new(),
         }
     }
 }
@@ -194,11 +197,10 @@ impl Stage {
                     (to.at, layout.outer_radius()),
                     label,
                 );
-                self.messages.push(RestingMessage::new(
-                    path,
-                    path.0.lerp(path.1, fraction),
-                    Some(label),
-                ));
+                let at = path.0.lerp(path.1, fraction);
+                self.messages
+                    .push(RestingMessage::new(path, at, Some(label)));
+                self.message_origins.push([path.0, at]);
             }
         }
         let mut obstacles = [
@@ -212,7 +214,7 @@ impl Stage {
                 .filter(|it| it.0.starts_with("meter"))
                 .map(|it| it.1),
         );
-        place_resting_messages(layout, &obstacles, &mut self.messages);
+        place_resting_messages(layout, &self.partition, &obstacles, &mut self.messages);
     }
 
     fn first_defect(&self) -> Option<String> {
@@ -250,6 +252,15 @@ impl Stage {
                 contains_point(&side.polygons, member.at) != side.members.contains(&member.id)
             }) {
                 return Some(format!("member {} is on another side", member.id));
+            }
+        }
+        for (i, (message, origins)) in self.messages.iter().zip(&self.message_origins).enumerate() {
+            let has_entered = |polygons| {
+                contains_point(polygons, message.at)
+                    && !origins.iter().any(|it| contains_point(polygons, *it))
+            };
+            if sides.iter().any(|side| has_entered(&side.polygons)) {
+                return Some(format!("message {i} was moved to another side"));
             }
         }
         let parts: usize = sides.iter().map(|side| side.polygons.len()).sum();
