@@ -68,6 +68,20 @@ for (const size of [laptop, phone]) {
   });
 }
 
+clockTest('a long write keeps its version on the stage and in the status line, and its name on the cards', laptop, async (page) => {
+  await find(page, '[name=key]').fill('/registry/apiextensions.k8s.io/customresourcedefinitions/default/web');
+  await find(page, '[name=value]').fill('library/nginx:1.26');
+  await press(page, 'play', 'write-a');
+  await stepTo(page, 'its own');
+  for (const part of ['.flight.request text', '.unapplied text', '.meter-value', '[data-member="3"] [data-index="3"] .cell-value', '[data-testid=status] code']) await expect(find(page, part)).toContainText(/li\w*…[:1.]*26/);
+  await find(page, '.flight.request > svg.label > rect').click({ force: true });
+  for (const part of ['p', 'dl']) await expect(find(page, `.detail-card ${part}`)).toContainText('…/web=library/nginx:1.26');
+  await stepTo(page, 'OK');
+  await expect(find(page, '[data-role=leader] .applied')).toHaveText(/….*26$/);
+  await find(page, '[data-role=leader] .applied').click();
+  await expect(find(page, '.detail-card')).toContainText('…/web');
+});
+
 clockTest('messages are drawn below the names and the meter, also in a saved image', laptop, async (page) => {
   await press(page, 'play', 'write-a');
   await stepTo(page, 'appends and sends');
@@ -108,6 +122,21 @@ clockTest('three sides have letters on their members and labels, and two adjacen
   const starts = await all(page, '.wall-line').evaluateAll((lines) => lines.flatMap((one) => one.getAttribute('d').match(/M[^L]+/g)));
   expect(starts).toEqual(Array(4).fill(starts[0]));
 });
+
+for (const size of [{ width: 1440, height: 900 }, phone]) {
+  clockTest(`messages on cut links stay on their sender's side, ${size.width} px wide`, size, async (page) => {
+    await press(page, 'more', 'more', 'more', 'more', 'play');
+    await find(page, '.member[data-member="1"]').click();
+    await page.getByRole('button', { name: 'Isolate' }).click();
+    await stepTo(page, 'timed out');
+    const messages = all(page, '.flight.request[aria-label^=pre-vote] > svg > rect');
+    await expect(messages).toHaveCount(8);
+    const onSide = await find(page, 'path[data-quorum=false]').evaluate((side, places) => places.map(({ x, y, width, height }) => (
+      side.isPointInFill(new DOMPoint(x + width / 2, y + height / 2).matrixTransform(side.getScreenCTM().inverse()))
+    )), await boxes(messages));
+    expect(onSide).toEqual(Array(8).fill(true));
+  });
+}
 
 clockTest("an unapplied write doesn't hide the crown of a leader at the edge of the stage", phone, async (page) => {
   await press(page, 'more', 'more', 'more', 'more', 'write-a');
@@ -155,6 +184,12 @@ clockTest("a phone's first screen has Read, the log's heading and Experiments, a
   await expect(experiments).toBeInViewport(whole);
   await experiments.tap();
   await expect(find(page, '.pg-experiments li')).toBeInViewport(whole);
+});
+
+pageTest("the log's legend is whole in Portuguese on a narrow phone", { ...phone, width: 357, address: '?lang=pt' }, async (page) => {
+  const legend = find(page, '.value-log .legend');
+  await expect(legend).toBeVisible();
+  await expect.poll(() => legend.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });
 
 for (const [address, height] of [['./', 664], ['./', 844], ['?playground', 500]]) {

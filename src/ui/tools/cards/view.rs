@@ -10,7 +10,7 @@ use crate::ui::player::Player;
 use crate::view::RoleView;
 use crate::view::commands::{Command, CommandTarget};
 use crate::view::inspector::cards::{CardAction, MemberCard, MessageCard};
-use crate::view::replication::truncate;
+use crate::view::replication::{truncate_command, truncate_key};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -160,6 +160,7 @@ fn view_fields_and_checks(card: &MessageCard) -> Html {
 }
 
 fn view_row(name: &str, value: String) -> Html {
-    let [name, short] = [name, &value].map(|text| truncate(text, MAX_TEXT_WIDTH));
+    let name = truncate_key(name, MAX_TEXT_WIDTH);
+    let short = truncate_command(&value, MAX_TEXT_WIDTH);
     html! { <div><dt>{name}</dt><dd title={(short != value).then_some(value)}>{short.clone()}</dd></div> }
 }

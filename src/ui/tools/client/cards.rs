@@ -7,7 +7,7 @@ use crate::ui::components::{on_click, status_color_class};
 use crate::ui::player::{Permission, Player};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::playground::{CLIENT_IDS, ClientCard, RequestView, TourHighlight};
-use crate::view::replication::{truncate, truncate_command};
+use crate::view::replication::{truncate_command, truncate_value};
 use crate::view::request_form::RequestRow;
 use crate::words::tr;
 use yew::prelude::*;
@@ -99,7 +99,7 @@ impl ClientCardProps {
         let subject = match request {
             RequestView::Read(read) => {
                 if read.result.is_some() {
-                    response = truncate(read.result_text(), MAX_TEXT_WIDTH + 2);
+                    response = truncate_value(read.result_text(), MAX_TEXT_WIDTH + 2);
                 }
                 tr!("playground.read-key", key = read.key)
             }

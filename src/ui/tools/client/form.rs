@@ -8,7 +8,7 @@ use crate::ui::player::{Control, Navigation, Permission, Player, dispatcher};
 use crate::ui::scheduler::Memo;
 use crate::view::RoleView;
 use crate::view::playground::{ClientCard, ClientCommand, KEY, TourHighlight};
-use crate::view::replication::{Abbreviations, truncate, truncate_key};
+use crate::view::replication::{Abbreviations, truncate_key, truncate_value};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
@@ -63,7 +63,7 @@ impl Memo for ClientForm {
         let id = self.id;
         let (key, value) = (
             truncate_key(self.key.trim(), MAX_TEXT_WIDTH),
-            truncate(&self.value, MAX_TEXT_WIDTH),
+            truncate_value(&self.value, MAX_TEXT_WIDTH),
         );
         // A small card has no key field, so its button names any other key if that fits.
         let value = if key == KEY {

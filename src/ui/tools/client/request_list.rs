@@ -7,7 +7,7 @@ use crate::ui::player::{Navigation, Permission, Player, PlayerMessage, WhyPlacem
 use crate::ui::scheduler::{Memo, Shared, keyed_memo};
 use crate::view::inspector::why::Topic;
 use crate::view::playground::Response;
-use crate::view::replication::{truncate, truncate_key};
+use crate::view::replication::{truncate_key, truncate_value};
 use crate::view::request_form::RequestRow;
 use crate::view::{Names, names};
 use crate::words::tr;
@@ -84,7 +84,7 @@ impl Memo for RequestRowProps {
                     <span>
                         <span class="request-command"><code title={row.command.clone()}>{text}</code>{write.map(attempt_label)}</span>{" "}
                         <b class="request-state" title={read.map(|_| state.to_owned())}>
-                            if read.is_some() { {truncate(state, MAX_RESULT_WIDTH)} } else { {state} }
+                            if read.is_some() { {truncate_value(state, MAX_RESULT_WIDTH)} } else { {state} }
                             if read.is_some_and(|it| it.is_stale()) { {" · "}{tr!("value.stale")} }
                         </b>{" "}
                     </span>

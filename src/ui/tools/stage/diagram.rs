@@ -5,7 +5,7 @@ use super::base_layout::LayoutInputs;
 use super::controls::{view_corner_buttons, view_open_card};
 use super::gesture::{Gesture, hit_radius, prevent_scroll_during_drag};
 use super::member::MemberProps;
-use super::member_value::{KeyValueProps, value_columns};
+use super::member_value::KeyValueProps;
 use super::message_layer::{MessageLayer, view_lost_messages};
 use super::network::{LinksProps, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
@@ -399,10 +399,10 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             .iter()
             .filter_map(|it| replication.member_value(it.id)?.applied.as_deref())
     };
-    let columns = value_columns(
-        &positions.member_layout,
-        values().map(display_width).max().unwrap_or(0),
-    );
+    let columns = positions
+        .member_layout
+        .member_metrics()
+        .value_columns(values().map(display_width).max().unwrap_or(0));
     let short_values = Abbreviations::of_values(&mut values(), columns);
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
     let members = members.iter().zip(names::ascii_monograms(&names));

@@ -2,7 +2,7 @@
 //! logged but not yet applied, and a *stale* badge if the member is out of date.
 
 use crate::ui::components::{term_style, view_centred_rect};
-use crate::view::replication::{MemberValue, display_width, truncate};
+use crate::view::replication::{MemberValue, display_width, truncate, truncate_value};
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, Point, StageLayout, format_coord, svg_translate,
 };
@@ -17,28 +17,13 @@ const MAX_TOOLTIP_CHARS: usize = 2_000;
 /// The minimum radius at which a member's circle fits a key, its value and the number of other keys, in pixels.
 const MIN_THREE_LINE_RADIUS_PX: f64 = 20.0;
 
-/// The greatest width of a value, as a multiple of the member's radius.
-const MAX_VALUE_RADII: f64 = 1.9;
-const MIN_VALUE_FONT_PX: f64 = 9.0;
-const CHAR_WIDTH_EM: f64 = 0.6;
-
-/// Returns the number of columns for the members' values, of which the longest has `widest`. The font shrinks below its
-/// usual minimum if that shows them whole.
-pub fn value_columns(layout: &StageLayout, widest: usize) -> usize {
-    if widest as f64 * CHAR_WIDTH_EM * MIN_VALUE_FONT_PX <= MAX_VALUE_RADII * layout.radius {
-        widest
-    } else {
-        layout.member_metrics().max_value_chars()
-    }
-}
-
 /// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
 pub struct KeyValueProps {
     /// The etcd key whose value is shown in each member's circle, or an empty string if there is none.
     pub key: String,
     pub value: MemberValue,
-    /// The applied value, shortened to [`value_columns`].
+    /// The applied value, shortened to fit the member's circle.
     pub short_value: Option<String>,
 }
 
@@ -64,11 +49,9 @@ impl KeyValueProps {
         let sizes = layout.member_metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
         let shown = self.short_value.as_deref().unwrap_or(full);
-        let columns = display_width(shown).max(1);
+        let columns = display_width(shown);
         let is_condensed = columns > sizes.max_value_chars();
-        let font = sizes
-            .value_font_size(columns)
-            .min(MAX_VALUE_RADII * layout.radius / (CHAR_WIDTH_EM * columns as f64));
+        let font = sizes.condensed_font_size(columns);
         let full = truncate(full, MAX_TOOLTIP_CHARS);
         // A new Yew key recreates the element, which restarts the CSS animation that slides it in from the chip.
         let value = html! {
@@ -106,7 +89,7 @@ impl KeyValueProps {
             .as_ref()
             .filter(|_| layout.fits_unapplied_badges())?;
         let sizes = layout.member_metrics();
-        let text = format!("+{}", truncate(&write.value, MAX_UNAPPLIED_CHARS));
+        let text = format!("+{}", truncate_value(&write.value, MAX_UNAPPLIED_CHARS));
         let size = sizes.text_badge_size(display_width(&text));
         Some((
             text,

@@ -2,7 +2,7 @@
 
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
-use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate};
+use crate::view::replication::{MeterState, QuorumMeter, Tally, truncate_value};
 use crate::view::stage::geometry::{Point, QuorumMeterSize, format_coord, svg_translate};
 use crate::view::stage::meter_size::MAX_CANDIDATE_ROWS;
 use crate::view::stage::partition_areas::PartitionLayout;
@@ -82,7 +82,7 @@ impl Memo for QuorumMeterProps {
         } else {
             self.view_candidates(top + heading - 3.0)
         };
-        let title = meter.title(|value| truncate(value, MAX_VALUE_CHARS));
+        let title = meter.title(|value| truncate_value(value, MAX_VALUE_CHARS));
         let counts = meter.candidates.iter().map(|(id, votes)| {
             tr!(
                 "status.has-votes",

@@ -10,7 +10,7 @@ use crate::member_names::Names;
 use crate::members::connected_groups;
 use crate::wording::describe::{HEADLINE_VISIBLE_US, entry_range_text};
 use crate::wording::labels::format_call;
-use crate::wording::text_width::truncate;
+use crate::wording::text_width::truncate_command;
 use quorum_cluster::{Action, Packet};
 use quorum_raft::{Entry, Message, Payload, VoteVerdict};
 use quorum_sim::FlightId;
@@ -153,13 +153,13 @@ impl MessageCard {
 fn describe(packet: &Packet, view: &MessageView, names: &Names) -> String {
     let content = |entry: &Entry| match entry.payload {
         Payload::Noop => tr!("value.no-op").to_owned(),
-        _ => truncate(&names.entry_label(entry), MAX_COMMAND_WIDTH),
+        _ => truncate_command(&names.entry_label(entry), MAX_COMMAND_WIDTH),
     };
     let none = String::new;
     let (text, what) = match packet {
         Packet::Request { call, .. } => (
             key!("card.request"),
-            truncate(&format_call(call), MAX_COMMAND_WIDTH),
+            truncate_command(&format_call(call), MAX_COMMAND_WIDTH),
         ),
         Packet::Response { result: Ok(_), .. } => (key!("card.response"), none()),
         Packet::Response { .. } => (key!("card.error"), none()),

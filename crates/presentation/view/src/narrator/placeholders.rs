@@ -12,7 +12,7 @@ use crate::operation_lookup::find_operation;
 use crate::wording::describe::entry_range_text;
 use crate::wording::labels::{client_name, format_call, lossy_text};
 use crate::wording::spans::{text_span, tr_spans};
-use crate::wording::text_width::{truncate, truncate_command, truncate_key};
+use crate::wording::text_width::{truncate_command, truncate_key, truncate_value};
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -162,7 +162,7 @@ impl<'a> Placeholders<'a> {
         };
         let (key, value) = (lossy_text(&put.key), lossy_text(&put.value));
         Some(if is_clear_without_key(&key, &value) {
-            TextSpan::Code(truncate(&value, MAX_VALUE_WIDTH))
+            TextSpan::Code(truncate_value(&value, MAX_VALUE_WIDTH))
         } else {
             key_and_value(&key, &value)
         })
@@ -226,7 +226,7 @@ impl<'a> Placeholders<'a> {
 pub(super) fn key_and_value(key: &str, value: &str) -> TextSpan {
     let (key, value) = (
         truncate_key(key, MAX_VALUE_WIDTH),
-        truncate(value, MAX_VALUE_WIDTH),
+        truncate_value(value, MAX_VALUE_WIDTH),
     );
     TextSpan::Code(format!("{key} = {value}"))
 }

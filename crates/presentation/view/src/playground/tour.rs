@@ -9,7 +9,7 @@ use crate::facts::entries::{find_commit, latest_election, was_leader_at_crash};
 use crate::facts::reachability::{leader_with_quorum, reaches_quorum};
 use crate::frame::TextSpan;
 use crate::members::{leader_node, running_nodes};
-use crate::replication::{ReplicationView, truncate};
+use crate::replication::{ReplicationView, truncate_value};
 use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member};
 use quorum_timeline::{MemberStatus, Session};
@@ -236,7 +236,7 @@ impl Tour {
             _ => (key!("tour.healed"), None),
         };
 
-        let value = truncate(
+        let value = truncate_value(
             &latest.map(WriteView::short_command).unwrap_or_default(),
             10,
         );

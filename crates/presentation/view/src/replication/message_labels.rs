@@ -11,7 +11,7 @@ use crate::packets::is_heartbeat_or_redundant;
 use crate::stage::LookAhead;
 use crate::stage::look_ahead::look_ahead_with;
 use crate::wording::labels::MessageLabel;
-use crate::wording::text_width::truncate;
+use crate::wording::text_width::truncate_value;
 use quorum_cluster::{Address, Packet, World};
 use quorum_raft::{Entry, Message, Payload, VoteVerdict};
 use quorum_timeline::Session;
@@ -90,7 +90,7 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         Packet::Raft(envelope) => &envelope.message,
         Packet::Request { call, .. } => {
             let value = written_value(call.request()?, key)?;
-            return Some(truncate(&value, MAX_VALUE_WIDTH));
+            return Some(truncate_value(&value, MAX_VALUE_WIDTH));
         }
         Packet::Response { result: Ok(_), .. } => return Some(tr!("flight.ok").to_owned()),
         _ => return None,
@@ -124,7 +124,7 @@ fn entries_label(entries: &[Entry], key: &str) -> Option<String> {
         let is_no_op = entries.iter().all(|entry| entry.payload == Payload::Noop);
         return is_no_op.then(|| tr!("value.no-op").to_owned());
     };
-    let value = truncate(&newest.value, MAX_VALUE_WIDTH);
+    let value = truncate_value(&newest.value, MAX_VALUE_WIDTH);
     Some(match puts.count() {
         0 => value,
         more => format!("{value} +{more}"),

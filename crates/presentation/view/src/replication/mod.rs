@@ -14,7 +14,10 @@ pub use crate::facts::shown_key::ShownKey;
 pub use crate::facts::sides::{PartitionSide, SideState};
 pub use crate::wording::text_width::{display_width, truncate, truncate_key};
 #[doc(hidden)]
-pub use crate::wording::{abbreviations::Abbreviations, text_width::truncate_command};
+pub use crate::wording::{
+    abbreviations::Abbreviations,
+    text_width::{truncate_command, truncate_value},
+};
 pub use log::{OverwrittenEntry, log_rows_with_values};
 pub use message_labels::ValueLabeller;
 pub use values::{MemberValue, UnappliedWrite};

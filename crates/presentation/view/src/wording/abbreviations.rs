@@ -1,12 +1,12 @@
 //! Shortens texts that are shown together, so that each keeps the part that tells it apart from the others.
 
-use super::text_width::{display_width, last_segment, truncate, truncate_middle};
+use super::text_width::{display_width, last_segment, truncate, truncate_middle, truncate_value};
 
 /// The greatest width of a `key=value` that keeps its key although the value alone is distinct.
 const MAX_WIDTH_WITH_KEY: usize = 8;
 
 /// The ways to shorten a text, best first.
-type Forms = [String; 4];
+type Forms = Vec<String>;
 
 /// The short form of each text that needs one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -39,7 +39,7 @@ impl Abbreviations {
         for (text, forms) in texts.iter().filter(|(text, forms)| forms[0] != *text) {
             let others = || texts.iter().filter(|it| it.0 != *text);
             let is_distinct = |(rank, form): &(usize, &String)| {
-                others().all(|(_, other)| other[*rank] != **form && other[0] != **form)
+                others().all(|(_, other)| other.get(*rank) != Some(form) && other[0] != **form)
                     && chosen.iter().all(|it| it.1 != **form)
             };
             let short = match forms.iter().enumerate().find(is_distinct) {
@@ -78,7 +78,9 @@ fn shared_prefix_len(a: &str, b: &str) -> usize {
 }
 
 fn value_forms(value: &str, limit: usize) -> Forms {
-    [truncate, truncate, truncate_middle, truncate_middle].map(|shorten| shorten(value, limit))
+    [truncate_value, truncate_middle]
+        .map(|shorten| shorten(value, limit))
+        .into()
 }
 
 fn entry_forms(label: &str, limit: usize) -> Forms {
@@ -103,12 +105,12 @@ fn entry_forms(label: &str, limit: usize) -> Forms {
     };
     let short_name = truncate_middle(name, limit.saturating_sub(1)) + "=";
     let initial: String = name.chars().take(1).collect();
-    [
+    vec![
         whole(limit.min(MAX_WIDTH_WITH_KEY)).unwrap_or_else(|| {
             if value.is_empty() {
                 short_name.clone()
             } else {
-                truncate(value, limit)
+                truncate_value(value, limit)
             }
         }),
         whole(limit).unwrap_or(short_name),

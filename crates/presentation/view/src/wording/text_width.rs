@@ -50,6 +50,17 @@ pub(super) fn truncate_middle(text: &str, limit: usize) -> String {
     truncate(text, limit - display_width(&text[start..])) + &text[start..]
 }
 
+/// Truncates a value to `limit` columns. One that ends in a digit keeps both ends, since versions and counters differ
+/// only there.
+#[doc(hidden)]
+pub fn truncate_value(value: &str, limit: usize) -> String {
+    if value.ends_with(|it: char| it.is_ascii_digit()) {
+        truncate_middle(value, limit)
+    } else {
+        truncate(value, limit)
+    }
+}
+
 /// Returns the last segment of a path, or all of `key` if that is empty.
 pub(super) fn last_segment(key: &str) -> &str {
     key.rsplit('/')
@@ -71,16 +82,21 @@ pub fn truncate_key(key: &str, limit: usize) -> String {
     }
 }
 
-/// Truncates a command such as `del /a/b` or `/a/b = c` to `limit` columns. Its paths lose their prefixes first.
+/// Truncates a command such as `del /a/b` or `/a/b = c` to `limit` columns. Its absolute paths lose their prefixes first.
 #[doc(hidden)]
 pub fn truncate_command(command: &str, limit: usize) -> String {
     if display_width(command) <= limit {
         return command.to_owned();
     }
-    let words = command
-        .split(' ')
-        .map(|word| truncate_key(word, display_width(last_segment(word)) + 2));
-    truncate_middle(&words.collect::<Vec<_>>().join(" "), limit)
+    let (keys, value) = command.split_at(command.find('=').unwrap_or(command.len()));
+    let words = keys.split(' ').map(|word| {
+        if word.starts_with('/') {
+            truncate_key(word, display_width(last_segment(word)) + 2)
+        } else {
+            word.to_owned()
+        }
+    });
+    truncate_middle(&(words.collect::<Vec<_>>().join(" ") + value), limit)
 }
 
 #[cfg(test)]
@@ -103,6 +119,14 @@ mod tests {
     }
 
     #[test]
+    fn long_value_keeps_its_version() {
+        assert_eq!(
+            ["nginx:1.25", "Terminating", "v1"].map(|it| truncate_value(it, 6)),
+            ["ngi…25", "Termi…", "v1"]
+        );
+    }
+
+    #[test]
     fn long_command_keeps_the_name_and_the_value() {
         assert_eq!(
             truncate_command("/registry/pods/nginx = v2", 20),
@@ -111,6 +135,14 @@ mod tests {
         assert_eq!(
             truncate_command("del /registry/pods/nginx", 20),
             "del …/nginx"
+        );
+        assert_eq!(
+            truncate_command("/registry/pods/web=lib/nginx", 20),
+            "…/web=lib/nginx"
+        );
+        assert_eq!(
+            truncate_command("http://infra1/metrics", 15),
+            "http://…metrics"
         );
         assert_eq!(truncate_command("del /pods/nginx", 20), "del /pods/nginx");
     }

@@ -12,7 +12,7 @@ use crate::playground::requests::{ClientCommand, RequestView};
 use crate::playground::tour::TourHighlight;
 use crate::playground::writes::{Response, WriteState};
 use crate::wording::spans::{text_span, tr_spans};
-use crate::wording::text_width::{truncate, truncate_key};
+use crate::wording::text_width::{truncate_key, truncate_value};
 use quorum_cluster::{Action, ClientId, Member};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -101,7 +101,7 @@ impl Experiment {
             .copied()
             .chain(winner.as_deref().map(Some))
             .map(|value| match value {
-                Some(value) => TextSpan::Code(truncate(value, MAX_VALUE_WIDTH)),
+                Some(value) => TextSpan::Code(truncate_value(value, MAX_VALUE_WIDTH)),
                 None => text_span(tr!("value.none")),
             });
         let args: Vec<(&str, TextSpan)> = ["first", "second", "third"]

@@ -24,6 +24,8 @@ const MAX_ASPECT: f64 = 2.8;
 const TOP_MARGINS: [f64; 7] = [0.0, 15.0, 30.0, 50.0, 75.0, 105.0, 140.0];
 /// The width of a character in the monospaced font, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.6;
+/// The smallest font for a value that is condensed so that it needn't be shortened, in pixels.
+const MIN_CONDENSED_FONT_PX: f64 = 9.0;
 
 /// Returns whether a stage (cluster diagram) is large enough to draw the playground page's clients at full size.
 pub fn fits_full_client_cards((width, height): (f64, f64)) -> bool {
@@ -75,6 +77,24 @@ impl MemberMetrics {
         fitting
             .min(self.radius * 0.56)
             .max(self.min_value_font_size())
+    }
+
+    /// Like [`Self::value_font_size`], but goes below the usual minimum if the value would leave the circle.
+    #[doc(hidden)]
+    pub fn condensed_font_size(&self, columns: usize) -> f64 {
+        let fitting = self.radius * 1.9 / (columns.max(1) as f64 * CHAR_WIDTH_EM);
+        self.value_font_size(columns).min(fitting)
+    }
+
+    /// Returns the number of columns for the members' values, of which the longest has `widest`. That is all of them if
+    /// a condensed font is still legible.
+    #[doc(hidden)]
+    pub fn value_columns(&self, widest: usize) -> usize {
+        if self.condensed_font_size(widest) >= MIN_CONDENSED_FONT_PX {
+            widest
+        } else {
+            self.max_value_chars()
+        }
     }
 
     fn min_value_font_size(&self) -> f64 {
