@@ -162,7 +162,7 @@ fn narrator_names_an_entry_as_the_view_shows_it() {
     page.send(scenarios::Message::ShowPanel("(c)"));
     assert_contains(&page.text(SENTENCE), "Entry 2 is from term 2");
     page.send(Navigation::ExplainStatusLine);
-    assert_contains(&page.text(".inspector h2"), "entry 2");
+    assert_contains(&page.text(".why-question"), "entry 2");
     page.send(Navigation::OpenView(ViewId::Stage));
     assert_contains(&page.text(SENTENCE), "y = 1 is from term 2");
 }
