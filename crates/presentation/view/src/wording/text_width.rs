@@ -82,7 +82,8 @@ pub fn truncate_key(key: &str, limit: usize) -> String {
     }
 }
 
-/// Truncates a command such as `del /a/b` or `/a/b = c` to `limit` columns. Its absolute paths lose their prefixes first.
+/// Truncates a command such as `del /a/b` or `/a/b = c` to `limit` columns. Its keys lose their prefixes first; a
+/// URL does not.
 #[doc(hidden)]
 pub fn truncate_command(command: &str, limit: usize) -> String {
     if display_width(command) <= limit {
@@ -90,10 +91,10 @@ pub fn truncate_command(command: &str, limit: usize) -> String {
     }
     let (keys, value) = command.split_at(command.find('=').unwrap_or(command.len()));
     let words = keys.split(' ').map(|word| {
-        if word.starts_with('/') {
-            truncate_key(word, display_width(last_segment(word)) + 2)
-        } else {
+        if word.contains("://") {
             word.to_owned()
+        } else {
+            truncate_key(word, display_width(last_segment(word)) + 2)
         }
     });
     truncate_middle(&(words.collect::<Vec<_>>().join(" ") + value), limit)
@@ -139,6 +140,10 @@ mod tests {
         assert_eq!(
             truncate_command("/registry/pods/web=lib/nginx", 20),
             "…/web=lib/nginx"
+        );
+        assert_eq!(
+            truncate_command("app/config/db = postgres16", 20),
+            "…/db = postgres16"
         );
         assert_eq!(
             truncate_command("http://infra1/metrics", 15),
