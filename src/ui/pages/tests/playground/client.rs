@@ -158,3 +158,15 @@ fn lost_value_stays_in_the_field_until_it_is_written_again() {
         );
     }
 }
+
+#[test]
+fn long_value_keeps_its_version_on_the_button_in_the_tour_and_in_a_read() {
+    let mut visit = Harness::new();
+    visit.send(Client::SetValue(A, "docker.io/nginx:1.26".into()));
+    visit.assert_shows("[data-press=write-a]", "docker…:1.26");
+    visit.click("write-a");
+    visit.wait_for(TOUR_TEXT, "Is docke…1.26 lost?");
+    visit.send(Client::Send(A, ClientCommand::Read));
+    visit.wait_for(".pg-response", "Read name: docker.…x:1.26");
+    visit.assert_shows(".request-state", "docker.io…inx:1.26");
+}

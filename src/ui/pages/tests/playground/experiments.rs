@@ -162,3 +162,16 @@ fn second_write_of_mid_write_has_another_value_than_the_lost_one() {
     page.advance(10_000_000);
     assert_contains(&page.text(PROMPT), "lost a write. Write with client B");
 }
+
+#[test]
+fn conclusion_keeps_the_versions_of_long_values() {
+    let mut page = embed(&[("experiment", "race"), ("play", "no")]);
+    for (client, value) in [(A, "docker.io/nginx:1.25"), (B, "docker.io/nginx:1.26")] {
+        page.send(Client::SetValue(client, value.into()));
+        page.send(Client::Send(client, ClientCommand::Write));
+    }
+    page.advance(500_000);
+    for text in ["won", "docker…:1.25", "docker…:1.26"] {
+        assert_contains(&page.text(PROMPT), text);
+    }
+}
