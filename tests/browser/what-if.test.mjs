@@ -2,9 +2,12 @@
 
 import assert from 'node:assert/strict';
 
+import { tools } from '../../scripts/tools.mjs';
 import { pasted } from './consumer.mjs';
 import { act, clock, leftOpen, member, newCluster, pause, play, setSpeed, speeds, untilLeader, watch } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
 
 leftOpen('inspector');
 
@@ -76,6 +79,19 @@ pageTest('many seeds are tried while the page goes on, and can be stopped', {}, 
   });
   await page.getByRole('button', { name: 'Try 100 seeds' }).waitFor();
   assert.match(await page.locator('.what-if caption').textContent(), /Values are medians of \d+ runs/);
+});
+
+pageTest('the view switch stays above two stages that are side by side', {}, async (page) => {
+  await crashed(page);
+  await compare(page, '3000');
+  await page.getByRole('button', { name: 'Watch both' }).click();
+  for (const width of [1440, 900, 390]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(async () => {
+      const [views, stage] = await Promise.all(['.stagewrap > .switch', '.both .stage'].map((one) => page.locator(one).first().boundingBox()));
+      return stage.y - views.y - views.height;
+    }).toBeGreaterThanOrEqual(0);
+  }
 });
 
 pageTest('both runs are watched at once, and what is done in one is done in the other', {}, async (page) => {
