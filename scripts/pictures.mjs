@@ -304,7 +304,7 @@ const pictures = [
     // The logs of three real members, of which one was killed.
     file: 'pictures/incident.png', width: 1366, height: 768, address: '?incident',
     async go(page) {
-      const folder = fileURLToPath(new URL('../crates/operations/incident/tests/incidents/leader-killed', import.meta.url));
+      const folder = fileURLToPath(new URL('../crates/analysis/incident/tests/incidents/leader-killed', import.meta.url));
       await page.locator('#incident-files').setInputFiles([1, 2, 3].map((id) => `${folder}/infra${id}.log.gz`));
       await page.locator('.finding').first().click();
     },

@@ -13,8 +13,11 @@
 
 #![recursion_limit = "512"]
 
-// crates/engine
+// crates/foundation
 pub use quorum_base as base;
+pub use quorum_words as words;
+
+// crates/engine
 pub use quorum_check as check;
 pub use quorum_cluster as cluster;
 pub use quorum_kv as kv;
@@ -22,9 +25,20 @@ pub use quorum_raft as raft;
 pub use quorum_sim as sim;
 pub use quorum_timeline as timeline;
 
-// crates/presentation
-pub use quorum_words as words;
+// crates/console
+pub use quorum_etcdctl as etcdctl;
 
+// crates/analysis
+pub use quorum_history as history;
+pub use quorum_incident as incident;
+pub use quorum_raft_logs as raft_logs;
+
+// crates/scenarios
+pub use quorum_chaos as chaos;
+pub use quorum_lessons as lessons;
+pub use quorum_script as script;
+
+// crates/presentation
 /// View models: everything that the app renders, as plain data. This facade combines `quorum-view` with the view crates
 /// of log analysis, lessons and homework.
 pub mod view {
@@ -38,21 +52,10 @@ pub mod view {
     }
 }
 
-// crates/teaching
-pub use quorum_lessons as lessons;
-pub use quorum_raft_logs as raft_logs;
-
-// crates/operations
-pub use quorum_etcdctl as etcdctl;
-pub use quorum_incident as incident;
-
-// crates/automation
+// crates/cli
 pub use quorum_benchmark as benchmark;
-pub use quorum_chaos as chaos;
 #[cfg(not(target_arch = "wasm32"))]
 pub use quorum_headless as headless;
-pub use quorum_history as history;
-pub use quorum_script as script;
 
 // Deprecated module names from the first release.
 pub mod lesson;

@@ -1,7 +1,8 @@
-//! Checks the rules that the compiler does not: the modules of a crate have no import cycles, `src/ui` imports only
-//! what the table of layers in `ARCHITECTURE.md` allows, and exported type names are specific.
+//! Checks the rules that the compiler does not: the modules of a crate have no import cycles, crates and `src/ui` import
+//! only what the tables of layers in `ARCHITECTURE.md` allow, and exported type names are specific.
 
 mod support {
+    pub mod crate_layers;
     pub mod imports;
     pub mod sources;
 }
@@ -9,7 +10,7 @@ mod support {
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use support::imports::{self, ImportTarget};
-use support::sources;
+use support::{crate_layers, sources};
 
 /// Map from each layer of `src/ui` to the layers that it may import.
 type AllowedImports = BTreeMap<String, BTreeSet<String>>;
@@ -66,6 +67,36 @@ fn transitive_imports<'a>(table: impl Iterator<Item = (&'a str, &'a str)>) -> Al
         rows.push((layer.to_owned(), imports));
     }
     rows.into_iter().collect()
+}
+
+#[test]
+fn crates_use_only_their_own_layer_and_those_above() {
+    let crates = crate_layers::workspace_crates();
+    assert_eq!(crates.len(), crate_source_dirs().len());
+    assert!(crates.iter().any(|it| !it.dependencies.is_empty()));
+    let found = crate_layers::violations(&sources::read("ARCHITECTURE.md"), &crates);
+    assert!(found.is_empty(), "\n{}\n", found.join("\n"));
+}
+
+#[test]
+fn crate_that_is_unlisted_or_uses_a_later_layer_is_reported() {
+    let table = "| folder | crate | contents |\n|---|---|---|\n\
+        | `crates/x` | `a` | |\n| | `b`, `c` | |\n| `crates/y` | `d` | |";
+    for (folder, dependency, expected) in [
+        ("crates/x/a", "crates/x/c", 0),
+        ("crates/y/d", "crates/x/b", 0),
+        ("crates/x/c", "crates/y/d", 1),
+        ("crates/y/a", "crates/x/b", 1),
+        // The root package.
+        ("crates/y/d", "", 1),
+    ] {
+        let member = crate_layers::Crate {
+            folder: folder.into(),
+            dependencies: vec![dependency.into()],
+        };
+        let found = crate_layers::violations(table, &[member]);
+        assert_eq!(found.len(), expected, "{folder}: {found:?}");
+    }
 }
 
 /// A source file's module path and contents.

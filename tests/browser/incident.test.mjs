@@ -13,7 +13,7 @@ import { pressAtOnce, steps, until } from './quorum.mjs';
 import { accessible, accessibleInBothThemes, pageTest } from './support.mjs';
 
 const address = '?incident';
-const folder = (name) => fileURLToPath(new URL(`../../crates/operations/incident/tests/incidents/${name}`, import.meta.url));
+const folder = (name) => fileURLToPath(new URL(`../../crates/analysis/incident/tests/incidents/${name}`, import.meta.url));
 const logs = (name) => readdirSync(folder(name)).filter((file) => file.endsWith('.gz')).map((file) => `${folder(name)}/${file}`);
 const happened = (page) => page.getByTestId('incident');
 const findings = (page) => happened(page).locator('.finding b').allTextContents();

@@ -1,4 +1,4 @@
-// Edit logs in a browser. src/ui/pages/tests/log_editor.rs tests its states, and crates/teaching/raft-logs its answers.
+// Edit logs in a browser. src/ui/pages/tests/log_editor.rs tests its states, and crates/analysis/raft-logs its answers.
 
 import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';

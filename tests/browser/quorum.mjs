@@ -25,7 +25,7 @@ export function leftOpen(...parts) {
  * among the few that the page lists.
  */
 export async function watch(page, name) {
-  const file = new URL(`../../crates/automation/script/src/scenarios/${name}.played`, import.meta.url);
+  const file = new URL(`../../crates/scenarios/script/src/scenarios/${name}.played`, import.meta.url);
   const [run, numbers] = readFileSync(file, 'utf8').split('\n');
   // How many steps and microseconds each statement takes.
   const sum = (which) => numbers.split(' ').filter((_, i) => i % 2 === which).reduce((all, one) => all + Number(one), 0);

@@ -42,7 +42,7 @@ pageTest("a member's view has the preference, which works without local storage"
 });
 
 pageTest('the replay of an incident has the preference', { address: '?incident' }, async (page) => {
-  const folder = `${root}/crates/operations/incident/tests/incidents/away-too-long`;
+  const folder = `${root}/crates/analysis/incident/tests/incidents/away-too-long`;
   await page.locator('[type=file]').first().setInputFiles(readdirSync(folder).filter((name) => name.endsWith('.gz')).map((name) => `${folder}/${name}`));
   await setShortcuts(page, false);
 });

@@ -15,7 +15,7 @@
 //! - its view model, in `crates/presentation/view/src`
 //! - its module, in this directory (`cluster_export.rs` is an example)
 //! - its `mod` line and its row in `register_tools!`, in this file
-//! - its UI strings for each language, in `crates/presentation/words/src`
+//! - its UI strings for each language, in `crates/foundation/words/src`
 //! - a style sheet in `styles`, if it needs one, and the sheet's line in `index.css`
 
 pub mod branches;

@@ -12,7 +12,7 @@ use crate::view::stage::geometry::Point;
 
 const LOGS_DIR: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/crates/operations/incident/tests/incidents/leader-killed"
+    "/crates/analysis/incident/tests/incidents/leader-killed"
 );
 
 /// Returns a page that shows the logs of three members, opened on top of a simulation run with a crashed member.

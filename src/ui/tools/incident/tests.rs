@@ -4,7 +4,7 @@ use super::*;
 
 const FIXTURES_DIR: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/crates/operations/incident/tests/incidents"
+    "/crates/analysis/incident/tests/incidents"
 );
 
 fn fixture(incident: &str, name: &'static str) -> (&'static str, Vec<u8>) {

@@ -270,7 +270,7 @@ mod tests {
         for scenario in SCENARIOS {
             let name = scenario.name;
             let (mut session, written) = record_script(scenario.script);
-            let file = format!("crates/automation/script/src/scenarios/{name}.played");
+            let file = format!("crates/scenarios/script/src/scenarios/{name}.played");
             let file = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")).join(file);
             if std::env::var_os("UPDATE_GOLDEN").is_some() {
                 std::fs::write(file, written).unwrap();

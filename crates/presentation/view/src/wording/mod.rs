@@ -9,7 +9,7 @@
 //! | truncation to a number of columns | `text_width`, `abbreviations` |
 //! | the engine's errors | `localize` |
 //!
-//! The strings themselves are in the message catalogue, `crates/presentation/words`.
+//! The strings themselves are in the message catalogue, `crates/foundation/words`.
 
 pub(crate) mod abbreviations;
 pub(crate) mod describe;

@@ -152,7 +152,7 @@ mod tests {
     fn run_on_fixtures(files: &[&str], json: bool) -> (u8, String, String) {
         let folder = concat!(
             env!("CARGO_MANIFEST_DIR"),
-            "/../../operations/incident/tests/incidents/"
+            "/../../analysis/incident/tests/incidents/"
         );
         let path = |file: &&str| PathBuf::from(format!("{folder}{file}"));
         let options = IncidentOptions {

@@ -181,7 +181,10 @@ fn generated_script_reproduces_leader_change() {
 fn load_recorded(name: &str) -> IncidentViewModel {
     let mut reader = Reader::default();
     for member in 1..=3 {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../incident/tests/incidents");
+        let folder = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../analysis/incident/tests/incidents"
+        );
         let bytes = std::fs::read(format!("{folder}/{name}/infra{member}.log.gz")).unwrap();
         reader.begin_file("log").unwrap();
         reader.feed(&bytes).unwrap();
