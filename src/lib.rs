@@ -6,7 +6,10 @@
 //! **The stable API**, which changes only with a major version, is [`raft`], [`kv`], [`cluster`], [`timeline`], [`script`] and
 //! [`check`]. Each begins with an introduction and an example. `examples/partition.rs` is a complete program.
 //!
-//! The other crates are internal. Their released items keep working, but newer ones may change at any time.
+//! The other crates are internal. Their released items keep working, and they get no new documented ones.
+//!
+//! In all crates, `#[doc(hidden)]` items added after commit 551ebc13 are not offered: they serve Quorum's own crates, and may
+//! change at any time.
 //!
 //! Some enums grow, such as [`cluster::Action`], [`cluster::TraceEventKind`] and [`raft::Message`]: their documentation says so, and your
 //! `match` needs a `_` arm for them.

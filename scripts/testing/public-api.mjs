@@ -1,11 +1,16 @@
-// Compares the public API of the library crates with that of the last release, using cargo-semver-checks.
+// Compares the public API of the library crates with the released one: nothing may break, and only the stable crates may grow.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
+import { pathProblems } from './api-paths.mjs';
+
 /** @import { Result, Stage } from '../stages.mjs' */
 
+/** The last release, which is the baseline of cargo-semver-checks. */
 const RELEASE = '551ebc13';
+/** The release that fixes the API of the internal crates, and the last one whose hidden items are offered. It never advances. */
+const FROZEN = '551ebc13';
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
 const folder = path.resolve('target/public-api');
@@ -63,40 +68,51 @@ function document(stage, checkout, target) {
 }
 
 /**
+ * Unpacks a commit and writes its rustdoc JSON to `<commit>-target/doc`.
+ * @param {Stage} stage
+ * @param {string} commit
+ */
+async function documentCommit(stage, commit) {
+  const checkout = path.join(folder, commit);
+  mkdirSync(checkout, { recursive: true });
+  const unpack = 'git cat-file -e "$1" && git archive "$1" | tar -x -C "$2" || { echo "Run git fetch --unshallow."; exit 1; }';
+  const result = await stage.run(['sh', '-c', unpack, 'sh', commit, checkout]);
+  return result.ok ? document(stage, checkout, `${checkout}-target`) : result;
+}
+
+/** @param {string} file */
+const readJson = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined);
+
+/**
  * @param {Stage} stage
  * @returns {Promise<Result>}
  */
 export async function checkPublicApi(stage) {
-  const [checkout, released, current] = [RELEASE, `${RELEASE}-target`, 'current'].map((name) => path.join(folder, name));
-  mkdirSync(checkout, { recursive: true });
+  const targets = [`${FROZEN}-target`, `${RELEASE}-target`, 'current'].map((name) => path.join(folder, name));
   // A crate that no longer exists must not leave its old file behind.
-  rmSync(`${current}/doc`, { recursive: true, force: true });
-  const unpack = 'git cat-file -e "$1" && git archive "$1" | tar -x -C "$2" || { echo "Run git fetch --unshallow."; exit 1; }';
+  rmSync(`${folder}/current/doc`, { recursive: true, force: true });
   for (const prepare of [
-    () => stage.run(['sh', '-c', unpack, 'sh', RELEASE, checkout]),
+    ...[...new Set([FROZEN, RELEASE])].map((commit) => () => documentCommit(stage, commit)),
+    () => document(stage, '.', `${folder}/current`),
     () => stage.run(['scripts/install/semver-checks']),
-    () => document(stage, checkout, released),
-    () => document(stage, '.', current),
   ]) {
     const result = await prepare();
     if (!result.ok) return result;
   }
 
-  const files = readdirSync(`${released}/doc`).filter((name) => name.endsWith('.json'));
-  const changes = files.length === 0 ? ['rustdoc wrote no JSON.'] : [];
-  for (const file of files) {
-    const [crate, before, after] = [path.basename(file, '.json'), `${released}/doc/${file}`, `${current}/doc/${file}`];
-    const baseline = JSON.parse(readFileSync(before, 'utf8'));
+  const files = targets.map((target) => readdirSync(`${target}/doc`).filter((name) => name.endsWith('.json')));
+  const problems = files.some((names) => names.length === 0) ? ['rustdoc wrote no JSON.'] : [];
+  for (const file of new Set(files.flat())) {
+    const crate = path.basename(file, '.json');
     stage.progress = crate;
-    if (!existsSync(after)) {
-      changes.push(`${crate}: the crate was removed`);
-      continue;
-    }
+    const [frozen, before, after] = targets.map((target) => `${target}/doc/${file}`);
+    const [baseline, rustdoc] = [before, after].map(readJson);
+    problems.push(...rustdoc ? pathProblems(crate, readJson(frozen), rustdoc) : [`${crate}: the crate was removed`]);
+    if (!baseline || !rustdoc) continue;
     const report = await stage.run(['cargo-semver-checks', 'semver-checks', '--release-type=minor', `--baseline-rustdoc=${before}`, `--current-rustdoc=${after}`]);
     // The documentation of the release counts: programs were written against that.
-    const rustdoc = JSON.parse(readFileSync(after, 'utf8'));
     const growing = growingEnums(baseline).map((name) => currentName(name, rustdoc));
-    changes.push(...breakingChanges(report, growing).map((change) => `${crate}: ${change}`));
+    problems.push(...breakingChanges(report, growing).map((change) => `${crate} can break a program written for ${RELEASE}: ${change}`));
   }
-  return { ok: changes.length === 0, output: `These changes can break a program written for ${RELEASE}:\n${changes.join('\n')}` };
+  return { ok: problems.length === 0, output: problems.join('\n') };
 }

@@ -4,7 +4,7 @@
 //! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report()`] runs the linearizability
 //! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 
 mod deprecated;
 mod edn;

@@ -1,6 +1,6 @@
 //! Incident analysis: works out what happened to a real etcd cluster from the server logs of its members.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 //!
 //! # Pipeline
 //! [`Reader`] takes log files in chunks and extracts etcd's lines: `line_splitter` splits bytes into lines, `envelope`

@@ -1,6 +1,6 @@
 //! The `quorum-headless` CLI: Quorum without a browser.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 //!
 //! The binary is a thin wrapper around [`execute`], which takes its streams as arguments so that tests need no
 //! subprocess. Results go to `out` and diagnostics to `err`.

@@ -7,7 +7,7 @@
 //! All randomness comes from seeded generators, with a separate stream for each link and each disk ([`rng_stream`]).
 //! Probabilities are integers in parts per million.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 
 mod clock;
 mod deprecated;

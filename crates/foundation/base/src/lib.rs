@@ -6,7 +6,7 @@
 //! - Localization: [`Phrase`] and [`Localize`].
 //! - Replaying simulation runs that older versions saved: [`Behaviour`].
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 
 mod behaviour;
 pub mod calendar;

@@ -5,7 +5,7 @@
 //! [`RunSummary`], the stage (cluster diagram) from a [`Frame`](quorum_view::Frame). This crate builds both from the
 //! logs. A [`SimTime`] here counts microseconds from the last midnight before the first log line.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 
 mod axis;
 mod deprecated;

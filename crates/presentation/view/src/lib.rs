@@ -1,6 +1,6 @@
 //! View models for the UI: frames, table rows, text, labels and geometry, all as plain data.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 //!
 //! A [`Scene`] is anything with a time axis that can be drawn, such as a simulation run. Its [`Frame`] has all the data
 //! needed to draw one moment. Data for a single UI panel is in the module named after that panel. Terminology follows

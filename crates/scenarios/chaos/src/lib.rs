@@ -14,7 +14,7 @@
 //!
 //! On native targets, [`Campaign`] runs many seeds in parallel.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;

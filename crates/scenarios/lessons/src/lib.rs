@@ -1,6 +1,6 @@
 //! Interactive lessons about an etcd cluster. In each step the student reads, predicts, watches or tries something.
 //!
-//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
+//! This crate is internal. Its released items keep working, except hidden ones added after commit 551ebc13.
 //!
 //! A lesson is one Markdown file per language, with embedded scripts that drive a simulation run (see
 //! `docs/lessons.md`). This crate parses, plays, lints and grades lessons. It needs neither a browser nor a clock.
