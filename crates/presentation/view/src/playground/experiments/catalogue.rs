@@ -1,6 +1,8 @@
 //! The list of experiments. The narrator's oracle checks each conclusion.
 
-use super::goals::Goal::{self, *};
+use super::goals::Goal;
+use super::goals::Observation::{self, *};
+use super::goals::State::{self, *};
 use super::network::Situation;
 use super::{CompoundButton, Experiment, Step};
 use crate::course;
@@ -21,9 +23,9 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 5,
         setup: || vec![split(&[3, 2]), Action::Request { client: CLIENT_IDS[1], member: NodeId(2), request: Request::put(KEY, "bob") }],
         steps: &[
-            step(key!("experiment.read-majority"), Succeeds(Read, Situation::OnSideOf(3))),
-            step(key!("experiment.read-minority"), TimesOut(Read, Situation::OnSideOf(2))),
-            step(key!("experiment.read-serializable"), Succeeds(SerializableRead, Situation::OnSideOf(2))),
+            observe(key!("experiment.read-majority"), Succeeds(Read, Situation::OnSideOf(3))),
+            observe(key!("experiment.read-minority"), TimesOut(Read, Situation::OnSideOf(2))),
+            observe(key!("experiment.read-serializable"), Succeeds(SerializableRead, Situation::OnSideOf(2))),
         ],
         conclusion: key!("experiment.minority-read.end"),
         conclusion_if_equal: Some(key!("experiment.minority-read.end-equal")),
@@ -35,10 +37,10 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 5,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.pause"), Paused),
-            step(key!("experiment.write"), Writing),
-            step(key!("experiment.write-too"), Racing),
-            step(key!("experiment.play-race"), Raced),
+            reach(key!("experiment.pause"), Paused),
+            reach(key!("experiment.write"), Writing),
+            reach(key!("experiment.write-too"), Racing),
+            observe(key!("experiment.play-race"), Raced),
         ],
         conclusion: key!("experiment.race.end"),
         conclusion_if_equal: Some(key!("experiment.race.end-equal")),
@@ -50,10 +52,10 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 5,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.write-and-hold"), Forwarding),
-            step(key!("experiment.crash-early"), LostWithLeader),
-            step(key!("experiment.write-again"), OnMajority),
-            step(key!("experiment.crash-late"), SurvivedLeader),
+            reach(key!("experiment.write-and-hold"), Forwarding),
+            observe(key!("experiment.crash-early"), LostWithLeader),
+            reach(key!("experiment.write-again"), OnMajority),
+            observe(key!("experiment.crash-late"), SurvivedLeader),
         ],
         conclusion: key!("experiment.mid-write.end"),
         conclusion_if_equal: None,
@@ -65,10 +67,10 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 5,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.two-down"), Down(2)),
-            step(key!("experiment.write-commits"), Succeeds(Write, Situation::WithDown(2))),
-            step(key!("experiment.three-down"), Down(3)),
-            step(key!("experiment.write-commits"), TimesOut(Write, Situation::WithDown(3))),
+            reach(key!("experiment.two-down"), Down(2)),
+            observe(key!("experiment.write-commits"), Succeeds(Write, Situation::WithDown(2))),
+            reach(key!("experiment.three-down"), Down(3)),
+            observe(key!("experiment.write-commits"), TimesOut(Write, Situation::WithDown(3))),
         ],
         conclusion: key!("experiment.fault-tolerance.end"),
         conclusion_if_equal: None,
@@ -80,10 +82,10 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 4,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.one-down"), Down(1)),
-            step(key!("experiment.write-commits"), Succeeds(Write, Situation::WithDown(1))),
-            step(key!("experiment.two-down"), Down(2)),
-            step(key!("experiment.write-commits"), TimesOut(Write, Situation::WithDown(2))),
+            reach(key!("experiment.one-down"), Down(1)),
+            observe(key!("experiment.write-commits"), Succeeds(Write, Situation::WithDown(1))),
+            reach(key!("experiment.two-down"), Down(2)),
+            observe(key!("experiment.write-commits"), TimesOut(Write, Situation::WithDown(2))),
         ],
         conclusion: key!("experiment.four-members.end"),
         conclusion_if_equal: None,
@@ -95,10 +97,10 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 6,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.split-four"), Split(&[2, 4])).with_button(key!("experiment.split-button"), |_| vec![split(&[4, 2])]),
-            step(key!("experiment.write-four"), Succeeds(Write, Situation::OnSideOf(4))),
-            step(key!("experiment.split-three"), Split(&[3, 3])),
-            step(key!("experiment.write-commits"), TimesOut(Write, Situation::OnSideOf(3))),
+            reach(key!("experiment.split-four"), Split(&[2, 4])).with_button(key!("experiment.split-button"), |_| vec![split(&[4, 2])]),
+            observe(key!("experiment.write-four"), Succeeds(Write, Situation::OnSideOf(4))),
+            reach(key!("experiment.split-three"), Split(&[3, 3])),
+            observe(key!("experiment.write-commits"), TimesOut(Write, Situation::OnSideOf(3))),
         ],
         conclusion: key!("experiment.even-split.end"),
         conclusion_if_equal: None,
@@ -110,10 +112,10 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 5,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.write"), Succeeds(Write, Situation::WithDown(0))),
-            step(key!("experiment.cut-power"), PowerCut).with_button(key!("experiment.cut-power-button"), crash_all),
-            step(key!("experiment.restart-all"), Down(0)),
-            step(key!("experiment.read-back"), Succeeds(Read, Situation::WithDown(0))),
+            observe(key!("experiment.write"), Succeeds(Write, Situation::WithDown(0))),
+            observe(key!("experiment.cut-power"), PowerCut).with_button(key!("experiment.cut-power-button"), crash_all),
+            reach(key!("experiment.restart-all"), Down(0)),
+            observe(key!("experiment.read-back"), Succeeds(Read, Situation::WithDown(0))),
         ],
         conclusion: key!("experiment.power-loss.end"),
         conclusion_if_equal: Some(key!("experiment.power-loss.end-equal")),
@@ -125,16 +127,24 @@ pub static EXPERIMENTS: &[Experiment] = &[
         members: 5,
         setup: Vec::new,
         steps: &[
-            step(key!("experiment.split-four"), Split(&[2, 3])).with_button(key!("experiment.split-three-two"), |_| vec![split(&[3, 2])]),
-            step(key!("experiment.write-three"), Succeeds(Write, Situation::OnSideOf(3))),
-            step(key!("experiment.three-sides"), Split(&[1, 2, 2])).with_button(key!("experiment.split-two-two-one"), |_| vec![split(&[1, 2, 2])]),
-            step(key!("experiment.write-commits"), TimesOut(Write, Situation::Split(&[1, 2, 2]))),
+            reach(key!("experiment.split-four"), Split(&[2, 3])).with_button(key!("experiment.split-three-two"), |_| vec![split(&[3, 2])]),
+            observe(key!("experiment.write-three"), Succeeds(Write, Situation::OnSideOf(3))),
+            reach(key!("experiment.three-sides"), Split(&[1, 2, 2])).with_button(key!("experiment.split-two-two-one"), |_| vec![split(&[1, 2, 2])]),
+            observe(key!("experiment.write-commits"), TimesOut(Write, Situation::Split(&[1, 2, 2]))),
         ],
         conclusion: key!("experiment.odd-split.end"),
         conclusion_if_equal: None,
         lesson: course::SPLIT_NETWORK,
     },
 ];
+
+const fn reach(prompt: Key, state: State) -> Step {
+    step(prompt, Goal::Holds(state))
+}
+
+const fn observe(prompt: Key, observation: Observation) -> Step {
+    step(prompt, Goal::Observed(observation))
+}
 
 const fn step(prompt: Key, goal: Goal) -> Step {
     Step {

@@ -14,11 +14,16 @@ use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, MarkerKind, Session};
 
-/// The condition that completes a step. A *state* has to hold at the playhead, so its prompt returns if the student
-/// undoes it. An *observation* is found in the past, and also completes the states before it.
+/// The condition that completes a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Goal {
-    // States
+    Holds(State),
+    Observed(Observation),
+}
+
+/// A goal that has to hold at the playhead, so its prompt returns if the student undoes it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum State {
     Paused,
     /// Exactly this many members are down.
     Down(usize),
@@ -32,8 +37,11 @@ pub(super) enum Goal {
     Forwarding,
     /// A put is on the disks of a majority, but the leader that appended it hasn't committed it yet.
     OnMajority,
+}
 
-    // Observations
+/// A goal that is found in the past, and also completes the states before it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Observation {
     /// A request succeeded, and its member was in the situation all the while.
     Succeeds(ClientCommand, Situation),
     TimesOut(ClientCommand, Situation),
@@ -82,10 +90,10 @@ impl<'a> Progress<'a> {
     pub fn advance(&mut self, steps: &[Step], is_paused: bool) -> usize {
         let mut current = 0;
         for (index, step) in steps.iter().enumerate() {
-            match self.holds(step.goal, is_paused) {
-                Some(false) => continue,
-                Some(true) => {}
-                None => match self.observe(step.goal) {
+            match step.goal {
+                Goal::Holds(state) if self.holds(state, is_paused) => {}
+                Goal::Holds(_) => continue,
+                Goal::Observed(observation) => match self.observe(observation) {
                     Some(time) => self.since = time,
                     None => break,
                 },
@@ -147,43 +155,42 @@ impl<'a> Progress<'a> {
                 .all(|it| it.since >= end || it.puts_in(situation, header.via))
     }
 
-    /// Returns whether a state holds, or `None` for an observation.
-    fn holds(&self, goal: Goal, is_paused: bool) -> Option<bool> {
+    fn holds(&self, state: State, is_paused: bool) -> bool {
         let (world, faults) = (self.session.world(), self.faults());
         let mut pending = self.new_puts().filter(|it| is_on_its_way(it));
         let leader = leader_with_quorum(world).map(|it| it.id());
-        Some(match goal {
-            Goal::Paused => is_paused,
-            Goal::Down(count) => faults.down.len() == count,
-            Goal::Split(sizes) => faults.has_sides(sizes),
-            Goal::Writing => pending.next().is_some(),
-            Goal::Racing => pending.any(|put| {
+        match state {
+            State::Paused => is_paused,
+            State::Down(count) => faults.down.len() == count,
+            State::Split(sizes) => faults.has_sides(sizes),
+            State::Writing => pending.next().is_some(),
+            State::Racing => pending.any(|put| {
                 self.rivals(put)
                     .any(|it| is_on_its_way(it) || has_succeeded(it))
             }),
-            Goal::Forwarding => pending.any(|put| {
+            State::Forwarding => pending.any(|put| {
                 let mut packets = world.messages_in_flight().map(|(_, it)| &*it.payload);
                 packets.any(|it| {
                     matches!(it, Packet::Raft(sent) if Some(sent.to) == leader)
                         && it.carries_request(put.operation)
                 })
             }),
-            Goal::OnMajority => pending.any(|put| {
+            State::OnMajority => pending.any(|put| {
                 let outcome = EntryId::of_write(self.session, put.operation).map(|it| it.1);
                 put.state == WriteState::Replicating
                     && !put.counts_disks
                     && matches!(outcome, Some(EntryOutcome::Certain(_)))
             }),
-            _ => return None,
-        })
+        }
     }
 
     /// Finds the earliest instance of an observation, notes its values and returns its time.
-    fn observe(&mut self, goal: Goal) -> Option<SimTime> {
+    fn observe(&mut self, goal: Observation) -> Option<SimTime> {
         let (put, time) = match goal {
-            Goal::Succeeds(command, situation) | Goal::TimesOut(command, situation) => {
+            Observation::Succeeds(command, situation)
+            | Observation::TimesOut(command, situation) => {
                 let has_response = |response| match goal {
-                    Goal::Succeeds(..) => matches!(response, Response::Ok(_)),
+                    Observation::Succeeds(..) => matches!(response, Response::Ok(_)),
                     _ => response == Response::TimedOut,
                 };
                 let found = self.new_requests().filter(|it| {
@@ -200,7 +207,7 @@ impl<'a> Progress<'a> {
                     }
                 }
             }
-            Goal::Raced => {
+            Observation::Raced => {
                 let index = |put: &WriteView| self.session.summary().entry_for_write(put.operation);
                 let (first, second) =
                     self.new_puts()
@@ -221,21 +228,20 @@ impl<'a> Progress<'a> {
                     .max_by_key(|it| index(it));
                 (second, self.end_of(second.operation))
             }
-            Goal::LostWithLeader => self.new_puts().find_map(|put| match put.state {
+            Observation::LostWithLeader => self.new_puts().find_map(|put| match put.state {
                 WriteState::RequestLost(DropCause::SentToDeadLeader(leader)) => {
                     Some((put, self.next_crash(leader, put.sent_at)?.after(1)))
                 }
                 _ => None,
             })?,
-            Goal::SurvivedLeader => self
+            Observation::SurvivedLeader => self
                 .new_puts()
                 .find_map(|put| Some((put, self.commit_after_crash(put)?)))?,
-            Goal::PowerCut => {
+            Observation::PowerCut => {
                 let members = self.session.options().members;
                 let mut cuts = self.periods.iter().filter(|it| it.down.len() == members);
                 return cuts.find(|it| it.since >= self.since).map(|it| it.since);
             }
-            _ => return None,
         };
         self.values.push(Some(&put.value));
         self.key = &put.key;

@@ -13,7 +13,9 @@ pub use prompts::ExperimentPrompt;
 
 use super::new_cluster_with_version;
 use crate::course::{CourseLesson, LessonLink, lesson_link};
-use goals::Goal;
+use goals::Goal::{self, Holds, Observed};
+use goals::Observation::{LostWithLeader, PowerCut, SurvivedLeader};
+use goals::State::{Down, Split};
 use quorum_cluster::{Action, EtcdVersion, World};
 use quorum_timeline::Session;
 use quorum_words::{Key, tr};
@@ -83,7 +85,7 @@ impl Experiment {
         goals.any(|goal| {
             matches!(
                 goal,
-                Goal::Down(_) | Goal::LostWithLeader | Goal::SurvivedLeader | Goal::PowerCut
+                Holds(Down(_)) | Observed(LostWithLeader | SurvivedLeader | PowerCut)
             )
         })
     }
@@ -92,6 +94,6 @@ impl Experiment {
     pub fn needs_partitions(&self) -> bool {
         self.steps
             .iter()
-            .any(|step| matches!(step.goal, Goal::Split(_)))
+            .any(|step| matches!(step.goal, Holds(Split(_))))
     }
 }

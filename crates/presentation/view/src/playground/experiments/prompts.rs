@@ -1,6 +1,7 @@
 //! Chooses an experiment's prompt: the instruction of its current step, or else the reason why that has to wait.
 
-use super::goals::{Goal, Progress, is_on_its_way};
+use super::goals::Goal::{self, Holds, Observed};
+use super::goals::{Observation::*, Progress, State::*, is_on_its_way};
 use super::network::Situation;
 use super::{Experiment, Step};
 use crate::facts::reachability::{active_nodes, could_lead, leader_with_quorum};
@@ -73,7 +74,7 @@ impl Experiment {
         let prompt = match self.steps.get(index) {
             None => self.conclude(&progress),
             Some(step) => match choose_client(step.goal, &progress, clients) {
-                Ok(_) if step.goal == Goal::Raced && !is_paused => {
+                Ok(_) if step.goal == Observed(Raced) && !is_paused => {
                     explain(Obstacle::PendingRequest, session, false)
                 }
                 Ok(client) => instruct(step, client, &progress),
@@ -134,11 +135,11 @@ fn choose_client(
     let (world, faults) = (progress.session.world(), progress.faults());
     let needs_leader = !matches!(
         goal,
-        Goal::TimesOut(..) | Goal::Succeeds(ClientCommand::SerializableRead, _)
+        Observed(TimesOut(..) | Succeeds(ClientCommand::SerializableRead, _))
     );
     let unpartitioned = Situation::WithDown(faults.down.len());
     let (situation, is_pending) = match goal {
-        Goal::Succeeds(command, situation) | Goal::TimesOut(command, situation) => {
+        Observed(Succeeds(command, situation) | TimesOut(command, situation)) => {
             let is_pending = |request: &RequestView| {
                 request.header().response == Response::Waiting
                     && progress.matches(request, command, situation)
@@ -146,20 +147,20 @@ fn choose_client(
             };
             (situation, progress.new_requests().any(is_pending))
         }
-        Goal::Forwarding | Goal::OnMajority => {
+        Holds(Forwarding | OnMajority) => {
             let mut puts = progress.new_puts();
             (
                 unpartitioned,
                 puts.any(|it| is_on_its_way(it) || it.state == WriteState::Unknown),
             )
         }
-        Goal::Paused | Goal::Writing | Goal::Racing => (unpartitioned, false),
+        Holds(Paused | Writing | Racing) => (unpartitioned, false),
         _ => return Ok(CLIENT_IDS[0]),
     };
     let leader = leader_with_quorum(world).map(|it| it.id());
     // The leader doesn't forward its own clients' writes.
     let is_suitable = |id: &NodeId| {
-        faults.puts_in(situation, *id) && (goal != Goal::Forwarding || Some(*id) != leader)
+        faults.puts_in(situation, *id) && (goal != Holds(Forwarding) || Some(*id) != leader)
     };
     let has_quorum = active_nodes(world).any(|it| could_lead(world, it));
     let member = world.members().map(Member::id).find(is_suitable);
@@ -169,7 +170,7 @@ fn choose_client(
     if is_pending {
         return Err(Obstacle::PendingRequest);
     }
-    if matches!(goal, Goal::Forwarding | Goal::OnMajority)
+    if matches!(goal, Holds(Forwarding | OnMajority))
         && 2 * (faults.down.len() + 1) >= world.members().count()
     {
         return Err(Obstacle::TooManyDown);
@@ -207,7 +208,7 @@ fn choose_client(
 }
 
 fn is_urgent(step: &Step) -> bool {
-    matches!(step.goal, Goal::LostWithLeader | Goal::SurvivedLeader)
+    matches!(step.goal, Observed(LostWithLeader | SurvivedLeader))
 }
 
 fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPrompt {
@@ -227,21 +228,23 @@ fn instruct(step: &Step, client: ClientId, progress: &Progress) -> ExperimentPro
         });
     }
     let highlight = match step.goal {
-        Goal::Split(_) => None,
+        Holds(Split(_)) => None,
         _ if button.is_some() => None,
-        Goal::Paused | Goal::Raced => Some(TourHighlight::Play),
-        Goal::Down(0) if down > 1 => Some(TourHighlight::Crash),
-        Goal::LostWithLeader | Goal::SurvivedLeader => Some(TourHighlight::Crash),
-        Goal::Down(_) | Goal::PowerCut => Some(TourHighlight::Power),
-        Goal::Succeeds(ClientCommand::Read, _) | Goal::TimesOut(ClientCommand::Read, _) => {
+        Holds(Paused) | Observed(Raced) => Some(TourHighlight::Play),
+        Holds(Down(0)) if down > 1 => Some(TourHighlight::Crash),
+        Observed(LostWithLeader | SurvivedLeader) => Some(TourHighlight::Crash),
+        Holds(Down(_)) | Observed(PowerCut) => Some(TourHighlight::Power),
+        Observed(Succeeds(ClientCommand::Read, _) | TimesOut(ClientCommand::Read, _)) => {
             Some(TourHighlight::Read(client))
         }
-        Goal::Succeeds(ClientCommand::SerializableRead, _) => {
+        Observed(Succeeds(ClientCommand::SerializableRead, _)) => {
             Some(TourHighlight::SerializableRead(client))
         }
         _ => Some(TourHighlight::Write(client)),
     };
-    let rival = progress.pending_put().filter(|_| step.goal == Goal::Racing);
+    let rival = progress
+        .pending_put()
+        .filter(|_| step.goal == Holds(Racing));
     let key = rival.map_or(progress.key, |it| &it.key);
     let args = [
         ("client", text_span(letter(client))),
