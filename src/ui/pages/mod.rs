@@ -1,6 +1,7 @@
 //! The app's routes (workbench, lesson, playground, embed, …) and [`Page`], the root state that handles every message.
 //! `Page` queues browser side effects instead of performing them, so it can be tested without a browser.
 
+mod card_placement;
 mod chunk_loading;
 pub mod chunks;
 mod common_views;
