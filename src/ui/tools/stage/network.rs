@@ -104,10 +104,9 @@ impl LinksProps {
 
 /// Returns whether a link is cut in both directions and has no other fault.
 fn is_cut_both_ways(link: &LinkView, faulty: &[&LinkView]) -> bool {
-    let is_only_cut = |link: &LinkView| link.label == tr!("state.cut");
     let is_reverse = |other: &&LinkView| (other.from, other.to) == (link.to, link.from);
     let mut links = faulty.iter().copied();
-    is_only_cut(link) && links.find(is_reverse).is_some_and(is_only_cut)
+    link.is_only_cut() && links.find(is_reverse).is_some_and(LinkView::is_only_cut)
 }
 
 /// Renders a link that is cut both ways as one line with a cross. This is called once per direction, so it returns
@@ -186,7 +185,7 @@ fn view_link_faults(
     let (from, to) = (names.address_name(link.from), names.address_name(link.to));
     let label = format!("{from} → {to}: {}", link.label);
     // The cross already shows a cut, and a badge on the member shows expired certificates.
-    let needs_label = link.label != tr!("state.cut") && link.label != tr!("state.expired");
+    let needs_label = !link.is_only_cut() && !link.is_only_refused();
     Some(html! {
         <g {class} role="img" aria-label={label} data-link={format!("{from}-{to}")}>
             <path class="lane" d={path.clone()} />

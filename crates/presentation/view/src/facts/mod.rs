@@ -3,6 +3,7 @@
 
 pub(crate) mod attempts;
 pub(crate) mod entries;
+pub(crate) mod playground_setup;
 pub(crate) mod quorum_meter;
 pub(crate) mod reachability;
 pub(crate) mod readiness;

@@ -29,25 +29,19 @@ pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourHighlight};
 pub use writes::{DropCause, Response, WriteState, WriteTone, WriteView};
 
 use crate::auto_speed::has_workload;
+use crate::facts::playground_setup::{SEED, setup_write};
 use crate::frame::{LinkView, MemberView};
 use crate::replication::{Cache, ReplicationView};
 use crate::settings::Preset;
 use quorum_cluster::{Action, EtcdVersion, Member, World, WorldOptions};
-use quorum_kv::Request;
 use quorum_raft::{ConfState, NodeId};
 use quorum_timeline::{Session, Setup};
-use quorum_words::tr;
 use std::ops::RangeInclusive;
 
 /// The key that both playground clients start with.
 pub const KEY: &str = crate::facts::shown_key::USUAL_KEY;
 /// The numbers of members that the playground supports.
 pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
-
-/// The random seed of the playground's simulation. It is chosen so that, with five members, both clients start out
-/// connected to followers, and each election in the guided tour takes one round.
-const SEED: u64 = 11;
-const FIRST_VALUE: &str = "joe";
 
 /// Returns a session whose cluster has elected a leader and replicated a first value. `members` is clamped to
 /// [`CLUSTER_SIZES`].
@@ -71,7 +65,7 @@ pub fn new_cluster_with_version(members: usize, version: EtcdVersion) -> Session
     let first = Action::Request {
         client: CLIENT_IDS[0],
         member: ClientSettings::new(members).endpoint(CLIENT_IDS[0]),
-        request: Request::put(KEY, FIRST_VALUE),
+        request: setup_write(),
     };
     let result = session.act(first);
     assert!(result.is_ok(), "the first write is invalid");
@@ -110,7 +104,7 @@ pub fn supports_session(session: &Session) -> bool {
         |member: &MemberView| member.machine.remarks.is_empty() && member.machine.failure.is_none();
     let replication = ReplicationView::new(session, "", &mut Cache::default());
     let is_partition = !replication.partition_sides.is_empty();
-    let is_partition_cut = |link: &LinkView| is_partition && link.label == tr!("state.cut");
+    let is_partition_cut = |link: &LinkView| is_partition && link.is_only_cut();
     CLUSTER_SIZES.contains(&size)
         && world.conf_state() == ConfState::from_voters(ids.clone())
         && world.members().map(Member::id).eq(ids)

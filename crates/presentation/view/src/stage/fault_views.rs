@@ -123,6 +123,24 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
         .collect()
 }
 
+impl LinkView {
+    /// Returns whether the link is cut and has no other fault.
+    #[doc(hidden)]
+    pub fn is_only_cut(&self) -> bool {
+        self.cut && !self.refused && !self.has_delivery_fault()
+    }
+
+    /// Returns whether an expired certificate is the link's only fault.
+    #[doc(hidden)]
+    pub fn is_only_refused(&self) -> bool {
+        self.refused && !self.cut && !self.has_delivery_fault()
+    }
+
+    fn has_delivery_fault(&self) -> bool {
+        self.held || self.loss_ppm > 0 || self.duplicate_ppm > 0 || self.delay_us.is_some()
+    }
+}
+
 /// Returns the active faults that have an end time, followed by the scheduled actions.
 pub(crate) fn timed_fault_views(world: &World, names: &Names) -> Vec<TimedFaultView> {
     let view = |action: &Action, at: SimTime, planned: bool| {
@@ -139,4 +157,29 @@ pub(crate) fn timed_fault_views(world: &World, names: &Names) -> Vec<TimedFaultV
     let active = active.map(|fault| view(fault.action, fault.until, false));
     let planned = planned.map(|(action, at)| view(action, at, true));
     active.chain(planned).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorum_raft::NodeId;
+
+    #[test]
+    fn only_fault_of_a_link_does_not_depend_on_its_label() {
+        for faults in 0..64 {
+            let link = LinkView {
+                from: Address::Member(NodeId(1)),
+                to: Address::Member(NodeId(2)),
+                cut: faults & 1 != 0,
+                refused: faults & 2 != 0,
+                held: faults & 4 != 0,
+                loss_ppm: faults & 8,
+                duplicate_ppm: faults & 16,
+                delay_us: (faults & 32 != 0).then_some((1, 1)),
+                label: String::new(),
+            };
+            assert_eq!(link.is_only_cut(), faults == 1, "{link:?}");
+            assert_eq!(link.is_only_refused(), faults == 2, "{link:?}");
+        }
+    }
 }

@@ -1,6 +1,7 @@
 //! A log entry on its way to a commit: its acknowledgements, and the reasons why it has too few.
 
 use crate::facts::entries::{committed_index, find_commit, markers_newest_first};
+use crate::facts::playground_setup::is_setup_write;
 use crate::facts::quorum_meter::{
     MeterState, MeterSubject, QuorumMeter, Tally, acked_members, can_reach_ack_quorum,
     member_raft_events, meter_for_write,
@@ -231,8 +232,8 @@ impl<'a> Facts<'a> {
     }
 
     pub fn commit_shown_until(&self) -> Option<SimTime> {
-        // The playground opens just after a run's first write, and must start idle.
-        self.recent_requests().nth(1)?;
+        self.recent_requests()
+            .find(|it| !is_setup_write(self.session, it))?;
         let (_, at) = find_commit(self.session, committed_index(self.session))?;
         Some(at.after(RESULT_SHOWN_US))
             .filter(|until| *until >= self.session.now() && !self.has_leader_changed_since(at))

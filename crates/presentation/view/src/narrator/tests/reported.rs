@@ -573,3 +573,15 @@ fn dropped_message_is_named_by_its_content_and_a_timeout_stays_to_be_asked_about
         assert!(run.sentence().contains(later), "{}", run.sentence());
     }
 }
+
+#[test]
+fn first_commit_is_reported_as_long_as_later_ones_but_the_playground_starts_idle() {
+    for earlier in ["", "put name bob via infra1\nwait 300ms\n"] {
+        let sentence = play(3, earlier).sentence();
+        assert!(sentence.contains("committed"), "{sentence}");
+        assert!(narrate(&play(3, &format!("{earlier}wait 400ms")).session).is_steady);
+    }
+    for members in crate::playground::CLUSTER_SIZES {
+        assert!(narrate(&crate::playground::new_cluster(members)).is_steady);
+    }
+}
