@@ -1,9 +1,8 @@
 //! Tests that a conclusion is drawn from suggestive lines, and is withdrawn when one more line contradicts it.
 
-mod support;
-
+use crate::support;
+use crate::support::assert_report;
 use quorum_incident::Incident;
-use support::assert_report;
 
 const VOTERS: &str = "switched to configuration voters=(1885667171979194497 3115450110225449362 4345233048204317347)";
 

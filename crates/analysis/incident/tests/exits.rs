@@ -1,8 +1,6 @@
 //! Tests fatal errors and exits: none is rejected, only etcd's own are blamed on a member, and the advice fits.
 
-mod support;
-
-use support::{analyze_text, assert_report, posted_log};
+use crate::support::{analyze_text, assert_report, posted_log};
 
 const ETCD_LINE: &str = r#"Mar 10 10:00:00 node-a x[7]: {"level":"info","ts":"2026-03-10T10:00:00Z","caller":"mvcc/index.go:1","msg":"compact tree index"}"#;
 

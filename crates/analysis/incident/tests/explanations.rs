@@ -1,8 +1,6 @@
 //! Tests that common faults are explained, and that a second member's log doesn't worsen the diagnosis.
 
-mod support;
-
-use support::{analyze, analyze_text, assert_report, posted_log};
+use crate::support::{analyze, analyze_text, assert_report, posted_log};
 
 #[test]
 fn disruptive_member_is_blamed_with_and_without_its_own_log() {

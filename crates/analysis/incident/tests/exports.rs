@@ -1,7 +1,6 @@
 //! Tests that saved files, shared links and reports hold the full analysis, and that released links still open.
 
-mod support;
-
+use crate::support;
 use quorum_incident::{Incident, json_report, mask, sentences, ticket};
 
 /// Returns the summary of write availability, followed by the text of the most severe finding.

@@ -1,10 +1,9 @@
 //! Tests that each recorded incident's findings match the injected faults exactly, with the right members and times.
 
-mod support;
-
+use crate::support;
+use crate::support::{TruthEvent, load_truth};
 use quorum_incident::{Finding, FindingKind, Incident, sentences, stamp};
 use stamp::{SECOND, Timestamp};
-use support::{TruthEvent, load_truth};
 
 /// Returns whether `finding` reports the ground truth `event`, with the right kind, members and time.
 fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {

@@ -1,7 +1,6 @@
 //! Tests that etcd's logs give the same findings after conversion to each supported format (journald, Docker, CSV, …).
 
-mod support;
-
+use crate::support;
 use quorum_incident::{Finding, FindingKind, Incident, Reader, stamp};
 use serde_json::{Value, json};
 

@@ -1,11 +1,10 @@
 //! Tests overlapping faults, which can resemble other faults. For any subset of the logs, the downtime bounds must
 //! agree with a client's measurements, and each reported partition, pause or kill must have happened.
 
-mod support;
-
+use crate::support;
+use crate::support::TruthEvent;
 use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{FindingKind, Incident, sentences};
-use support::TruthEvent;
 
 /// The allowed timing error; etcd 3.4 logs elections with one-second resolution.
 const TOLERANCE_US: i64 = 6 * SECOND / 5;

@@ -1,11 +1,10 @@
 //! Tests incident analysis on partial logs: some members only, the current process only, the last lines, warnings only,
 //! or an ongoing incident. Findings may be fewer and vaguer, but must be true and cover what the lines show.
 
-mod support;
-
+use crate::support;
+use crate::support::{TruthEvent, contradicted_claims, false_outage_claims, load_truth};
 use quorum_incident::{Finding, FindingKind, Incident, sentences, stamp};
 use stamp::{SECOND, Timestamp};
-use support::{TruthEvent, contradicted_claims, false_outage_claims, load_truth};
 
 /// The time range of a fault injected into one member, or into the whole cluster if `member` is `None`.
 struct Interval {

@@ -2,8 +2,7 @@
 //!
 //! `UPDATE_GOLDEN=1` regenerates `posted/said.txt`. Check that you can explain each change.
 
-mod support;
-
+use crate::support;
 use quorum_incident::sentences;
 use std::fs;
 

@@ -2,8 +2,7 @@
 //!
 //! A conclusion may be withdrawn if a later line contradicts it. Otherwise it may only become more specific.
 
-mod support;
-
+use crate::support;
 use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{Finding, FindingKind, Incident, Reader, sentences};
 use std::fs;

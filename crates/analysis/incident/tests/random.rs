@@ -1,7 +1,6 @@
 //! Property tests: log rotation, file order and clock skew don't change the findings, and corrupt logs cause no panic.
 
-mod support;
-
+use crate::support;
 use proptest::prelude::*;
 use quorum_incident::{Incident, Reader, sentences, stamp};
 use stamp::{SECOND, Timestamp};

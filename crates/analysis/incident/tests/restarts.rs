@@ -1,9 +1,8 @@
 //! Tests restarts that resemble other events: k3s's temporary etcd, a stop after an outage, a forced start, a restore.
 
-mod support;
-
+use crate::support;
+use crate::support::{analyze_text, assert_report, posted_log};
 use quorum_incident::{FindingKind, Incident, json_report};
-use support::{analyze_text, assert_report, posted_log};
 
 const ANY_OUTAGE: &[&str] = &[
     "Writes were unavailable",

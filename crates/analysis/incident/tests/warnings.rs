@@ -1,10 +1,9 @@
 //! Tests the part of an answer that needs no diagnosis: the list of warnings, unread lines, and "no problems".
 
-mod support;
-
+use crate::support;
+use crate::support::{analyze_text, assert_report, posted_log};
 use quorum_incident::{Incident, json_report, mask, sentences, ticket};
 use serde_json::json;
-use support::{analyze_text, assert_report, posted_log};
 
 fn line(second: u32, level: &str, message: &str) -> String {
     let time = format!("2026-03-10T10:{:02}:{:02}Z", second / 60, second % 60);

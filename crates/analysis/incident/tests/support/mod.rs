@@ -1,10 +1,7 @@
 //! Test fixtures: loads the logs and the ground truth of the recorded incidents.
 
-#![allow(dead_code, reason = "each test binary uses only some helpers")]
-
 mod claims;
 
-#[allow(unused_imports, reason = "each test binary uses only some helpers")]
 pub use claims::{contradicted_claims, false_outage_claims, true_outages};
 
 use quorum_incident::{Incident, Reader, stamp, ticket};
