@@ -157,7 +157,9 @@ fn tools_never_check_the_current_screen_and_other_code_rarely_does() {
 fn crates_have_no_import_cycles() {
     for folder in crate_source_dirs() {
         let files = without_tests(module_files(&folder));
-        let edges = import_edges(&files);
+        let mut edges = import_edges(&files);
+        // A module re-exports its deprecated items, which in turn use it.
+        edges.retain(|(_, to)| !to.starts_with("deprecated"));
         let top = |module: &str| module.split("::").next().unwrap_or_default().to_owned();
         let folders = edges.iter().map(|(from, to)| (top(from), top(to)));
         let folders = folders.filter(|(from, to)| from != to && !is_allowed_cycle(from, to));
@@ -230,7 +232,7 @@ fn files_do_not_import_from_the_root_of_their_crate() {
 fn no_exported_type_name_has_more_than_two_meanings() {
     let mut definitions: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (path, text) in ["src", "crates"].into_iter().flat_map(sources::rust_files) {
-        if path.ends_with("deprecated.rs") {
+        if is_deprecated(&module_path(&path)) {
             continue;
         }
         for line in text.lines() {
@@ -251,6 +253,30 @@ fn no_exported_type_name_has_more_than_two_meanings() {
     assert!(definitions.contains_key("WorkerPool"));
     definitions.retain(|_, files| files.len() > 2);
     assert!(definitions.is_empty(), "{definitions:#?}");
+}
+
+fn is_deprecated(modules: &[String]) -> bool {
+    modules.first().is_some_and(|it| it == "deprecated")
+}
+
+/// A field cannot leave its struct, so only unindented items and methods count.
+#[test]
+fn deprecated_items_are_in_the_deprecated_module_of_their_crate() {
+    let mut found = Vec::new();
+    for (path, text) in sources::rust_files("crates") {
+        let is_method = |rest: &str| {
+            let declaration = rest.lines().find(|it| it.starts_with("    pub "));
+            declaration.is_some_and(|it| it.contains(" fn "))
+        };
+        let has_item = ["deprecated_aliases! {", "\n#[deprecated", "#![deprecated"]
+            .iter()
+            .any(|it| text.contains(it))
+            || text.split("\n    #[deprecated").skip(1).any(is_method);
+        if has_item && !is_deprecated(&module_path(&path)) {
+            found.push(path);
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Every name that the first release offered to programs: items, variants, fields, functions. That this compiles is the
 //! test. Nothing is ever taken out or changed here; a name that goes gets a successor and stays where it was, as
-//! deprecated (`src/*/deprecated.rs`). Functions with type parameters cannot be named alone, and are left out.
+//! deprecated (in each crate's `deprecated`). Functions with type parameters cannot be named alone, and are left out.
 
 #![allow(clippy::unneeded_wildcard_pattern, reason = "naming each field is the test")]
 

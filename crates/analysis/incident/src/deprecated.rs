@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
 
 quorum_base::deprecated_aliases! {
     "Anonymizer" => pub type Mask = crate::Anonymizer;
@@ -95,5 +95,49 @@ impl crate::Anonymizer {
 impl crate::LineSummary {
     quorum_base::deprecated_aliases! {
         "LineSummary::formatted_time" => pub fn time(&self) -> String { self.formatted_time() }
+    }
+}
+
+/// Deprecated items of [`crate::sentences`].
+pub(crate) mod sentences {
+    use crate::Incident;
+    use crate::sentences::{
+        FindingGroup, FindingText, IncidentSummary, describe_findings, format_duration,
+        group_findings, log_caveats, summarize,
+    };
+
+    /// Returns the summary for an incident without findings.
+    #[deprecated(note = "now `sentences::summarize`")]
+    pub fn quiet(incident: &Incident) -> String {
+        let answer = summarize(incident);
+        answer.quiet + &answer.unknown
+    }
+
+    quorum_base::deprecated_aliases! {
+        "FindingGroup" => pub type Group = FindingGroup;
+        "FindingText" => pub type Told = FindingText;
+        "IncidentSummary" => pub type Answer = IncidentSummary;
+        "describe_findings" => pub fn findings(incident: &crate::Incident) -> Vec<crate::sentences::FindingText> { describe_findings(incident) }
+        "format_duration" => pub fn duration(us: i64) -> String { format_duration(us) }
+        "group_findings" => pub fn groups(incident: &crate::Incident) -> Vec<crate::sentences::FindingGroup> { group_findings(incident) }
+        "log_caveats" => pub fn remarks(incident: &crate::Incident) -> Vec<String> { log_caveats(incident) }
+        "summarize" => pub fn answer(incident: &crate::Incident) -> crate::sentences::IncidentSummary { summarize(incident) }
+    }
+}
+
+/// Deprecated items of [`crate::stamp`].
+pub(crate) mod stamp {
+    #[doc(hidden)]
+    #[expect(deprecated, reason = "released names, for programs that use them")]
+    pub use quorum_base::calendar::{Moment, day, time};
+
+    use crate::stamp::{parse_any, parse_datetime, parse_duration, parse_epoch, parse_syslog};
+
+    quorum_base::deprecated_aliases! {
+        "parse_any" => pub fn any(text: &str) -> Option<crate::stamp::Stamp> { parse_any(text) }
+        "parse_datetime" => pub fn full(text: &str) -> Option<(crate::stamp::Stamp, usize)> { parse_datetime(text) }
+        "parse_duration" => pub fn duration(text: &str) -> Option<i64> { parse_duration(text) }
+        "parse_epoch" => pub fn number(text: &str) -> Option<crate::stamp::Stamp> { parse_epoch(text) }
+        "parse_syslog" => pub fn syslog(text: &str) -> Option<(crate::stamp::Stamp, usize)> { parse_syslog(text) }
     }
 }

@@ -5,6 +5,7 @@ mod message_keys;
 mod summary;
 mod warnings;
 
+pub use crate::deprecated::sentences::*;
 pub use summary::{IncidentSummary, summarize};
 pub use warnings::{WarningList, WarningText, describe_warnings};
 
@@ -85,13 +86,6 @@ fn are_alike(a: &Finding, b: &Finding) -> bool {
         && a.until.is_some() == b.until.is_some()
         && a.change.is_none()
         && b.change.is_none()
-}
-
-/// Returns the summary for an incident without findings.
-#[deprecated(note = "now `sentences::summarize`")]
-pub fn quiet(incident: &Incident) -> String {
-    let answer = summarize(incident);
-    answer.quiet + &answer.unknown
 }
 
 /// Returns notes on the input's limitations: missing logs, clock skew, files without etcd lines, and the time zone.
@@ -466,15 +460,4 @@ fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
         }
         _ => Vec::new(),
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "FindingGroup" => pub type Group = FindingGroup;
-    "FindingText" => pub type Told = FindingText;
-    "IncidentSummary" => pub type Answer = IncidentSummary;
-    "describe_findings" => pub fn findings(incident: &crate::Incident) -> Vec<crate::sentences::FindingText> { describe_findings(incident) }
-    "format_duration" => pub fn duration(us: i64) -> String { format_duration(us) }
-    "group_findings" => pub fn groups(incident: &crate::Incident) -> Vec<crate::sentences::FindingGroup> { group_findings(incident) }
-    "log_caveats" => pub fn remarks(incident: &crate::Incident) -> Vec<String> { log_caveats(incident) }
-    "summarize" => pub fn answer(incident: &crate::Incident) -> crate::sentences::IncidentSummary { summarize(incident) }
 }

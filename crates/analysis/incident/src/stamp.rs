@@ -3,10 +3,8 @@
 //! Times are integer microseconds since the Unix epoch. Integers avoid rounding errors, which matter because an
 //! election takes only milliseconds.
 
+pub use crate::deprecated::stamp::*;
 use quorum_base::calendar::{DAY, days_since_epoch};
-#[doc(hidden)]
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use quorum_base::calendar::{Moment, day, time};
 pub use quorum_base::calendar::{
     SECOND, Timestamp, format_date, format_time, in_year, rfc_3339, year,
 };
@@ -204,14 +202,6 @@ pub fn parse_duration(text: &str) -> Option<i64> {
     // Cap at a year: no real measurement is longer, and sums of huge values would overflow.
     let us = us.min((366 * DAY) as f64);
     (us.is_finite() && !text.is_empty()).then_some(us as i64)
-}
-
-quorum_base::deprecated_aliases! {
-    "parse_any" => pub fn any(text: &str) -> Option<crate::stamp::Stamp> { parse_any(text) }
-    "parse_datetime" => pub fn full(text: &str) -> Option<(crate::stamp::Stamp, usize)> { parse_datetime(text) }
-    "parse_duration" => pub fn duration(text: &str) -> Option<i64> { parse_duration(text) }
-    "parse_epoch" => pub fn number(text: &str) -> Option<crate::stamp::Stamp> { parse_epoch(text) }
-    "parse_syslog" => pub fn syslog(text: &str) -> Option<(crate::stamp::Stamp, usize)> { parse_syslog(text) }
 }
 
 #[cfg(test)]

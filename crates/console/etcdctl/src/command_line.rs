@@ -6,7 +6,7 @@ use super::version::Release;
 use super::{cobra, etcdutl, flags, v2, v3};
 use quorum_cluster::EtcdVersion;
 
-/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect_command_line`].
+/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect_command_line_for`].
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct CommandLineInfo {
     /// The unabbreviated subcommand names, such as `["member", "add"]`. Empty if the line runs another program.
@@ -22,13 +22,7 @@ pub struct CommandLineInfo {
     pub help: bool,
 }
 
-/// Analyzes a command line for etcd 3.5 without running it. `api` is the API version to assume unless the line sets
-/// `ETCDCTL_API`.
-pub fn inspect_command_line(line: &str, api: &str) -> CommandLineInfo {
-    inspect_command_line_for(EtcdVersion::default(), line, api)
-}
-
-/// Analyzes a command line like [`inspect_command_line`], for the given version of etcd.
+/// Analyzes a command line without running it. `api` is the API version to assume unless the line sets `ETCDCTL_API`.
 pub fn inspect_command_line_for(version: EtcdVersion, line: &str, api: &str) -> CommandLineInfo {
     let release = Release::of(version);
     let mut inspection = CommandLineInfo::default();

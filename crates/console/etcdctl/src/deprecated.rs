@@ -1,4 +1,9 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
+#![allow(deprecated, reason = "the deprecated items use each other")]
+
+use crate::command_line::{CommandLineInfo, inspect_command_line_for};
+use crate::etcd_flags::{ExitError, apply_etcd_flags_for};
+use quorum_cluster::{EtcdVersion, Launch};
 
 quorum_base::deprecated_aliases! {
     "CommandLineInfo" => pub type Inspection = crate::CommandLineInfo;
@@ -66,3 +71,23 @@ impl crate::Completion {
         "Completion::common_prefix" => pub fn common(&self) -> &str { self.common_prefix() }
     }
 }
+
+/// Analyzes a command line for etcd 3.5 without running it. `api` is the API version to assume unless the line sets
+/// `ETCDCTL_API`.
+#[deprecated = "use `inspect_command_line_for`"]
+pub fn inspect_command_line(line: &str, api: &str) -> CommandLineInfo {
+    inspect_command_line_for(EtcdVersion::default(), line, api)
+}
+
+/// Applies flags of etcd 3.5, such as `--name=infra1 --force-new-cluster`, to a member's launch settings.
+///
+/// # Errors
+/// Returns etcd's exit code and error message if a flag or value is invalid.
+#[deprecated = "use `apply_etcd_flags_for`"]
+pub fn apply_etcd_flags(launch: Launch, words: &[String]) -> Result<Launch, ExitError> {
+    apply_etcd_flags_for(EtcdVersion::default(), launch, words)
+}
+
+/// The former name of `LineResult`. It isn't marked deprecated because Rust can't deprecate a re-export, and variants
+/// can't be imported through a type alias.
+pub use crate::shell::LineResult as Entered;

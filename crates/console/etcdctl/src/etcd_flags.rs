@@ -300,15 +300,7 @@ fn ignored_flag_kind(release: &Release, name: &str) -> Option<FlagKind> {
     found.map(|(kind, _)| *kind)
 }
 
-/// Applies flags of etcd 3.5, such as `--name=infra1 --force-new-cluster`, to a member's launch settings.
-///
-/// # Errors
-/// Returns etcd's exit code and error message if a flag or value is invalid.
-pub fn apply_etcd_flags(launch: Launch, words: &[String]) -> Result<Launch, ExitError> {
-    apply_etcd_flags_for(EtcdVersion::default(), launch, words)
-}
-
-/// Applies flags like [`apply_etcd_flags`], for the given version of etcd.
+/// Applies etcd's flags, such as `--name=infra1 --force-new-cluster`, to a member's launch settings.
 ///
 /// # Errors
 /// Returns etcd's exit code and error message if a flag or value is invalid.
@@ -471,9 +463,10 @@ fn validate_timeouts(launch: &Launch) -> Result<(), String> {
 mod tests {
     use super::*;
 
+    #[expect(deprecated, reason = "covers released API")]
     fn parse(line: &str) -> Result<Launch, ExitError> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-        apply_etcd_flags(Launch::default(), &words)
+        crate::apply_etcd_flags(Launch::default(), &words)
     }
 
     #[test]

@@ -43,15 +43,12 @@ mod v3;
 mod version;
 mod writer;
 
-pub use command_line::{CommandLineInfo, inspect_command_line, inspect_command_line_for};
+pub use command_line::{CommandLineInfo, inspect_command_line_for};
 pub use deprecated::*;
 pub use env::Env;
-pub use etcd_flags::{ExitError, apply_etcd_flags, apply_etcd_flags_for};
+pub use etcd_flags::{ExitError, apply_etcd_flags_for};
 pub use kubectl::parse_kubectl_command;
 pub use output::{HINT_PREFIX, Output, Stream};
-/// The former name of [`LineResult`]. It isn't marked deprecated because Rust can't deprecate a re-export, and variants
-/// can't be imported through a type alias.
-pub use shell::LineResult as Entered;
 pub use shell::{
     Completion, EditedFile, JobCommand, JobSignal, JobState, LineResult, Process, ProcessEffects,
     SIGKILL_EXIT_CODE, Shell, is_ready_or_ended, job_line, was_interrupted,

@@ -30,3 +30,22 @@ impl State {
         "State::step_in_place" => pub fn take(&mut self, input: &Input, reply: &Reply) -> bool { self.step_in_place(input, reply) }
     }
 }
+
+/// Deprecated items of [`crate::linear`].
+pub(crate) mod linear {
+    use crate::linear::{Operation, Verdict, check_linearizable};
+
+    quorum_base::deprecated_aliases! {
+        "check_linearizable" => pub fn judge(operations: &[Operation], budget: u64) -> Verdict { check_linearizable(operations, budget) }
+    }
+}
+
+/// Deprecated items of [`crate::spec`].
+pub(crate) mod spec {
+    use crate::spec::ObservedRecord;
+
+    quorum_base::deprecated_aliases! {
+        "ObservedRecord" => pub type Seen = ObservedRecord;
+        "RevisionBound" => pub use crate::spec::RevisionBound as Mark;
+    }
+}

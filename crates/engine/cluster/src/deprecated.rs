@@ -1,11 +1,10 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
 
 use crate::action::{Action, Links};
 use crate::action_error::ActionError;
 use crate::address::Address;
 use crate::call::{CallResponse, WatchResponse};
-use crate::client::ClientId;
-use crate::client::{ClientError, Operation, OperationId};
+use crate::client::{ClientError, ClientId, Operation, OperationId};
 use crate::endpoint::{Security, strip_tls_prefix, with_tls_prefix};
 use crate::fault::{MemberFault, backup_data_dir};
 use crate::flags::member_flags;
@@ -243,4 +242,15 @@ impl World {
 #[macro_export]
 macro_rules! sentences {
     ($($input:tt)*) => { $crate::localized_enums! { $($input)* } };
+}
+
+/// Deprecated items of [`crate::kubernetes`].
+pub(crate) mod kubernetes {
+    use crate::kubernetes::{KubernetesStatus, Timings, is_lease_key};
+
+    quorum_base::deprecated_aliases! {
+        "KubernetesStatus" => pub type Shop = KubernetesStatus;
+        "is_lease_key" => pub fn is_lease(key: &[u8]) -> bool { is_lease_key(key) }
+        "Timings" => pub type Times = Timings;
+    }
 }

@@ -89,3 +89,19 @@ impl<'a> JointConfig<'a> {
         "JointConfig::is_sole_voter" => pub fn is_only(&self, id: NodeId) -> bool { self.is_sole_voter(id) }
     }
 }
+
+/// Deprecated items of [`crate::quorum`].
+pub(crate) mod quorum {
+    use crate::quorum::JointConfig;
+
+    quorum_base::deprecated_aliases! {
+        "JointConfig" => pub type Electorate<'a> = JointConfig<'a>;
+    }
+}
+
+/// Deprecated items of [`crate::ready`].
+pub(crate) mod ready {
+    quorum_base::deprecated_aliases! {
+        "InvalidMessage" => pub use crate::ready::InvalidMessage as Nonsense;
+    }
+}

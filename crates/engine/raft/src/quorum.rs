@@ -4,6 +4,8 @@
 //! A [`JointConfig`] knows nothing of messages, logs or terms. The values that it counts (votes, match indexes, send
 //! times of acknowledged heartbeats) are passed in as a function from voter to value.
 
+pub use crate::deprecated::quorum::*;
+
 use super::types::NodeId;
 use smallvec::SmallVec;
 use std::borrow::Cow;
@@ -142,8 +144,4 @@ impl<'a> JointConfig<'a> {
         let position = voters.len().checked_sub(needed.max(1))?;
         Some(values[position])
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "JointConfig" => pub type Electorate<'a> = JointConfig<'a>;
 }

@@ -1,5 +1,7 @@
 //! The output of a node: work for its driver (the code that does the node's I/O), and events for tracing and display.
 
+pub use crate::deprecated::ready::*;
+
 use super::membership::ConfError;
 use super::message::{Envelope, ReadContext, VoteRefusal};
 use super::types::{Entry, HardState, Index, NodeId, PersistentState, Snapshot, Term};
@@ -527,8 +529,4 @@ pub enum CampaignRefusal {
     Promised,
     /// The term has reached `u64::MAX` and cannot be incremented.
     TermsExhausted,
-}
-
-quorum_base::deprecated_aliases! {
-    "InvalidMessage" => pub use self::InvalidMessage as Nonsense;
 }

@@ -90,8 +90,6 @@ pub use session::{
 };
 pub use setup::Setup;
 pub use step_filter::StepFilter;
-#[expect(deprecated, reason = "kept for backward compatibility")]
-pub use summary::Vacancy;
 pub use summary::{
     EntryOutcome, LatencyBucket, Marker, MarkerKind, MemberStatus, MemberTimeline,
     OccupiedLatencyBuckets, Outage, PartitionInterval, RemovalInterval, Request, RequestClass,

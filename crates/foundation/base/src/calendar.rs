@@ -3,6 +3,8 @@
 //! This module does its own date arithmetic because the `jiff` crate would add about 7 kB to the Wasm code that the web
 //! app loads at startup.
 
+pub use crate::deprecated::calendar::*;
+
 /// A point in time, in microseconds since the Unix epoch.
 pub type Timestamp = i64;
 
@@ -74,14 +76,6 @@ pub fn format_time(at: Timestamp, digits: usize) -> String {
 /// Formats a timestamp in RFC 3339, as in `2026-12-20T20:13:20.502000Z`.
 pub fn rfc_3339(at: Timestamp) -> String {
     format!("{}T{}Z", format_date(at), format_time(at, 6))
-}
-
-crate::deprecated_aliases! {
-    "Timestamp" => pub type Moment = Timestamp;
-    "SIMULATION_START" => pub const BEGINNING: Timestamp = SIMULATION_START;
-    "days_since_epoch" => pub fn days(year: i64, month: i64, day: i64) -> i64 { days_since_epoch(year, month, day) }
-    "format_date" => pub fn day(at: Timestamp) -> String { format_date(at) }
-    "format_time" => pub fn time(at: Timestamp, digits: usize) -> String { format_time(at, digits) }
 }
 
 #[cfg(test)]

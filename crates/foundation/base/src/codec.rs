@@ -307,9 +307,5 @@ macro_rules! serde_as_bytes {
     )*};
 }
 
+pub use crate::deprecated::codec::*;
 pub use {impl_enum_codec, impl_struct_codec, serde_as_bytes};
-
-crate::deprecated_aliases! {
-    "DecodeError" => pub use self::DecodeError as CodeError;
-    "Codec" => pub use self::Codec as Code;
-}

@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
 #![allow(deprecated, reason = "aliases refer to each other")]
 
 use crate::behaviour::Behaviour;
@@ -90,3 +90,46 @@ pub trait Gather: Iterator + Sized {
 }
 
 impl<I: Iterator> Gather for I {}
+
+/// Deprecated items of [`crate::calendar`].
+pub(crate) mod calendar {
+    use crate::calendar::{
+        SIMULATION_START, Timestamp, days_since_epoch, format_date, format_time,
+    };
+
+    crate::deprecated_aliases! {
+        "Timestamp" => pub type Moment = Timestamp;
+        "SIMULATION_START" => pub const BEGINNING: Timestamp = SIMULATION_START;
+        "days_since_epoch" => pub fn days(year: i64, month: i64, day: i64) -> i64 { days_since_epoch(year, month, day) }
+        "format_date" => pub fn day(at: Timestamp) -> String { format_date(at) }
+        "format_time" => pub fn time(at: Timestamp, digits: usize) -> String { format_time(at, digits) }
+    }
+}
+
+/// Deprecated items of [`crate::codec`].
+pub(crate) mod codec {
+    crate::deprecated_aliases! {
+        "DecodeError" => pub use crate::codec::DecodeError as CodeError;
+        "Codec" => pub use crate::codec::Codec as Code;
+    }
+}
+
+/// Deprecated items of [`crate::pasted`].
+pub(crate) mod pasted {
+    use crate::pasted::parse_with_cleanup;
+    use std::borrow::Cow;
+
+    crate::deprecated_aliases! {
+        "parse_with_cleanup" => pub fn read<T, E>(text: &str, parse: impl Fn(&str) -> Result<T, E>) -> (Cow<'_, str>, Result<T, E>) { parse_with_cleanup(text, parse) }
+    }
+}
+
+/// Deprecated items of [`crate::varint`].
+pub(crate) mod varint {
+    use crate::varint::{zigzag_decode, zigzag_encode};
+
+    crate::deprecated_aliases! {
+        "zigzag_encode" => pub fn folded(value: i64) -> u64 { zigzag_encode(value) }
+        "zigzag_decode" => pub fn unfolded(encoded: u64) -> i64 { zigzag_decode(encoded) }
+    }
+}

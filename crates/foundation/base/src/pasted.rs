@@ -1,5 +1,7 @@
 //! Cleanup of text that was pasted from a web page, chat, terminal or word processor.
 
+pub use crate::deprecated::pasted::*;
+
 use std::borrow::Cow;
 
 /// Parses `text`, and on failure retries with copy-and-paste artifacts removed.
@@ -118,10 +120,6 @@ fn straighten_quotes(text: &str) -> String {
         }
     };
     text.split_inclusive('\n').map(straight).collect()
-}
-
-crate::deprecated_aliases! {
-    "parse_with_cleanup" => pub fn read<T, E>(text: &str, parse: impl Fn(&str) -> Result<T, E>) -> (Cow<'_, str>, Result<T, E>) { parse_with_cleanup(text, parse) }
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Variable-length integers (varints), as in Protocol Buffers: seven bits per byte, least significant first.
 
+pub use crate::deprecated::varint::*;
+
 /// Appends `value` to `to` as a varint.
 pub fn write(value: u64, to: &mut Vec<u8>) {
     let mut left = value;
@@ -49,11 +51,6 @@ pub fn zigzag_encode(value: i64) -> u64 {
 /// Maps 0, 1, 2, 3, … back to 0, -1, 1, -2, …, reversing [`zigzag_encode`].
 pub fn zigzag_decode(encoded: u64) -> i64 {
     (encoded >> 1) as i64 ^ -((encoded & 1) as i64)
-}
-
-crate::deprecated_aliases! {
-    "zigzag_encode" => pub fn folded(value: i64) -> u64 { zigzag_encode(value) }
-    "zigzag_decode" => pub fn unfolded(encoded: u64) -> i64 { zigzag_decode(encoded) }
 }
 
 #[cfg(test)]

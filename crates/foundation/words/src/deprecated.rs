@@ -1,9 +1,12 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
+#![allow(deprecated, reason = "the deprecated items use each other")]
 
 use super::{
     Catalogue, Language, TemplatePart, catalogue_entries, interpolate, language, parse_template,
     slug,
 };
+use crate::key_lookup::SORTED_KEYS;
+use crate::{Key, tr};
 use std::fmt::Display;
 
 /// Now [`translation`](super::translation).
@@ -116,3 +119,21 @@ macro_rules! say { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
 #[deprecated = "renamed to `tr!`"]
 #[macro_export]
 macro_rules! tell { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
+
+/// Returns a key's index in the catalogue, for use with [`tr_by_index`]. Intended to be evaluated at compile time.
+#[deprecated = "use `key!`"]
+pub const fn key_index(key: &str) -> usize {
+    Key::named(key).key_index as usize
+}
+
+/// Returns the translated message at a catalogue index from [`key_index`], or `""` if the index is out of range.
+#[deprecated = "use `tr`"]
+pub fn tr_by_index(index: usize) -> &'static str {
+    name_at(index).map_or("", |name| tr(Key::named(name)))
+}
+
+/// Returns a key that has the catalogue index `index`.
+fn name_at(index: usize) -> Option<&'static str> {
+    let mut keys = SORTED_KEYS.iter();
+    keys.find_map(|(name, (at, _))| (usize::from(*at) == index).then_some(*name))
+}

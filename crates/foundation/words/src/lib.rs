@@ -153,16 +153,6 @@ pub fn tr(key: Key) -> &'static str {
     Catalogue::current().map_or(key.english_text, |texts| texts.get(key))
 }
 
-/// Returns a key's index in the catalogue, for use with [`tr_by_index`]. Intended to be evaluated at compile time.
-pub const fn key_index(key: &str) -> usize {
-    Key::named(key).key_index as usize
-}
-
-/// Returns the translated message at a catalogue index from [`key_index`], or `""` if the index is out of range.
-pub fn tr_by_index(index: usize) -> &'static str {
-    key_lookup::name_at(index).map_or("", |name| tr(Key::named(name)))
-}
-
 /// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English text is
 /// not in `en.txt`, but in Rust source or a scenario script.
 pub fn translation_or_english(key: &str, english: &'static str) -> &'static str {

@@ -1,5 +1,6 @@
 //! The table of an earlier release, with a row for each link. Programs that use it compile and work as before. The project
 //! itself uses [`Class`](super::Class) and [`tables`](super::tables), which have a row for each student.
+#![allow(deprecated, reason = "the deprecated items use each other")]
 #![deprecated(
     note = "now `view::submissions::Gradebook` and `view::submissions::build_grade_tables`"
 )]

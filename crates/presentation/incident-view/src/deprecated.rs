@@ -1,4 +1,8 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
+
+use crate::IncidentViewModel;
+use crate::script::execute_script;
+use quorum_timeline::{Position, Session};
 
 quorum_base::deprecated_aliases! {
     "AdaptiveSpeed" => pub type Pace = crate::AdaptiveSpeed;
@@ -23,4 +27,16 @@ impl crate::IncidentViewModel {
         "DrawnIncident::sim_time" => pub fn time(&self, at: quorum_base::calendar::Timestamp) -> quorum_sim::SimTime { self.sim_time(at) }
         "DrawnIncident::timestamp" => pub fn moment(&self, time: quorum_sim::SimTime) -> quorum_base::calendar::Timestamp { self.timestamp(time) }
     }
+}
+
+/// The released name of [`IncidentViewModel`].
+#[deprecated(note = "now `view::incident::IncidentViewModel`")]
+pub type Night = IncidentViewModel;
+
+/// Runs a script to its end and rewinds the session to the start. Returns `None` if the script is invalid.
+#[deprecated = "use `script::Runner`"]
+pub fn simulate(script: &str) -> Option<Session> {
+    let mut session = execute_script(script, None)?;
+    session.seek_position(Position::START);
+    Some(session)
 }

@@ -21,7 +21,7 @@ pub use axis::format_datetime;
 pub use deprecated::*;
 pub use incident_frame::frame;
 pub use scene::{IncidentPlayback, IncidentScene};
-pub use script::{replay, script, simulate};
+pub use script::{replay, script};
 pub use sequence::sequence;
 pub use speed::AdaptiveSpeed;
 
@@ -46,10 +46,6 @@ pub struct IncidentViewModel {
     pub chronicle: RunSummary,
     midnight: Timestamp,
 }
-
-/// The released name of [`IncidentViewModel`].
-#[deprecated(note = "now `view::incident::IncidentViewModel`")]
-pub type Night = IncidentViewModel;
 
 /// Returns the `NodeId` that the views use for the member at `index` in [`Incident::members`].
 pub fn member_id(index: usize) -> NodeId {

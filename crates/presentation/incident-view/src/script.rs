@@ -145,13 +145,6 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
     })
 }
 
-/// Runs a script to its end and rewinds the session to the start. Returns `None` if the script is invalid.
-pub fn simulate(script: &str) -> Option<Session> {
-    let mut session = execute_script(script, None)?;
-    session.seek_position(Position::START);
-    Some(session)
-}
-
 /// Replays the incident in a simulated cluster while a client writes `per_second` times a second. Returns the session,
 /// rewound to the incident's start, and a description of how the simulation differs from the real logs. Returns `None`
 /// if the incident can't be simulated.
@@ -223,7 +216,7 @@ fn describe_differences(
 
 /// Runs a simulation script to its end. If `per_second` is set, a client sends that many writes per second, starting
 /// when the script reaches its first `after` statement (which schedules a fault).
-fn execute_script(script: &str, per_second: Option<u64>) -> Option<Session> {
+pub(crate) fn execute_script(script: &str, per_second: Option<u64>) -> Option<Session> {
     let plans = script.find("after ").unwrap_or(script.len());
     let start = script.lines().next()?;
     let before = Script::parse(&script[..plans]).ok()?;

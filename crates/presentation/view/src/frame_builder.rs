@@ -14,7 +14,7 @@ use super::members::{
 use super::narrator::{Narration, narrate};
 use super::recent_events::recent_events;
 use super::stage::{fault_views, partition_side_order::ordered_sides};
-use super::wording::names::remember;
+use super::wording::thread_names::remember;
 use quorum_cluster::{Member, Server, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Index, Role};

@@ -61,11 +61,10 @@ pub mod worker_tasks;
 
 pub use client::{client_views, operation_view};
 #[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::*;
+pub use deprecated::root::*;
 pub use frame::*;
 pub use frame_builder::{LOG_COLUMNS, frame};
 pub use inspector::message::{MessageState, MessageView, message_view};
-pub use log::log_matrix;
 pub use member_names::Names;
 pub use scene::Scene;
 pub use wording::describe::EventDescription;

@@ -1,5 +1,7 @@
 //! Builds the log matrix: a grid of all members' Raft logs, aligned by index.
 
+pub use crate::deprecated::log::*;
+
 use super::frame::{CellState, LogCell, LogMatrix, LogRow};
 use super::member_names::Names;
 use super::members::{
@@ -9,11 +11,6 @@ use quorum_cluster::{self as cluster, Member, World};
 use quorum_kv::{LeaseId, Request};
 use quorum_raft::{Entry, Index, Payload, Term};
 use quorum_words::tr;
-
-/// Builds the grid of all members' Raft logs for the indexes `first..=last`.
-pub fn log_matrix(world: &World, first: Index, last: Index) -> LogMatrix {
-    build_matrix(world, (first, last), &Names::from_world(world))
-}
 
 pub(crate) fn build_matrix(
     world: &World,
@@ -109,6 +106,7 @@ mod tests {
     use quorum_kv::LeaseGrantRequest;
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn lease_grant_cell_shows_remaining_ttl() {
         let (mut session, leader) = three_members();
         let grant = LeaseGrantRequest {

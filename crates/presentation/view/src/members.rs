@@ -43,7 +43,7 @@ pub(super) fn main_cluster_leader(world: &World) -> Option<&Member> {
 }
 
 /// Returns the Raft node of [`main_cluster_leader`].
-pub(super) fn leader_node(world: &World) -> Option<&Node> {
+pub(crate) fn leader_node(world: &World) -> Option<&Node> {
     Some(main_cluster_leader(world)?.server()?.node())
 }
 

@@ -1,5 +1,7 @@
 //! Localized descriptions of Raft's rules and safety properties.
 
+pub use crate::deprecated::rules::*;
+
 use quorum_cluster::Property;
 use quorum_raft::rules::Rule;
 use quorum_words::{slug, translation_or_english};
@@ -47,14 +49,4 @@ pub fn property_citation(property: Property) -> &'static str {
 /// variants only for the properties that the simulator checks.
 pub(super) fn translate_property_name(english: &'static str) -> &'static str {
     translation_or_english(&format!("property.{}", slug(english)), english)
-}
-
-quorum_base::deprecated_aliases! {
-    "consequence_if_off" => pub fn without(rule: quorum_raft::rules::Rule) -> &'static str { consequence_if_off(rule) }
-    "description" => pub fn sentence(rule: quorum_raft::rules::Rule) -> &'static str { description(rule) }
-    "property_description" => pub fn demand(property: quorum_cluster::Property) -> &'static str { property_description(property) }
-    "property_name" => pub fn name(property: quorum_cluster::Property) -> String { property_name(property) }
-    "property_citation" => pub fn origin(property: quorum_cluster::Property) -> &'static str { property_citation(property) }
-    "protected_property" => pub fn protects(rule: quorum_raft::rules::Rule) -> &'static str { protected_property(rule) }
-    "rule_citation" => pub fn section(rule: quorum_raft::rules::Rule) -> &'static str { rule_citation(rule) }
 }

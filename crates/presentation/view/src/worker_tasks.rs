@@ -1,6 +1,8 @@
 //! Long-running tasks for Web Workers and other background threads. Workers share no memory, so tasks and their results
 //! are passed as strings.
 
+pub use crate::deprecated::worker_tasks::*;
+
 use super::search::SearchShard;
 use super::what_if::WhatIf;
 use quorum_script::{Runner, Script};
@@ -38,10 +40,4 @@ pub fn run_task(text: &str, emit: &mut dyn FnMut(String)) {
         }
         _ => {}
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "encode_what_if_task" => pub fn compare(part: &str) -> String { encode_what_if_task(part) }
-    "run_task" => pub fn work(text: &str, emit: &mut dyn FnMut(String)) { run_task(text, emit) }
-    "encode_search_task" => pub fn hunt(hunt: &crate::search::SearchShard) -> String { encode_search_task(hunt) }
 }

@@ -5,7 +5,6 @@ use quorum_cluster::{Action, ClientId, Launch, default_peer_url};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
-use quorum_view::stage::look_ahead;
 use quorum_view::{
     BallotView, CellState, Frame, MessageShape, Names, OutcomeView, RoleView, frame,
 };
@@ -55,10 +54,11 @@ fn status_reports_leader_waiting_for_slow_disk() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn look_ahead_predicts_messages_without_moving_session() {
     let mut session = session(3, 7);
     let before = (session.position(), session.trace_hash());
-    let ahead = look_ahead(&session, SECOND);
+    let ahead = quorum_view::stage::look_ahead(&session, SECOND);
     assert_eq!((session.position(), session.trace_hash()), before);
     assert!(ahead.flights.len() > 10);
     let ids: Vec<_> = ahead.flights.iter().map(|flight| flight.id).collect();
@@ -82,6 +82,7 @@ fn look_ahead_predicts_messages_without_moving_session() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn look_ahead_after_seek_follows_recorded_actions() {
     let mut session = cluster(3, 7);
     let leader = leader(&session);
@@ -90,7 +91,7 @@ fn look_ahead_after_seek_follows_recorded_actions() {
     put(&mut session, leader, "joe");
     session.advance(SECOND);
     session.seek(start);
-    let flights = look_ahead(&session, 10_000).flights;
+    let flights = quorum_view::stage::look_ahead(&session, 10_000).flights;
     assert!(flights.iter().any(|flight| flight.label.contains("put")));
 }
 

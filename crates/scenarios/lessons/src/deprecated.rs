@@ -1,4 +1,7 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Items that exist only because they were released. The project itself uses none of them.
+#![allow(deprecated, reason = "the deprecated items use each other")]
+
+use crate::submission::sanitize_name;
 
 quorum_base::deprecated_aliases! {
     "ForwardLabel" => pub use crate::ForwardLabel as Forward;
@@ -114,5 +117,16 @@ impl crate::StepPhase {
 impl crate::Submission {
     quorum_base::deprecated_aliases! {
         "Submission::grade" => pub fn judge(&self, lesson: &crate::Lesson) -> Result<crate::Grade, crate::SubmissionError> { self.grade(lesson) }
+    }
+}
+
+/// Sanitizes untrusted text for a spreadsheet cell, so that it is never evaluated as a formula.
+#[deprecated = "the app no longer uses it"]
+pub fn escape_spreadsheet_cell(text: &str) -> String {
+    let text = sanitize_name(text);
+    if text.starts_with(['=', '+', '-', '@']) {
+        format!("'{text}")
+    } else {
+        text
     }
 }

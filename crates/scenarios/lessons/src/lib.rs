@@ -73,7 +73,7 @@ pub use scorm::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
 pub use shared_lesson::{LessonLinkError, SharedLesson};
 pub use solution_search::{SolutionSearchResult, find_shorter_solution};
 pub use step_epilogue::step_epilogues;
-pub use submission::{Grade, Submission, SubmissionError, escape_spreadsheet_cell};
+pub use submission::{Grade, Submission, SubmissionError};
 pub use text::{Block, Link, StyledSpan, Text};
 
 #[cfg(test)]

@@ -238,16 +238,6 @@ impl Submission {
     }
 }
 
-/// Sanitizes untrusted text for a spreadsheet cell, so that it is never evaluated as a formula.
-pub fn escape_spreadsheet_cell(text: &str) -> String {
-    let text = sanitize_name(text);
-    if text.starts_with(['=', '+', '-', '@']) {
-        format!("'{text}")
-    } else {
-        text
-    }
-}
-
 pub(super) fn percent_encode(text: &str) -> String {
     utf8_percent_encode(text, ENCODE_SET).to_string()
 }
@@ -262,7 +252,7 @@ pub(super) fn fragment_param(link: &str, name: &str) -> Option<String> {
 }
 
 /// Replaces control characters with spaces, truncates to [`MAX_NAME_CHARS`] and trims whitespace.
-pub(super) fn sanitize_name(text: &str) -> String {
+pub(crate) fn sanitize_name(text: &str) -> String {
     let chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
     let short: String = chars.take(MAX_NAME_CHARS).collect();
     short.trim().to_owned()

@@ -7,6 +7,7 @@ use crate::members::{MemberSelection, Members, Target};
 use crate::parser::{FragmentParser, LineParser};
 use crate::resolver::NameBindings;
 use crate::runner::Runner;
+use crate::scenarios::Scenario;
 use crate::syntax::{Condition, Script};
 use quorum_cluster::World;
 use quorum_raft::NodeId;
@@ -75,5 +76,20 @@ impl ScriptErrors {
 impl Target {
     quorum_base::deprecated_aliases! {
         "Target::resolve" => pub fn who(&self, world: &World, names: &NameBindings) -> Option<NodeId> { self.resolve(world, names) }
+    }
+}
+
+impl Scenario {
+    /// Returns the source text of the script. Deprecated: read the `script` field instead.
+    #[deprecated(note = "the field says the same")]
+    pub fn script(&self) -> &'static str {
+        self.script
+    }
+
+    /// Returns the recording of the script's run, which the web app replays. Deprecated: read the `played` field
+    /// instead.
+    #[deprecated(note = "the field says the same")]
+    pub fn played(&self) -> &'static str {
+        self.played
     }
 }

@@ -67,21 +67,6 @@ pub struct Scenario {
     pub played: &'static str,
 }
 
-impl Scenario {
-    /// Returns the source text of the script. Deprecated: read the `script` field instead.
-    #[deprecated(note = "the field says the same")]
-    pub fn script(&self) -> &'static str {
-        self.script
-    }
-
-    /// Returns the recording of the script's run, which the web app replays. Deprecated: read the `played` field
-    /// instead.
-    #[deprecated(note = "the field says the same")]
-    pub fn played(&self) -> &'static str {
-        self.played
-    }
-}
-
 /// Embeds the file `scenarios/<name><ending>` as a string.
 macro_rules! include_scenario_file {
     ($name:literal, $ending:literal) => {

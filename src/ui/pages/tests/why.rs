@@ -171,7 +171,7 @@ fn entry_card_closes_when_the_view_changes_and_on_escape() {
 #[test]
 fn answer_pauses_the_workbench_and_follows_the_sentence() {
     let (mut page, leader) = page_after_put(3);
-    page.advance(300_000);
+    page.advance(600_000);
     page.player.playback.is_playing = true;
     page.send(Navigation::ExplainStatusLine);
     assert!(!page.player.playback.is_playing);

@@ -144,6 +144,7 @@ impl Tool for State {
 
 impl State {
     /// Returns whether the panel shows a scenario rather than the list.
+    #[cfg(test)]
     pub fn is_scenario_open(&self) -> bool {
         self.active.is_some() && !self.shows_list
     }

@@ -73,6 +73,7 @@ mod shrink;
 mod verdict;
 mod visited;
 
+pub use crate::deprecated::linear::*;
 pub(super) use key_group::{CheckError, KeyGroupHistory, LogOutcome};
 pub(super) use key_partition::KeyPartition;
 pub use verdict::{BUDGET, Contradiction, Verdict, check_linearizable};
@@ -151,8 +152,4 @@ impl Operation {
         });
         alternatives.collect()
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "check_linearizable" => pub fn judge(operations: &[Operation], budget: u64) -> Verdict { check_linearizable(operations, budget) }
 }

@@ -14,6 +14,7 @@ mod compare;
 mod span;
 mod state;
 
+pub use crate::deprecated::spec::*;
 pub use compare::{Compare, Relation, Target};
 pub use span::Span;
 pub use state::{Record, RevisionBound, State};
@@ -183,9 +184,4 @@ pub struct Reply {
     pub revision: Option<u64>,
     /// The response body, or `None` if unknown, for example because the request timed out.
     pub output: Option<Output>,
-}
-
-quorum_base::deprecated_aliases! {
-    "ObservedRecord" => pub type Seen = ObservedRecord;
-    "RevisionBound" => pub use self::RevisionBound as Mark;
 }

@@ -14,6 +14,7 @@ mod kubectl;
 mod objects;
 mod timings;
 
+pub use crate::deprecated::kubernetes::*;
 pub use kubectl::{Kubectl, Resource};
 pub use objects::{NodeObject, Objects, PodObject, is_lease_key, pod_name, pod_number};
 pub use timings::Timings;
@@ -174,10 +175,4 @@ impl Pod {
     pub fn is_dead_endpoint(&self) -> bool {
         self.has_address && !self.runs
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "KubernetesStatus" => pub type Shop = KubernetesStatus;
-    "is_lease_key" => pub fn is_lease(key: &[u8]) -> bool { is_lease_key(key) }
-    "Timings" => pub type Times = Timings;
 }

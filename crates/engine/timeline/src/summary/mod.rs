@@ -4,14 +4,11 @@
 //! long run therefore doesn't require its trace events.
 
 mod certain_entries;
-mod deprecated;
 mod latency;
 mod outage;
 mod request;
 
 pub use certain_entries::EntryOutcome;
-#[expect(deprecated, reason = "kept for backward compatibility")]
-pub use deprecated::Vacancy;
 pub use latency::{LatencyBucket, OccupiedLatencyBuckets, RequestClass};
 pub use outage::Outage;
 pub use request::{Request, RequestEnd, RequestKind};
@@ -135,7 +132,7 @@ pub struct RunSummary {
     latency_index: LatencyIndex,
     certain_entries: CertainEntries,
     /// The leaderless intervals, computed lazily for the deprecated `vacancies` method.
-    vacancies: OnceLock<Vec<Outage>>,
+    pub(crate) vacancies: OnceLock<Vec<Outage>>,
     cut_links: Vec<(Address, Address)>,
     change_count: u64,
     /// Whether `finish_step` must update the member statuses, partitions, removals and outages, because the current

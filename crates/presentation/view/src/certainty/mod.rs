@@ -5,6 +5,7 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::certainty::*;
 pub use scenarios::{FailureScenario, SurvivalCount, scenario_actions};
 
 use crate::frame::TextSpan;
@@ -331,17 +332,4 @@ fn entry_events(
         EntryEvent { at, ms, sentence }
     });
     events.collect()
-}
-
-quorum_base::deprecated_aliases! {
-    "CertaintyDiagram" => pub type Certainty = CertaintyDiagram;
-    "CertaintyStatus" => pub use self::CertaintyStatus as Verdict;
-    "EntryEvent" => pub type Told = EntryEvent;
-    "FailureScenario" => pub type Future = FailureScenario;
-    "LogScaleTimeAxis" => pub type Axis = LogScaleTimeAxis;
-    "Milestone" => pub type Mark = Milestone;
-    "SurvivalCount" => pub type Share = SurvivalCount;
-    "certainty_diagram" => pub fn certainty(session: &quorum_timeline::Session, index: quorum_raft::Index, term: quorum_raft::Term) -> Option<crate::certainty::CertaintyDiagram> { certainty_diagram(session, index, term) }
-    "latest_write_entry" => pub fn latest_write(session: &quorum_timeline::Session) -> Option<(quorum_raft::Index, quorum_raft::Term)> { latest_write_entry(session) }
-    "scenario_actions" => pub fn actions(world: &quorum_cluster::World, without: &[quorum_raft::NodeId]) -> Vec<quorum_cluster::Action> { scenario_actions(world, without) }
 }

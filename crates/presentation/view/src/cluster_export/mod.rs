@@ -10,6 +10,8 @@ mod shell_script;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::cluster_export::*;
+
 use quorum_cluster::{Action, ClientSubcommand, EtcdVersion, Member, World, member_flags};
 use quorum_raft::{NodeId, ReadMode};
 use quorum_sim::SimTime;
@@ -335,12 +337,4 @@ fn shell_quote(text: &str) -> String {
 /// Replaces control characters with spaces, so that the text cannot break out of a one-line comment.
 fn sanitize_comment(text: &str) -> String {
     text.replace(char::is_control, " ")
-}
-
-quorum_base::deprecated_aliases! {
-    "ClusterExport" => pub type Real = ClusterExport;
-    "ExportTarget" => pub use self::ExportTarget as Form;
-    "console_start_command" => pub fn start_line(world: &quorum_cluster::World, member: quorum_raft::NodeId) -> String { console_start_command(world, member) }
-    "export_cluster" => pub fn real(session: &quorum_timeline::Session, target: crate::cluster_export::ExportTarget) -> crate::cluster_export::ClusterExport { export_cluster(session, target) }
-    "multiline_start_command" => pub fn command(world: &quorum_cluster::World, member: quorum_raft::NodeId) -> String { multiline_start_command(world, member) }
 }

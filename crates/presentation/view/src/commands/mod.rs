@@ -6,6 +6,7 @@ mod command;
 mod number_input;
 mod parameters;
 
+pub use crate::deprecated::commands::*;
 pub use crate::member_moves::move_member_action;
 pub use command::Command;
 pub use number_input::{NumberError, NumberSpec, Unit, parse_number};
@@ -193,14 +194,3 @@ pub fn values_to_reset_target(
 
 #[cfg(test)]
 mod tests;
-
-quorum_base::deprecated_aliases! {
-    "CommandTarget" => pub use self::CommandTarget as Target;
-    "Direction" => pub use self::Direction as Way;
-    "NumberError" => pub use self::NumberError as KnobError;
-    "NumberSpec" => pub type Knob = NumberSpec;
-    "build_action" => pub fn action(world: &quorum_cluster::World, target: crate::commands::CommandTarget, direction: crate::commands::Direction, command: crate::commands::Command, values: &[(Parameter, i64)]) -> quorum_cluster::Action { build_action(world, target, direction, command, values) }
-    "command_views" => pub fn commands(world: &quorum_cluster::World, target: crate::commands::CommandTarget, direction: crate::commands::Direction) -> Vec<crate::commands::CommandView> { command_views(world, target, direction) }
-    "values_to_reset_target" => pub fn usual(world: &quorum_cluster::World, target: crate::commands::CommandTarget, way: crate::commands::Direction, command: crate::commands::Command) -> Option<Vec<(Parameter, i64)>> { values_to_reset_target(world, target, way, command) }
-    "parse_number" => pub fn parse_knob(text: &str, spec: &crate::commands::NumberSpec) -> Result<i64, crate::commands::NumberError> { parse_number(text, spec) }
-}

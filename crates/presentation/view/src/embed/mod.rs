@@ -2,6 +2,7 @@
 
 mod poster;
 
+pub use crate::deprecated::embed::*;
 pub use poster::{cut_links_url_value, poster_svg, roles_url_value};
 
 use crate::wording::Wording;
@@ -195,16 +196,6 @@ const QUERY_ESCAPE_SET: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'.')
     .remove(b',')
     .remove(b'/');
-
-quorum_base::deprecated_aliases! {
-    "EmbedContent" => pub use self::EmbedContent as Subject;
-    "EmbedFormat" => pub use self::EmbedFormat as Form;
-    "EmbedOptions" => pub type Embedding = EmbedOptions;
-    "POSTER_FILE_NAME" => pub const PICTURE: &str = POSTER_FILE_NAME;
-    "ShareableLesson" => pub type Lesson = ShareableLesson;
-    "poster_svg" => pub fn picture(frame: &crate::frame::Frame) -> String { poster_svg(frame) }
-    "roles_url_value" => pub fn letters(members: &[crate::frame::MemberView]) -> String { roles_url_value(members) }
-}
 
 #[cfg(test)]
 mod tests {

@@ -1,5 +1,7 @@
 //! View model of the inspector's member page: summaries of the Raft log, and the disk contents of a stopped member.
 
+pub use crate::deprecated::member::*;
+
 use crate::frame::KeyView;
 use crate::wording::labels::{lossy_text, preview_value};
 use crate::wording::names::format_index_range;
@@ -114,14 +116,6 @@ pub fn synced_index_text(synced: Index) -> String {
         0 => tr!("look.nothing-synced").to_owned(),
         _ => tr!("look.synced", index = synced),
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "disk_view" => pub fn disk(session: &quorum_timeline::Session, member: quorum_raft::NodeId) -> Option<crate::inspector::member::DiskView> { disk_view(session, member) }
-    "stopped_log_text" => pub fn log_on_disk(log: Option<(quorum_raft::Index, quorum_raft::Index)>) -> String { stopped_log_text(log) }
-    "log_range_text" => pub fn log_range(log: Option<(quorum_raft::Index, quorum_raft::Index)>, commit: quorum_raft::Index) -> String { log_range_text(log, commit) }
-    "lost_writes_text" => pub fn lost(writes: usize) -> Option<String> { lost_writes_text(writes) }
-    "synced_index_text" => pub fn synced(synced: quorum_raft::Index) -> String { synced_index_text(synced) }
 }
 
 #[cfg(test)]

@@ -6,6 +6,8 @@ mod status_line;
 pub(crate) use keepalive::{has_component_end, is_keepalive_packet};
 pub(crate) use status_line::DemoClaim;
 
+pub use crate::deprecated::kubernetes::*;
+
 use crate::client::RESPONSE_VISIBLE_US;
 use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker};
 use quorum_cluster::{
@@ -191,14 +193,4 @@ pub fn describe_worker(worker: &Worker) -> String {
         0 => state,
         n => format!("{state} {}", tr!("shop.worker-waiting", n = n)),
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "ComponentHealth" => pub use self::ComponentHealth as Tone;
-    "ComponentStatus" => pub type Status = ComponentStatus;
-    "KubernetesView" => pub type ShopView = KubernetesView;
-    "worker_grace_us" => pub fn idle_us(world: &quorum_cluster::World) -> Option<u64> { worker_grace_us(world) }
-    "describe_worker" => pub fn worker_words(worker: &quorum_cluster::kubernetes::Worker) -> String { describe_worker(worker) }
-    "kubernetes_view" => pub fn shop_view(session: &quorum_timeline::Session) -> Option<crate::kubernetes::KubernetesView> { kubernetes_view(session) }
-    "run_demo_startup" => pub fn open(session: &mut quorum_timeline::Session) -> Result<(), quorum_cluster::ActionError> { run_demo_startup(session) }
 }

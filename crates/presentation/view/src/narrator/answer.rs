@@ -90,11 +90,6 @@ pub fn answer_for_missing_key(session: &Session, topic: Topic) -> Option<Answer>
 }
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.
-pub fn answer_for_commit(session: &Session, topic: Topic) -> Option<Answer> {
-    answer_for_commit_with(session, topic, EntryNaming::Value)
-}
-
-/// Like [`answer_for_commit`], with a choice of how entries are named.
 #[doc(hidden)]
 pub fn answer_for_commit_with(
     session: &Session,

@@ -13,7 +13,7 @@
 //! | `reading` | the time that automatic speed leaves for reading a sentence |
 //! | `stepping`, `outlook` | moves the playhead by one sentence, or says why there is no next one |
 
-mod answer;
+pub(crate) mod answer;
 mod choose;
 mod claim;
 mod context;
@@ -28,7 +28,8 @@ mod subjects;
 mod tests;
 
 pub use crate::course::LessonLink;
-pub use answer::{Answer, QuorumOverlap, answer, answer_for_commit};
+pub use crate::deprecated::narrator::*;
+pub use answer::{Answer, QuorumOverlap, answer};
 pub use reading::ReadingTimer;
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 #[doc(hidden)]

@@ -5,9 +5,8 @@
 
 mod zones;
 
-pub use zones::{
-    MAX_ZONES, ZoneLoss, isolated_zone_cluster, isolated_zone_cluster_with_version, zone_losses,
-};
+pub use crate::deprecated::planner::*;
+pub use zones::{MAX_ZONES, ZoneLoss, isolated_zone_cluster_with_version, zone_losses};
 
 use crate::settings::Preset;
 use quorum_cluster::{Action, EtcdVersion, Member, WorldOptionsError};
@@ -193,14 +192,6 @@ fn run_until_leader(session: &mut Session) -> Option<NodeId> {
 ///
 /// # Errors
 /// Fails if the total number of members is invalid.
-pub fn partitioned_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
-    partitioned_cluster_with_version(sides, EtcdVersion::default())
-}
-
-/// Like [`partitioned_cluster`], but with the given version of etcd.
-///
-/// # Errors
-/// Fails if the total number of members is invalid.
 pub fn partitioned_cluster_with_version(
     sides: &[usize],
     version: EtcdVersion,
@@ -219,22 +210,6 @@ pub fn partitioned_cluster_with_version(
         let _ = session.act(Action::Partition { groups });
     }
     Ok(session)
-}
-
-quorum_base::deprecated_aliases! {
-    "DEFAULT_RATE_INDEX" => pub const USUAL_CHANCE: usize = DEFAULT_RATE_INDEX;
-    "Downtime" => pub use self::Downtime as Span;
-    "FAILURE_RATES_PER_10K" => pub const CHANCES: [u32; 14] = FAILURE_RATES_PER_10K;
-    "MAX_CLUSTER_SIZE" => pub const MOST: usize = MAX_CLUSTER_SIZE;
-    "MAX_ZONES" => pub const MOST_ZONES: usize = MAX_ZONES;
-    "NetworkSplit" => pub type Split = NetworkSplit;
-    "availability_percent" => pub fn available(members: usize, chance: u32) -> String { availability_percent(members, chance) }
-    "fault_tolerance" => pub fn tolerated(members: usize) -> usize { fault_tolerance(members) }
-    "isolated_zone_cluster" => pub fn lose_zone(members: usize, zones: usize, lost: crate::topology::Zone) -> Option<quorum_timeline::Session> { isolated_zone_cluster(members, zones, lost) }
-    "outage_probability" => pub fn outage(members: usize, chance: u32) -> u128 { outage_probability(members, chance) }
-    "partitioned_cluster" => pub fn split_cluster(sides: &[usize]) -> Result<quorum_timeline::Session, quorum_cluster::WorldOptionsError> { partitioned_cluster(sides) }
-    "yearly_downtime" => pub fn yearly_outage(members: usize, chance: u32) -> crate::planner::Downtime { yearly_downtime(members, chance) }
-    "zone_losses" => pub fn zones(members: usize, zones: usize) -> Vec<crate::planner::ZoneLoss> { zone_losses(members, zones) }
 }
 
 #[cfg(test)]
@@ -358,6 +333,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn split_cluster_has_leader_exactly_when_predicted() {
         assert!(partitioned_cluster(&[0]).is_err());
         for members in 1..=MAX_CLUSTER_SIZE {

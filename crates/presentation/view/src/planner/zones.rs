@@ -48,11 +48,6 @@ pub fn zone_losses(members: usize, zones: usize) -> Vec<ZoneLoss> {
 
 /// Creates a cluster spread over `zones` zones, lets it elect a leader, and isolates the zone `lost`. Returns `None`
 /// unless there are members both inside and outside that zone.
-pub fn isolated_zone_cluster(members: usize, zones: usize, lost: Zone) -> Option<Session> {
-    isolated_zone_cluster_with_version(members, zones, lost, EtcdVersion::default())
-}
-
-/// Like [`isolated_zone_cluster`], but with the given version of etcd.
 pub fn isolated_zone_cluster_with_version(
     members: usize,
     zones: usize,
@@ -90,11 +85,13 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn zone_loss_leaves_leader_exactly_when_predicted() {
         for members in 2..=7 {
             for count in 2..=MAX_ZONES {
                 for zone in zone_losses(members, count) {
-                    let mut session = isolated_zone_cluster(members, count, zone.zone).unwrap();
+                    let mut session =
+                        crate::planner::isolated_zone_cluster(members, count, zone.zone).unwrap();
                     session.advance(3_000_000);
                     let has_leader = crate::frame(&session).vitals.leader.is_some();
                     // If neither side has a quorum, the old leader has stepped down.
@@ -103,7 +100,7 @@ mod tests {
                 }
             }
         }
-        assert!(isolated_zone_cluster(3, 1, Zone::A).is_none());
-        assert!(isolated_zone_cluster(0, 3, Zone::A).is_none());
+        assert!(crate::planner::isolated_zone_cluster(3, 1, Zone::A).is_none());
+        assert!(crate::planner::isolated_zone_cluster(0, 3, Zone::A).is_none());
     }
 }

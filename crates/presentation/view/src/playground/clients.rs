@@ -1,8 +1,8 @@
 //! The playground's two clients: their endpoints, the values in their input fields, and failover.
 
 use super::KEY;
-use super::requests::{ClientCommand, RequestHeader, RequestView};
-use super::writes::{Response, WriteState, WriteTone, WriteView};
+use super::requests::{ClientCommand, RequestView};
+use super::writes::{Response, WriteState, WriteTone};
 use crate::members::connected_groups;
 use quorum_cluster::{Action, ClientId, OperationId, World};
 use quorum_kv::{KvError, Request};
@@ -68,21 +68,7 @@ impl ClientCard {
     }
 }
 
-impl WriteView {
-    /// Returns the letter of the client that sent the write.
-    pub fn client_letter(&self) -> char {
-        letter(self.client)
-    }
-}
-
-impl RequestHeader<'_> {
-    /// Returns the letter of the client that sent the request.
-    pub fn client_letter(&self) -> char {
-        letter(self.client)
-    }
-}
-
-pub(super) fn letter(client: ClientId) -> char {
+pub(crate) fn letter(client: ClientId) -> char {
     char::from(b'A'.saturating_add(client.0))
 }
 
@@ -144,11 +130,6 @@ impl ClientSettings {
         self.keys[client_index(client)] = text;
     }
 
-    /// Like [`Self::follow_pending_requests`], for clients that only write.
-    pub fn follow_pending_writes(&mut self, writes: &[WriteView]) {
-        self.follow_pending_requests(&as_requests(writes));
-    }
-
     /// Reconnects each client that has a pending request to the member that it was sent to. This is needed when the
     /// user replays an earlier part of the simulation, in which the client used a different member.
     pub fn follow_pending_requests(&mut self, requests: &[RequestView]) {
@@ -170,12 +151,7 @@ impl ClientSettings {
         }
     }
 
-    /// Reconnects each client that is connected to a stopped member, preferably to one that the other client isn't using.
-    pub fn fail_over(&mut self, world: &World) {
-        self.fail_over_clients(&CLIENT_IDS, world);
-    }
-
-    /// Does the same as [`Self::fail_over`], if only `clients` are in use.
+    /// Reconnects each of `clients` that is connected to a stopped member, preferably to one that no other is using.
     #[doc(hidden)]
     pub fn fail_over_clients(&mut self, clients: &[ClientId], world: &World) {
         for &client in clients {
@@ -186,11 +162,6 @@ impl ClientSettings {
                 self.failovers[index].push((world.steps(), from));
             }
         }
-    }
-
-    /// Builds the card of a client that only writes. `writes` must be ordered newest first.
-    pub fn card(&self, client: ClientId, writes: &[WriteView]) -> ClientCard {
-        self.card_for_requests(client, &as_requests(writes))
     }
 
     /// Builds a client's card. `requests` must be ordered newest first.
@@ -234,14 +205,6 @@ impl ClientSettings {
             response: latest.map(|it| (it.header().response, response_tone(it))),
             latest: latest.cloned(),
         }
-    }
-
-    /// Returns the action that writes the value in a client's input field, and resets the field.
-    ///
-    /// # Errors
-    /// See [`Self::request_action`].
-    pub fn write_action(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
-        self.request_action(card, ClientCommand::Write, world)
     }
 
     /// Returns the action that sends `command` for the key in a client's card. A write resets the value's field.
@@ -309,10 +272,6 @@ impl ClientCommand {
             ClientCommand::Delete => Ok(Request::delete(key)),
         }
     }
-}
-
-fn as_requests(writes: &[WriteView]) -> Vec<RequestView> {
-    writes.iter().cloned().map(RequestView::Write).collect()
 }
 
 fn response_tone(request: &RequestView) -> WriteTone {

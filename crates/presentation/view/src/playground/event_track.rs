@@ -1,6 +1,6 @@
 //! The scale of the playground's rewind slider, which gives room to events and shrinks the idle time between them.
 
-use super::rewind_track::{TrackSegment, track_segments};
+use super::track_segments::{TrackSegment, track_segments};
 use quorum_base::SharedSort;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};

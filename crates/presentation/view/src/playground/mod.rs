@@ -3,29 +3,27 @@
 //! This module has the view models for everything around the cluster diagram. The diagram itself shows a
 //! [`ReplicationView`].
 
-mod clients;
+pub(crate) mod clients;
 mod event_track;
 pub mod experiments;
 mod faults;
-mod outcomes;
+pub(crate) mod outcomes;
 mod requests;
-mod rewind_track;
-mod status;
 #[cfg(test)]
 mod tests;
 mod tour;
+pub(crate) mod track_segments;
 mod writes;
 
+pub use crate::deprecated::playground::*;
 pub use crate::facts::reads::ReadResult;
 pub use clients::{CLIENT_IDS, ClientCard, ClientSettings, MAX_VALUE_CHARS, failover_target};
 pub use event_track::EventTrack;
 pub use faults::{CrashButton, crash_button, crashed_members, is_partitioned, partition_action};
 pub use outcomes::WriteTracker;
 pub use requests::{ClientCommand, ReadView, RequestHeader, RequestView};
-pub use rewind_track::{RewindTrack, TrackSegment};
-#[expect(deprecated, reason = "a released name, for programs that use it")]
-pub use status::{PlaygroundStatus, status_line};
 pub use tour::{Prompt, TOUR_CLUSTER_SIZE, TOUR_STEP_COUNT, Tour, TourHighlight};
+pub use track_segments::TrackSegment;
 pub use writes::{DropCause, Response, WriteState, WriteTone, WriteView};
 
 use crate::auto_speed::has_workload;

@@ -1,10 +1,8 @@
 //! Builds the rows of the lists of requests.
 
-use super::KEY;
 use super::requests::{ReadView, RequestView};
 use super::writes::{Response, WriteState, WriteView};
 use crate::facts::attempts::attempt_number;
-use crate::facts::entries::written_value;
 use crate::facts::write_state::{EntryId, drop_cause, write_state};
 use crate::wording::labels::lossy_text;
 use quorum_cluster::{Operation, OperationId};
@@ -12,7 +10,7 @@ use quorum_kv::Request;
 use quorum_timeline::Session;
 
 /// The maximum length of the playground's list of requests.
-const MAX_LISTED_REQUESTS: usize = 100;
+pub(crate) const MAX_LISTED_REQUESTS: usize = 100;
 
 /// Computes the states of client writes on one timeline branch. Caches the states of failed writes, because finding the
 /// cause of a failure requires scanning the trace.
@@ -24,15 +22,6 @@ pub struct WriteTracker {
 }
 
 impl WriteTracker {
-    /// Returns the writes to the playground's key up to the playhead, newest first. The tracker caches results, so it
-    /// must not be reused on another timeline branch.
-    pub fn recent_writes(&mut self, session: &Session) -> Vec<WriteView> {
-        let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);
-        let writes =
-            newest.filter(|it| it.request().and_then(|it| written_value(it, KEY)).is_some());
-        self.write_views(session, writes.collect())
-    }
-
     /// Returns the puts, deletes and reads of any key up to the playhead, newest first.
     pub fn recent_requests(&mut self, session: &Session) -> Vec<RequestView> {
         let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);

@@ -101,11 +101,6 @@ impl WriteView {
             WriteState::RequestLost(DropCause::Other) => key!("writes.lost"),
         })
     }
-
-    /// Returns the client's response as text, such as `OK after 41 ms`.
-    pub fn response_text(&self) -> String {
-        self.response.text_with_latency()
-    }
 }
 
 impl Response {

@@ -6,7 +6,7 @@ use crate::flights::default_label;
 use crate::frame::Frame;
 use crate::frame_builder::build_frame_with_labeller;
 use crate::member_names::Names;
-use crate::narrator::{Narration, narrate};
+use crate::narrator::Narration;
 use crate::packets::is_heartbeat_or_redundant;
 use crate::stage::LookAhead;
 use crate::stage::look_ahead::look_ahead_with;
@@ -38,12 +38,7 @@ impl<'a> ValueLabeller<'a> {
     }
 
     /// Builds the view model at the playhead like [`crate::frame()`], but labels each message with the value that it
-    /// writes. Lost messages that get no label, such as heartbeats, are omitted.
-    pub fn build_labelled_frame(self, session: &Session) -> Frame {
-        self.build_narrated_frame(session, &narrate(session))
-    }
-
-    /// Like [`Self::build_labelled_frame`], for a caller that already has the narration at the playhead.
+    /// writes. Lost messages that get no label, such as heartbeats, are omitted. `narration` is that at the playhead.
     pub fn build_narrated_frame(self, session: &Session, narration: &Narration) -> Frame {
         let mut frame = build_frame_with_labeller(session, &self.labeller(), narration);
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
@@ -57,7 +52,7 @@ impl<'a> ValueLabeller<'a> {
         frame
     }
 
-    /// Predicts the events of the next `us` microseconds like [`crate::stage::look_ahead()`], but labels each message
+    /// Predicts the events of the next `us` microseconds, or up to the step limit, and labels each message
     /// with the value that it writes.
     pub fn labelled_look_ahead(self, session: &Session, us: u64) -> LookAhead {
         look_ahead_with(session, us, &self.labeller())

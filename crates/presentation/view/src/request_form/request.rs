@@ -2,9 +2,8 @@
 
 use crate::frame::{ClientView, OutcomeView};
 use quorum_cluster::ClientId;
-use quorum_kv::{KvError, Request};
+use quorum_kv::Request;
 use quorum_raft::NodeId;
-use quorum_words::tr;
 use std::borrow::Borrow;
 
 /// The key-value operation selected in the request form.
@@ -22,15 +21,6 @@ pub fn request(verb: Verb, key: &str, value: &str, local: bool) -> Request {
         Verb::Put => Request::put(key, value.to_owned()),
         Verb::Get => Request::get(key, local),
         Verb::Delete => Request::delete(key),
-    }
-}
-
-/// Returns etcd's error message for an invalid request, with a hint on how to fix it where there is one.
-pub fn kv_error_text(error: KvError) -> String {
-    match error {
-        KvError::EmptyKey => tr!("write.type-a-key", error = error),
-        KvError::TooLarge => tr!("write.too-large", error = error),
-        _ => error.to_string(),
     }
 }
 

@@ -6,11 +6,9 @@
 //! The app replays the recordings and never runs the scripts. The tests run each script, check its expectations and
 //! compare the result with the recording.
 
-mod keyword_search;
 mod paper;
 
-#[expect(deprecated, reason = "a released name, for programs that use it")]
-pub use keyword_search::found;
+pub use crate::deprecated::scenarios::*;
 pub use paper::PaperOpening;
 #[doc(hidden)]
 pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_figure_8};
@@ -204,16 +202,6 @@ pub fn script_progress(
         is_own,
         ends: (back, forward),
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "ScriptProgress" => pub type Reached = ScriptProgress;
-    "ScriptTimeline" => pub type Played = ScriptTimeline;
-    "listed_by_theme" => pub fn listed() -> impl Iterator<Item = (quorum_script::Theme, Vec<&'static quorum_script::Scenario>)> { listed_by_theme() }
-    "load_recording" => pub fn open(scenario: &quorum_script::Scenario) -> Result<(quorum_timeline::Session, crate::scenarios::ScriptTimeline), String> { load_recording(scenario) }
-    "script_progress" => pub fn reached(timeline: &crate::scenarios::ScriptTimeline, session: &quorum_timeline::Session, branch: quorum_timeline::BranchId) -> crate::scenarios::ScriptProgress { script_progress(timeline, session, branch) }
-    "script_timeline" => pub fn played(scenario: &quorum_script::Scenario) -> crate::scenarios::ScriptTimeline { script_timeline(scenario) }
-    "translate_comment" => pub fn comment(scenario: &quorum_script::Scenario, line: usize, english: &'static str) -> &'static str { translate_comment(scenario, line, english) }
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ mod shard;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::search::*;
 pub use shard::{LOST_WRITE_CONDITION, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
 
 use super::rules;
@@ -46,15 +47,6 @@ pub const PRESET_CONDITIONS: [(Key, &str); 5] = [
     (key!("search.old-value"), "answer of any was stale"),
     (key!("search.own-write"), "answer of any lacks own write"),
     (key!("search.two-leaders"), "2 lead"),
-];
-
-/// The conditions of an earlier release.
-#[deprecated(note = "now `PRESET_CONDITIONS`")]
-pub const OFTEN: [(Key, &str); 4] = [
-    PRESET_CONDITIONS[4],
-    PRESET_CONDITIONS[2],
-    PRESET_CONDITIONS[3],
-    PRESET_CONDITIONS[1],
 ];
 
 /// Parses the failure condition to search for. Returns `None` for blank text, which means checking all properties.
@@ -269,16 +261,4 @@ impl Search {
         };
         tr(key).to_owned()
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "CounterexampleView" => pub type Found = CounterexampleView;
-    "LOST_WRITE_CONDITION" => pub const LOST_WRITE: &str = LOST_WRITE_CONDITION;
-    "MAX_RUNS" => pub const MOST: u64 = MAX_RUNS;
-    "PRESET_CONDITIONS" => pub const SOUGHT: [(quorum_words::Key, &str); 5] = PRESET_CONDITIONS;
-    "SearchProgress" => pub type Progress = SearchProgress;
-    "SearchQuery" => pub type Wanted = SearchQuery;
-    "SearchShard" => pub type Hunt = SearchShard;
-    "ShardReport" => pub type Report = ShardReport;
-    "parse_condition" => pub fn condition(text: &str) -> Result<Option<quorum_script::Condition>, String> { parse_condition(text) }
 }

@@ -14,6 +14,7 @@ mod svg_export;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::sequence::*;
 #[doc(hidden)]
 pub use plot::MAX_LANE_NAME_CHARS;
 pub use plot::{GUTTER_WIDTH, Plot, TimeWindow};
@@ -264,15 +265,4 @@ impl Diagram {
         };
         self.spots.get(next)
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "Diagram" => pub type Picture = Diagram;
-    "DiagramOptions" => pub type Wanted = DiagramOptions;
-    "GUTTER_WIDTH" => pub const GUTTER: f64 = GUTTER_WIDTH;
-    "Geometry" => pub use self::Geometry as Form;
-    "HitTarget" => pub type Spot = HitTarget;
-    "Selectable" => pub use self::Selectable as Thing;
-    "ShapeStyle" => pub use ShapeStyle as Look;
-    "TimeWindow" => pub type View = TimeWindow;
 }

@@ -1,6 +1,5 @@
 //! The cluster settings form as data: fields, presets, and warnings about risky options.
 
-mod deprecated;
 mod kubeadm;
 mod members_and_seed;
 mod presets;
@@ -10,7 +9,7 @@ mod warnings;
 
 use super::commands::{NumberError, NumberSpec, Unit, parse_number};
 #[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::*;
+pub use crate::deprecated::settings::*;
 pub use kubeadm::{launch_cluster as set_up_by_kubeadm, run_kubeadm_startup};
 pub use members_and_seed::{parse_members, parse_seed};
 pub use presets::Preset;
@@ -19,7 +18,7 @@ use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 use quorum_sim::PPM;
 use quorum_words::{Key, key, tr};
-pub use warnings::{OneWayLatencies, warnings, warnings_with_latencies};
+pub use warnings::{OneWayLatencies, warnings_with_latencies};
 
 /// Defines `Section` and `Field` from rows of the form `Variant: catalogue key, input kind, path in WorldOptions;`.
 macro_rules! fields {
@@ -276,11 +275,4 @@ pub(crate) fn modified_rule_names(world: &quorum_cluster::World) -> Vec<&'static
     let mut names = disabled_rule_names(world.options());
     names.retain(|name| !(world.uses_paper_preset() && *name == Rule::NoopAtStart.info().name));
     names
-}
-
-quorum_base::deprecated_aliases! {
-    "FieldInput" => pub use self::FieldInput as Input;
-    "OneWayLatencies" => pub type Distances = OneWayLatencies;
-    "disabled_rule_names" => pub fn modified(options: &quorum_cluster::WorldOptions) -> Vec<&'static str> { disabled_rule_names(options) }
-    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::settings::OneWayLatencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
 }

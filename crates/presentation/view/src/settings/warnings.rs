@@ -36,11 +36,6 @@ impl OneWayLatencies {
     }
 }
 
-/// Returns localized warnings about `options`, most important first.
-pub fn warnings(options: &WorldOptions) -> Vec<String> {
-    warnings_with_latencies(options, &OneWayLatencies::uniform(options))
-}
-
 /// Returns localized warnings about `options` for a cluster whose links have different latencies.
 pub fn warnings_with_latencies(options: &WorldOptions, latencies: &OneWayLatencies) -> Vec<String> {
     let mut warnings = Vec::new();

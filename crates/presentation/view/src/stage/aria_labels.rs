@@ -1,8 +1,10 @@
 //! ARIA labels that describe the stage (cluster diagram), its members and its partition lines to screen readers.
 
+pub use crate::deprecated::aria_labels::*;
+
 use crate::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
 use crate::member_names::Names;
-use crate::wording::names::{named, role_and_term_text};
+use crate::wording::names::role_and_term_text;
 use quorum_raft::{NodeId, Term};
 use quorum_words::{key, tr, tr_with};
 
@@ -99,13 +101,4 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
 pub fn lost_message_label(loss: &LossView) -> String {
     let (what, reason) = (&loss.flight.description, &loss.reason);
     tr!("stage.lost", what = what, reason = reason)
-}
-
-named! {
-    stage_label = stage_label(vitals: &Vitals, groups: &[Vec<NodeId>]) -> String
-    cut_label = cut_label(behind: &[NodeId]) -> String
-}
-
-quorum_base::deprecated_aliases! {
-    "lost_message_label" => pub fn loss_label(loss: &crate::frame::LossView) -> String { lost_message_label(loss) }
 }

@@ -1,7 +1,7 @@
 //! Simulates ahead of the playhead, assuming no user action, so that the app can draw each event at its exact time
 //! instead of at the next render.
 
-use crate::flights::{MessageLabeller, default_label, labelled_flight};
+use crate::flights::{MessageLabeller, labelled_flight};
 use crate::frame::FlightView;
 use crate::member_names::Names;
 use crate::members::running_nodes;
@@ -25,11 +25,6 @@ pub struct LookAhead {
 
 /// The maximum number of simulation steps to look ahead. More would block the UI, and show too many messages to follow.
 const MAX_STEPS: u64 = 400;
-
-/// Predicts the events of the next `us` microseconds, or of a shorter time if the step limit is reached first.
-pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
-    look_ahead_with(session, us, &default_label)
-}
 
 pub(crate) fn look_ahead_with(session: &Session, us: u64, label: MessageLabeller) -> LookAhead {
     let (mut look_ahead, names) = (LookAhead::default(), Names::from_world(session.world()));

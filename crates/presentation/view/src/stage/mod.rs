@@ -17,10 +17,6 @@ pub mod playground_layout;
 #[doc(hidden)]
 pub mod side_letters;
 
-pub use look_ahead::{LookAhead, look_ahead};
+pub use crate::deprecated::stage::*;
+pub use look_ahead::LookAhead;
 pub use partition_draft::CutDraft;
-
-quorum_base::deprecated_aliases! {
-    "aria_labels" => pub mod wording { pub use crate::stage::aria_labels::*; }
-    "partition_lines" => pub mod cut { pub use crate::stage::partition_lines::*; }
-}

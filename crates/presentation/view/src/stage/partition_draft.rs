@@ -108,21 +108,6 @@ impl CutDraft {
         let members = self.members.iter().filter(|(_, index)| *index == group);
         members.map(|(id, _)| *id).collect()
     }
-
-    /// Moves a member to the next group, or from the last one back to the first.
-    pub fn cycle_group(&mut self, member: NodeId) {
-        for (_, group) in self.members.iter_mut().filter(|(id, _)| *id == member) {
-            *group = (*group + 1) % self.groups;
-        }
-    }
-
-    /// Sets the number of groups, clamped to between two and the number of members.
-    pub fn set_group_count(&mut self, groups: usize) {
-        self.groups = groups.clamp(2, self.members.len().max(2));
-        for (_, group) in &mut self.members {
-            *group = (*group).min(self.groups - 1);
-        }
-    }
 }
 
 #[cfg(test)]
@@ -153,6 +138,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn learners_do_not_count_towards_group_sizes() {
         let mut draft = CutDraft::initial(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
         assert_eq!(draft.sides(), [ids([1, 4, 5, 6]), ids([2, 3])]);
@@ -162,6 +148,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn member_cycles_through_the_groups() {
         let mut draft = proposed(5);
         draft.cycle_group(NodeId(1));
@@ -172,6 +159,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn cut_links_follow_the_chosen_direction() {
         let mut draft = proposed(3);
         let ends = |links: Vec<(Address, Address)>| {
@@ -193,6 +181,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn there_can_be_as_many_groups_as_members() {
         let mut draft = proposed(5);
         draft.set_group_count(99);

@@ -3,17 +3,13 @@
 //! Nearby items are merged, so the size of the result doesn't depend on the length of the run: a timeline `w` pixels
 //! wide has at most `w / 2` bars per lane and `w / 3` ticks per kind and lane.
 
-mod deprecated;
-mod outages;
+pub(crate) mod outages;
 mod requests;
 mod text;
 mod window;
 
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::{
-    VacancyView, comparison_words, happening_words, outline, playhead_words, under_words,
-};
-pub(crate) use outages::{OutageLabelsFn, leaderless_labels};
+pub use crate::deprecated::timeline::*;
+pub(crate) use outages::OutageLabelsFn;
 pub use outages::{OutageView, outage_summary};
 pub use requests::{RequestMark, is_time_dependent};
 pub(crate) use requests::{describe_request, oldest_pending_request};
@@ -202,7 +198,7 @@ pub fn lay_out(
         requests: requests::request_marks(summary, window, width, end),
         axis: axis_labels(window, width),
         lanes,
-        ..deprecated::with_vacancies(summary, window, width)
+        ..crate::deprecated::timeline::with_vacancies(summary, window, width)
     }
 }
 
@@ -377,13 +373,3 @@ pub fn seek_target(
 
 #[cfg(test)]
 mod tests;
-
-quorum_base::deprecated_aliases! {
-    "EventTickView" => pub type TickView = EventTickView;
-    "is_time_dependent" => pub fn grows(summary: &quorum_timeline::RunSummary, end: quorum_sim::SimTime) -> bool { is_time_dependent(summary, end) }
-    "describe_last_action" => pub fn last_action_words(session: &quorum_timeline::Session) -> Option<String> { describe_last_action(session) }
-    "is_partitioned" => pub fn is_cut(summary: &quorum_timeline::RunSummary, time: quorum_sim::SimTime) -> bool { is_partitioned(summary, time) }
-    "leaderless_text" => pub fn vacancy_words(duration_us: u64) -> String { leaderless_text(duration_us) }
-    "markers_near" => pub fn under(summary: &quorum_timeline::RunSummary, window: crate::timeline::Window, width: u32, x: u32) -> Vec<quorum_timeline::Marker> { markers_near(summary, window, width, x) }
-    "seek_target" => pub fn landing(summary: &quorum_timeline::RunSummary, window: crate::timeline::Window, width: u32, x: u32) -> Result<quorum_timeline::Position, quorum_sim::SimTime> { seek_target(summary, window, width, x) }
-}

@@ -1,6 +1,6 @@
 //! Write outages (periods in which the cluster can't commit writes) as labelled bands on the timeline.
 
-use super::{Window, leaderless_text};
+use super::Window;
 use crate::wording::names::format_duration;
 use quorum_sim::SimTime;
 use quorum_timeline::{Outage, RunSummary};
@@ -26,7 +26,7 @@ pub struct OutageView {
 pub(crate) type OutageLabelsFn<'a> = &'a dyn Fn(&Outage) -> Vec<String>;
 
 /// Lays out the outages that overlap `window`. `end` is the end of the run.
-pub(super) fn outage_bands(
+pub(crate) fn outage_bands(
     all: &[Outage],
     window: Window,
     width: u32,
@@ -69,18 +69,6 @@ pub fn outage_texts(outage: &Outage, end: SimTime) -> Vec<String> {
         ]
     } else {
         vec![tr!("time.outage", time = time), time]
-    }
-}
-
-/// Returns the candidate labels of a leaderless period, longest first: `no leader for 1.6 s`, `1.6 s`. The duration is
-/// omitted if the etcd logs don't show the next leader.
-pub(crate) fn leaderless_labels(outage: &Outage) -> Vec<String> {
-    match outage.to {
-        Some(to) => {
-            let lasted = to.time.since(outage.from.time);
-            vec![leaderless_text(lasted), format_duration(lasted)]
-        }
-        None => vec![tr!("time.vacant").to_owned()],
     }
 }
 

@@ -11,6 +11,7 @@ mod request_latency;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::topology::*;
 pub use failure_domain::{FailureDomain, failure_domains};
 pub use placement::{
     Arrangement, Placement, PlacementChange, PlacementError, RegionPair, advised_timers,
@@ -89,26 +90,4 @@ fn latency_between(world: &World, from: NodeId, to: NodeId) -> LatencyRange {
 fn link_latency_range(link: &Link) -> LatencyRange {
     let options = link.settings().options;
     LatencyRange::with_jitter(options.latency_us, options.jitter_us)
-}
-
-quorum_base::deprecated_aliases! {
-    "FailureDomain" => pub type Area = FailureDomain;
-    "INTRA_REGION_RTT_MS" => pub const REGION_RTT_MS: u64 = INTRA_REGION_RTT_MS;
-    "LatencyRange" => pub type Range = LatencyRange;
-    "LatencyTable" => pub type Costs = LatencyTable;
-    "Location" => pub type Place = Location;
-    "Placement" => pub type Plan = Placement;
-    "PlacementChange" => pub use self::PlacementChange as PlanChange;
-    "PlacementError" => pub use self::PlacementError as PlanError;
-    "ClientLatencies" => pub type Cost = ClientLatencies;
-    "RegionPair" => pub type Pair = RegionPair;
-    "WritePhase" => pub use self::WritePhase as Leg;
-    "are_region_delays_reset" => pub fn are_reset(world: &quorum_cluster::World) -> bool { are_region_delays_reset(world) }
-    "estimate_latencies" => pub fn costs(world: &quorum_cluster::World) -> Option<crate::topology::LatencyTable> { estimate_latencies(world) }
-    "failure_domains" => pub fn areas(world: &quorum_cluster::World) -> Vec<crate::topology::FailureDomain> { failure_domains(world) }
-    "last_write_latency_us" => pub fn measured(session: &quorum_timeline::Session, cost: &crate::topology::ClientLatencies) -> Option<u64> { last_write_latency_us(session, cost) }
-    "member_locations" => pub fn members(world: &quorum_cluster::World) -> Vec<(quorum_raft::NodeId, crate::topology::Location)> { member_locations(world) }
-    "restore_delay_actions" => pub fn put_back(session: &quorum_timeline::Session) -> Vec<quorum_cluster::Action> { restore_delay_actions(session) }
-    "timer_warning" => pub fn advice(options: &quorum_cluster::WorldOptions, distances: &crate::settings::OneWayLatencies) -> Option<String> { timer_warning(options, distances) }
-    "write_from_region_actions" => pub fn write_from(session: &quorum_timeline::Session, cost: &crate::topology::ClientLatencies) -> Vec<quorum_cluster::Action> { write_from_region_actions(session, cost) }
 }

@@ -5,6 +5,7 @@ mod member_map;
 mod metrics;
 mod replay;
 
+pub use crate::deprecated::what_if::*;
 pub use metrics::Metric;
 
 use super::inspector::checks::{self, ViolatedProperty};
@@ -566,13 +567,3 @@ fn on_off_label(on: bool) -> &'static str {
 
 #[cfg(test)]
 mod tests;
-
-quorum_base::deprecated_aliases! {
-    "ComparisonReport" => pub type Found = ComparisonReport;
-    "ComparisonRow" => pub type Row = ComparisonRow;
-    "MAX_SEEDS" => pub const MANY: usize = MAX_SEEDS;
-    "Metric" => pub use Metric as Figure;
-    "ViolationLink" => pub type BrokenPlace = ViolationLink;
-    "ViolationMoment" => pub type BrokenMoment = ViolationMoment;
-    "ViolationReport" => pub type BrokenPromise = ViolationReport;
-}

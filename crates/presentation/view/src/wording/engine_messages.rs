@@ -1,6 +1,6 @@
 //! Translates the engine's messages, such as errors and safety violations, into the current UI language.
 
-use super::names::known;
+use super::thread_names::known;
 use crate::member_names::Names;
 use quorum_base::{Localize, Phrase, Value};
 use quorum_raft::NodeId;

@@ -1,10 +1,6 @@
 //! Formatting of member names, roles, times and numbers for the UI.
 
-mod deprecated;
-
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::{call, member, names};
-pub(crate) use deprecated::{known, named, remember};
+pub use crate::deprecated::names::*;
 
 use crate::frame::{OutcomeView, RoleView};
 use quorum_base::CollectByInsert;
@@ -13,12 +9,7 @@ use quorum_sim::SimTime;
 use quorum_words::{key, tr_with};
 use std::collections::BTreeSet;
 
-/// Abbreviates a member's name to the first number in it (at most three digits), or to its initial if it has no number.
-pub fn monogram(name: &str) -> String {
-    ascii_monogram(name).to_uppercase()
-}
-
-fn ascii_monogram(name: &str) -> String {
+pub(crate) fn ascii_monogram(name: &str) -> String {
     let number = name
         .split(|c: char| !c.is_ascii_digit())
         .find(|digits| !digits.is_empty());
@@ -32,16 +23,8 @@ fn ascii_monogram(name: &str) -> String {
     }
 }
 
-/// Abbreviates member names to the rightmost number that tells them all apart: `ip-10-0-1-12.ec2` and
-/// `ip-10-0-1-45.ec2` become `12` and `45`. If there is no such number, applies [`monogram`] to each name.
-pub fn monograms(names: &[&str]) -> Vec<String> {
-    ascii_monograms(names)
-        .iter()
-        .map(|it| it.to_uppercase())
-        .collect()
-}
-
-/// Like [`monograms`], but an initial outside ASCII keeps its case. That saves 5 kB of Unicode tables in the first download.
+/// Abbreviates member names to the rightmost number that tells them all apart, or else to their first number or their
+/// initial. An initial outside ASCII keeps its case, which saves 5 kB of Unicode tables in the first download.
 pub fn ascii_monograms(names: &[&str]) -> Vec<String> {
     let numbers = |name: &&str| -> Vec<String> {
         let digits = name.split(|c: char| !c.is_ascii_digit());
@@ -126,17 +109,6 @@ pub fn format_seconds(time: SimTime) -> String {
     format!("{}.{:03}", time.0 / 1_000_000, time.0 / 1_000 % 1_000)
 }
 
-quorum_base::deprecated_aliases! {
-    "default_member_name" => pub fn simulated(id: quorum_raft::NodeId) -> String { default_member_name(id) }
-    "format_duration" => pub fn duration(us: u64) -> String { format_duration(us) }
-    "format_match_and_next" => pub fn progress(progress: (quorum_raft::Index, quorum_raft::Index)) -> String { format_match_and_next(progress) }
-    "format_seconds" => pub fn seconds(time: quorum_sim::SimTime) -> String { format_seconds(time) }
-    "monogram" => pub fn sign(name: &str) -> String { monogram(name) }
-    "monograms" => pub fn signs(names: &[&str]) -> Vec<String> { monograms(names) }
-    "outcome_class" => pub fn outcome(outcome: &crate::frame::OutcomeView) -> &'static str { outcome_class(outcome) }
-    "role_and_term_text" => pub fn role(role: crate::RoleView, term: quorum_raft::Term) -> String { role_and_term_text(role, term) }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -149,6 +121,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn monograms_in_a_cluster_are_distinct() {
         for (names, expected) in [
             (["infra1-eu-2", "infra2-eu-2"], ["1", "2"]),
@@ -162,6 +135,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn monogram_is_the_number_or_initial_of_the_name() {
         assert_eq!(monograms(&["ágata", "bia"]), ["Á", "B"]);
         assert_eq!(ascii_monograms(&["ágata", "bia"]), ["á", "B"]);

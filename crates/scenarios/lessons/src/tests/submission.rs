@@ -1,7 +1,7 @@
 //! Tests of submission links and grading.
 
 use super::{LESSON, parse, put, run_until_event, start_lesson};
-use crate::{Guide, Submission, SubmissionError, escape_spreadsheet_cell, play};
+use crate::{Guide, Submission, SubmissionError, play};
 use quorum_timeline::Session;
 
 /// Solves the task in [`LESSON`] and returns a submission under the student name `by`.
@@ -67,10 +67,17 @@ fn invalid_submissions_report_the_reason() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn names_are_escaped_against_formula_injection() {
-    assert_eq!(escape_spreadsheet_cell("=HYPERLINK(1)"), "'=HYPERLINK(1)");
-    assert_eq!(escape_spreadsheet_cell("  Ana\tMaria\n"), "Ana Maria");
-    assert_eq!(escape_spreadsheet_cell(&"x".repeat(1_000)).len(), 80);
+    assert_eq!(
+        crate::escape_spreadsheet_cell("=HYPERLINK(1)"),
+        "'=HYPERLINK(1)"
+    );
+    assert_eq!(
+        crate::escape_spreadsheet_cell("  Ana\tMaria\n"),
+        "Ana Maria"
+    );
+    assert_eq!(crate::escape_spreadsheet_cell(&"x".repeat(1_000)).len(), 80);
 }
 
 #[test]

@@ -4,6 +4,8 @@
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::checks::*;
+
 use super::keys::clipped;
 use super::operations::{conflicting_and_linearized_ops, evidence_position, have_common_key};
 use crate::client::operation_view;
@@ -290,12 +292,4 @@ fn response_position(session: &Session, operation: &Operation) -> Position {
     let event = events.find(|event| is_return(&event.fact));
     let step = event.map_or(0, |event| event.step);
     Position { step, time }
-}
-
-quorum_base::deprecated_aliases! {
-    "CheckStatus" => pub use self::CheckStatus as Verdict;
-    "DisabledRule" => pub type RuleOff = DisabledRule;
-    "ViolatedProperty" => pub type Broken = ViolatedProperty;
-    "checks_view" => pub fn checks(session: &quorum_timeline::Session) -> crate::inspector::checks::ChecksView { checks_view(session) }
-    "violated_properties" => pub fn broken(session: &quorum_timeline::Session) -> Vec<crate::inspector::checks::ViolatedProperty> { violated_properties(session) }
 }

@@ -8,6 +8,7 @@ mod json;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::keys::*;
 pub use crate::wording::labels::clipped;
 pub use format::{FormattedValue, ValueFormat, escape_bytes, format_value};
 
@@ -389,18 +390,4 @@ fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
         }
     }
     (views, local.leases().len() - shown.len())
-}
-
-quorum_base::deprecated_aliases! {
-    "DifferenceCause" => pub use self::DifferenceCause as Lag;
-    "DifferingReplica" => pub type Elsewhere = DifferingReplica;
-    "FormattedValue" => pub type Formatted = FormattedValue;
-    "KeyDetails" => pub type KeyPage = KeyDetails;
-    "KeyQuery" => pub type Wanted = KeyQuery;
-    "KeyState" => pub use self::KeyState as Standing;
-    "ValueFormat" => pub use self::ValueFormat as Kind;
-    "escape_bytes" => pub fn legible(bytes: &[u8]) -> String { escape_bytes(bytes) }
-    "format_value" => pub fn formatted(value: &[u8]) -> crate::inspector::keys::FormattedValue { format_value(value) }
-    "keys_view" => pub fn page(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery, listed: &[bytes::Bytes], rows: (usize, usize), open: Option<&bytes::Bytes>) -> crate::inspector::keys::KeysView { keys_view(world, query, listed, rows, open) }
-    "matching_keys" => pub fn listing(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery) -> Vec<bytes::Bytes> { matching_keys(world, query) }
 }

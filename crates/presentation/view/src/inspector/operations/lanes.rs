@@ -138,7 +138,7 @@ pub(super) fn build_lanes(
 }
 
 /// Returns whether a call accesses a key that starts with `prefix`.
-pub(super) fn touches_prefix(call: &Call, prefix: &str) -> bool {
+pub(crate) fn touches_prefix(call: &Call, prefix: &str) -> bool {
     accessed_keys(call)
         .iter()
         .any(|key| has_prefix(key, prefix))
@@ -152,7 +152,7 @@ fn has_prefix(key: &LaneKey, prefix: &str) -> bool {
 }
 
 /// Returns the client operations invoked at or before `time`, latest first, up to `MAX_OPERATIONS_SCANNED` of them.
-pub(super) fn recent_operations(
+pub(crate) fn recent_operations(
     session: &Session,
     time: SimTime,
 ) -> impl Iterator<Item = &Operation> {

@@ -8,15 +8,13 @@
 
 mod auto_range;
 mod bars;
-mod lanes;
-mod slowest;
+pub(crate) mod lanes;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::operations::*;
 pub use auto_range::{MIN_SPAN_US, active_range};
 pub use bars::{OperationDetails, operation_details};
-#[expect(deprecated, reason = "re-exports for backward compatibility")]
-pub use slowest::{Cause, Slow, slowest};
 
 use super::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
@@ -209,14 +207,4 @@ pub fn conflicting_and_linearized_ops(violation: &Violation) -> (&[OperationId],
     }
     let [later, earlier] = [&violation.later, &violation.earlier];
     (operation_ids(&later.claim), operation_ids(&earlier.claim))
-}
-
-quorum_base::deprecated_aliases! {
-    "MIN_SPAN_US" => pub const LEAST_US: u64 = MIN_SPAN_US;
-    "OperationChartOptions" => pub type Wanted = OperationChartOptions;
-    "OperationDetails" => pub type OperationPage = OperationDetails;
-    "active_range" => pub fn span(session: &quorum_timeline::Session, prefix: &str) -> Option<(quorum_sim::SimTime, quorum_sim::SimTime)> { active_range(session, prefix) }
-    "conflicting_and_linearized_ops" => pub fn contradiction(violation: &quorum_cluster::Violation) -> (&[quorum_cluster::OperationId], &[quorum_cluster::OperationId]) { conflicting_and_linearized_ops(violation) }
-    "draw_chart" => pub fn clients(session: &quorum_timeline::Session, options: &crate::inspector::operations::OperationChartOptions) -> crate::sequence::Diagram { draw_chart(session, options) }
-    "operation_details" => pub fn operation_page(session: &quorum_timeline::Session, id: quorum_cluster::OperationId) -> Option<crate::inspector::operations::OperationDetails> { operation_details(session, id) }
 }

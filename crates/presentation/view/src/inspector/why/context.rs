@@ -30,7 +30,7 @@ const MAX_SCAN_PARTITIONS: usize = 100;
 const LOOKBACK_US: u64 = 30_000_000;
 
 /// Read access to a simulation run up to the playhead, for building *Why?* explanations.
-pub(super) struct Context<'a> {
+pub(crate) struct Context<'a> {
     pub session: &'a Session,
     pub world: &'a World,
     pub names: Rc<Names>,

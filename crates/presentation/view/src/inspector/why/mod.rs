@@ -4,7 +4,7 @@
 //! Answers are derived from the event trace and the cluster's state at the playhead. Each [`Topic`] has its own module,
 //! and the `context` module holds the shared trace searches.
 
-mod context;
+pub(crate) mod context;
 mod discarded;
 mod entry;
 mod history;
@@ -13,14 +13,15 @@ mod lease_read;
 mod message;
 mod operation;
 mod start_failure;
-mod suggestions;
+pub(crate) mod suggestions;
 mod violation;
 mod vote;
 
+pub use crate::deprecated::why::*;
 pub(crate) use entry::commit_quorum;
 pub(crate) use history::entry_history_until_response;
 pub use history::{CopyState, EntryCopy, EntryHistory, entry_history};
-pub use suggestions::{SuggestedQuestion, default_topic, suggest_questions};
+pub use suggestions::{SuggestedQuestion, suggest_questions};
 
 use crate::frame::TextSpan;
 use crate::rules;
@@ -145,16 +146,4 @@ impl RuleView {
             off: None,
         })
     }
-}
-
-quorum_base::deprecated_aliases! {
-    "EntryCopy" => pub type Copy = EntryCopy;
-    "EntryHistory" => pub type Life = EntryHistory;
-    "Explanation" => pub type Why = Explanation;
-    "OutcomeTone" => pub use self::OutcomeTone as Tone;
-    "SuggestedQuestion" => pub type Offer = SuggestedQuestion;
-    "default_topic" => pub fn present(session: &quorum_timeline::Session) -> crate::inspector::why::Topic { default_topic(session) }
-    "entry_history" => pub fn life(session: &quorum_timeline::Session, index: quorum_raft::Index, term: quorum_raft::Term) -> crate::inspector::why::EntryHistory { entry_history(session, index, term) }
-    "explain" => pub fn why(session: &quorum_timeline::Session, topic: crate::inspector::why::Topic) -> crate::inspector::why::Explanation { explain(session, topic) }
-    "suggest_questions" => pub fn offers(session: &quorum_timeline::Session) -> Vec<crate::inspector::why::SuggestedQuestion> { suggest_questions(session) }
 }

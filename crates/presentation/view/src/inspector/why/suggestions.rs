@@ -4,9 +4,8 @@ use super::context::Context;
 use super::{Topic, entry, leader, message, operation, start_failure, violation, vote};
 use crate::frame::TextSpan;
 use crate::members::{leader_node, running_nodes};
-use crate::wording::describe::HEADLINE_VISIBLE_US;
-use quorum_cluster::{Member, Outcome, TraceEvent, TraceEventKind};
-use quorum_raft::{Ballot, Event, Index, Role};
+use quorum_cluster::{Member, Outcome};
+use quorum_raft::{Ballot, Index, Role};
 use quorum_timeline::{MarkerKind, Session};
 
 /// A *Why?* question that is relevant at the playhead.
@@ -56,25 +55,8 @@ fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
     why.question
 }
 
-/// Returns the topic to explain when the user opens *Why?* without selecting anything. In order of preference: a safety
-/// violation, a member that failed to start, a pending or just committed log entry, and the leader.
-pub fn default_topic(session: &Session) -> Topic {
-    let ctx = Context::new(session);
-    let failed = |member: &Member| member.failure().map(|_| Topic::Start(member.id()));
-    let failure = violation_topic(&ctx).or_else(|| ctx.world.members().find_map(failed));
-    let leader = leader_node(ctx.world);
-    let uncommitted = leader.is_some_and(|leader| leader.commit_index() < leader.last_index());
-    let committed = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Learned { event, .. } if matches!(event, Event::Committed { .. }));
-    let since = session.now().0.saturating_sub(HEADLINE_VISIBLE_US);
-    let is_recent = |event: &TraceEvent| event.time.0 >= since;
-    let writes = uncommitted || ctx.find_recent_event(&committed).is_some_and(is_recent);
-    failure
-        .or_else(|| entry_topic(&ctx).filter(|_| leader.is_some() && writes))
-        .unwrap_or(Topic::Leader)
-}
-
 /// Returns the topic for the latest safety violation, if any.
-fn violation_topic(ctx: &Context) -> Option<Topic> {
+pub(crate) fn violation_topic(ctx: &Context) -> Option<Topic> {
     if !ctx.session.checker().is_violated() {
         return None;
     }
@@ -108,7 +90,7 @@ fn missing_vote_topic(ctx: &Context) -> Option<Topic> {
 }
 
 /// Returns a *Why?* question about the first uncommitted log entry or, if all are committed, the last entry.
-fn entry_topic(ctx: &Context) -> Option<Topic> {
+pub(crate) fn entry_topic(ctx: &Context) -> Option<Topic> {
     let furthest = || running_nodes(ctx.world).max_by_key(|node| node.last_index());
     let node = leader_node(ctx.world).or_else(furthest)?;
     let open = node.commit_index().next();

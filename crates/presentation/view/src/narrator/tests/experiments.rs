@@ -3,7 +3,7 @@
 
 use super::coverage::Coverage;
 use super::fork::Fork;
-use super::random::{CheckedRun, playground_action, run_count};
+use super::random::{CheckedRun, playground_action, seeds};
 use super::truth::*;
 use crate::commands::move_member_action;
 use crate::frame::TextSpan;
@@ -11,7 +11,8 @@ use crate::member_names::Names;
 use crate::members::connected_groups;
 use crate::playground::experiments::{EXPERIMENTS, Experiment, ExperimentPrompt};
 use crate::playground::{
-    ClientCommand, ClientSettings, TourHighlight, WriteTracker, crashed_members, new_cluster,
+    CLIENT_IDS, ClientCommand, ClientSettings, TourHighlight, WriteTracker, crashed_members,
+    new_cluster,
 };
 use crate::test_support::{Xorshift, send};
 use crate::wording::labels::response_lines;
@@ -40,7 +41,8 @@ impl Student {
     }
 
     fn prompt(&mut self, experiment: &Experiment) -> ExperimentPrompt {
-        self.clients.fail_over(self.session.world());
+        self.clients
+            .fail_over_clients(&CLIENT_IDS, self.session.world());
         let requests = self.tracker.recent_requests(&self.session);
         experiment.prompt(&self.session, &requests, &self.clients, self.is_paused)
     }
@@ -48,7 +50,7 @@ impl Student {
     fn request(&mut self, client: ClientId, command: ClientCommand) -> Vec<Action> {
         self.clients
             .set_value(client, format!("s{}", self.session.operations().len()));
-        let card = self.clients.card(client, &[]);
+        let card = self.clients.card_for_requests(client, &[]);
         vec![
             self.clients
                 .request_action(&card, command, self.session.world())
@@ -382,7 +384,7 @@ fn check_conclusion(name: &str, session: Session, text: &[TextSpan], coverage: &
 #[test]
 fn oracle_accepts_each_conclusion_whatever_the_student_does_in_between() {
     let (count, mut coverage) = (EXPERIMENTS.len() as u64, Coverage::default());
-    for (seed, experiment) in (0..run_count(4 * count, 4)).zip(EXPERIMENTS.iter().cycle()) {
+    for (seed, experiment) in seeds(4 * count, 4).zip(EXPERIMENTS.iter().cycle()) {
         println!("{} with seed {seed}", experiment.name);
         let (session, text, _) = carry_out(experiment, seed, seed / count % 4 * 3);
         check_conclusion(experiment.name, session, &text, &mut coverage);

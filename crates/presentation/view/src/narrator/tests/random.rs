@@ -32,10 +32,14 @@ use std::collections::BTreeMap;
 /// Seeds whose runs reach a rare state in which a claim or label was false.
 const REGRESSION_SEEDS: [u64; 4] = [215, 395, 609, 1365];
 
-/// Returns `default`, or `QUORUM_NARRATOR_RUNS` divided by `divisor` if that is more.
-pub fn run_count(default: u64, divisor: u64) -> u64 {
-    let runs = std::env::var("QUORUM_NARRATOR_RUNS").map_or(0, |it| it.parse::<u64>().unwrap());
-    default.max(runs / divisor)
+fn setting(name: &str, default: u64) -> u64 {
+    std::env::var(name).map_or(default, |it| it.parse().unwrap())
+}
+
+/// Returns `count` seeds from `QUORUM_NARRATOR_SEED` on, or `QUORUM_NARRATOR_RUNS` divided by `divisor` if that is more.
+pub fn seeds(count: u64, divisor: u64) -> std::ops::Range<u64> {
+    let first = setting("QUORUM_NARRATOR_SEED", 0);
+    first..first + count.max(setting("QUORUM_NARRATOR_RUNS", 0) / divisor)
 }
 
 /// A session that is checked after every step.
@@ -511,8 +515,6 @@ fn kinds_of_claim() -> Vec<&'static str> {
 
 #[test]
 fn oracle_accepts_every_claim_and_label_in_random_runs() {
-    let setting =
-        |name, default| std::env::var(name).map_or(default, |it| it.parse::<u64>().unwrap());
     let first = setting("QUORUM_NARRATOR_SEED", 0);
     let seeds = first..first + setting("QUORUM_NARRATOR_RUNS", 72);
     let (mut coverage, mut failed) = (Coverage::default(), Vec::new());

@@ -54,6 +54,7 @@ impl CheckedRun {
         ReplicationView::new(&self.session, KEY, &mut Default::default())
     }
 
+    #[expect(deprecated, reason = "covers released API")]
     fn write_state(&self) -> &'static str {
         WriteTracker::default().recent_writes(&self.session)[0].state_text()
     }
@@ -312,6 +313,7 @@ fn side_with_expired_certificates_cannot_commit() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn commit_is_counted_among_the_voters_of_its_time() {
     let run = CheckedRun::from_script(
         "start 3 members\ntime-out infra1\nwait 3s\nadd infra4 via infra1\nwait until answer\njoin infra4\nwait 3s
@@ -331,7 +333,7 @@ fn commit_is_counted_among_the_voters_of_its_time() {
 #[test]
 #[expect(deprecated, reason = "tests the released function")]
 fn released_playground_status_line_has_the_narrators_sentence() {
-    let run = play(5, "");
+    let run = play(5, "wait 400ms");
     let clients = crate::playground::ClientSettings::new(5);
     let status = crate::playground::status_line(&run.session, &run.view(), &[], &clients);
     assert_eq!(
@@ -578,7 +580,7 @@ fn dropped_message_is_named_by_its_content_and_a_timeout_stays_to_be_asked_about
 fn first_commit_is_reported_as_long_as_later_ones_but_the_playground_starts_idle() {
     for earlier in ["", "put name bob via infra1\nwait 300ms\n"] {
         let sentence = play(3, earlier).sentence();
-        assert!(sentence.contains("committed"), "{sentence}");
+        assert!(sentence.contains("has its OK"), "{sentence}");
         assert!(narrate(&play(3, &format!("{earlier}wait 400ms")).session).is_steady);
     }
     for members in crate::playground::CLUSTER_SIZES {

@@ -2,7 +2,7 @@
 
 use super::coverage::Coverage;
 use super::fork::Fork;
-use super::random::{playground_action, run_count, write_or_fault};
+use super::random::{playground_action, seeds, write_or_fault};
 use super::truth::*;
 use crate::member_names::Names;
 use crate::narrator::{Outlook, narrate, step_to_next_sentence, step_to_previous_sentence};
@@ -90,7 +90,7 @@ fn step_through(seed: u64, coverage: &mut Coverage) -> (Session, Vec<Position>) 
 #[test]
 fn oracle_accepts_the_stops_at_every_commit_and_election() {
     let mut coverage = Coverage::default();
-    for seed in 0..run_count(18, 10) {
+    for seed in seeds(18, 10) {
         println!("seed {seed}");
         let (mut session, stops) = step_through(seed, &mut coverage);
         session.seek_position(stops[0]);

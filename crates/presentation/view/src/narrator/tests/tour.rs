@@ -2,7 +2,7 @@
 
 use super::coverage::Coverage;
 use super::fork::Fork;
-use super::random::{playground_action, run_count, write_or_fault};
+use super::random::{playground_action, seeds, write_or_fault};
 use super::truth::*;
 use crate::frame::TextSpan;
 use crate::member_names::Names;
@@ -48,7 +48,8 @@ impl Visit {
             _ => {}
         }
         _ = self.session.act(action);
-        self.clients.fail_over(self.session.world());
+        self.clients
+            .fail_over_clients(&CLIENT_IDS, self.session.world());
     }
 
     /// Returns whether a prompt is true. `value` and `via` are the value and the client's member that it names.
@@ -120,7 +121,7 @@ impl Visit {
 #[test]
 fn oracle_accepts_every_prompt_of_the_tour() {
     let (prompts, mut coverage) = (prompts(), Coverage::default());
-    for seed in 0..run_count(150, 4) {
+    for seed in seeds(150, 4) {
         let mut visit = Visit {
             session: new_cluster(5),
             clients: ClientSettings::new(5),

@@ -30,6 +30,7 @@ impl Fixture {
         }
     }
 
+    #[expect(deprecated, reason = "covers released API")]
     fn writes(&mut self) -> Vec<WriteView> {
         self.outcomes.recent_writes(&self.session)
     }
@@ -58,11 +59,13 @@ impl Fixture {
         assert!(status.starts_with(prefix), "{status}");
     }
 
+    #[expect(deprecated, reason = "covers released API")]
     fn card(&mut self, client: ClientId) -> ClientCard {
         let writes = self.writes();
         self.clients.card(client, &writes)
     }
 
+    #[expect(deprecated, reason = "covers released API")]
     fn write(&mut self, client: ClientId) -> Result<(), String> {
         let card = self.card(client);
         let action = self.clients.write_action(&card, self.session.world())?;
@@ -70,6 +73,7 @@ impl Fixture {
         Ok(())
     }
 
+    #[expect(deprecated, reason = "covers released API")]
     fn act(&mut self, action: Action) {
         self.session.act(action).unwrap();
         self.clients.fail_over(self.session.world());

@@ -154,6 +154,7 @@ impl Oracle {
     }
 }
 
+#[expect(deprecated, reason = "covers released API")]
 fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     let member = NodeId(1 + random.below(size));
     let client = CLIENT_IDS[random.below(2) as usize];
@@ -188,6 +189,7 @@ fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     }
 }
 
+#[expect(deprecated, reason = "covers released API")]
 fn run_seed(seed: u64) -> BTreeSet<String> {
     let size = 1 + seed % 9;
     println!("seed {seed}, {size} members");

@@ -28,6 +28,7 @@ fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
     let mut fixture = Fixture::new(5);
     fixture.write(A).unwrap();
@@ -384,6 +385,7 @@ fn continuous_load_keeps_one_speed_and_never_pauses() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn rewind_track_shows_terms_and_the_outage_between_them() {
     let mut fixture = Fixture::new(5);
     fixture.crash(3);

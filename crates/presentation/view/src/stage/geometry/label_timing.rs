@@ -1,6 +1,6 @@
 //! Decides when a message in flight shows its label. The label must not cover a member, client or other message.
 
-use super::{MemberPlace, Point, Rect, StageLayout};
+use super::{Point, Rect, StageLayout};
 
 /// The number of time steps at which a message's flight is sampled for label collisions.
 const COLLISION_SAMPLE_COUNT: u64 = 24;
@@ -34,23 +34,9 @@ impl Trajectory {
 pub type LabelInterval = (u64, u64);
 
 impl StageLayout {
-    /// Returns the longest interval in which a message's label covers no member, client or other message. Returns
-    /// `None` if that interval is too short for reading the label. `others` lists the earlier messages and the
-    /// intervals in which their labels are shown; those labels take priority.
-    pub fn label_visible_interval(
-        &self,
-        path: &Trajectory,
-        others: &[(Trajectory, Option<LabelInterval>)],
-        cards: &[Point],
-    ) -> Option<LabelInterval> {
-        let mut taken = self.obstacles(cards);
-        let reach = 2.0 * (self.timer_radius() + 12.0 * self.decoration_scale());
-        let outline = |member: &MemberPlace| Rect::around(member.at, reach, reach);
-        taken.extend(self.members.iter().map(outline));
-        self.label_times_avoiding(path, others, &taken)
-    }
-
-    /// Like [`Self::label_visible_interval`], but avoids the `taken` areas instead of the members and client cards.
+    /// Returns the longest interval in which a message's label covers no `taken` area or other message, or `None` if
+    /// that is too short for reading it. `others` lists the earlier messages and the intervals in which their labels
+    /// are shown; those labels take priority.
     pub fn label_times_avoiding(
         &self,
         path: &Trajectory,
@@ -105,6 +91,7 @@ mod tests {
 
     const CARD_SIZE: (f64, f64) = (66.0, 18.0);
 
+    #[expect(deprecated, reason = "covers released API")]
     fn layout() -> StageLayout {
         let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
         StageLayout::of_lesson(&ids, 700.0, 460.0)
@@ -120,6 +107,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn label_is_shown_only_between_members() {
         let layout = layout();
         let path = trajectory(&layout, 1, 3, 0);
@@ -136,6 +124,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn no_label_covers_another() {
         let layout = layout();
         let mut flights: Vec<(Trajectory, Option<LabelInterval>)> = Vec::new();
@@ -166,6 +155,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "covers released API")]
     fn a_label_that_would_only_flicker_is_not_shown() {
         let layout = layout();
         let near = Trajectory {

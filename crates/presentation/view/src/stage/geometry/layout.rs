@@ -1,6 +1,6 @@
 //! Lays out the members and their labels on a ring that fits the stage (cluster diagram).
 
-use super::{KubernetesLayout, Point, Rect, ring_angle};
+use super::{Point, Rect, ring_angle};
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
@@ -33,13 +33,11 @@ pub struct MemberPlace {
 /// The width of a member's label in pixels, enough for the status note of a stale leader.
 const LABEL_WIDTH: f64 = 112.0;
 /// The height of a member's two-line label, in pixels.
-const LABEL_HEIGHT: f64 = 32.0;
+pub(crate) const LABEL_HEIGHT: f64 = 32.0;
 /// The height of a member's label in lessons, where the font is larger and names can have a highlight outline.
 const LESSON_LABEL_HEIGHT: f64 = 42.0;
 /// The space reserved around a member for a highlight outline, which appears when a lesson mentions the member.
 const HIGHLIGHT_MARGIN_PX: f64 = 10.0;
-/// The width of a member's name including its highlight outline, in pixels.
-const NAME_WIDTH: f64 = 66.0;
 /// The width and height of a label that has only the member's name, in pixels.
 const NAME_ONLY_LABEL_SIZE: (f64, f64) = (46.0, 17.0);
 /// The width of a label to the left or right of a member, in pixels.
@@ -47,7 +45,7 @@ const SIDE_LABEL_WIDTH: f64 = 96.0;
 /// The radius of a member's circle when no larger one fits, in pixels.
 const MIN_MEMBER_RADIUS: f64 = 8.0;
 /// The size of the controls in each upper corner of the stage. Members and client cards avoid them.
-const CORNER_CONTROLS_SIZE: (f64, f64) = (240.0, 50.0);
+pub(crate) const CORNER_CONTROLS_SIZE: (f64, f64) = (240.0, 50.0);
 
 /// The positions of all members on a stage (cluster diagram) of a given size, in CSS pixels.
 #[derive(Clone, PartialEq, Debug)]
@@ -74,33 +72,8 @@ impl StageLayout {
         StageLayout::best_fit((CORNER_CONTROLS_SIZE.0, 0.0), ids, (width, height))
     }
 
-    /// Like [`StageLayout::new`], but for a lesson, which has no controls in the corners of the stage.
-    pub fn of_lesson(ids: &[NodeId], width: f64, height: f64) -> StageLayout {
-        StageLayout::best_fit((0.0, 0.0), ids, (width, height))
-    }
-
-    /// Lays out the members below the Kubernetes demo's API server. Each member has a vertical line up to the server,
-    /// and these lines should miss the kubectl and controller boxes at the left and right. Members are therefore kept
-    /// between the boxes, unless that would make their circles too small or hide their names.
-    pub fn below_kubernetes(
-        ids: &[NodeId],
-        kube: &KubernetesLayout,
-        (width, height): (f64, f64),
-    ) -> StageLayout {
-        let (cards, size) = (kube.cards[0].right + 2.0, (width, height - kube.height));
-        let [between, wide] =
-            [cards + 16.0, 0.0].map(|side| StageLayout::best_fit((cards, side), ids, size));
-        let has_name = |member: &MemberPlace| member.label != LabelPlace::Hidden;
-        let is_named = |layout: &StageLayout| layout.members.iter().all(has_name);
-        if between.radius >= wide.radius.min(24.0) && is_named(&between) >= is_named(&wide) {
-            between
-        } else {
-            wide
-        }
-    }
-
     /// Returns the largest layout without overlaps. Member centres stay `min_margin` from the left and right edges.
-    fn best_fit(
+    pub(crate) fn best_fit(
         (controls, min_margin): (f64, f64),
         ids: &[NodeId],
         size: (f64, f64),
@@ -142,19 +115,6 @@ impl StageLayout {
     /// Returns the radius of the arc that shows a member's election timer.
     pub fn timer_radius(&self) -> f64 {
         self.radius + (self.radius * 0.3).min(7.0)
-    }
-
-    /// Returns the downward offset of a partition line that passes between members `index - 1` and `index`. If the two
-    /// members are stacked vertically, the offset keeps the line clear of the upper member's label.
-    pub fn cut_offset_y(&self, index: usize) -> f64 {
-        let count = self.members.len();
-        let [a, b] = [index + count - 1, index].map(|i| &self.members[i % count]);
-        let upper = if a.at.y < b.at.y { a } else { b };
-        let is_stacked = (a.at.y - b.at.y).abs() > 2.0 * self.radius;
-        match upper.label {
-            LabelPlace::Below if is_stacked => LABEL_HEIGHT / 2.0,
-            _ => 0.0,
-        }
     }
 
     /// Returns the radius of a member including its election timer. Messages start and end at this distance.
@@ -329,7 +289,7 @@ impl StageLayout {
         inside && apart
     }
 
-    pub(in crate::stage) fn stage_rect(&self) -> Rect {
+    pub(crate) fn stage_rect(&self) -> Rect {
         Rect {
             left: 0.0,
             top: 0.0,
@@ -338,16 +298,7 @@ impl StageLayout {
         }
     }
 
-    /// Returns the areas of the controls in the two upper corners of the stage.
-    pub(super) fn control_areas(&self) -> [Rect; 2] {
-        let stage = self.stage_rect();
-        let bottom = CORNER_CONTROLS_SIZE.1;
-        let (left, right) = (self.width - self.controls, self.controls);
-        let [start, end] = [Rect { right, ..stage }, Rect { left, ..stage }];
-        [Rect { bottom, ..start }, Rect { bottom, ..end }]
-    }
-
-    fn label_height(&self) -> f64 {
+    pub(crate) fn label_height(&self) -> f64 {
         if self.controls < CORNER_CONTROLS_SIZE.0 {
             LESSON_LABEL_HEIGHT
         } else {
@@ -355,33 +306,8 @@ impl StageLayout {
         }
     }
 
-    /// Returns the first point on the way from `from` to `to` that isn't under a member's name, or `from` if there is
-    /// no such point in the first third of the way.
-    pub fn first_point_past_names(&self, from: Point, to: Point) -> Point {
-        const STEP: f64 = 3.0;
-        let named = |member: &MemberPlace| match member.label {
-            LabelPlace::Below | LabelPlace::Name => {
-                let height = self.label_height() + 12.0;
-                let middle = member.at.moved(0.0, self.radius + 8.0 + height / 2.0);
-                Some(Rect::around(middle, NAME_WIDTH, height))
-            }
-            _ => None,
-        };
-        let names: Vec<Rect> = self.members.iter().filter_map(named).collect();
-        let length = from.distance(to).max(1.0);
-        let mut distance = 0.0;
-        while distance < length / 3.0 {
-            let at = from.lerp(to, distance / length);
-            if !names.iter().any(|name| name.has_point(at)) {
-                return at;
-            }
-            distance += STEP;
-        }
-        from
-    }
-
     /// Returns the areas that a member covers: its circle with election timer and crown, and its label.
-    pub(super) fn rects_of_member(&self, member: &MemberPlace) -> Vec<Rect> {
+    pub(crate) fn rects_of_member(&self, member: &MemberPlace) -> Vec<Rect> {
         let (at, radius, scale) = (member.at, self.radius, self.decoration_scale());
         let size = 2.0 * (self.timer_radius() + 3.0 * scale);
         let circle = Rect::around(at.moved(0.0, -4.0 * scale), size, size + 8.0 * scale);

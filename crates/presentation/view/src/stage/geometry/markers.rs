@@ -41,16 +41,7 @@ impl StageMarker {
 
 impl StageLayout {
     /// Returns the side on which to draw each marker's label, or `None` if neither is free. A label must lie within the
-    /// stage and cover no member, client card, marker or earlier label.
-    pub fn marker_label_sides(
-        &self,
-        marks: &[StageMarker],
-        cards: &[Point],
-    ) -> Vec<Option<LabelSide>> {
-        self.marker_sides_avoiding(marks, self.obstacles(cards))
-    }
-
-    /// Like [`Self::marker_label_sides`], but avoids the `taken` areas instead of the members and client cards.
+    /// stage and cover no `taken` area, marker or earlier label.
     pub fn marker_sides_avoiding(
         &self,
         marks: &[StageMarker],

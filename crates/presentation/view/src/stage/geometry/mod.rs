@@ -7,16 +7,16 @@
 mod kubernetes;
 mod label_timing;
 mod large_members;
-mod layout;
+pub(crate) mod layout;
 mod markers;
-mod placement;
+pub(crate) mod placement;
 
+pub use crate::deprecated::geometry::*;
 pub use kubernetes::{KubernetesLayout, POD_SIZE};
 pub use label_timing::{LabelInterval, Trajectory};
 pub use large_members::{MemberMetrics, QuorumMeterSize, fits_full_client_cards};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
 pub use markers::{LABEL_OFFSET_PX, LabelSide, StageMarker};
-pub use placement::CLIENT_CARD_SIZE;
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
@@ -208,21 +208,3 @@ pub fn format_coord(value: f64) -> String {
 
 #[cfg(test)]
 mod tests;
-
-quorum_base::deprecated_aliases! {
-    "CLIENT_CARD_SIZE" => pub const CLIENT_CARD: (f64, f64) = CLIENT_CARD_SIZE;
-    "KubernetesLayout" => pub type ShopLayout = KubernetesLayout;
-    "LABEL_OFFSET_PX" => pub const NAME_OFF: f64 = LABEL_OFFSET_PX;
-    "LabelInterval" => pub type Shown = LabelInterval;
-    "LabelSide" => pub use self::LabelSide as Side;
-    "POD_SIZE" => pub const POD: (f64, f64) = POD_SIZE;
-    "Rect" => pub type Area = Rect;
-    "StageMarker" => pub type Mark = StageMarker;
-    "Trajectory" => pub type Course = Trajectory;
-    "distance_to_segment" => pub fn off_the_way(point: crate::stage::geometry::Point, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> f64 { distance_to_segment(point, from, to) }
-    "elapsed_fraction" => pub fn timer_fraction(started: u64, now: u64, scale: u64) -> f64 { elapsed_fraction(started, now, scale) }
-    "format_coord" => pub fn tenths(value: f64) -> String { format_coord(value) }
-    "message_path" => pub fn lane(arg0: (crate::stage::geometry::Point, f64), arg1: (crate::stage::geometry::Point, f64), card: (f64, f64)) -> (crate::stage::geometry::Point, crate::stage::geometry::Point) { message_path(arg0, arg1, card) }
-    "svg_translate" => pub fn translate(at: crate::stage::geometry::Point) -> String { svg_translate(at) }
-    "wavy_line_path" => pub fn wave(from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> String { wavy_line_path(from, to) }
-}

@@ -1,12 +1,14 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Deprecated items of [`crate::settings`].
 #![deprecated(note = "each item in this module names its replacement")]
 
-use super::{Field, Preset, Section};
+use crate::settings::{
+    Field, OneWayLatencies, Preset, Section, disabled_rule_names, warnings_with_latencies,
+};
 use quorum_cluster::WorldOptions;
 use quorum_words::Key;
 
 // Another name, and no type of its own, so that its variants can be imported as before.
-pub use super::FieldInput as Setting;
+pub use crate::settings::FieldInput as Setting;
 
 /// Now [`Section`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -77,4 +79,17 @@ pub fn preset(position: usize) -> WorldOptions {
         _ => Preset::Paper,
     };
     preset.options()
+}
+
+/// Returns localized warnings about `options`, most important first.
+#[deprecated = "use `warnings_with_latencies`"]
+pub fn warnings(options: &WorldOptions) -> Vec<String> {
+    warnings_with_latencies(options, &OneWayLatencies::uniform(options))
+}
+
+quorum_base::deprecated_aliases! {
+    "FieldInput" => pub use crate::settings::FieldInput as Input;
+    "OneWayLatencies" => pub type Distances = OneWayLatencies;
+    "disabled_rule_names" => pub fn modified(options: &quorum_cluster::WorldOptions) -> Vec<&'static str> { disabled_rule_names(options) }
+    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::settings::OneWayLatencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
 }

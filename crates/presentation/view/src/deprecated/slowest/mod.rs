@@ -1,10 +1,9 @@
 //! Deprecated API that lists the slowest requests with a breakdown of their latency. The app no longer uses it.
-#![allow(deprecated, reason = "the deprecated items use each other")]
 
 mod breakdown;
 mod critical_path;
 
-use super::lanes::{recent_operations, touches_prefix};
+use crate::inspector::operations::lanes::{recent_operations, touches_prefix};
 use crate::member_names::Names;
 use crate::sequence::TimeWindow;
 use crate::wording::labels::{client_name, format_call};

@@ -1,7 +1,7 @@
 //! The deprecated API for leaderless intervals, kept for backward compatibility.
 
-use super::{MemberStatus, Outage, RunSummary};
 use crate::position::Position;
+use crate::summary::{MemberStatus, Outage, RunSummary};
 
 /// An interval during which the cluster had no leader.
 #[doc(hidden)]
@@ -26,7 +26,7 @@ impl RunSummary {
     pub fn vacancies(&self) -> &[Outage] {
         self.vacancies.get_or_init(|| {
             let mut changes = Vec::new();
-            for (slot, timeline) in self.member_timelines.iter().enumerate() {
+            for (slot, timeline) in self.member_timelines().iter().enumerate() {
                 changes.extend(timeline.stretches.iter().map(|interval| StatusChange {
                     at: interval.from,
                     slot,
@@ -34,7 +34,7 @@ impl RunSummary {
                 }));
             }
             changes.sort_by_key(|change| change.at);
-            let mut leads = vec![false; self.member_timelines.len()];
+            let mut leads = vec![false; self.member_timelines().len()];
             let mut vacancies: Vec<Outage> = Vec::new();
             for step in changes.chunk_by(|a, b| a.at == b.at) {
                 for change in step {

@@ -1,6 +1,6 @@
 //! Keyword search over the built-in scenarios. The app no longer uses it; it remains for API compatibility.
 
-use super::translate_comment;
+use crate::scenarios::translate_comment;
 use quorum_script::{SCENARIOS, Scenario, Theme};
 use quorum_words::tr;
 
@@ -46,7 +46,6 @@ fn searchable_texts(scenario: &Scenario) -> impl Iterator<Item = String> {
 
 #[cfg(test)]
 mod tests {
-    #![expect(deprecated, reason = "it works as before")]
     use super::*;
     use quorum_words::{Language, set_language};
 

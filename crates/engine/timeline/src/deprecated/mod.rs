@@ -1,5 +1,10 @@
 //! Deprecated aliases that keep released names working. Quorum itself doesn't use them.
 
+mod vacancies;
+
+#[expect(deprecated, reason = "a released name")]
+pub use vacancies::Vacancy;
+
 use crate::certainty::{CertainEntry, Certainty};
 use crate::position::Position;
 use crate::recording::Recording;

@@ -1,22 +1,8 @@
-//! The terms and outages on a rewind slider, and a track that is linear in time. The playground uses an
-//! [`EventTrack`](super::EventTrack).
+//! The terms and outages on a rewind slider.
 
 use quorum_raft::Term;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
-
-/// The minimum time span of the rewind track, in microseconds. A shorter simulation run fills only part of it.
-const MIN_TRACK_US: u64 = 6_000_000;
-
-/// The time range of the rewind slider, and the terms and outages drawn on its track.
-#[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
-pub struct RewindTrack {
-    pub from: SimTime,
-    pub to: SimTime,
-    /// The bands on the slider's track, in drawing order: first the leaders' terms, then the outages.
-    pub segments: Vec<TrackSegment>,
-}
 
 /// A leader's term or an outage, drawn as a band on the rewind slider's track.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -29,24 +15,8 @@ pub struct TrackSegment {
     pub term: Option<Term>,
 }
 
-impl RewindTrack {
-    /// Builds the track for the current timeline branch, starting at its first client request.
-    pub fn new(session: &Session) -> RewindTrack {
-        let first = session.branch_operations().iter().next();
-        let from = first.map_or(SimTime::ZERO, |op| op.called);
-        let end = session.end().time;
-        let to = end.max(from.after(MIN_TRACK_US));
-        let percent = |at: SimTime| 100.0 * at.since(from) as f64 / to.since(from) as f64;
-        RewindTrack {
-            from,
-            to,
-            segments: track_segments(session, &percent),
-        }
-    }
-}
-
 /// Returns the terms and then the outages of the current branch. `percent` maps a time to its place on the track.
-pub(super) fn track_segments(
+pub(crate) fn track_segments(
     session: &Session,
     percent: &dyn Fn(SimTime) -> f64,
 ) -> Vec<TrackSegment> {

@@ -1,0 +1,13 @@
+//! Deprecated items of [`crate::embed`].
+
+use crate::embed::{EmbedOptions, POSTER_FILE_NAME, ShareableLesson, poster_svg, roles_url_value};
+
+quorum_base::deprecated_aliases! {
+    "EmbedContent" => pub use crate::embed::EmbedContent as Subject;
+    "EmbedFormat" => pub use crate::embed::EmbedFormat as Form;
+    "EmbedOptions" => pub type Embedding = EmbedOptions;
+    "POSTER_FILE_NAME" => pub const PICTURE: &str = POSTER_FILE_NAME;
+    "ShareableLesson" => pub type Lesson = ShareableLesson;
+    "poster_svg" => pub fn picture(frame: &crate::frame::Frame) -> String { poster_svg(frame) }
+    "roles_url_value" => pub fn letters(members: &[crate::frame::MemberView]) -> String { roles_url_value(members) }
+}
