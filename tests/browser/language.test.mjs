@@ -31,6 +31,8 @@ pageTest('the first visit speaks the language of the browser', { locale: 'pt-PT'
 });
 
 pageTest('a browser of another language gets English', { locale: 'de-DE' }, async (page) => {
+  assert.equal(await page.title(), 'Workbench · Quorum');
+  await page.getByRole('heading', { name: 'Quorum' }).waitFor();
   assert.equal(await spoken(page), 'en');
   await page.getByRole('button', { name: 'New cluster', exact: true }).waitFor();
 });

@@ -41,33 +41,6 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
   });
 }
 
-pageTest('a split vote shows the votes of each candidate', { address: '?lesson=two-candidates&step=3' }, async (page) => {
-  const meter = page.locator('#app .meter[data-shown=true]');
-  await expect(meter.locator('.meter-candidate')).toHaveText(['infra1', 'infra3']);
-  await expect(meter.locator('.slot[data-filled=true]')).toHaveCount(4);
-});
-
-pageTest('the dots of a write count acks, and disks once its leader is down', { address: '?poster' }, async (page) => {
-  const app = await openWithClock(page);
-  const dots = app.locator('.quorum-dots').first();
-  await app.locator('[data-press=write-a]').click();
-  await advanceUntil(page, '.meter[data-shown=true]', '1 of 5');
-  await expect(dots).toHaveText('acks');
-  await expect(dots.locator('.quorum')).toHaveCount(1);
-  await app.locator('[data-press=crash]').click();
-  await expect(dots).toHaveText('on disk');
-  await expect(dots.locator('.quorum')).toHaveCount(0);
-});
-
-pageTest('a write that is repeated through another member is told apart from the first', { address: '?poster' }, async (page) => {
-  const app = await openWithClock(page);
-  await app.locator('[data-press=write-a]').click();
-  await app.getByLabel('Endpoint for client A').selectOption('via infra1');
-  await expect(app.locator('.pg-response').first()).toHaveText('ann: Sent to infra5');
-  await app.locator('[data-press=write-a]').click();
-  await expect(app.locator('.request-command')).toHaveText(['name = ann (attempt 2)', 'name = ann (attempt 1)', 'name = joe']);
-});
-
 pageTest('Why? marks the entry that it explains in a long log, until it is closed', { address: '?poster' }, async (page) => {
   const app = await openWithClock(page);
   for (let i = 0; i < 8; i++) await app.locator('[data-press=write-a]').click();

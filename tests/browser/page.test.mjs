@@ -5,11 +5,6 @@ import assert from 'node:assert/strict';
 import { clock, pause, play, setSpeed, speeds, until, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
-pageTest('the page starts and says what it is', {}, async (page) => {
-  assert.equal(await page.title(), 'Workbench · Quorum');
-  await page.getByRole('heading', { name: 'Quorum' }).waitFor();
-});
-
 pageTest('it has an icon for tabs, and one for home screens', { address: '' }, async (page) => {
   const sizes = await page.locator('link[rel=icon], link[rel=apple-touch-icon]').evaluateAll((links) => Promise.all(links.map(async ({ href }) => {
     const icon = new Image();

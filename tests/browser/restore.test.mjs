@@ -58,7 +58,3 @@ pageTest('a long path in a command is not cut off on a small phone', { address, 
   assert.equal(await command.innerText(), `vi ${MANIFEST}`);
   assert.equal(await command.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 0);
 });
-
-pageTest('the empty console of a kubeadm node names the TLS flags', { address }, async (page) => {
-  assert.match(await page.locator('#app .screen .faint').innerText(), /^etcd 3\.6 · etcdctl needs --cacert/);
-});

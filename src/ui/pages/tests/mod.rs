@@ -17,6 +17,7 @@ mod kubernetes;
 mod lesson;
 mod lesson_files;
 mod lesson_sharing;
+mod lesson_steps;
 mod log_editor;
 mod logs_view;
 mod majority;

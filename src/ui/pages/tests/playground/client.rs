@@ -170,3 +170,35 @@ fn long_value_keeps_its_version_on_the_button_in_the_tour_and_in_a_read() {
     visit.wait_for(".pg-response", "Read name: docker.…x:1.26");
     visit.assert_shows(".request-state", "docker.io…inx:1.26");
 }
+
+#[test]
+fn dots_of_a_write_count_acks_and_then_disks_once_its_leader_is_down() {
+    let mut visit = Harness::new();
+    let dots = |visit: &Harness| {
+        let dots = visit.dom.find_all(".quorum-dots")[0];
+        let marks = scraper::Selector::parse(".quorum").unwrap();
+        (dom::text_content(dots), dots.select(&marks).count())
+    };
+    visit.click("write-a");
+    visit.wait_for(".meter[data-shown=true]", "1 of 5");
+    assert_eq!(dots(&visit), ("acks".to_owned(), 1));
+    visit.click("crash");
+    assert_eq!(dots(&visit), ("on disk".to_owned(), 0));
+}
+
+#[test]
+fn write_repeated_through_another_member_is_listed_as_a_second_attempt() {
+    let mut visit = Harness::new();
+    visit.click("write-a");
+    visit.send(Client::SetEndpoint(A, NodeId(1)));
+    assert_eq!(visit.dom.texts(".pg-response")[0], "ann: Sent to infra5");
+    visit.click("write-a");
+    assert_eq!(
+        visit.dom.texts(".request-command"),
+        [
+            "name = ann (attempt 2)",
+            "name = ann (attempt 1)",
+            "name = joe"
+        ]
+    );
+}
