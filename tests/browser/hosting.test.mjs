@@ -98,5 +98,5 @@ pageTest('whoever presses a picture after an update is told to reload', {}, asyn
   await page.locator('#poster').click();
   await page.getByRole('alert').getByText('reload the page').waitFor();
   assert.equal(await page.getByRole('main').count(), 1);
-  page.problems = page.problems.filter((problem) => !/404|request failed/.test(problem));
+  page.expectedProblems = /404|request failed/;
 });

@@ -100,5 +100,5 @@ pageTest('whoever comes back is led to a login or to a new address, and still ha
   site.answers = false;
   await page.goto(`${url}?lesson=keys`);
   assert.ok(await heading(page));
-  page.problems = page.problems.filter((problem) => !/ERR_|request failed/.test(problem));
+  page.expectedProblems = /ERR_|request failed/;
 });

@@ -66,7 +66,7 @@ pageTest('a style sheet that failed to load is requested again', options, async 
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('#share-link')).toBeVisible();
   await expect(page.locator('link[rel=stylesheet][href*=style-]')).toHaveCount(1);
-  page.problems = page.problems.filter((problem) => !/ERR_FAILED|request failed/.test(problem));
+  page.expectedProblems = /ERR_FAILED|request failed/;
 });
 
 for (const size of sizes) {

@@ -243,7 +243,7 @@ loadTest('if the module fails to load, an error replaces the loading message', {
   await page.goto(siteUrl(page));
   await page.getByRole('alert').filter({ hasText: 'Could not load' }).waitFor();
   assert.equal(await page.locator('#first-frame').getByText('Loading the cluster…').isVisible(), false);
-  page.problems = page.problems.filter((problem) => !/ERR_FAILED|request failed/.test(problem));
+  page.expectedProblems = /ERR_FAILED|request failed/;
 });
 
 const background = (page) => page.locator('.page:visible').evaluate((one) => getComputedStyle(one).backgroundColor);

@@ -19,7 +19,7 @@ function visitTest(name, { path = '', sendPage, ...options }, check) {
     const response = await page.goto(host.url + path, { waitUntil: 'commit', timeout: 30_000 });
     expect(response.fromServiceWorker()).toBe(true);
     await check(page, response);
-    page.problems = page.problems.filter((problem) => !/status of [45]/.test(problem));
+    page.expectedProblems = /status of [45]/;
   });
 }
 

@@ -165,7 +165,8 @@ pageTest('a lesson that loads on a later slide keeps the height that the deck gi
   const frames = await openDeck(page, KINDS['cross-origin element'], ['playground&poster', 'playground&poster', 'lesson=leader-crashes']);
   const lesson = page.locator('quorum-cluster[lesson]');
   await advance(frames[2], 2_000);
-  await expect(lesson).toHaveAttribute('data-measured');
+  // The headless shell lays out a hidden frame at a default size. A full Chromium gives it no size, so it has no height to report.
+  if (await frames[2].evaluate(() => innerHeight > 0)) await expect(lesson).toHaveAttribute('data-measured');
   for (const slide of [1, 2, 3]) await turn(page, 'PageDown', slide);
   await expect(lesson).toHaveCSS('height', '680px');
 });

@@ -191,13 +191,15 @@ function actsUntilDrawn(page) {
  * `look`, how the page is looked at in the end (`accessible`); `alone`, whether the test wants a profile that no other test has;
  * `previews`, whether the pages that the test opens later show their previews while they load;
  * `main`, whether it covers a main path, so that `make test` runs it and not only CI;
- * `soak`, whether it takes long or repeats another one, so that only `make soak` runs it.
+ * `soak`, whether it takes long or repeats another one, so that only `make soak` runs it;
+ * `release`, whether it repeats a long walk with another seed or language, so that only `scripts/test release` runs it.
  * The test fails when `body` throws, when the page wrote a warning or an error to the console, and when axe finds
  * something wrong with the page as `body` leaves it, as far as that shows anything new (`accessible(page)` looks in between).
+ * A test that makes requests fail sets `page.expectedProblems` to a pattern, which also covers errors that arrive after `body` has returned.
  */
-export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, previews = false, main = false, soak = false, ...options }, body) {
-  const tier = main ? '@main' : '@ci';
-  test(name, { tag: soak ? '@soak' : tier }, async ({ profiles, parts: left }, info) => {
+export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, previews = false, main = false, soak = false, release = false, ...options }, body) {
+  const [level] = Object.entries({ release, soak, main, ci: true }).find(([, applies]) => applies);
+  test(name, { tag: `@${level}` }, async ({ profiles, parts: left }, info) => {
     const { width, height, theme, parts = left, ...context } = options;
     const shown = { width, height, theme, parts };
     const url = profiles.site.url + address + (paused ? '&play=no' : '');
@@ -212,7 +214,7 @@ export function pageTest(name, { paused = false, address = '?workbench', look = 
     try {
       await body(page);
       if (!page.isClosed()) await look(page);
-      assert.deepEqual(page.problems, [], 'the page complained on its console');
+      assert.deepEqual(page.problems.filter((problem) => !page.expectedProblems?.test(problem)), [], 'the page complained on its console');
     } catch (error) {
       await page.screenshot({ path: info.outputPath('failure.png') }).catch(() => {});
       if (page.problems.length > 0) console.log(`On the console: ${page.problems.join('; ')}`);

@@ -13,7 +13,7 @@ async function heading(page) {
 
 const storedReleases = (page) => page.evaluate(async () => (await caches.keys()).map((name) => name.split(' ').at(-1)));
 const options = { address: '?poster', alone: true, previews: true };
-const ignoreNetworkErrors = (page) => { page.problems = page.problems.filter((problem) => !/ERR_|404|request failed/.test(problem)); };
+const ignoreNetworkErrors = (page) => { page.expectedProblems = /ERR_|404|request failed/; };
 
 pageTest('a reload after an update shows the new lesson text, although the old one is in the HTTP cache', options, async (page) => {
   const host = await pagesHost();
