@@ -19,7 +19,7 @@ setup: ## install the build tools
 test: ## install missing tools, then run the quick test suites
 	@scripts/test
 
-soak: ## run all test suites, including the slow ones (over an hour)
+soak: ## run the suites for a merge: also long random runs, compatibility checks and all browser tests
 	@scripts/test soak
 
 clean: ## delete dist/ and target/, but keep the tools in .tools/

@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The random seeds and the check of the JavaScript exemptions depend on the history.
+          # The check of the JavaScript exemptions depends on the history.
           fetch-depth: 0
       - name: Install the tested Rust version, with which lints are errors
         run: |

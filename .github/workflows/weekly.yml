@@ -1,4 +1,5 @@
-# Runs the suites of `make soak` that .ci/run leaves out, except those that need Debian's packages.
+# Runs the random tests with new seeds, and the suites that .ci/run leaves out, except those that need Debian's packages.
+# A failed job prints the command that repeats it.
 name: Weekly
 on:
   schedule:
@@ -14,8 +15,9 @@ jobs:
         suites:
           - public-api released documentation
           - clippy-wasm wasm puzzles
-          - chaos-soak narrator-soak
+          - native chaos-soak narrator-release
           - browser-soak
+          - browser-release
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
@@ -31,3 +33,15 @@ jobs:
       - run: scripts/test ${{ matrix.suites }}
         env:
           QUORUM_LINTS: deny
+          QUORUM_SEED: ${{ github.run_number }}
+  latest-rust:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - name: Install the latest stable Rust
+        run: |
+          rustup toolchain install stable --profile minimal
+          rustup default stable
+      - name: Build the site for publishing, and test it and the native code
+        run: scripts/test native browser

@@ -70,7 +70,7 @@ export function publicPaths({ root, index }, { withHidden }) {
  */
 function difference(first, second) {
   const only = new Set([...first].filter((path) => !second.has(path)));
-  return [...only].filter((path) => !only.has(path.split('::').slice(0, -1).join('::'))).sort();
+  return [...only].filter((path) => !only.has(path.split('::').slice(0, -1).join('::'))).toSorted();
 }
 
 /**

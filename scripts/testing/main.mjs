@@ -3,6 +3,7 @@
 
 import { commandStage, print, Stage } from '../stages.mjs';
 import { Failure, steps } from '../steps.mjs';
+import { seed } from './seeds.mjs';
 import { isFull, suites } from './suites.mjs';
 
 /** @import { Outcome } from './outcome.mjs' */
@@ -17,10 +18,11 @@ const logs = 'target/test-logs';
  */
 function select(names) {
   if (names.length === 0) return suites.filter(({ isDefault }) => isDefault);
-  if (names.join() === 'soak') return suites;
+  if (names.join() === 'soak') return suites.filter(({ isForRelease }) => !isForRelease);
+  if (names.join() === 'release') return suites;
   const known = suites.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
-  if (unknown) throw new Failure(`There is no suite "${unknown}".`, `Name some of these, or soak for all: ${known.join(', ')}.`);
+  if (unknown) throw new Failure(`There is no suite "${unknown}".`, `Pass soak or release alone, or some of these: ${known.join(', ')}.`);
   const needed = suites.filter(({ name }) => names.includes(name)).map(({ needs }) => needs);
   return suites.filter(({ name }) => names.includes(name) || needed.includes(name));
 }
@@ -49,6 +51,8 @@ function printSummary() {
     failed += outcome.failed;
     if (outcome.failed > 0) print(`\n── ${name} failed. The whole output is in ${logs}/${name}.log\n\n${outcome.details}`);
   }
+  const failedSuites = [...outcomes].filter(([, outcome]) => outcome.failed > 0).map(([name]) => name);
+  if (seed > 0 && failed > 0) print(`\nTo repeat this with the same seeds, run on this commit: QUORUM_SEED=${seed} scripts/test ${failedSuites.join(' ')}`);
   if (!isFull) print('\nThis was a quick run. .ci/run adds clippy, the doctests and the slow tests.');
   print(`\n${passed} passed, ${failed} failed in ${Math.round(process.uptime())} s`);
   if (failed > 0) process.exitCode = 1;

@@ -8,6 +8,7 @@ import { hasRustWarnings } from '../stages.mjs';
 import { lintJavaScript, typeCheckJavaScript } from './javascript.mjs';
 import { formatTestCount, ofCargo, ofCheck, ofLint, ofNodeTest, ofPlaywright } from './outcome.mjs';
 import { checkPublicApi } from './public-api.mjs';
+import { firstNarratorSeed, seedEnv } from './seeds.mjs';
 
 /** @import { Stage } from '../stages.mjs' */
 /** @import { Outcome } from './outcome.mjs' */
@@ -17,6 +18,7 @@ import { checkPublicApi } from './public-api.mjs';
  * @property {string} name
  * @property {'first' | 'rust' | 'web' | 'last'} lane The suites of a lane run in order. `rust` and `web` run concurrently.
  * @property {boolean} [isDefault] Whether `make test` runs it.
+ * @property {boolean} [isForRelease] Whether `make soak` leaves it to `scripts/test release`.
  * @property {string} [needs] An earlier suite that builds what this one uses.
  * @property {(stage: Stage) => Promise<Outcome>} run
  */
@@ -37,6 +39,7 @@ const hasClippy = spawnSync('clippy-driver', ['--version']).status === 0;
 
 /** The environment of all native builds, so that they share their artifacts. */
 const env = {
+  ...seedEnv,
   // Incremental compilation is slower here.
   CARGO_INCREMENTAL: '0',
   // A panic names its line without debug info too.
@@ -74,11 +77,17 @@ const check = (...command) => async (stage) => ofCheck(await stage.run(command, 
 const rustTests = (...command) => async (stage) => ofCargo(await stage.run(command, { env, progress: countTests(/^test .* \.\.\. /) }));
 
 /**
+ * Returns a suite that checks the narrator in so many random runs. In `native` it keeps its seeds, which reach every kind of claim in few runs.
+ * @param {number} runs
+ */
+const narratorRuns = (runs) => rustTests('env', `QUORUM_NARRATOR_RUNS=${runs}`, `QUORUM_NARRATOR_SEED=${firstNarratorSeed}`, 'cargo', 'test', '--tests', 'oracle_accepts');
+
+/**
  * @param {string[]} filter
  * @returns {Suite['run']}
  */
 const browserTests = (...filter) => async (stage) => ofPlaywright(
-  await stage.run(['playwright', 'test', '--config', 'tests/browser', ...filter], { progress: countTests(/^ +(✓|✘|ok|x) +\d+ /) }),
+  await stage.run(['playwright', 'test', '--config', 'tests/browser', ...filter], { env: seedEnv, progress: countTests(/^ +(✓|✘|ok|x) +\d+ /) }),
 );
 
 /**
@@ -115,6 +124,20 @@ export const suites = [
   { name: 'doc-tests', lane: 'rust', isDefault: isFull, needs: 'compile', run: rustTests('cargo', 'test', '--doc') },
   { name: 'chaos', lane: 'rust', isDefault: isFull, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
+  { name: 'narrator-soak', lane: 'rust', needs: 'compile', run: narratorRuns(300) },
+  { name: 'documentation', lane: 'rust', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
+  // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
+  { name: 'clippy-wasm', lane: 'rust', run: rustLints(['scripts/cargo-wasm', 'check', '--no-default-features', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
+  { name: 'wasm', lane: 'rust', run: rustTests('scripts/cargo-wasm', 'test', '--no-default-features', '--test', 'wasm', runner('scripts/run-wasm.mjs')) },
+  { name: 'released', lane: 'rust', needs: 'compile', run: check('scripts/released') },
+  {
+    name: 'public-api', lane: 'rust',
+    // cargo-semver-checks cannot read the rustdoc JSON of a compiler that is newer than itself.
+    run: async (stage) => (isTestedRust ? ofCheck(await checkPublicApi(stage)) : skipped(`skipped: needs Rust ${testedRust}`)),
+  },
+  // Searches for a solution that is shorter than the puzzle's own.
+  { name: 'puzzles', lane: 'rust', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--quiet', '--search', '2000', 'lessons') },
+  { name: 'narrator-release', lane: 'rust', isForRelease: true, needs: 'compile', run: narratorRuns(2_000) },
 
   {
     name: 'format', lane: 'web', isDefault: true,
@@ -130,32 +153,19 @@ export const suites = [
     },
   },
   { name: 'page', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await stage.run(['scripts/build', ...isFull ? [] : ['--local']])) },
-  { name: 'browser', lane: 'web', isDefault: true, needs: 'page', run: browserTests('--grep-invert', '@ci|@soak') },
-  // It uses one core, so it runs beside the chaos runs.
-  { name: 'narrator-soak', lane: 'web', run: check('env', 'QUORUM_NARRATOR_RUNS=2000', 'cargo', 'test', '--tests', 'oracle_accepts') },
+  { name: 'browser', lane: 'web', isDefault: true, needs: 'page', run: browserTests('--grep-invert', '@ci|@soak|@release') },
+  { name: 'browser-ci', lane: 'web', needs: 'page', run: browserTests('--grep', '@ci') },
+  { name: 'browser-soak', lane: 'web', needs: 'page', run: browserTests('--grep', '@soak') },
+  { name: 'browser-release', lane: 'web', isForRelease: true, needs: 'page', run: browserTests('--grep', '@release') },
 
-  { name: 'browser-ci', lane: 'last', needs: 'page', run: browserTests('--grep', '@ci') },
-  { name: 'browser-soak', lane: 'last', needs: 'page', run: browserTests('--grep', '@soak') },
-  { name: 'documentation', lane: 'last', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
-  // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
-  { name: 'clippy-wasm', lane: 'last', run: rustLints(['scripts/cargo-wasm', 'check', '--no-default-features', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed']) },
-  { name: 'wasm', lane: 'last', run: rustTests('scripts/cargo-wasm', 'test', '--no-default-features', '--test', 'wasm', runner('scripts/run-wasm.mjs')) },
-  { name: 'released', lane: 'last', needs: 'compile', run: check('scripts/released') },
+  { name: 'real-etcd', lane: 'last', isForRelease: true, run: check('scripts/real-etcd') },
   {
-    name: 'public-api', lane: 'last',
-    // cargo-semver-checks cannot read the rustdoc JSON of a compiler that is newer than itself.
-    run: async (stage) => (isTestedRust ? ofCheck(await checkPublicApi(stage)) : skipped(`skipped: needs Rust ${testedRust}`)),
-  },
-  // Searches for a solution that is shorter than the puzzle's own.
-  { name: 'puzzles', lane: 'last', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--quiet', '--search', '2000', 'lessons') },
-  { name: 'real-etcd', lane: 'last', run: check('scripts/real-etcd') },
-  {
-    name: 'other-browsers', lane: 'last', needs: 'page',
+    name: 'other-browsers', lane: 'last', isForRelease: true, needs: 'page',
     run: check('sh', '-ec', `scripts/install/other-browsers; scripts/install/node-tools binaryen
       node tests/other-browsers/webkit-stack-bug.mjs; node tests/other-browsers/main.mjs`),
   },
   {
-    name: 'readme', lane: 'last',
+    name: 'readme', lane: 'last', isForRelease: true,
     run: async (stage) => ofNodeTest(await stage.run(['node', '--test-reporter=spec', 'tests/readme/commands.test.mjs'], { env })),
   },
 ];

@@ -55,7 +55,7 @@ class Model {
 
 const firstSeed = Number(process.env.QUORUM_HISTORY_SEED ?? 1);
 for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
-  const options = { address: '?poster', width: 1280, height: 720, soak: seed > firstSeed };
+  const options = { address: '?poster', width: 1280, height: 720, release: seed > firstSeed };
   pageTest(`the screen matches the URL and the five latest runs reopen, seed ${seed}`, options, async (page) => {
     test.setTimeout(600_000);
     let draws = 0;

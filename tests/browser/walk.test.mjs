@@ -170,8 +170,8 @@ const some = ['keys', 'majority-commit', 'leader-crashes'];
 
 for (const [number, { code, tag: locale }] of languages.entries()) {
   for (const lesson of course) {
-    const soak = number !== course.indexOf(lesson) % 2 || !some.includes(lesson);
-    pageTest(`what the words speak of can be seen in any window: ${lesson} in ${code}`, { soak, address: '?lesson=keys', locale }, async (page) => {
+    const [soak, release] = [!some.includes(lesson), number !== course.indexOf(lesson) % 2];
+    pageTest(`what the words speak of can be seen in any window: ${lesson} in ${code}`, { soak, release, address: '?lesson=keys', locale }, async (page) => {
       await page.addInitScript(() => {
         window.passed = 0;
         const now = performance.now.bind(performance);

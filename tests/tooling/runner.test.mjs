@@ -103,7 +103,34 @@ test('every suite runs in a workflow, unless it needs Debian', () => {
   const weekly = readFileSync(path.join(root, '.github/workflows/weekly.yml'), 'utf8').match(/(?<=^ {10}- ).+/gm).flatMap((line) => line.split(' '));
   const list = "import('./scripts/testing/suites.mjs').then(({ suites }) => console.log(suites.filter((one) => !one.isDefault).map((one) => one.name).join()))";
   const others = execFileSync(process.execPath, ['-e', list], { cwd: root, env: { QUORUM_TESTS: 'full' }, encoding: 'utf8' }).trim().split(',');
-  assert.deepEqual(others.toSorted(), ['browser-ci', ...weekly, 'real-etcd', 'other-browsers', 'readme'].toSorted());
+  // `native` runs again with new seeds, and `narrator-release` includes the runs of `narrator-soak`.
+  assert.deepEqual([...others, 'native'].toSorted(), ['browser-ci', ...weekly, 'narrator-soak', 'real-etcd', 'other-browsers', 'readme'].toSorted());
+});
+
+test('the soak runs every suite except those for a release', (t) => {
+  const { folder, run } = sandbox(t);
+  write(folder, 'scripts/setup', '#!/bin/sh\n');
+  write(folder, 'scripts/testing/table.mjs', readFileSync(path.join(root, 'scripts/testing/suites.mjs')));
+  write(folder, 'scripts/testing/suites.mjs', `import { suites as table } from './table.mjs';
+    export const isFull = true, suites = table.map((suite) => ({ ...suite, run: () => ({ passed: 1, failed: 0 }) }));`);
+  const [soak, release] = ['soak', 'release'].map((level) => run(['scripts/test', level]).output.match(/(?<=^ {2}ok {2})\S+/gm));
+  assert.deepEqual(release.filter((name) => !soak.includes(name)).toSorted(), ['browser-release', 'narrator-release', 'other-browsers', 'readme', 'real-etcd']);
+  assert.equal(release.length, soak.length + 5);
+});
+
+test('seeds are fixed unless QUORUM_SEED is set, and then a failure says how to repeat it', (t) => {
+  const cargo = 'case "$*" in *--no-run*) exit ;; esac; echo "proptest $PROPTEST_RNG_SEED narrator $QUORUM_NARRATOR_SEED"; exit 1';
+  const { folder, run } = sandbox(t, { cargo, playwright: 'echo "walks $QUORUM_WALK $QUORUM_HISTORY_SEED"; exit 1' });
+  for (const name of ['setup', 'build']) write(folder, `scripts/${name}`, '#!/bin/sh\n');
+  write(folder, 'target/debug/quorum-headless', '#!/bin/sh\necho "$@"\n');
+  const [fixed, fresh] = [undefined, '7'].map((QUORUM_SEED) => {
+    const suites = ['chaos', 'narrator-soak', 'browser-soak'];
+    return run(['scripts/test', ...suites], { QUORUM_SEED }).output + suites.map((name) => readFileSync(`${folder}/target/test-logs/${name}.log`, 'utf8')).join('');
+  });
+  assert.match(fixed, /--seeds 0\.\.1000 [^]*proptest 1 narrator 0\nwalks 1 1\n/);
+  assert.match(fresh, /--seeds 70000\.\.71000 [^]*proptest 8 narrator 70000\nwalks 8 70001\n/);
+  assert.match(fresh, /QUORUM_SEED=7 scripts\/test( narrator-soak| browser-soak){2}\n/);
+  assert.match(run(['scripts/test'], { QUORUM_SEED: 'new' }).output, /Set it to a number/);
 });
 
 test('an unknown suite is an error that lists the known ones', (t) => {
