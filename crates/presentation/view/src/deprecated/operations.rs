@@ -1,6 +1,5 @@
 //! Deprecated items of [`crate::inspector::operations`].
 
-#[doc(hidden)]
 pub use super::slowest::{Cause, Slow, slowest};
 
 use crate::inspector::operations::{
