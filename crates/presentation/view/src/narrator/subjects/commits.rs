@@ -226,9 +226,14 @@ impl<'a> Facts<'a> {
         let entry = leader
             .entry(leader.commit_index())
             .filter(|it| it.term == leader.term())?;
-        self.recent_writes()
+        let (write, _) = self
+            .recent_writes()
             .find(|(write, _)| Some(write.id) == EntryId::new(entry).write)?;
+        let (_, committed) = find_commit(self.session, entry.index)?;
+        let gave_up_since = self.gave_up(write).is_some()
+            && matches!(write.returned, Some((at, _)) if at > committed);
         self.commit(&meter_for_write(self.session, leader, entry, ""))
+            .filter(|_| !gave_up_since)
     }
 
     pub fn commit_shown_until(&self) -> Option<SimTime> {

@@ -587,3 +587,19 @@ fn first_commit_is_reported_as_long_as_later_ones_but_the_playground_starts_idle
         assert!(narrate(&crate::playground::new_cluster(members)).is_steady);
     }
 }
+
+#[test]
+fn timeout_replaces_the_sentence_about_an_earlier_commit() {
+    let run = CheckedRun::from_script(&format!(
+        "start 3 members {MANUAL} client-timeout 400ms client-retries off
+        time-out infra1
+        wait 100ms
+        put name joe via infra2
+        wait until log has put name joe at infra1
+        crash infra2
+        wait until answer fails and value name = joe at running within 2s
+        wait 50ms"
+    ));
+    let sentence = run.sentence();
+    assert!(sentence.contains("gives up on joe"), "{sentence}");
+}
