@@ -4,7 +4,6 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 
 import { bundled, hash, pack, policy, styled, writeInto } from './bundle.mjs';
 import { fontUrls, linkFonts, writeFonts } from './fonts.mjs';
-import { simplifyImportNames } from './import-names.mjs';
 import { inOneFile } from './one-file.mjs';
 import { makePackage } from './package.mjs';
 import { loadPrerenderer, readContent } from './prerender.mjs';
@@ -16,12 +15,10 @@ import { describePage, writePages } from './site/pages.mjs';
 
 const LOCAL_BROTLI_QUALITY = 5;
 
-/** @typedef {Awaited<ReturnType<typeof writeProgram>>} Program */
-
 /**
  * Inlines the style sheets and the scripts of index.html.
  * @param {string} source
- * @param {{ program: Program, languages: string[] }} options
+ * @param {{ program: Manifest, languages: string[] }} options
  * @returns {Promise<string>}
  */
 async function inlineAssets(source, { program, languages }) {
@@ -59,22 +56,21 @@ async function copyFiles(into) {
  * @param {string} folder Contains index.html and the output of wasm-bindgen, and nothing else.
  * @param {boolean} isRelease Whether to compress the files, and to add the single file and the Content Security Policy.
  * @param {boolean} [isPublished] Whether to use Brotli's best quality, which takes half a minute.
- * @returns {Promise<Program>}
  */
 export async function assemble(folder, isRelease, isPublished = isRelease) {
   const site = address(process.env.SITE);
   const [template, content] = [await readFile(`${folder}/index.html`, 'utf8'), await readContent()];
   const [title, description, icon] = [/<title>Quorum: (.+?)<\/title>/, /<meta name="description" content="([^"]+)"[^>]*>/, /<link rel="icon"[^>]*>/]
     .map((tag) => /** @type {RegExpExecArray} */ (tag.exec(template)));
-  if (isRelease) await simplifyImportNames(folder);
   const prerender = await loadPrerenderer(folder);
-  const program = await writeProgram(folder, isRelease);
+  const program = await writeProgram(folder);
   const assets = await writeAssets(folder);
   const hashed = [...new Set(Object.values(assets.kinds).map(({ script }) => script)), ...addressesOf(program)];
   /** @type {(paths: string[], quality?: number) => Promise<unknown>} */
   const compress = (paths, quality) => Promise.all(isRelease ? paths.map((path) => pack(`${folder}/${path}`, isPublished ? quality : LOCAL_BROTLI_QUALITY)) : []);
   // Other threads compress while this one prerenders.
-  const [, { home, homePicture, pages, previews }] = await Promise.all([compress(hashed), prerender(template, content)]);
+  const [, { home, homePicture, pages, previews, preloads }] = await Promise.all([compress(hashed), prerender(template, content)]);
+  program.preloads = preloads;
   const lessons = Object.keys(content).filter((path) => path.endsWith('.md'));
   for (const file of lessons) await publish(file, folder);
   for (const [path, text] of Object.entries(previews)) await writeInto(folder, path, text);
@@ -101,5 +97,4 @@ export async function assemble(folder, isRelease, isPublished = isRelease) {
   const html = pages.map(({ path }) => path.replace(/\/$/, '/index.html'));
   // Brotli's best quality would take seconds for the previews, and save 400 bytes of each.
   await Promise.all([compress(['index.html', ...html]), compress(Object.keys(previews), 9)]);
-  return program;
 }

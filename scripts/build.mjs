@@ -4,7 +4,7 @@
 //   --local  optimises and compresses less, since the download size does not matter on localhost
 //   --dev    compiles an edit in seconds, but the program is large and slow, and has no chunks
 
-import { cp, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, rename, rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 
 import { assemble } from './assemble.mjs';
@@ -32,8 +32,8 @@ const log = (name) => `target/build-logs/${name}.log`;
 
 async function compile() {
   await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
-  // The relocations tell scripts/bindgen what each function reaches.
-  const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
+  // The relocations tell scripts/bindgen what each function reaches, and wasm-bindgen and wasm-opt read the target's features.
+  const kind = isRelease ? ['split', '--', '-C', 'link-args=--emit-relocs --keep-section=target_features'] : ['browser'];
   const cargo = ['scripts/cargo-wasm', 'rustc', '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
   await commandStage('Compile the app', log('app'), cargo, { env });
 }
@@ -47,44 +47,19 @@ async function installTools() {
   await commandStage('Compile wasm-bindgen', log('bindgen'), cargo, { env });
 }
 
-/** Lists what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
-async function weigh({ files, chunks, script, style, playgroundStyle }) {
-  const kB = async (addresses) => {
-    const sizes = await Promise.all(addresses.map(async (address) => (await stat(`dist/${address}.br`)).size));
-    return String(Math.ceil(sizes.reduce((sum, size) => sum + size) / 1_000)).padStart(6);
-  };
-  const of = (...names) => [...new Set(names.flatMap((name) => chunks[name]))].map((name) => files[name].address);
-  const core = ['index.html', style, script, files.program.address];
-  const afterLesson = (name) => of(name).filter((address) => !of('lesson').includes(address));
-  let table = '';
-  for (const [addresses, what] of [
-    [[...core.with(1, playgroundStyle), ...of('playground')], 'the playground'],
-    [[style, ...of('explore').filter((address) => !of('playground').includes(address))], 'more with its cards and experiments'],
-    [[...core, ...of('lesson')], 'a lesson, without its text'],
-    [afterLesson('translations'), 'more in another language'],
-    [afterLesson('console'), 'more with the console'],
-    [of('jq').filter((address) => !of('lesson', 'console').includes(address)), 'more with jq'],
-    [[...core, ...of('editor')], 'Edit logs'],
-    [[...core, ...of('lesson', 'workbench')], 'the workbench'],
-    [[...core, ...of('lesson', 'workbench', 'incident')], 'the logs of a real cluster'],
-  ]) table += `${await kB(addresses)} kB  ${what}\n`;
-  return table;
-}
-
 async function generateBindings() {
   await rm(program, { recursive: true, force: true });
   await commandStage('Generate the bindings', log('bindings'), [bindgen, wasm, program, ...isRelease ? ['--split'] : []]);
 }
 
 async function assembleDist() {
-  const assembling = new Stage('Assemble dist/', log('sizes'));
+  const assembling = new Stage('Assemble dist/', log('assemble'));
   await rm('dist.new', { recursive: true, force: true });
   await cp(modules, 'dist.new', { recursive: true });
   await cp('index.html', 'dist.new/index.html');
-  const written = await assemble('dist.new', isRelease, isPublished);
+  await assemble('dist.new', isRelease, isPublished);
   await rm('dist', { recursive: true, force: true });
   await rename('dist.new', 'dist');
-  if (isPublished) await writeFile(assembling.log, await weigh(written));
   assembling.end('ok', isPublished ? '' : 'for local use: `make build` makes it smaller for publishing');
 }
 

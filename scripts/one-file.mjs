@@ -4,16 +4,16 @@ import { readFile } from 'node:fs/promises';
 
 import { fontUrls, fonts } from './fonts.mjs';
 
-const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', woff2: 'font/woff2' };
+const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/gzip', woff2: 'font/woff2' };
 
 /** The page with all that it loads inside: it works from a disk, too. `folder` has the files of the program. */
 export async function inOneFile(page, program, lessons, folder) {
   const within = (text, contents) => Object.entries(contents).reduce((all, [address, content]) => all.replaceAll(address, () => content), text);
   const asData = (address, content) => `data:${kinds[address.split('.').pop()]};base64,${Buffer.from(content).toString('base64')}`;
   const inline = async (address) => [address, asData(address, await readFile(`${folder}/${address}`))];
-  const wasm = await Promise.all(Object.values(program.files).map(({ address }) => inline(address)));
+  const wasm = await Promise.all(Object.values(program.files).map(async ({ address }) => [address, asData(address, await readFile(`${folder}/${address}.gz`))]));
   const [, style] = await inline(program.style);
-  const script = within(await readFile(`${folder}/${program.script}`, 'utf8'), Object.fromEntries(wasm));
+  const script = await readFile(`${folder}/${program.script}`, 'utf8');
   const text = async (file) => `<script type="text/plain" data-src="${file}">${await readFile(file, 'utf8')}</script>`;
   const texts = await Promise.all(lessons.map(text));
   const fontData = Object.fromEntries(await Promise.all(fontUrls().map(inline)));
@@ -23,7 +23,7 @@ export async function inOneFile(page, program, lessons, folder) {
   const alone = page.replace(/<(\w+)\b[^<>]*\sdata-page\b[^<>]*>[^]*?<\/\1>/g, '').replace(/href="lessons\/([^"/]+)\/"/g, 'href="?lesson=$1"');
   // A page that was opened as a file cannot start workers, contains its program, and nobody adds it to a home screen.
   const whole = alone.replace(/<link rel="(worker|program|apple-touch-icon)"[^>]*>/g, '').replace('</head>', () => `${texts.join('')}</head>`);
-  // Without a name, every frame of a stack trace has a copy of the script's data URL, which contains the whole program.
+  // Without a name, every frame of a stack trace has a copy of the script's data URL.
   const named = `${script}\n//# sourceURL=quorum.js`;
-  return within(whole, { [program.script]: asData(program.script, named), [program.style]: style, ...fontData });
+  return within(whole, { [program.script]: asData(program.script, named), [program.style]: style, ...fontData, ...Object.fromEntries(wasm) });
 }

@@ -15,7 +15,7 @@
 // FOLDER has another build of the page, whose start is measured in turn with that of dist/ (start-speed.mjs).
 //
 // `playground` measures the figures of docs/performance.md instead: the load times, and the playground's response times and frame
-// rate (playground-speed.mjs). Only the playground and a lesson are then compared with FOLDER.
+// rate (playground-speed.mjs). Only the playground, a lesson and the workbench are then compared with FOLDER.
 // QUORUM_TURNS=1 measures each of these once, to check that the script works.
 
 import { embed, hide, launch, open, underWrites } from './browser.mjs';

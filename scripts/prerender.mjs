@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 
 import { hash, writeInto } from './bundle.mjs';
-import { bundleWithModule } from './program.mjs';
+import { bundleWithModule, chunksIn } from './program.mjs';
 import { Failure } from './steps.mjs';
 
 const CACHE = 'target/prerendered.txt';
@@ -28,6 +28,7 @@ const CACHE = 'target/prerendered.txt';
  * @property {string} homePicture
  * @property {StaticPage[]} pages
  * @property {Record<string, string>} previews File contents by their paths in the site.
+ * @property {Manifest['preloads']} preloads
  */
 
 /**
@@ -68,7 +69,8 @@ async function runModule(script, binaries, input) {
  * @returns {Promise<(template: string, files: Record<string, string>) => Promise<Prerendered>>}
  */
 export async function loadPrerenderer(folder) {
-  const contents = "export { default as start, prerender } from 'quorum-page'; export { modules } from './start/modules.js';";
+  const contents = `export { default as start, prerender } from 'quorum-page'; import { manifest, modules } from './start/modules.js';
+    export { modules }; manifest.chunks = ${JSON.stringify(await chunksIn(folder))};`;
   const script = await bundleWithModule(folder, { stdin: { contents, resolveDir: '.' }, format: 'esm' });
   const names = (await readdir(folder)).filter((name) => name.endsWith('.wasm')).toSorted();
   const binaries = new Map(names.map((name) => [name.slice(0, -'.wasm'.length), readFileSync(`${folder}/${name}`)]));

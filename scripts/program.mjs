@@ -4,67 +4,41 @@ import { existsSync } from 'node:fs';
 import { readFile, readdir, rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 
+import { chunksFor, filesOf } from '../start/chunks.js';
 import { bundled, styled, writeHashed } from './bundle.mjs';
 
-/** The program without the names of its functions, a tenth of what is sent: they are the custom section `name`. */
-function withoutNames(program) {
-  const parts = [program.subarray(0, 8)];
-  for (let at = 8, end; at < program.length; at = end) {
-    let [size, digit, from] = [0, 0, at + 1];
-    do size += (program[from] & 127) << (7 * digit++); while (program[from++] & 128);
-    end = from + size;
-    const isNames = program[at] === 0 && program.toString('latin1', from, from + 5) === '\x04name';
-    if (!isNames) parts.push(program.subarray(at, end));
-  }
-  return Buffer.concat(parts);
-}
-
 /** The names of the files of each chunk, as scripts/bindgen has listed them. A program in one piece has none. */
-async function chunksIn(from) {
+export async function chunksIn(from) {
   if (!existsSync(`${from}/chunks.txt`)) return {};
   const lines = (await readFile(`${from}/chunks.txt`, 'utf8')).split('\n').map((line) => line.split(' '));
   return Object.fromEntries(lines.map(([name, ...files]) => [name, files]));
 }
 
-/**
- * The loader that wasm-split writes fetches each file by a fixed name. This plugin of esbuild has it ask start/modules.js
- * instead, which knows the addresses, and has the modules of a worker.
- */
-const throughModules = {
-  name: 'chunks',
-  setup: (build) => build.onLoad({ filter: /__wasm_split\.js$/ }, async ({ path }) => {
-    const loader = (await readFile(path, 'utf8'))
-      .replace(/fetch\(new URL\("\.\/(\w+)\.wasm", import\.meta\.url\)\)/g, 'compiled("$1")')
-      .replaceAll('WebAssembly.instantiateStreaming(src,', 'WebAssembly.instantiate(await src,')
-      // The browser itself logs a request that has failed. One that ends because the page is left is no error.
-      .replace('console.error(e);', 'if (!(e instanceof TypeError)) console.error(e);');
-    if (/fetch\(|Streaming/.test(loader)) throw new Error('wasm-split writes another loader now: adapt scripts/program.mjs.');
-    return { contents: `import { compiled } from ${JSON.stringify(resolve('start/modules.js'))};${loader}` };
-  }),
-};
-
-/** Bundles a script that imports `quorum-page`, the bindings that wasm-bindgen has written into `folder`. */
-export const bundleWithModule = (folder, options) => bundled({ alias: { 'quorum-page': resolve(folder, 'quorum-page.js') }, plugins: [throughModules], ...options });
+/** @type {(folder: string, options: object) => Promise<string>} Bundles a script that imports `quorum-page`, the bindings in `folder`. */
+export async function bundleWithModule(folder, options) {
+  // wasm-split's own loader fetches fixed file names, so it can't serve hashed URLs, workers or quorum.html.
+  const contents = `import { initSync } from 'quorum-page'; import { chunkLoader } from './start/modules.js';
+    ${Object.keys(await chunksIn(folder)).map((name) => `export const __wasm_split_load_${name} = chunkLoader('${name}', initSync);`).join('')}`;
+  const setup = (build) => build.onLoad({ filter: /__wasm_split\.js$/ }, () => ({ contents, resolveDir: resolve() }));
+  return bundled({ alias: { 'quorum-page': resolve(folder, 'quorum-page.js') }, plugins: [{ name: 'chunks', setup }], ...options });
+}
 
 /**
- * Replaces the output of wasm-bindgen in `folder` by the files that browsers load. Returns what start/ knows as PROGRAM: the
- * addresses of `script`, `worker`, `style` and `playgroundStyle`; the `files` of WebAssembly by their names, with `address` and `bytes`; and the files
- * of the `chunks`.
+ * Replaces the output of wasm-bindgen in `folder` by the files that browsers load. The caller fills in `preloads`.
+ * @type {(folder: string) => Promise<Manifest>}
  */
-export async function writeProgram(folder, isRelease) {
+export async function writeProgram(folder) {
   const generated = (await readdir(folder)).filter((name) => name !== 'index.html');
   // Only the build runs the prerenderer.
   const { prerender: _, ...chunks } = await chunksIn(folder);
-  const program = { files: {}, chunks, style: '', playgroundStyle: '', script: '', worker: '' };
+  const program = { files: {}, chunks, preloads: [], style: '', script: '', worker: '' };
   for (const name of new Set(['program', ...Object.values(chunks).flat()])) {
-    const compiled = await readFile(`${folder}/${name === 'program' ? 'quorum-page_bg' : name}.wasm`);
-    const wasm = isRelease ? withoutNames(compiled) : compiled;
+    const wasm = await readFile(`${folder}/${name === 'program' ? 'quorum-page_bg' : name}.wasm`);
     // What two chunks have in common is a file of its own.
     const address = await writeHashed(folder, name.replace(/^split_/, '').replace(/^chunk_.*/, 'shared'), 'wasm', wasm);
     program.files[name] = { address, bytes: wasm.length };
   }
   program.style = await writeHashed(folder, 'style', 'css', styled(await bundled({ entryPoints: ['styles/index.css'] })));
-  program.playgroundStyle = await writeHashed(folder, 'playground', 'css', styled(await bundled({ entryPoints: ['styles/playground/index.css'] })));
   for (const [name, format] of [['script', 'esm'], ['worker', 'iife']]) {
     const options = { entryPoints: [`start/${name === 'script' ? 'program' : name}.js`], format, define: { PROGRAM: JSON.stringify(program) } };
     program[name] = await writeHashed(folder, name, 'js', await bundleWithModule(folder, options));
@@ -75,11 +49,11 @@ export async function writeProgram(folder, isRelease) {
 }
 
 /** The files without which a lesson in this language cannot start: the address of each, and what it is loaded as. */
-export const ofLesson = ({ files, chunks, script, style }, language) => [
-  ...[...new Set(['program', ...chunks.lesson ?? [], ...(language !== 'en' && chunks.translations) || []])].map((name) => [files[name].address, 'fetch']),
-  [script, 'script'],
-  [style, 'style'],
+export const ofLesson = (program, language) => [
+  ...filesOf(program, chunksFor(program, { route: 'lesson', language })).map((name) => [program.files[name].address, 'fetch']),
+  [program.script, 'script'],
+  [program.style, 'style'],
 ];
 
 /** The addresses of all files of the program. */
-export const addressesOf = ({ files, script, worker, style, playgroundStyle }) => [...Object.values(files).map(({ address }) => address), script, worker, style, playgroundStyle];
+export const addressesOf = ({ files, script, worker, style }) => [...Object.values(files).map(({ address }) => address), script, worker, style];

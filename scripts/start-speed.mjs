@@ -67,7 +67,7 @@ const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.le
 
 /**
  * Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with.
- * `isBrief` skips the workbench without a network, and compares only the English pages on slow 4G.
+ * `isBrief` skips the workbench without a network, and compares only the English pages on a network.
  */
 export async function measureStart(browser, url, other, print, isBrief = false) {
   const before = other && await serve(other);
@@ -90,7 +90,7 @@ export async function measureStart(browser, url, other, print, isBrief = false) 
   ];
   for (const [name, address, ...how] of visits) {
     const [own, others] = [[], []];
-    const compares = before && !address.startsWith(gzipOnly.url) && (!isBrief || /^(the playground|a lesson|the workbench) on slow/.test(name));
+    const compares = before && !address.startsWith(gzipOnly.url) && (!isBrief || /^(the playground|a lesson|the workbench) on /.test(name));
     for (let turn = 0; turn < TURNS; turn++) {
       own.push(await visit(browser, new URL(address, url).href, ...how));
       if (compares) others.push(await visit(browser, new URL(address, before.url).href, ...how));

@@ -1,23 +1,16 @@
-// Which chunks of the program a page begins with. They are loaded beside the first one. The program asks for the others
-// later: see src/ui/pages/chunk_loading.rs. PROGRAM has the files of each chunk: scripts/program.mjs fills it in.
+// Selects the Wasm chunks that load beside the first module. The app requests the others: see src/ui/pages/chunk_loading.rs.
 
-/** What the workbench needs. */
-export const tools = ['lesson', 'workbench'];
-
-/** The names of the chunks for the route, which start/head.js has put on the root element. */
-export function firstChunks() {
-  const wishes = new URLSearchParams(location.search);
-  const { playground, opens } = document.documentElement.dataset;
-  const shown = wishes.get('show');
-  const showsLogs = wishes.get('view') === 'logs';
-  let names = { incident: [...tools, 'incident'], proofs: ['teacher'], lesson: ['lesson'], 'log-editor': ['editor'] }[opens] ?? tools;
-  if (playground) names = wishes.has('experiment') || showsLogs ? ['playground', 'explore'] : ['playground'];
-  else if (opens === 'embedded') names = ['controls', shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
-  // This lesson uses `start logs`. Other such lessons request the chunk once their text has arrived.
-  if (wishes.get('lesson') === 'reading-logs') names = [...names, 'editor', 'logs'];
-  else if (showsLogs) names = [...names, 'logs'];
-  return document.documentElement.lang === 'en' ? names : [...names, 'translations'];
+/**
+ * Returns the names of the chunks that a page starts with.
+ * @param {Manifest} manifest
+ * @param {{ route: string, language: string, search?: string }} page
+ * @returns {string[]}
+ */
+export function chunksFor({ preloads }, { route, language, search }) {
+  const parameters = [...new URLSearchParams(search)].flatMap(([name, value]) => value.split(/[, ]/).map((word) => `${name}=${word}`).concat(name));
+  const conditions = new Set([`route:${route}`, `language:${language}`, ...parameters]);
+  return preloads.filter(([condition]) => conditions.has(condition)).map(([, chunk]) => chunk);
 }
 
-/** The names of the files of these chunks, after that of the first one. A program in one piece has no others. */
-export const filesOf = (chunks) => [...new Set(['program', ...chunks.flatMap((name) => PROGRAM.chunks[name] ?? [])])];
+/** @type {(manifest: Manifest, names: string[]) => string[]} Lists the first module and the files of these chunks. An unsplit build has no chunks. */
+export const filesOf = ({ chunks }, names) => [...new Set(['program', ...names.flatMap((name) => chunks[name] ?? [])])];

@@ -1,7 +1,7 @@
 // The script of index.html: makes the home page work, and loads the Wasm module. PROGRAM has the
 // addresses of its files: scripts/program.mjs fills it in.
 
-import { filesOf, firstChunks } from './chunks.js';
+import { chunksFor, filesOf } from './chunks.js';
 import { handleStaticButtons } from './early-press.js';
 import { failed } from './failed.js';
 import { fitFirstFrame } from './first-frame.js';
@@ -21,11 +21,11 @@ const site = location.href.split(/[?#]/)[0].replace(/[^/]*$/, '');
 nameFiles(site);
 keepVisitSettings(site);
 
-const { script, style, playgroundStyle } = PROGRAM;
+const { script, style } = PROGRAM;
 /** `home`, `alone`, or undefined for any other page: see start/head.js. */
-const { playground } = document.documentElement.dataset;
-const files = (chunks) => filesOf(chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
-const needed = (chunks) => [[script, 'script'], ...files(chunks)];
+const { playground, opens: route = 'home' } = document.documentElement.dataset;
+const firstChunks = () => chunksFor(PROGRAM, { route, language: document.documentElement.lang, search: location.search });
+const files = (chunks) => filesOf(PROGRAM, chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
 
 /**
  * Tells the browser to load files of the program. `rel`: at once (`preload`), or when it is idle (`prefetch`). Returns the
@@ -39,22 +39,11 @@ function load(rel, ...wanted) {
   ));
 }
 
-/** Adds a style sheet to those in index.html. Like `fetch`, it rejects with a TypeError. */
-const addSheet = (href) => new Promise((done, failed) => {
-  const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href, crossOrigin: 'anonymous' });
-  link.onload = done;
-  link.onerror = () => {
-    link.remove();
-    failed(new TypeError(href));
-  };
-  document.head.append(link);
-});
-
-/** Loads the whole style sheet of the program, once. After a failure, it tries again. */
+/** Loads the app's style sheet, once. */
 let sheet;
-const dress = () => sheet ??= addSheet(style).catch((error) => {
-  sheet = undefined;
-  throw error;
+const dress = () => sheet ??= new Promise((onload, reject) => {
+  const onerror = () => reject(new TypeError(style));
+  document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: style, crossOrigin: 'anonymous', onload, onerror }));
 });
 
 /** Calls `then` after the next frame is drawn. A hidden page draws none. */
@@ -88,12 +77,13 @@ const open = async () => {
     // They also appear first. But the line to a far server would be idle for half a second until then.
     const shown = Promise.race([preview.then(painted), new Promise((done) => setTimeout(done, previewTimeout))]);
     if (!isFar()) await shown;
-    load('preload', ...needed(chunks));
+    load('preload', [script, 'script'], ...files([]));
     await shown;
-    const startsSmall = playground && !chunks.includes('explore') && PROGRAM.chunks.explore && !script.startsWith('data:');
-    const [program] = await Promise.all([import(script), startsSmall ? addSheet(playgroundStyle) : dress()]);
+    // The first module keeps the connection busy until now. More downloads would take bandwidth from the preview.
+    load('preload', ...files(chunks).slice(1));
+    const [program] = await Promise.all([import(script), dress()]);
     const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(handOver()), { once: true }));
-    await Promise.all([program.open(chunks, dress), takenOver]);
+    await Promise.all([program.open(PROGRAM, firstChunks), takenOver]);
   } catch (error) {
     // The program was loaded, but has crashed: start/crash.js says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;

@@ -38,7 +38,7 @@ export async function describePage({ path, language, translations, title, descri
  * @param {string} [options.site] The site's URL.
  * @param {string} options.tags More tags for the head of every page.
  * @param {import('./document.mjs').Assets} options.assets
- * @param {import('../assemble.mjs').Program} options.program The files of the app.
+ * @param {Manifest} options.program The files of the app.
  */
 export async function writePages(pages, { into, site, tags, assets, program }) {
   for (const page of pages) {

@@ -35,7 +35,6 @@ pub fn run() {
     let Some(window) = web_sys::window() else {
         return browser::run_worker(pages::chunks::workbench::run_worker_task);
     };
-    pages::chunks::keep_shared_views_in_core();
     let document = window.document();
     if let Some(root) = document.and_then(|document| document.get_element_by_id("app")) {
         yew::Renderer::<app::App>::with_root(root).render();

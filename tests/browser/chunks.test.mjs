@@ -5,6 +5,7 @@ import { readdir, readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { root, tools as nodeTools } from '../../scripts/tools.mjs';
+import { installClock } from './clock.mjs';
 import { accessibleInBothThemes, pageTest, test } from './support.mjs';
 
 const expect = nodeTools('@playwright/test').expect.configure({ timeout: 30_000 });
@@ -57,20 +58,20 @@ pageTest('a lesson can be used with its first chunks, and what needs more says s
   await page.keyboard.press('Escape');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0);
-  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'teacher', 'console', 'logs'], 'each once, and neither the log analysis nor translations');
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console'], 'each once, and neither the log analysis nor translations');
 
   await page.locator('.topbar-toggle').click();
   await page.locator('#language').click();
   await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
-  assert.deepEqual(chunks.slice(6), ['translations']);
+  assert.deepEqual(chunks.slice(4), ['translations']);
 });
 
-test('the first chunk has no Markdown, script parser or playground', async () => {
+test('the first chunk has no Markdown, script parser or jq', async () => {
   const names = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.wasm'));
   const first = names.find((name) => name.startsWith('program-'));
   const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
-  // An HTML entity that pulldown-cmark knows, an error message of the script parser, and a step of the tour.
-  for (const text of ['DoubleLongLeftRightArrow', 'is allowed only as the first statement', 'How many members must store the value']) {
+  // An HTML entity that pulldown-cmark knows, an error message of the script parser, and a definition of jq.
+  for (const text of ['DoubleLongLeftRightArrow', 'is allowed only as the first statement', 'def with_entries']) {
     const holders = names.filter((_, i) => files[i].includes(text));
     assert.ok(holders.length > 0 && !holders.includes(first), `"${text}" is in: ${holders}`);
   }
@@ -111,8 +112,7 @@ pageTest('a chunk that could not be loaded is tried again', { address }, async (
   page.problems.length = 0; // The requests that failed are what is tested.
 });
 
-pageTest('jq is loaded when a line mentions it, and stops a runaway filter', { address }, async (page) => {
-  const go = await withhold(page, /\/jq-\w+\.wasm$/);
+pageTest('jq comes with the console, and stops a runaway filter', { address }, async (page) => {
   const chunks = asked(page);
   await visit(page, '?show=console');
   await isThere(page);
@@ -126,8 +126,6 @@ pageTest('jq is loaded when a line mentions it, and stops a runaway filter', { a
   assert.deepEqual(chunks.toSorted(), ['console', 'controls', 'program']);
 
   await enter('J=jq');
-  await page.getByRole('status').filter({ hasText: 'Loading…' }).waitFor();
-  go();
   await shows('J=jq');
   await enter(`echo '{"ID":18249187646912138824,"n":3e9}' | $J -c '[.ID, .n * 4 / 2]'`);
   await shows('[18249187646912138824,6000000000]');
@@ -137,20 +135,19 @@ pageTest('jq is loaded when a line mentions it, and stops a runaway filter', { a
   }
 });
 
-test('only the jq chunk contains jq', async () => {
-  const names = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.wasm'));
-  const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
-  const holders = names.filter((_, i) => files[i].includes('def with_entries'));
-  assert.deepEqual(holders.map((name) => name.split('-')[0]), ['jq']);
-});
-
-const tools = ['lesson', 'program', 'workbench'];
+const tools = ['program', 'workbench'];
 for (const [query, expected, soak = true] of [
   ['?workbench', tools, false],
-  ['?incident&lang=pt', [...tools, 'incident', 'translations'], false],
-  ['?proofs', ['teacher', 'program']],
+  ['?incident&lang=pt', ['program', 'incident', 'translations'], false],
+  ['?proofs', tools],
+  ['?workbench&member=1', tools],
+  ['?logs', ['lesson', 'program']],
+  ['?lesson=reading-logs', ['lesson', 'program']],
+  ['?playground', ['program']],
+  ['?playground&experiment=race', ['controls', 'program'], false],
+  ['?playground&view=logs', ['controls', 'program']],
   ['?show=log,write', ['controls', 'program']],
-  ['?show=console', ['console', 'controls', 'program']],
+  ['?show=log,console', ['console', 'controls', 'program'], false],
   ['?show=timeline', ['controls', 'program', 'workbench']],
   ['?lesson=keys&lang=pt', ['lesson', 'program', 'translations']],
   ['?lesson=keys#r=A', tools],
@@ -170,11 +167,13 @@ for (const [query, expected, soak = true] of [
   });
 }
 
-pageTest('from a far server the program is asked for right after the first words', { address, previews: true }, async (page) => {
+pageTest('from a far server the program is asked for right after the first words', { address, look: () => {}, previews: true }, async (page) => {
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: -1, uploadThroughput: -1 });
   const go = await withhold(page, /\.css$/);
+  // The wait for the text must not time out.
+  await installClock(page);
   const program = page.waitForRequest(/\/program-/);
   const chunks = asked(page);
   await visit(page, '?lesson=leader-crashes&poster');
@@ -185,9 +184,10 @@ pageTest('from a far server the program is asked for right after the first words
   await visit(page, '?lesson=leader-crashes');
   await program;
   assert.deepEqual(order, ['style', 'en.json', 'script', 'program']);
+  await expect(page.locator('link[rel=preload][as=fetch]'), 'the chunks wait for the text').toHaveCount(1);
   go();
   await isThere(page);
-  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console', 'logs']);
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console']);
 });
 
 pageTest('from a near server the words are drawn before the program is asked for', { address, previews: true }, async (page) => {
@@ -222,7 +222,7 @@ for (const [name, expected] of [['', ['lesson', 'program']], ['pt.html', ['lesso
   });
 }
 
-pageTest('the playground starts with its own chunk only, and then prefetches what a lesson needs', { address }, async (page) => {
+pageTest('the playground starts with the first module only, and then prefetches what a lesson needs', { address }, async (page) => {
   await visit(page, './');
   await page.locator('#app .member').first().waitFor();
   const links = async (rel) => {
@@ -230,7 +230,7 @@ pageTest('the playground starts with its own chunk only, and then prefetches wha
     const names = await page.locator(`link[rel=${rel}]`).evaluateAll((all) => all.map(({ href }) => /([a-z]+)-\w+\.\w+$/.exec(href)[1]));
     return names.filter((name) => name !== 'shared');
   };
-  assert.deepEqual([await links('preload'), await links('prefetch')], [['script', 'program', 'playground'], ['lesson']]);
+  assert.deepEqual([await links('preload'), await links('prefetch')], [['script', 'program'], ['lesson']]);
 });
 
 for (const [condition, focused] of [['takes the focus', '#console-line'], ['leaves the focus in another field', '#members']]) {

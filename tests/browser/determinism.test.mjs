@@ -7,8 +7,7 @@ import { pageTest } from './support.mjs';
 
 const file = (name) => readFileSync(new URL(`../scripts/${name}`, import.meta.url), 'utf8');
 
-// `?logs` also loads the chunk that `start logs` needs.
-pageTest('every story makes the same run as natively', { main: true, address: '?logs' }, async (page) => {
+pageTest('every story makes the same run as natively', { main: true }, async (page) => {
   const expected = file('hashes.txt').trim().split('\n');
   const stories = expected.map((line) => line.split(' ')[0]).map((name) => [name, file(`${name}.quorum`)]);
   const seen = await page.evaluate((stories) => Promise.all(stories.map(([name, script]) => new Promise((done) => {

@@ -49,7 +49,7 @@ test('no frame in a manual is wider than its page', async () => {
   }
 });
 
-test('the program is sent without the names of its functions', async () => {
+test('the program is sent without the names of its functions', { tag: '@ci' }, async () => {
   const names = (await readdir(dist)).filter((one) => one.endsWith('.wasm'));
   assert.ok(names.length > 0);
   for (const name of names) {

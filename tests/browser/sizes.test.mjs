@@ -1,9 +1,9 @@
 // Download budgets for the published build. docs/performance.md has the current sizes.
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 
 import { root, tools } from '../../scripts/tools.mjs';
-import { pageTest } from './support.mjs';
+import { pageTest, test } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
 
@@ -26,20 +26,29 @@ function kilobytes(files, extension) {
   return Math.round(sent.reduce((sum, file) => sum + statSync(file).size, 0) / 1_000);
 }
 
-for (const [name, query, chunk, brotli, gzip] of [
-  ['the playground', '', 'playground', 800, 950],
-  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_200, 1_433],
-  ['the workbench', '?workbench', 'workbench', 1_550, 1_842],
+for (const [name, query, chunk, brotli, gzip, requests] of [
+  ['the playground', '', 'program', 800, 950, 3],
+  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_200, 1_433, 8],
+  ['the workbench', '?workbench', 'workbench', 1_550, 1_842, 12],
 ]) {
   const options = { address: '?poster', previews: true, look: () => {} };
-  pageTest(`${name} starts with at most ${brotli} kB of Brotli, or ${gzip} kB of gzip`, options, async (page) => {
+  pageTest(`${name} starts with at most ${brotli} kB of Brotli, or ${gzip} kB of gzip, and ${requests} Wasm requests`, options, async (page) => {
     await page.addInitScript(noteFirstRender);
     await page.goto(new URL(`./${query}`, page.url()).href);
     await expect(page.locator('html[data-settled] #app .member').first()).toBeVisible({ timeout: 60_000 });
     const files = [...new Set(['/index.html', ...await page.evaluate(firstFiles)])];
     for (const part of ['program', chunk, 'script', 'inter']) expect(files.join()).toContain(`/${part}-`);
-    const advice = 'Test the result of `make build`. If that is too large, look for code that the page does not need: see src/ui/pages/chunks.rs.';
+    const wasm = files.filter((file) => file.endsWith('.wasm'));
+    console.log(`${name}: ${kilobytes(files, '.br')} kB of Brotli, ${kilobytes(files, '.gz')} kB of gzip, ${wasm.length} Wasm requests`);
+    expect.soft(wasm.length).toBeLessThanOrEqual(requests);
+    const advice = 'Test the result of `make build`. If that is too large, look for code that the page does not need: see src/ui/pages/chunks.';
     expect.soft(kilobytes(files, '.br'), advice).toBeLessThanOrEqual(brotli);
     expect.soft(kilobytes(files, '.gz'), advice).toBeLessThanOrEqual(gzip);
   });
 }
+
+test('the site has at most seven lazy chunks in 24 Wasm files', () => {
+  const files = readdirSync(`${root}dist`).filter((name) => name.endsWith('.wasm'));
+  expect(files.length).toBeLessThanOrEqual(24);
+  expect(files.filter((name) => !/^(program|shared)-/.test(name)).length).toBeLessThanOrEqual(7);
+});

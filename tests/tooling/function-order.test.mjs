@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 
 import { orderBySimilarity, withRanksAsNames } from '../../scripts/function-order.mjs';
+import { sandbox, write } from './sandbox.mjs';
 
 const noise = (seed, outputLength) => createHash('shake128', { outputLength }).update(String(seed)).digest();
 
@@ -23,4 +24,14 @@ test('each defined function is named after its rank', () => {
   const sections = ['0061736d01000000', '010401600000', '020701016101610000', '030403000000', '07050101660002', `0a1f03${nops}${traps}${nops}`];
   const module = new WebAssembly.Module(withRanksAsNames(Buffer.from(sections.join(''), 'hex')));
   assert.throws(new WebAssembly.Instance(module, { a: { a() {} } }).exports.f, { stack: /at f000002 / });
+});
+
+test('the build fails if wasm-opt ignores the order', (t) => {
+  const { folder, run } = sandbox(t);
+  write(folder, '.tools/binaryen/node_modules/binaryen/package.json', '{}');
+  write(folder, '.tools/binaryen/node_modules/binaryen/bin/wasm-opt', '');
+  write(folder, 'in/quorum-page_bg.wasm', Buffer.from('0061736d01000000', 'hex'));
+  const { status, output } = run(['node', '--eval', "import('./scripts/wasm-opt.mjs').then((it) => it.optimizeModules('in', 'out', 'log'))"]);
+  assert.equal(status, 1);
+  assert.match(output, /Failed: ordering the functions saved less than 2%/);
 });

@@ -3,10 +3,9 @@
 //! This is the library behind the command `wasm-bindgen`, without its server for tests, which takes longer to compile than
 //! everything else that `make run` installs.
 //!
-//! `--split` first cuts a program with the feature `split` into chunks. The folder then also has a file for each chunk, the
-//! script that loads them, and `chunks.txt`: a line for each chunk, with its name and the files that it needs.
+//! `--split` first cuts a program with the feature `split` into chunks. The folder then also has their files
+//! and `chunks.txt`: a line for each chunk, with its name and the files that it needs.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use wasm_bindgen_cli_support::Bindgen;
@@ -22,10 +21,6 @@ fn split(program: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
     options.main_out_path = &first;
     options.main_module = &script;
     let chunks = transform(options).map_err(|error| anyhow::anyhow!("{error:?}"))?;
-    let files: BTreeSet<_> = chunks.prefetch_map.values().flatten().collect();
-    for file in files {
-        reencode(&folder.join(format!("{file}.wasm")))?;
-    }
     let lines = chunks.prefetch_map.iter();
     let mut lines: Vec<String> = lines
         .map(|(name, files)| format!("{name} {}", files.join(" ")))
@@ -33,21 +28,6 @@ fn split(program: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
     lines.sort();
     fs::write(folder.join("chunks.txt"), lines.join("\n"))?;
     Ok(first)
-}
-
-/// Encodes a small chunk again, as wasm-bindgen does with the first one, and `scripts/wasm-opt.mjs` with large ones.
-///
-/// The linker pads every relocatable index and address to five bytes, and wasm-split keeps the padding. It also copies all
-/// function types of the program into each chunk.
-fn reencode(file: &Path) -> anyhow::Result<()> {
-    if fs::metadata(file)?.len() > 100_000 {
-        return Ok(());
-    }
-    let mut module = walrus::ModuleConfig::new()
-        .generate_producers_section(false)
-        .parse_file(file)?;
-    walrus::passes::gc::run(&mut module);
-    module.emit_wasm_file(file)
 }
 
 fn main() -> anyhow::Result<()> {

@@ -4,7 +4,6 @@
 use super::{App, AppMessage, preferences};
 use crate::ui::browser;
 use crate::ui::layout::Message;
-use crate::ui::player::Chunk;
 use yew::Context;
 
 impl App {
@@ -29,9 +28,7 @@ impl App {
     /// Replaces the prerendered HTML shown during startup with the live app. Does so only once, and not before the
     /// initial lesson, if any, has loaded.
     pub(super) fn replace_preview(&mut self, ctx: &Context<Self>) {
-        // The preview would cover the notice that a lesson's chunk has failed.
-        if (!self.page.tools.lesson.is_awaiting_lesson()
-            || self.page.has_chunk_failed(Chunk::LogEditor))
+        if !self.page.tools.lesson.is_awaiting_lesson()
             && !std::mem::replace(&mut self.has_replaced_preview, true)
         {
             ctx.link().send_message(AppMessage::StaticClick);

@@ -16,9 +16,9 @@ use super::browser::{
     listed_lessons, open_dialog, query_selector,
 };
 use super::layout;
-use super::pages::{Page, ReportedState};
+use super::pages::{Page, ReportedState, route_for};
 use super::player::{Chunk, dispatcher};
-use super::router::Location;
+use super::router::{Location, RouteId};
 use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
 use super::storage::RunStore;
 use super::tools::{self, Message, share};
@@ -99,8 +99,15 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         preferences::init_language();
         let is_framed = browser::is_in_iframe();
+        let mut location = current_location();
+        // The URL has changed while the app was loading, and the loader has removed the playground's static HTML.
+        if route_for(location.route).needs_static_html()
+            && browser::query_selector("html[data-opens]:not([data-playground])").is_some()
+        {
+            location.route = RouteId::Workbench;
+        }
         let mut page = Page::start(
-            current_location(),
+            location,
             RunStore::in_browser(is_framed),
             is_framed,
             preferences::has_finished_tour(),

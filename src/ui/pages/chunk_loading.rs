@@ -6,12 +6,12 @@ use crate::ui::browser::click_static_button;
 use crate::ui::components::button;
 use crate::ui::layout;
 use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
-use crate::ui::tools::{Message, console, lesson, log_editor, share};
+use crate::ui::tools::{Message, log_editor, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
-/// The UI panels that can open without the workbench's Wasm chunk. The console and the *Logs* view have chunks of their
-/// own, and show a placeholder while those load.
+/// The UI panels that can open without the workbench's Wasm chunk. The console and the *Logs* view show a placeholder
+/// while their chunks load.
 pub(super) const CORE_VIEWS: [ViewId; 5] = [
     ViewId::Stage,
     ViewId::Logs,
@@ -29,10 +29,6 @@ pub struct ChunkQueue {
     failed_chunks: Vec<Chunk>,
 }
 
-fn filter_unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
-    chunks.iter().copied().filter(|chunk| !chunk.is_loaded())
-}
-
 /// Returns whether `message` only changes what the page shows.
 fn is_navigation(message: &Message) -> bool {
     matches!(
@@ -45,101 +41,51 @@ fn is_navigation(message: &Message) -> bool {
     )
 }
 
-/// Returns whether console input may need `Chunk::Jq`, now or later through an alias, a variable or a file.
-fn mentions_jq(text: &str) -> bool {
-    text.contains("jq")
-}
-
 impl Page {
-    /// Returns whether `message` submits console input that mentions `jq`.
-    fn submits_jq(&self, message: &Message) -> bool {
-        let input = &self.tools.console.input;
-        match message {
-            Message::Console(console::Message::Submit) => mentions_jq(input),
-            Message::Console(console::Message::Paste(text)) => {
-                mentions_jq(input) || mentions_jq(text)
-            }
-            _ => false,
-        }
-    }
-
-    /// Returns the Wasm chunks that must be loaded before `message` can be handled.
-    fn chunks_for_message(&self, message: &Message) -> &'static [Chunk] {
+    /// Returns the Wasm chunk that must be loaded before `message` can be handled.
+    fn chunk_for_message(&self, message: &Message) -> Chunk {
         let for_view = |view: ViewId| match self.route.route_for_view(self, view) {
-            TargetRoute::Unavailable => &[][..],
-            _ if view == ViewId::Embed => &[Chunk::Workbench, Chunk::Teacher],
-            _ if view == ViewId::ClusterExport => {
-                &[Chunk::Lesson, Chunk::Workbench, Chunk::Teacher]
-            }
-            TargetRoute::ThisRoute if view == ViewId::Logs => &[Chunk::Logs],
-            TargetRoute::Workbench => Chunk::FOR_WORKBENCH,
-            TargetRoute::ThisRoute if !CORE_VIEWS.contains(&view) => &[Chunk::Workbench],
-            _ => &[],
+            TargetRoute::Unavailable => Chunk::Core,
+            TargetRoute::ThisRoute if view == ViewId::Logs => Chunk::Controls,
+            TargetRoute::ThisRoute if CORE_VIEWS.contains(&view) => Chunk::Core,
+            TargetRoute::ThisRoute | TargetRoute::Workbench => Chunk::Workbench,
         };
-        let mut queue = self.chunk_queue.deferred_messages.iter().chain([message]);
         match message {
-            // Later console input waits too, so that it stays in order.
-            Message::Console(_) if queue.any(|queued| self.submits_jq(queued)) => {
-                &[Chunk::Console, Chunk::Jq]
-            }
             Message::Navigate(Navigation::OpenView(view) | Navigation::ToggleView(view)) => {
                 for_view(*view)
             }
             Message::Navigate(Navigation::Explain(_) | Navigation::ExplainStatusLine) => {
                 for_view(ViewId::Why)
             }
-            Message::Navigate(Navigation::StepSentence(_)) => &[Chunk::Explore],
+            Message::Navigate(Navigation::StepSentence(_)) => Chunk::Controls,
             Message::Navigate(Navigation::ShowOperation(_)) => for_view(ViewId::Operations),
             Message::Navigate(Navigation::ToggleMemberView)
                 if self.member_view_toggle().is_some() =>
             {
-                Chunk::FOR_WORKBENCH
+                Chunk::Workbench
             }
-            Message::Layout(layout::Message::Print) => &[Chunk::Workbench, Chunk::Logs],
+            Message::Layout(layout::Message::Print) => Chunk::Workbench,
             Message::Layout(layout::Message::ToggleSidebar) => for_view(self.layout.sidebar_tab),
-            Message::Layout(layout::Message::SetLessonOnly(false)) => Chunk::FOR_WORKBENCH,
-            Message::Layout(layout::Message::SetLessonOnly(true)) => &[Chunk::Lesson],
+            Message::Layout(layout::Message::SetLessonOnly(false)) => Chunk::Workbench,
+            Message::Layout(layout::Message::SetLessonOnly(true)) => Chunk::Lesson,
             // The run must not play before it can be seen.
-            Message::LogEditor(log_editor::Message::Run(_)) if self.is_embedded => {
-                &[Chunk::LogEditor, Chunk::Controls, Chunk::Logs]
+            Message::LogEditor(log_editor::Message::Run(_)) if !self.is_embedded => {
+                Chunk::Workbench
             }
-            Message::LogEditor(log_editor::Message::Run(_)) => &[
-                Chunk::LogEditor,
-                Chunk::Lesson,
-                Chunk::Workbench,
-                Chunk::Logs,
-            ],
             // `Page::redirect_file_message` opens a script as a lesson.
-            Message::Share(share::Message::FileRead(Ok(text))) if is_script(text) => {
-                &[Chunk::Lesson]
-            }
+            Message::Share(share::Message::FileRead(Ok(text))) if is_script(text) => Chunk::Lesson,
             Message::Layout(layout::Message::SetLanguage(language))
                 if *language != Language::English =>
             {
-                &[Chunk::Translations]
+                Chunk::Translations
             }
-            _ => match message.chunk() {
-                Chunk::Playground => &[Chunk::Playground],
-                Chunk::Explore => &[Chunk::Explore],
-                Chunk::Controls if self.is_playground() => &[Chunk::Explore],
-                Chunk::Controls => &[Chunk::Controls],
-                Chunk::Teacher => &[Chunk::Teacher],
-                Chunk::LogEditor => &[Chunk::LogEditor],
-                Chunk::Lesson => &[Chunk::Lesson],
-                Chunk::Workbench => &[Chunk::Workbench],
-                Chunk::Console => &[Chunk::Console],
-                Chunk::Incident => Chunk::FOR_INCIDENT,
-                Chunk::Core | Chunk::Logs | Chunk::Jq | Chunk::Translations => &[],
-            },
+            _ => message.chunk(),
         }
     }
 
-    /// Returns the message if its Wasm chunks are loaded. Otherwise queues it and returns `None`.
+    /// Returns the message if its Wasm chunk is loaded. Otherwise queues it and returns `None`.
     pub(super) fn defer_unless_loaded(&mut self, message: Message) -> Option<Message> {
-        if filter_unloaded(self.chunks_for_message(&message))
-            .next()
-            .is_none()
-        {
+        if self.chunk_for_message(&message).is_loaded() {
             return Some(message);
         }
         if is_navigation(&message) {
@@ -152,19 +98,14 @@ impl Page {
         None
     }
 
-    /// Returns the unloaded Wasm chunks that the current route, a deferred message or a deferred lesson needs.
+    /// Returns the unloaded Wasm chunks that the current route, the next one or a deferred message needs.
     fn blocking_chunks(&self) -> Vec<Chunk> {
         let deferred = self.chunk_queue.deferred_messages.iter();
-        let per_message = deferred.map(|message| self.chunks_for_message(message));
-        let needed = [self.route.required_chunks(), self.chunks_for_location()]
+        [self.route.required_chunk(), self.chunk_for_location()]
             .into_iter()
-            .chain(per_message);
-        let for_lesson = self
-            .tools
-            .lesson
-            .has_deferred_lesson()
-            .then_some(&[Chunk::LogEditor][..]);
-        needed.chain(for_lesson).flat_map(filter_unloaded).collect()
+            .chain(deferred.map(|message| self.chunk_for_message(message)))
+            .filter(|chunk| !chunk.is_loaded())
+            .collect()
     }
 
     /// Returns the Wasm chunks needed by the UI panels that the lesson step, embed or playground shows. During a
@@ -176,10 +117,7 @@ impl Page {
         let all = [
             (console, Chunk::Console),
             (workbench, Chunk::Workbench),
-            (self.shows_logs_view(), Chunk::Logs),
-            (self.layout.is_open(ViewId::ClusterExport), Chunk::Teacher),
-            // The embed dialog is one click away.
-            (self.layout.is_open(ViewId::Share), Chunk::Teacher),
+            (self.shows_logs_view(), Chunk::Controls),
         ];
         all.into_iter()
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
@@ -191,7 +129,6 @@ impl Page {
         let blocking = self.blocking_chunks().into_iter();
         let needed = blocking
             .chain(self.visible_tool_chunks())
-            .chain(mentions_jq(&self.tools.console.input).then_some(Chunk::Jq))
             .chain(self.host_calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
         if wanted.is_empty() {
@@ -218,19 +155,17 @@ impl Page {
                 "input:focus, textarea:focus, select:focus, .workbench #console-line",
             ));
         }
-        if chunk == Chunk::LogEditor && self.tools.lesson.has_deferred_lesson() {
-            self.update(lesson::Message::OpenDeferred.into());
-        }
         for message in std::mem::take(&mut self.chunk_queue.deferred_messages) {
-            match filter_unloaded(self.chunks_for_message(&message)).next() {
-                Some(_) => self.chunk_queue.deferred_messages.push(message),
-                None => self.update(message),
+            if self.chunk_for_message(&message).is_loaded() {
+                self.update(message);
+            } else {
+                self.chunk_queue.deferred_messages.push(message);
             }
         }
     }
 
     /// Returns whether the last attempt to load `chunk` failed.
-    pub(crate) fn has_chunk_failed(&self, chunk: Chunk) -> bool {
+    pub(super) fn has_chunk_failed(&self, chunk: Chunk) -> bool {
         self.chunk_queue.failed_chunks.contains(&chunk)
     }
 
@@ -261,11 +196,9 @@ impl Page {
         !std::mem::take(&mut self.chunk_queue.deferred_messages).is_empty()
     }
 
-    /// Returns whether all Wasm chunks that the current route needs are loaded.
+    /// Returns whether the Wasm chunk of the current route is loaded.
     pub(super) fn is_route_loaded(&self) -> bool {
-        filter_unloaded(self.route.required_chunks())
-            .next()
-            .is_none()
+        self.route.required_chunk().is_loaded()
     }
 
     /// Renders a loading notice, or an error with retry and reload buttons if any of `chunks` failed to load.
@@ -299,7 +232,7 @@ impl Page {
             if !chunks.is_empty() {
                 <div class="address-note chunk-note" role="status">
                     {self.view_chunk_status(&chunks)}
-                    if self.is_route_loaded() && self.chunks_for_location().is_empty() && !self.tools.lesson.has_deferred_lesson() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
+                    if self.is_route_loaded() && self.chunk_for_location().is_loaded() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
                 </div>
             }
         }

@@ -101,8 +101,8 @@ impl Page {
             Exports::Run => (self.layout.stage_view, false),
         };
         match view {
-            _ if self.shows_logs_view() && !Chunk::Logs.is_loaded() => ImageSource::Unavailable,
-            _ if self.shows_logs_view() => ImageSource::Logs(chunks::logs::view_still(
+            _ if self.shows_logs_view() && !Chunk::Controls.is_loaded() => ImageSource::Unavailable,
+            _ if self.shows_logs_view() => ImageSource::Logs(chunks::controls::view_still_logs(
                 &self.tools.log,
                 &self.player,
                 LOGS_IMAGE_SIZE,
@@ -132,7 +132,7 @@ impl Page {
                 ),
                 recent_runs::view_list(&tools.recent_runs),
             ),
-            Some(ViewId::Embed) => chunks::teacher::view_embed_dialog(self),
+            Some(ViewId::Embed) => chunks::workbench::view_embed_dialog(self),
             Some(ViewId::Help) => {
                 let can_act = player.incident.is_none();
                 help::view_dialog(

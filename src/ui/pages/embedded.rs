@@ -126,8 +126,8 @@ impl Route for EmbedRoute {
         chunks::controls::view_embed(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        &[Chunk::Controls]
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Controls
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {

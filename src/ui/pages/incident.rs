@@ -59,8 +59,8 @@ impl Route for IncidentRoute {
         chunks::incident::view(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        Chunk::FOR_INCIDENT
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Incident
     }
 
     fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {

@@ -147,8 +147,8 @@ impl Route for LessonRoute {
         chunks::lesson::view(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        &[Chunk::Lesson]
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Lesson
     }
 
     /// Returns the route on which `view` (a panel) opens: the lesson route if the current step offers the view, and
@@ -223,7 +223,7 @@ impl Page {
                     } else {
                         <div class="stagewrap">
                             if self.shows_logs_view() {
-                                {self.view_when_loaded(Chunk::Logs, |page| chunks::logs::view(page, page.tools.lesson.is_asking(&page.player)))}
+                                {self.view_logs(self.tools.lesson.is_asking(&self.player))}
                             } else if state.guide().is_some() {
                                 {stage::view(player, self.player.policy.stage, self.card_for_stage(), state.is_asking(player))}
                             }

@@ -89,11 +89,11 @@ impl Route for LogEditorRoute {
     }
 
     fn view(&self, page: &Page) -> Html {
-        chunks::editor::view(page)
+        chunks::lesson::view_log_editor(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        &[Chunk::LogEditor]
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Lesson
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {

@@ -19,7 +19,9 @@ impl Page {
     /// Renders the *Logs* view if it has the stage, and otherwise `ring`.
     pub(super) fn view_logs_or(&self, ring: impl FnOnce() -> Html) -> Html {
         if self.shows_logs_view() {
-            self.view_when_loaded(Chunk::Logs, |page| chunks::logs::view(page, false))
+            self.view_when_loaded(Chunk::Controls, |page| {
+                chunks::controls::view_logs(page, false)
+            })
         } else {
             ring()
         }
@@ -35,8 +37,8 @@ impl Page {
 
     /// Returns the caption of the figure from the Raft paper that the *Logs* view shows, if any.
     pub(super) fn figure_caption(&self) -> Option<&'static str> {
-        (self.shows_logs_view() && Chunk::Logs.is_loaded())
-            .then(|| chunks::logs::figure_caption(&self.player))?
+        (self.shows_logs_view() && Chunk::Controls.is_loaded())
+            .then(|| chunks::controls::figure_caption(&self.player))?
     }
 
     pub(super) fn view_edit_logs_button(&self) -> Html {

@@ -84,8 +84,8 @@ impl Route for MemberRoute {
         chunks::workbench::view_member_page(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        Chunk::FOR_WORKBENCH
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Workbench
     }
 
     fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {

@@ -42,6 +42,7 @@ pub use incident::IncidentRoute;
 pub use lesson::LessonRoute;
 pub(crate) use log_editor::LogEditorRoute;
 pub use member::MemberRoute;
+pub(crate) use navigation::route_for;
 pub use page::Page;
 pub use playground::PlaygroundRoute;
 pub use route::{Route, TargetRoute};

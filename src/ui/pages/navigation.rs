@@ -25,7 +25,7 @@ pub(super) enum Transition {
     Reloading,
 }
 
-pub(super) fn route_for(id: RouteId) -> &'static dyn Route {
+pub(crate) fn route_for(id: RouteId) -> &'static dyn Route {
     match id {
         RouteId::Home => &PlaygroundRoute::HOME,
         RouteId::Playground => &PlaygroundRoute::STANDALONE,
@@ -59,11 +59,11 @@ impl Page {
         }
     }
 
-    /// Returns the Wasm chunks without which the location can't open.
-    pub(super) fn chunks_for_location(&self) -> &'static [Chunk] {
+    /// Returns the Wasm chunk without which the location can't open.
+    pub(super) fn chunk_for_location(&self) -> Chunk {
         match self.transition {
-            Some(Transition::AwaitingChunks) => route_for(self.location.route).required_chunks(),
-            _ => &[],
+            Some(Transition::AwaitingChunks) => route_for(self.location.route).required_chunk(),
+            _ => Chunk::Core,
         }
     }
 
@@ -71,9 +71,7 @@ impl Page {
     /// to re-render.
     pub fn settle(&mut self) -> bool {
         let (before, target) = (self.transition, route_for(self.location.route));
-        if before == Some(Transition::AwaitingChunks)
-            && self.chunks_for_location().iter().all(|it| it.is_loaded())
-        {
+        if before == Some(Transition::AwaitingChunks) && self.chunk_for_location().is_loaded() {
             self.transition = Some(Transition::Opening);
             target.open(self);
             self.refresh();

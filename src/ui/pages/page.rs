@@ -195,7 +195,7 @@ impl Page {
                     session,
                     with_tour,
                     experiment,
-                } => chunks::playground::restart_cluster(self, session, with_tour, experiment),
+                } => self.restart_cluster(*session, with_tour, experiment),
                 Effect::SetStageView(view) => self.layout.stage_view = view,
                 Effect::ShowLogEditor => self.set_route(&LogEditorRoute),
                 Effect::PlayTo(position) => self.player.play_to(position),
@@ -251,7 +251,7 @@ impl Page {
             Navigation::ToggleView(view) => self.toggle_view(view),
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
             Navigation::ToggleMemberView => self.toggle_member_view(),
-            Navigation::StepSentence(forward) => chunks::explore::step(self, forward),
+            Navigation::StepSentence(forward) => chunks::controls::step(self, forward),
             // `Page::resolve_control` has replaced these, unless the route has no use for them.
             Navigation::Press(_) | Navigation::ChooseSides => {}
             Navigation::Seek(position) => self.player.seek_position(position),

@@ -37,8 +37,110 @@ impl PlaygroundRoute {
         slot: RunSlot::Standalone,
         other_views: TargetRoute::Unavailable,
     };
+}
 
-    pub(super) fn view(page: &Page) -> Html {
+impl Route for PlaygroundRoute {
+    fn id(&self) -> RouteId {
+        self.id
+    }
+
+    fn policy(&self, page: &Page) -> Policy {
+        // A standalone playground with a recording always opens at that recording.
+        let is_recording = self.slot == RunSlot::Standalone && page.location.run().is_some();
+        Policy {
+            clients: &CLIENT_IDS,
+            why: WhyPlacement::Inline,
+            stage: StageStyle::WITH_CLIENTS,
+            storage: Some(if is_recording {
+                RunSlot::Transient
+            } else {
+                self.slot
+            }),
+            has_inspector_commands: false,
+            has_timeline: false,
+            shows_log_values: true,
+            shows_errors_on_stage: false,
+            ..Policy::default()
+        }
+    }
+
+    fn open_saved_run(&self, page: &mut Page) {
+        page.restore_playground();
+    }
+
+    fn describe(&self, page: &Page, mut location: Location) -> Location {
+        if self.slot == RunSlot::Home && location.run().is_none() {
+            location.clear_start();
+        }
+        location.set("view", page.view_parameter());
+        location
+    }
+
+    fn share_location(&self, page: &Page) -> Location {
+        let mut location = Location::new(RouteId::Home);
+        location.set(
+            "play",
+            (!page.player.playback.appears_playing()).then_some("no"),
+        );
+        location.set("view", page.view_parameter());
+        location.set(
+            "experiment",
+            page.tools.experiments.active_name(&page.player),
+        );
+        location
+    }
+
+    fn encode_run(&self, page: &Page, _: Option<&str>) -> (String, String) {
+        page.encode_playground()
+    }
+
+    fn saves_initial_run(&self) -> bool {
+        false
+    }
+
+    fn adopt_run(&self, page: &mut Page, stored: Option<&StoredRun>) -> bool {
+        // Otherwise the run is in a link to another route.
+        page.location.route == self.id && page.adopt_run(stored)
+    }
+
+    fn needs_static_html(&self) -> bool {
+        true
+    }
+
+    /// Leaves out the workbench, because compiling it would make the playground stutter.
+    fn prefetched_chunks(&self, _: &Page) -> &'static [Chunk] {
+        &[Chunk::Controls]
+    }
+
+    /// Leaves announcements to the playground's own live regions.
+    fn announces_status(&self, _: &Page) -> bool {
+        false
+    }
+
+    fn after_playback(&self, page: &mut Page, wall_us: u64) -> bool {
+        page.tools
+            .playground
+            .advance_timers(wall_us, &mut page.player)
+    }
+
+    fn after_refresh(&self, page: &mut Page) {
+        let client = &page.tools.client;
+        page.tools.playground.refresh_with_clients(
+            &page.player,
+            &client.requests,
+            &client.settings,
+            client.revision,
+        );
+        if Chunk::Controls.is_loaded() {
+            chunks::controls::refresh_prompt(&mut page.tools, &mut page.player);
+        }
+    }
+
+    fn css_classes(&self, _: &Page) -> Classes {
+        classes!("playground")
+    }
+
+    fn view(&self, page: &Page) -> Html {
         let cards = page.tools.client.clients.iter();
         let links = cards.map(|card| stage::ClientLink {
             client: card.id,
@@ -56,8 +158,17 @@ impl PlaygroundRoute {
         }
     }
 
+    /// Returns the route on which `view` (a panel) opens: for most views, the workbench (the full simulator). This
+    /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
+    fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
+        match view {
+            ViewId::Logs | ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
+            _ => self.other_views,
+        }
+    }
+
     /// Handles playback without a timeline. Lets Escape close the list of experiments, and *Reset* restart an embedded one.
-    pub(super) fn redirect(page: &Page, message: Message) -> Option<Message> {
+    fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         let tools = &page.tools;
         match message {
             Message::Timeline(timeline::Message::TogglePlay) => {
@@ -87,7 +198,7 @@ impl PlaygroundRoute {
     }
 
     /// Brings the tools in line with each other after a message.
-    pub(super) fn react(page: &mut Page) {
+    fn after_update(&self, page: &mut Page) {
         let tools = &mut page.tools;
         if tools.playground.after_update(&mut page.player) {
             // The hint is about gestures on the ring.
@@ -102,121 +213,6 @@ impl PlaygroundRoute {
             }
         }
         page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
-    }
-}
-
-impl Route for PlaygroundRoute {
-    fn id(&self) -> RouteId {
-        self.id
-    }
-
-    fn policy(&self, page: &Page) -> Policy {
-        // A standalone playground with a recording always opens at that recording.
-        let is_recording = self.slot == RunSlot::Standalone && page.location.run().is_some();
-        Policy {
-            clients: &CLIENT_IDS,
-            why: WhyPlacement::Inline,
-            stage: StageStyle::WITH_CLIENTS,
-            storage: Some(if is_recording {
-                RunSlot::Transient
-            } else {
-                self.slot
-            }),
-            has_inspector_commands: false,
-            has_timeline: false,
-            shows_log_values: true,
-            shows_errors_on_stage: false,
-            ..Policy::default()
-        }
-    }
-
-    fn open_saved_run(&self, page: &mut Page) {
-        chunks::playground::restore(page);
-    }
-
-    fn describe(&self, page: &Page, mut location: Location) -> Location {
-        if self.slot == RunSlot::Home && location.run().is_none() {
-            location.clear_start();
-        }
-        location.set("view", page.view_parameter());
-        location
-    }
-
-    fn share_location(&self, page: &Page) -> Location {
-        let mut location = Location::new(RouteId::Home);
-        location.set(
-            "play",
-            (!page.player.playback.appears_playing()).then_some("no"),
-        );
-        location.set("view", page.view_parameter());
-        location.set(
-            "experiment",
-            page.tools.experiments.active_name(&page.player),
-        );
-        location
-    }
-
-    fn encode_run(&self, page: &Page, _: Option<&str>) -> (String, String) {
-        chunks::playground::encode_run(page)
-    }
-
-    fn saves_initial_run(&self) -> bool {
-        false
-    }
-
-    fn adopt_run(&self, page: &mut Page, stored: Option<&StoredRun>) -> bool {
-        // Otherwise the run is in a link to another route.
-        page.location.route == self.id && chunks::playground::adopt_run(page, stored)
-    }
-
-    fn needs_static_html(&self) -> bool {
-        true
-    }
-
-    /// Leaves out the workbench, because compiling it would make the playground stutter.
-    fn prefetched_chunks(&self, _: &Page) -> &'static [Chunk] {
-        &[Chunk::Explore]
-    }
-
-    /// Leaves announcements to the playground's own live regions.
-    fn announces_status(&self, _: &Page) -> bool {
-        false
-    }
-
-    fn after_playback(&self, page: &mut Page, wall_us: u64) -> bool {
-        chunks::playground::advance(page, wall_us)
-    }
-
-    fn after_refresh(&self, page: &mut Page) {
-        chunks::playground::refresh(&mut page.tools, &page.player);
-        if Chunk::Explore.is_loaded() {
-            chunks::explore::refresh_prompt(&mut page.tools, &mut page.player);
-        }
-    }
-
-    fn css_classes(&self, _: &Page) -> Classes {
-        classes!("playground")
-    }
-
-    fn view(&self, page: &Page) -> Html {
-        chunks::playground::view(page)
-    }
-
-    /// Returns the route on which `view` (a panel) opens: for most views, the workbench (the full simulator). This
-    /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
-    fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
-        match view {
-            ViewId::Logs | ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
-            _ => self.other_views,
-        }
-    }
-
-    fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
-        chunks::playground::redirect(page, message)
-    }
-
-    fn after_update(&self, page: &mut Page) {
-        chunks::playground::react(page)
     }
 
     /// Disables the global shortcuts, so that Space and the arrow keys still scroll the home page.
@@ -295,7 +291,7 @@ impl Page {
                     if uses_paper_preset {
                         <p class="pg-preset"><b>{tr!("preset.basic-raft")}</b>{" "}<span>{tr!("preset.basic-raft-note")}</span></p>
                     } else if experiment.is_list_open || experiment.active_name(player).is_some() {
-                        {self.view_when_loaded(Chunk::Explore, chunks::explore::view_experiments)}
+                        {self.view_when_loaded(Chunk::Controls, chunks::controls::view_experiments)}
                     } else {
                         {playground::view_tour(state, player, experiments::view_list_button("pg-link", tr!("tour.experiments")))}
                     }

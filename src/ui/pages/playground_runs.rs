@@ -123,8 +123,8 @@ impl Page {
     /// Starts the experiment that the URL names, or reports why it can't. A linked run of that experiment continues.
     pub(super) fn open_experiment(&mut self, name: String) {
         // `start/chunks.js` loads the chunk first for such a URL.
-        let error = if self.is_playground() && Chunk::Explore.is_loaded() {
-            chunks::explore::url_error(&name, &self.player)
+        let error = if self.is_playground() && Chunk::Controls.is_loaded() {
+            chunks::controls::experiment_url_error(&name, &self.player)
         } else {
             let expected = format!("playground&experiment={name}");
             Some(tr!(

@@ -28,10 +28,10 @@ const MAX_EVENTS: usize = 10;
 
 impl Page {
     /// Builds the print view when printing starts, and removes it afterwards. The browser prints the normal page
-    /// instead if no simulation run is shown, or if the Wasm chunks for it aren't loaded yet (printing can't wait
+    /// instead if no simulation run is shown, or if the Wasm chunk for it isn't loaded yet (printing can't wait
     /// for a download).
     pub fn set_printing(&mut self, is_printing: bool) {
-        self.printout = if is_printing && Chunk::Workbench.is_loaded() && Chunk::Logs.is_loaded() {
+        self.printout = if is_printing && Chunk::Workbench.is_loaded() {
             chunks::workbench::render_printout(self)
         } else {
             None
@@ -91,13 +91,13 @@ impl Page {
                     if self.layout.stage_view == ViewId::Sequence {
                         <img src={svg_data_url(&sequence::export_svg(&self.tools.sequence, &self.player))} alt={tr!("sequence.title")} />
                     } else if self.shows_logs_view() {
-                        {chunks::logs::view_still(&self.tools.log, &player, FULL_LOGS_SIZE, false)}
+                        {log::enlarged::view_still(&self.tools.log, &player, FULL_LOGS_SIZE, false)}
                     } else {
                         {stage::view_static(&player, FULL_STAGE_SIZE)}
                     }
                     <figcaption>{view_status_line(&player)}</figcaption>
                 </figure>
-                if !self.shows_logs_view() { {chunks::logs::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
+                if !self.shows_logs_view() { {log::enlarged::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
                 if !events.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for events}</table></section> }
             </>
         }
@@ -138,7 +138,7 @@ fn view_step(step: &PrintedStep) -> Html {
                     {narrow}
                     if step.ui_parts.iter().any(|it| matches!(it, UiPart::Log | UiPart::LogsView)) {
                         <div class={(!step.ui_parts.contains(&UiPart::LogsView)).then_some("entries-only")}>
-                            {chunks::logs::view_still(&log::State::default(), player, STEP_LOGS_SIZE, step.has_question)}
+                            {log::enlarged::view_still(&log::State::default(), player, STEP_LOGS_SIZE, step.has_question)}
                         </div>
                     }
                 </>

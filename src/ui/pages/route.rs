@@ -26,7 +26,7 @@ pub trait Route: Sync {
     /// Returns the behaviour that the route asks of the tools.
     fn policy(&self, page: &Page) -> Policy;
 
-    /// Starts to show `Page::location`, which names this route. The required chunks are loaded.
+    /// Starts to show `Page::location`, which names this route. The required chunk is loaded.
     fn open(&self, page: &mut Page) {
         page.open_run_of_location();
     }
@@ -108,9 +108,9 @@ pub trait Route: Sync {
 
     fn view(&self, page: &Page) -> Html;
 
-    /// Returns the Wasm chunks that must be loaded before the route can render.
-    fn required_chunks(&self) -> &'static [Chunk] {
-        &[]
+    /// Returns the Wasm chunk that must be loaded before the route can render.
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Core
     }
 
     /// Returns the route on which the UI panel `view` opens, if the user requests the panel while `self` is shown.

@@ -2,10 +2,10 @@
 
 use super::navigation::{Transition, route_for};
 use super::url_parameters::invalid_step_error;
-use super::{Page, TargetRoute, UrlParameters, chunks};
+use super::{Page, TargetRoute, UrlParameters};
 use crate::cluster::EtcdVersion;
 use crate::timeline::Session;
-use crate::ui::player::{Chunk, FastForwardTarget, ViewId};
+use crate::ui::player::{FastForwardTarget, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunStore;
 use crate::ui::tools::{lesson, what_if};
@@ -34,22 +34,16 @@ pub(super) fn etcd_version(location: &Location, is_framed: bool) -> EtcdVersion 
 impl Page {
     /// Creates the page for the first URL. [`Page::settle`] then opens its content.
     pub(crate) fn start(
-        mut location: Location,
+        location: Location,
         store: RunStore,
         is_framed: bool,
         has_finished_tour: bool,
     ) -> Page {
         let mut page = match location.route {
-            RouteId::Home | RouteId::Playground if Chunk::Playground.is_loaded() => {
-                chunks::playground::create(location.route == RouteId::Playground, has_finished_tour)
+            RouteId::Home | RouteId::Playground => {
+                Page::new_playground(location.route == RouteId::Playground, has_finished_tour)
             }
-            route => {
-                // The URL has changed since the chunks were chosen.
-                if route_for(route).needs_static_html() {
-                    location.route = RouteId::Workbench;
-                }
-                Page::workbench_with_version(etcd_version(&location, is_framed))
-            }
+            _ => Page::workbench_with_version(etcd_version(&location, is_framed)),
         };
         let mut parameters = UrlParameters::parse(location.parameters().to_vec());
         page.url_errors = std::mem::take(&mut parameters.errors);
@@ -88,7 +82,7 @@ impl Page {
                 && self.player.run_generation() == 0
                 && parameters.experiment.is_none()
             {
-                chunks::playground::start_paper_cluster(self);
+                self.start_paper_cluster();
             } else {
                 self.url_errors.push(tr!("embed.paper-alone").to_owned());
             }

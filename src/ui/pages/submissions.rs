@@ -40,11 +40,11 @@ impl Route for SubmissionsRoute {
     }
 
     fn view(&self, page: &Page) -> Html {
-        chunks::teacher::view_submissions(page)
+        chunks::workbench::view_submissions(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        &[Chunk::Teacher]
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Workbench
     }
 
     fn route_for_view(&self, _: &Page, _: ViewId) -> TargetRoute {

@@ -113,8 +113,8 @@ impl Route for WorkbenchRoute {
         chunks::workbench::view(page)
     }
 
-    fn required_chunks(&self) -> &'static [Chunk] {
-        Chunk::FOR_WORKBENCH
+    fn required_chunk(&self) -> Chunk {
+        Chunk::Workbench
     }
 
     fn route_for_view(&self, _: &Page, _: ViewId) -> TargetRoute {

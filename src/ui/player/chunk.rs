@@ -1,60 +1,70 @@
-//! Code splitting: the names of the lazily loaded Wasm chunks.
+//! Code splitting: the table of the lazily loaded Wasm chunks.
 
-/// A lazily loaded part of the Wasm module. `pages/chunks.rs` lists the entry points of each.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Chunk {
-    /// Always loaded: the engine, cluster diagram, Raft log table, clients and saved runs.
-    Core,
-    /// The playground's controls, status line and tour.
-    Playground,
-    /// The playground's experiments and stepping. It loads once the playground responds.
-    Explore,
-    /// The cards, the timeline's state and the embed route. It is part of the explore, lesson and
-    /// workbench chunks.
-    Controls,
-    /// The *Logs* view, which printouts use too.
-    Logs,
-    /// *Edit logs*, and the script language's `start logs`.
-    LogEditor,
-    /// Lessons, Markdown, the script language, and the view of one member's knowledge.
-    Lesson,
-    /// All routes and tools that are in no other chunk.
-    Workbench,
-    /// The grading route, the export for real etcd, and the embed dialog with its SCORM export.
-    Teacher,
-    /// The `etcdctl` console.
-    Console,
-    /// The console's `jq`.
-    Jq,
-    /// The analysis of a real cluster's etcd logs.
-    Incident,
-    /// All languages except English.
-    Translations,
+/// Passes the table to the macro `$generate`. [`Chunk`], the loaders in `pages/chunks` and the manifest of
+/// `start/chunks.js` all come from it.
+///
+/// A row has the variant, the module with the chunk's entry points, the chunks that it needs, and the URL parameters
+/// for which it loads before the app starts. The chunk of the URL's route always does.
+///
+/// wasm-split writes a file for each set of chunks that share code. A chunk that extends a chain of `needs` therefore
+/// adds few files, and an independent one may double their number.
+macro_rules! chunk_table {
+    ($generate:ident) => {
+        $generate! {
+            /// The cards, stepping, the experiments, the *Logs* view and the embed route.
+            Controls in controls, needs [], preloaded for ["experiment", "view=logs"];
+            /// Lessons, Markdown, the script language, *Edit logs* and the view of one member's knowledge.
+            Lesson in lesson, needs [controls], preloaded for [];
+            /// All routes and tools that are in no other chunk.
+            Workbench in workbench, needs [lesson], preloaded for ["show=timeline"];
+            /// The analysis of a real cluster's etcd logs.
+            Incident in incident, needs [workbench], preloaded for [];
+            /// The shell, with `etcdctl` and `jq`.
+            Console in console, needs [controls], preloaded for ["show=console"];
+            /// All languages except English.
+            Translations in translations, needs [], preloaded for [];
+        }
+    };
 }
+pub(crate) use chunk_table;
+
+macro_rules! define_enum {
+    ($($(#[$doc:meta])* $chunk:ident in $module:ident, needs $needs:tt, preloaded for $parameters:tt;)*) => {
+        /// A part of the Wasm module. Loading a chunk also loads those that it needs.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum Chunk {
+            /// The first module, which is always loaded: the engine, the playground and saved runs.
+            Core,
+            $($(#[$doc])* $chunk,)*
+        }
+
+        impl Chunk {
+            pub const ALL: &[Chunk] = &[Chunk::Core, $(Chunk::$chunk),*];
+
+            pub fn name(self) -> &'static str {
+                ["core", $(stringify!($module)),*][self as usize]
+            }
+
+            /// Returns the URL parameters for which the chunk loads before the app starts, as `name` or `name=word`.
+            pub fn preload_parameters(self) -> &'static [&'static str] {
+                [&[][..], $(&$parameters),*][self as usize]
+            }
+        }
+    };
+}
+chunk_table!(define_enum);
 
 impl Chunk {
-    pub const FOR_WORKBENCH: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench];
-    /// The chunks that the log analysis route needs. They include the full simulator's, because the route links to it.
-    pub const FOR_INCIDENT: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Incident];
     /// The chunks that load in the background, in order.
-    pub const PREFETCHED: &[Chunk] =
-        &[Chunk::Lesson, Chunk::Workbench, Chunk::Console, Chunk::Logs];
+    pub const PREFETCHED: &[Chunk] = &[Chunk::Workbench, Chunk::Console];
 
-    /// Parses a chunk name as used in `start/chunks.js`.
     pub fn from_name(name: &str) -> Option<Chunk> {
-        Some(match name {
-            "playground" => Chunk::Playground,
-            "explore" => Chunk::Explore,
-            "controls" => Chunk::Controls,
-            "logs" => Chunk::Logs,
-            "editor" => Chunk::LogEditor,
-            "teacher" => Chunk::Teacher,
-            "lesson" => Chunk::Lesson,
-            "workbench" => Chunk::Workbench,
-            "console" => Chunk::Console,
-            "incident" => Chunk::Incident,
-            "translations" => Chunk::Translations,
-            _ => return None,
-        })
+        match name {
+            // Deprecated names, which programs may pass to `ui::load`.
+            "explore" | "logs" => Some(Chunk::Controls),
+            "editor" => Some(Chunk::Lesson),
+            "teacher" => Some(Chunk::Workbench),
+            _ => Chunk::ALL.iter().copied().find(|it| it.name() == name),
+        }
     }
 }

@@ -24,6 +24,7 @@ mod view_models;
 mod why;
 
 pub use chunk::Chunk;
+pub(crate) use chunk::chunk_table;
 pub use control::PlayerMessage;
 pub(crate) use dispatch::impl_dispatch;
 pub use dispatch::{Control, Dispatch, Navigation, dispatcher};

@@ -12,6 +12,7 @@ mod home;
 mod lesson_page;
 mod loading_previews;
 mod markup;
+mod preloads;
 mod rich_text;
 mod stage_placeholder;
 mod static_page;
@@ -21,7 +22,6 @@ mod urls;
 
 use crate::ui::components::render_to_string;
 use crate::ui::pages::chunks;
-use crate::ui::player::Chunk;
 use crate::view::playground::TOUR_CLUSTER_SIZE;
 use crate::words::Language;
 use content::{Files, SiteContent};
@@ -46,6 +46,7 @@ struct Output {
     pages: Vec<StaticPage>,
     /// The JSON files with previews of the app, which are shown while the Wasm module loads. Keyed by site path.
     previews: Files,
+    preloads: preloads::Preloads,
 }
 
 /// Renders the static parts of the site. Takes and returns JSON, whose types `scripts/prerender.mjs` declares.
@@ -63,8 +64,7 @@ pub async fn prerender(input: String) -> Result<String, String> {
 /// chunk first.
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(prerender))]
 fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
-    chunks::keep_lesson_chunk_unsplit();
-    chunks::keep_playground_chunk_unsplit();
+    chunks::install_all();
     Box::pin(async move {
         let input = serde_json::from_str(&input).map_err(|error| error.to_string())?;
         serde_json::to_string(&render_site(input).await?).map_err(|error| error.to_string())
@@ -72,17 +72,6 @@ fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String
 }
 
 async fn render_site(Input { template, files }: Input) -> Result<Output, String> {
-    let needed = [
-        Chunk::Playground,
-        Chunk::Teacher,
-        Chunk::Logs,
-        Chunk::LogEditor,
-        Chunk::Console,
-        Chunk::Translations,
-    ];
-    for chunk in needed.iter().chain(Chunk::FOR_INCIDENT) {
-        chunk.load().await;
-    }
     // FAQ animations are generated once, in English, and shared by all languages.
     set_language(Language::English);
     let content = SiteContent::read(&files)?;
@@ -98,6 +87,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
         home_picture: render_to_string(faq::draw_plain_cluster(TOUR_CLUSTER_SIZE)).await,
         pages,
         previews: loading_previews::render_preview_files(&content).await?,
+        preloads: preloads::preloads(),
     })
 }
 

@@ -71,6 +71,18 @@ pub enum RouteId {
 }
 
 impl RouteId {
+    pub const ALL: [RouteId; 9] = [
+        RouteId::Home,
+        RouteId::Playground,
+        RouteId::Workbench,
+        RouteId::Member,
+        RouteId::Embed,
+        RouteId::Lesson,
+        RouteId::LogEditor,
+        RouteId::Incident,
+        RouteId::Submissions,
+    ];
+
     /// Returns the name that the loader and the previews use.
     pub fn name(self) -> &'static str {
         match self {

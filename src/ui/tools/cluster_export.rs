@@ -3,7 +3,7 @@
 use crate::timeline::BranchId;
 use crate::ui::browser::copy_field;
 use crate::ui::components::{button, copy_status_text, input_value, segment_button};
-use crate::ui::player::{Chunk, Effect, Player, Tool, ViewId, dispatcher};
+use crate::ui::player::{Effect, Player, Tool, ViewId, dispatcher};
 use crate::ui::router::RouteId;
 use crate::view::cluster_export::{ClusterExport, ExportTarget, File, export_cluster};
 use crate::words::{Language, language, tr};
@@ -37,7 +37,6 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Teacher;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {

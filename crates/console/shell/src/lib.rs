@@ -5,6 +5,7 @@
 
 #![doc(hidden)]
 
+mod deprecated;
 pub mod escapes;
 pub mod filter;
 pub mod grammar;

@@ -93,3 +93,7 @@ impl Scenario {
         self.played
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "`start logs` is always available"]
+pub fn link_start_logs() {}

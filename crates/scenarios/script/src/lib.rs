@@ -79,7 +79,6 @@ mod parser;
 mod resolver;
 mod runner;
 mod scenarios;
-mod start_logs;
 mod syntax;
 
 pub use backup::Backup;
@@ -96,7 +95,6 @@ pub use quorum_cluster::{LinkFault, MemberFault, MessageFault};
 pub use resolver::NameBindings;
 pub use runner::{Failure, FailureKind, Progress, Runner, Verdict};
 pub use scenarios::{SCENARIOS, Scenario, Theme};
-pub use start_logs::link_start_logs;
 pub use syntax::{
     ComparedState, Condition, EntryState, ExpectedResponse, ExpectedRole, KubernetesPredicate,
     Maintenance, MemberPredicate, Predicate, Script, Start, Statement, StatementKind,

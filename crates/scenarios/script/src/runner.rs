@@ -5,7 +5,6 @@ use super::kubernetes;
 use super::member_state::MemberState;
 use super::members::{Group, Members, Target};
 use super::resolver::{MemberResolver, NameBindings, ResolveError};
-use super::start_logs::START_LOGS;
 use super::syntax::{Maintenance, MembershipChange, Script, Statement, StatementKind};
 use quorum_cluster::{
     Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, MemberFault, NewMember,
@@ -320,10 +319,11 @@ impl Runner {
             }
             (StatementKind::ProduceLogs(history), _) => {
                 let reason = "the options after `with` prevent these logs; remove them";
-                let planned = self
-                    .planned_run
-                    .take()
-                    .or_else(|| (START_LOGS.get().plan)(history, session));
+                let planned = self.planned_run.take().or_else(|| {
+                    let mut copy = session.clone();
+                    history.replay(&mut copy).ok()?;
+                    Some(Box::new(copy.recording()))
+                });
                 let planned = planned.ok_or_else(|| cannot_execute_error(reason.to_owned()))?;
                 let outcome = follow_recording(&planned, session, limit)?;
                 self.planned_run =

@@ -6,7 +6,7 @@ use super::*;
 use crate::lessons::StepPhase;
 use crate::ui::browser::HostCall;
 use crate::ui::player::Chunk;
-use crate::ui::tools::{console, lesson, share};
+use crate::ui::tools::{lesson, share};
 use crate::words::language;
 
 /// Opens a lesson with only the core and lesson chunks loaded, as on a first visit.
@@ -77,9 +77,9 @@ fn lesson_plays_the_same_without_other_chunks() {
 }
 
 #[test]
-fn only_workbench_console_and_logs_chunks_are_prefetched() {
+fn only_workbench_and_console_chunks_are_prefetched() {
     let mut page = cold_lesson("leader-crashes");
-    for chunk in [Chunk::Workbench, Chunk::Console, Chunk::Logs] {
+    for chunk in [Chunk::Workbench, Chunk::Console] {
         assert_eq!(page.chunks_to_load(), [chunk], "one after the other");
         assert!(page.loading_note().is_empty(), "prefetching is silent");
         page.load_chunk(chunk);
@@ -88,11 +88,31 @@ fn only_workbench_console_and_logs_chunks_are_prefetched() {
 }
 
 #[test]
-fn lesson_that_starts_in_the_logs_view_loads_it_first() {
-    let mut page = cold_lesson("different-logs");
-    assert_eq!(page.chunks_to_load(), [Chunk::Logs]);
-    assert!(page.dom().has(".stagewrap .chunk-place"));
-    page.load_chunk(Chunk::Logs);
+fn loading_a_chunk_loads_exactly_those_that_it_needs() {
+    for (name, expected) in [
+        ("controls", "core controls"),
+        ("lesson", "core controls lesson"),
+        ("workbench", "core controls lesson workbench"),
+        ("incident", "core controls lesson workbench incident"),
+        ("console", "core controls console"),
+        ("translations", "core translations"),
+        // The names of earlier releases.
+        ("explore", "core controls"),
+        ("logs", "core controls"),
+        ("editor", "core controls lesson"),
+        ("teacher", "core controls lesson workbench"),
+    ] {
+        Chunk::unload_all();
+        futures::executor::block_on(Chunk::from_name(name).unwrap().load());
+        let loaded = Chunk::ALL.iter().filter(|chunk| chunk.is_loaded());
+        let loaded: Vec<_> = loaded.map(|chunk| chunk.name()).collect();
+        assert_eq!(loaded.join(" "), expected);
+    }
+}
+
+#[test]
+fn lesson_that_starts_in_the_logs_view_needs_no_other_chunk() {
+    let page = cold_lesson("different-logs");
     assert!(page.dom().has(".logs-view .cell") && !page.dom().has(".logs, .stage"));
 }
 
@@ -167,14 +187,11 @@ fn lesson_stays_until_the_workbench_loads_which_does_not_wait_for_the_console() 
 }
 
 #[test]
-fn embed_dialog_waits_for_the_chunk_that_the_share_panel_prefetches() {
+fn embed_dialog_waits_for_the_workbench_chunk() {
     let mut page = cold_lesson("leader-crashes");
-    page.load_chunk(Chunk::Workbench);
-    page.send(toggle(ViewId::Share));
-    assert_eq!(page.chunks_to_load(), [Chunk::Teacher]);
     page.send(toggle(ViewId::Embed));
     assert_eq!(page.loading_note(), LOADING_NOTE);
-    page.load_chunk(Chunk::Teacher);
+    page.load_chunk(Chunk::Workbench);
     assert!(page.layout.is_open(ViewId::Embed) && page.dom().has("dialog"));
 }
 
@@ -193,7 +210,6 @@ fn failed_chunk_is_retried_only_on_user_request() {
     let mut page = cold_lesson("leader-crashes");
     page.on_chunk_settled(Chunk::Workbench);
     page.on_chunk_settled(Chunk::Console);
-    page.on_chunk_settled(Chunk::Logs);
     assert_eq!(page.chunks_to_load(), []);
     assert!(page.loading_note().is_empty());
     page.send(toggle(ViewId::Share));
@@ -232,22 +248,6 @@ fn chunk_needed_by_a_step_loads_first_behind_a_placeholder() {
 }
 
 #[test]
-fn console_input_waits_in_order_once_it_mentions_jq() {
-    let mut page = cold_embed();
-    page.load_chunk(Chunk::Console);
-    page.send(console::Message::Paste("echo early\n".to_owned()));
-    assert_eq!(page.chunks_to_load(), []);
-    page.send(console::Message::SetInput("A=$(jq -n 6*7)".to_owned()));
-    assert_eq!(page.chunks_to_load(), [Chunk::Jq]);
-    page.send(console::Message::Submit);
-    page.send(console::Message::SetInput("echo $A".to_owned()));
-    assert_eq!(page.tools.console.input, "A=$(jq -n 6*7)");
-    page.load_chunk(Chunk::Jq);
-    assert_eq!(page.tools.console.input, "echo $A");
-    assert_eq!(page.chunks_to_load(), []);
-}
-
-#[test]
 fn logs_dropped_before_their_chunks_load_are_read_completely() {
     let members = ["infra1", "infra2", "infra3"];
     let mut loaded = lesson_page("leader-crashes");
@@ -258,9 +258,7 @@ fn logs_dropped_before_their_chunks_load_are_read_completely() {
     load_logs(&mut page, &members);
     assert_eq!(page.route.id().name(), "lesson");
     assert_eq!(page.loading_note().len(), 2);
-    for chunk in Chunk::FOR_INCIDENT.iter().rev() {
-        page.load_chunk(*chunk);
-    }
+    page.load_chunk(Chunk::Incident);
     assert_eq!(page.text(".page"), expected);
 }
 
@@ -281,9 +279,7 @@ fn run_opened_early_is_shown_once_the_workbench_loads() {
     page.send(share::Message::OpenRun(link));
     let note = page.loading_note();
     assert_eq!(note, LOADING_NOTE[..1], "there is nothing to cancel");
-    Chunk::FOR_WORKBENCH
-        .iter()
-        .for_each(|chunk| page.load_chunk(*chunk));
+    page.load_chunk(Chunk::Workbench);
     assert_eq!(page.player.frame().members.len(), 3);
     assert!(page.dom().has("#new-cluster") && page.loading_note().is_empty());
 }
@@ -380,37 +376,40 @@ fn call_into_a_missing_chunk_panics() {
 }
 
 #[test]
-fn watched_run_waits_for_the_chunks_that_show_it() {
+fn watched_run_waits_for_the_workbench_that_shows_it() {
+    use crate::ui::tools::log_editor::{Message::*, RunKind};
+    let mut page = cold_lesson("keys");
+    page.send(OpenUrl {
+        logs: "1/1/-".to_owned(),
+        hides_answers: false,
+    });
+    page.send(Run(RunKind::History));
+    assert!(page.dom().has(".given") && !page.player.playback.is_playing);
+    page.load_chunk(Chunk::Workbench);
+    assert!(page.dom().has(".logs-view") && page.player.playback.is_playing);
+}
+
+#[test]
+fn embedded_log_editor_needs_only_the_lesson_chunk() {
     use crate::ui::tools::log_editor::{Message::*, RunKind};
     let mut page = cold_embed();
     page.send(OpenUrl {
         logs: "1/1/-".to_owned(),
         hides_answers: false,
     });
-    assert_eq!(page.chunks_to_load(), [Chunk::LogEditor]);
-    page.load_chunk(Chunk::LogEditor);
+    assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
+    page.load_chunk(Chunk::Lesson);
     assert_eq!(page.chunks_to_load(), []);
     page.send(Run(RunKind::History));
-    assert!(page.dom().has(".given") && !page.player.playback.is_playing);
-    page.load_chunk(Chunk::Logs);
     assert!(page.dom().has(".embedded .logs-view") && page.player.playback.is_playing);
 }
 
 #[test]
-fn lesson_with_start_logs_waits_for_its_chunk() {
+fn lesson_with_start_logs_needs_no_other_chunk() {
     let mut page = cold_lesson("keys");
     page.send(lesson::Message::FileLoaded(Ok(
         "start logs 1 / 1\nwait 1ms".to_owned(),
     )));
-    assert_eq!(page.chunks_to_load(), [Chunk::LogEditor]);
-    page.on_chunk_settled(Chunk::LogEditor);
-    assert_eq!(
-        page.dom().count(".chunk-note button"),
-        2,
-        "retry and reload"
-    );
-    assert_ne!(page.player.session.options().members, 2);
-    page.load_chunk(Chunk::LogEditor);
     assert_eq!(page.player.session.options().members, 2);
     assert!(!page.tools.lesson.is_loading() && !page.dom().has(".chunk-note"));
 }

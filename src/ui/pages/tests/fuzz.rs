@@ -639,7 +639,6 @@ proptest! {
         Chunk::unload_all();
         let mut page = match fuzzer.below(4) {
             0 => {
-                load(Chunk::Playground);
                 Page::new_playground(fuzzer.flip(), false)
             }
             1 => {

@@ -38,7 +38,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Explore;
+    const CHUNK: Chunk = Chunk::Controls;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {

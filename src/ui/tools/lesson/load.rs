@@ -9,63 +9,22 @@ use crate::lessons::{
     step_epilogues,
 };
 use crate::script::Failure;
-use crate::ui::player::{Chunk, Effect, Navigation, Player, ViewId};
+use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::view::Wording;
 use crate::view::lesson::{self as view, source_urls};
 use crate::view::submissions::Assignment;
 use crate::words::{language, tr};
 use std::collections::BTreeSet;
 
-/// A lesson that uses `start logs`, and can't be parsed until [`Chunk::LogEditor`] has loaded.
-pub(super) struct DeferredLesson {
-    name: String,
-    locator: String,
-    from: String,
-    text: String,
-}
-
-fn mentions_start_logs(text: &str) -> bool {
-    text.split("start")
-        .skip(1)
-        .any(|rest| rest.trim_start().starts_with("logs"))
-}
-
 impl State {
-    pub(crate) fn has_deferred_lesson(&self) -> bool {
-        self.deferred_lesson.is_some()
-    }
-
     /// Abandons the lesson that is being fetched, if any.
     pub(crate) fn cancel_loading(&mut self) {
-        (self.deferred_lesson, self.loading_name) = (None, None);
-    }
-
-    fn cancel_deferred(&mut self) {
-        if self.deferred_lesson.take().is_some() {
-            self.loading_name = None;
-        }
-    }
-
-    pub(super) fn open_deferred(&mut self, player: &mut Player) {
-        if let Some(lesson) = self.deferred_lesson.take() {
-            self.loading_name = None;
-            self.parse_and_open(
-                lesson.name,
-                lesson.locator,
-                &lesson.from,
-                lesson.text,
-                player,
-            );
-            if self.error.is_some() && !self.is_editing {
-                player.emit(Navigation::OpenView(ViewId::Lesson));
-            }
-        }
+        self.loading_name = None;
     }
 
     /// Opens a lesson, fetching it first if necessary. `name` is the lesson's name or path, a share link's encoded
     /// lesson text, or empty for the user's draft.
     pub(super) fn load(&mut self, name: String, player: &mut Player) {
-        self.cancel_deferred();
         self.is_editing = name.is_empty();
         if self.is_editing {
             let text = self.draft.as_deref().unwrap_or(EXAMPLE_LESSON).to_owned();
@@ -160,18 +119,6 @@ impl State {
         text: String,
         player: &mut Player,
     ) {
-        self.cancel_deferred();
-        if mentions_start_logs(&text) && !Chunk::LogEditor.is_loaded() {
-            // An open editor stays on screen.
-            self.loading_name = (!self.is_editing || !self.is_active()).then(|| name.clone());
-            self.deferred_lesson = Some(DeferredLesson {
-                name,
-                locator,
-                from: from.to_owned(),
-                text,
-            });
-            return;
-        }
         let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
         let text = text.into_owned();
         self.error = match lesson {

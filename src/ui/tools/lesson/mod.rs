@@ -70,8 +70,6 @@ pub enum Message {
     Open(String),
     /// Delivers the result of fetching a lesson: its URL, and its text or an error.
     Loaded(String, Result<String, String>),
-    /// Opens the lesson that was waiting for a Wasm chunk.
-    OpenDeferred,
     /// Handles the *Next* button: continues the current lesson step (for example, by playing its script), or opens the
     /// next step.
     Next,
@@ -154,7 +152,6 @@ pub struct State {
     /// A newly loaded lesson. It moves to `open_lesson` once the app has switched to the lesson's simulation run.
     lesson_to_activate: Option<OpenLesson>,
     loading_name: Option<String>,
-    deferred_lesson: Option<load::DeferredLesson>,
     error: Option<String>,
     /// Whether the draft lesson has changed since it was last linted.
     needs_lint: bool,
@@ -189,7 +186,6 @@ impl Tool for State {
         match message {
             Message::Open(name) => self.load(name, player),
             Message::Loaded(from, text) => self.handle_loaded(&from, text, player),
-            Message::OpenDeferred => self.open_deferred(player),
             Message::ToggleStepScript => self.shows_step_script = !self.shows_step_script,
             Message::SetDraft(text) => self.set_draft(text, player),
             Message::FileLoaded(file) => {
@@ -253,10 +249,7 @@ impl Tool for State {
     /// Returns `LintDraft` and a delay in ms, if a lint is due. Linting is slow, so it waits for typing to stop.
     fn next_background_message(&self) -> Option<(Message, u32)> {
         const PAUSE_MS: u32 = 600;
-        let is_due = self.is_editing
-            && self.needs_lint
-            && self.error.is_none()
-            && !self.has_deferred_lesson();
+        let is_due = self.is_editing && self.needs_lint && self.error.is_none();
         is_due.then_some((Message::LintDraft, PAUSE_MS))
     }
 

@@ -91,7 +91,7 @@ impl Default for State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Playground;
+    const CHUNK: Chunk = Chunk::Core;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         player.error = None;

@@ -9,7 +9,7 @@ pub use page::view;
 
 use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_text_file;
-use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
+use crate::ui::player::{Effect, Player, Tool, dispatcher};
 use crate::view::lesson::source_urls;
 use crate::view::submissions::{GradeTable, Gradebook, build_grade_tables, has_submissions};
 use crate::words::tr;
@@ -61,7 +61,6 @@ pub fn read_files(files: &[File]) {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Teacher;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {

@@ -13,7 +13,8 @@ mod regex_dialects;
 mod sed;
 
 use crate::EXIT_USAGE;
-pub use jq::link_jq;
+#[allow(deprecated)]
+pub use crate::deprecated::link_jq;
 pub use process::FilterProcess;
 use process::wrap_filter;
 pub use sed::InPlaceSed;

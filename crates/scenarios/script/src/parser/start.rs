@@ -1,14 +1,13 @@
 //! Parses the `start` statement and its options.
 
 use super::super::error::closest_match;
-use super::super::start_logs::START_LOGS;
 use super::super::syntax::{Start, Statement, StatementKind};
 use super::cursor::{Cursor, ParseResult};
 use super::{duration_us_from_str, parse_duration};
 use quorum_cluster::{EDITION, EtcdVersion, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
-use quorum_raft_logs::LogHistory;
+use quorum_raft_logs::{Feasibility, LogHistory, LogInput, text};
 
 /// Parses the rest of `start (NUMBER members | logs LOGS) [seed NUMBER] [with OPTION { OPTION }]`, and validates the
 /// options.
@@ -98,8 +97,21 @@ fn parse_logs(cursor: &mut Cursor<'_>) -> ParseResult<LogHistory> {
         cursor.record_expected("the terms of each log (1 2 / 1 / -)");
         return Err(cursor.unexpected_token());
     }
-    (START_LOGS.get().find_history)(&cursor.text_since(first))
+    find_history(&cursor.text_since(first))
         .map_err(|message| cursor.error_at(cursor.span_since(first), message))
+}
+
+/// Parses logs, and finds a history that produces them.
+fn find_history(source: &str) -> Result<LogHistory, String> {
+    let logs = LogInput::parse(source)?.logs;
+    match logs.feasibility() {
+        Feasibility::Possible(history) => Ok(history),
+        other => Err(format!(
+            "{}. {}",
+            text::verdict(&other),
+            text::reason(&logs, &other).unwrap_or_default()
+        )),
+    }
 }
 
 /// Parses the version in the option `etcd 3.6`.

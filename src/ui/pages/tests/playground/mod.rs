@@ -394,11 +394,10 @@ fn replay_repeats_a_write_and_acting_in_the_past_starts_a_branch() {
 #[test]
 fn first_write_needs_no_other_chunk_and_respects_url_parameters() {
     Chunk::unload_all();
-    futures::executor::block_on(Chunk::Playground.load());
     let mut visit = Harness::new();
     visit.click("write-a");
     visit.wait_for(".pg-response", "OK");
-    assert_eq!(visit.page.chunks_to_load(), [Chunk::Explore]);
+    assert_eq!(visit.page.chunks_to_load(), [Chunk::Controls]);
 
     let dom = embed(&[("playground", ""), ("speed", "1/20"), ("allow", "write")]).dom();
     assert_eq!(dom.attribute(".play-button", "data-speed"), "1/20×");
@@ -484,7 +483,6 @@ fn response_names_the_value_that_was_sent() {
 #[test]
 fn sentence_stays_while_its_answer_is_downloading() {
     Chunk::unload_all();
-    futures::executor::block_on(Chunk::Playground.load());
     let mut visit = Harness::new();
     visit.click("write-a");
     visit.wait_for(STATUS_LINE, "it is committed");

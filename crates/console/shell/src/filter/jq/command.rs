@@ -36,7 +36,7 @@ const OPTIONS: OptionSpec = flags_only(
 );
 
 /// Starts `jq [OPTIONS] [FILTER [FILE…]]`.
-pub(super) fn start(words: &[String]) -> Result<FilterProcess, StartError> {
+pub fn start(words: &[String]) -> Result<FilterProcess, StartError> {
     let usage_error = |why| (EXIT_USAGE, why);
     let mut variables = Vec::new();
     let words = take_variables(words, &mut variables).map_err(usage_error)?;

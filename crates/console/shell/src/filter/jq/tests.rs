@@ -1,6 +1,7 @@
 //! Tests of what `tests/etcdctl/jq.txt` can't compare with jq 1.6: ids, messages, streaming and the limits.
 
 use super::*;
+use crate::filter::StartError;
 
 /// The output of `etcdctl get -w json`.
 const RESPONSE: &str = r#"{"header":{"cluster_id":14841639068965178418,"revision":3},
@@ -176,13 +177,4 @@ fn invalid_json_is_refused() {
     for text in ["{\"a\": }", &"[".repeat(100_000)] {
         assert!(run_on(text, ".").unwrap_err().1.contains("cannot parse"));
     }
-}
-
-#[test]
-fn unlinked_jq_fails_with_a_message_until_it_is_linked() {
-    START.set(not_linked);
-    let (code, why) = run_on_this_thread("1", ".").unwrap_err();
-    assert!(code == 127 && why.contains("not loaded yet"), "{why}");
-    link_jq();
-    assert_eq!(run_on_this_thread("1", ".").as_deref(), Ok("1\n"));
 }

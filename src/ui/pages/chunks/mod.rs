@@ -1,0 +1,98 @@
+//! Code splitting: the only entry points from the core Wasm chunk into the lazily loaded chunks.
+//!
+//! With the `split` feature, `scripts/bindgen` moves all code that is reachable only through one chunk's entry points
+//! into a separate file. Calling lesson or workbench code directly from the core chunk still works, but makes every
+//! route download that code, so add an entry point here instead. Without the feature, all chunks are always loaded.
+//!
+//! An entry point panics if its chunk is not loaded. Messages are deferred until their chunks load (see
+//! `chunk_loading.rs`). Other callers check `Chunk::is_loaded` if they can do without the chunk.
+
+mod loaders;
+
+use super::{
+    EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, Page, SubmissionsRoute,
+    WorkbenchRoute,
+};
+use crate::cluster::{OperationId, WorldOptions};
+use crate::raft::NodeId;
+use crate::script::{SCENARIOS, Scenario};
+use crate::ui::player::{Player, ViewId};
+use crate::ui::tools::{self, Tools};
+use crate::view::inspector::why::Topic;
+use crate::words::Language;
+pub(super) use loaders::apply_lifecycle;
+use loaders::entry_points;
+pub(crate) use loaders::install_all;
+use yew::Html;
+
+entry_points! { controls {
+    fn view_card(page: &Page) -> Option<Html> { page.view_card() }
+    fn view_latest_checks(page: &Page) -> Html { page.view_latest_checks() }
+    fn view_embed(page: &Page) -> Html { EmbedRoute::view(page) }
+    fn view_experiments(page: &Page) -> Html {
+        tools::experiments::view(&page.tools.experiments, &page.player, page.is_embedded.then_some("_blank"))
+    }
+    fn refresh_prompt(tools: &mut Tools, player: &mut Player) {
+        tools.experiments.refresh_prompt(player, &tools.client.requests, &tools.client.settings)
+    }
+    fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
+    fn experiment_url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
+    fn view_logs(page: &Page, has_question: bool) -> Html { page.view_logs(has_question) }
+    fn figure_caption(player: &Player) -> Option<&'static str> { crate::view::scenarios::figure_caption(&player.session) }
+    fn view_still_logs(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
+        tools::log::enlarged::view_still(state, player, size, has_question)
+    }
+}}
+
+entry_points! { lesson {
+    fn view(page: &Page) -> Html { LessonRoute::view(page) }
+    /// Advances the open lesson by `wall_us` of real time. Returns whether its state changed.
+    fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.tick(wall_us, &mut page.player) }
+    fn on_step_changed(page: &mut Page) { page.tools.lesson.enter_phase(&mut page.player) }
+    fn check_user_action(page: &mut Page) { page.tools.lesson.after_user_input(&mut page.player) }
+    fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
+    fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
+    fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
+    /// Runs one script statement. Returns the error message if it fails.
+    fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
+    fn view_log_editor(page: &Page) -> Html { LogEditorRoute::view(page) }
+}}
+
+entry_points! { workbench {
+    fn view(page: &Page) -> Html { WorkbenchRoute::view(page) }
+    fn view_member_page(page: &Page) -> Html { MemberRoute::view(page) }
+    fn view_open_panel(page: &Page) -> Html { page.view_overlay_panel() }
+    fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
+    fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
+    fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
+    fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
+    fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
+    fn view_embed_dialog(page: &Page) -> Html { tools::embed::view_dialog(&page.tools.embed) }
+    fn render_printout(page: &Page) -> Option<Html> { page.view_printout() }
+
+    fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }
+    fn ask_why(page: &mut Page, topic: Option<Topic>) { page.ask_why(topic) }
+    fn explain_status_line(page: &mut Page) { page.explain_status_line() }
+    fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.select_and_reveal(id, &page.player) }
+    fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
+    fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write_certainty(&page.player) }
+    fn restore_scenario(page: &mut Page, saved: tools::scenarios::SavedScenario) { page.tools.scenarios.restore(saved, &mut page.player) }
+    fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
+    /// Runs the task encoded in `text` in a Web Worker, passing each reply to `emit`.
+    fn run_worker_task(text: &str, emit: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, emit) }
+}}
+
+entry_points! { incident {
+    fn view(page: &Page) -> Html { IncidentRoute::view(page) }
+    fn reset(page: &mut Page) { page.tools.incident.clear(&mut page.player) }
+    fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::IncidentPlayback>>) { page.show_incident(scene) }
+}}
+
+entry_points! { console {
+    fn view(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.player) }
+    fn sync_to_playhead(page: &mut Page) { page.tools.console.sync(&mut page.player) }
+}}
+
+entry_points! { translations {
+    fn set_language(language: Language) { crate::words::set_language(language) }
+}}
