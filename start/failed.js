@@ -6,5 +6,8 @@ export function failed(error) {
   line.classList.add('error');
   if (!line.querySelector('main')) line.setAttribute('role', 'main');
   line.querySelector(':scope > [role=status] h1').textContent = 'Quorum';
-  line.querySelector(':scope > [role=alert]').textContent = say('failed').replace('{why}', () => error?.message ?? error);
+  const alert = line.querySelector(':scope > [role=alert]');
+  alert.textContent = say('failed').replace('{why}', () => error?.message ?? error);
+  if (error?.message === say('old')) return;
+  alert.append(' ', Object.assign(document.createElement('button'), { className: 'btn', textContent: say('again'), onclick: () => location.reload() }));
 }

@@ -1,13 +1,10 @@
-// The playground right after its start, while the whole style sheet and the later chunks are still on their way.
+// The playground right after its start, while the later chunks are still on their way.
 
-import { readdirSync, readFileSync } from 'node:fs';
-
-import { root, tools } from '../../scripts/tools.mjs';
-import { advance, advanceUntil, installClock } from './clock.mjs';
+import { tools } from '../../scripts/tools.mjs';
+import { advanceUntil, installClock } from './clock.mjs';
 import { pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
-const WHOLE_SHEET = /style-\w+\.css$/;
 const options = { address: '?poster', look: () => {} };
 const sizes = [{ width: 1440, height: 820 }, { width: 390, height: 664, hasTouch: true }];
 const press = (page, name) => page.locator(`#app [data-press=${name}]`).click();
@@ -17,56 +14,49 @@ async function start(page, query = '') {
   await expect(page.locator('body:not(:has(#loading)) #app .member')).toHaveCount(5);
 }
 
-/** In the page: lists the elements whose style changes when `css` is added, each with a property that changes. */
-function restyledBy(css) {
-  const elements = [...document.querySelectorAll('body, #welcome-bar *, #app, #app *')];
-  const styles = () => elements.map((element) => {
-    const style = getComputedStyle(element);
-    return [...style].filter((name) => !name.startsWith('--')).map((name) => `${name}: ${style.getPropertyValue(name)}`);
-  });
-  const [before, sheet] = [styles(), new CSSStyleSheet()];
-  sheet.replaceSync(css);
-  document.adoptedStyleSheets.push(sheet);
-  const changes = styles().map((after, i) => after.find((line, k) => line !== before[i][k]));
-  document.adoptedStyleSheets.pop();
-  return [...new Set(elements.flatMap((element, i) => (changes[i] ? `${element.tagName}.${element.classList} ${changes[i]}` : [])))];
-}
-
-for (const [query, size] of [['', sizes[0]], ['', sizes[1]], ['?playground&speed=wrong', { width: 800, height: 500 }], ['', { width: 2560, height: 1440 }]]) {
-  pageTest(`/${query} looks the same without the whole style sheet, ${size.width} px wide`, { ...options, ...size }, async (page) => {
-    const css = readFileSync(`${root}dist/${readdirSync(`${root}dist`).find((name) => WHOLE_SHEET.test(name))}`, 'utf8');
-    const looksTheSame = async () => expect(await page.evaluate(restyledBy, css), 'see styles/playground/index.css').toEqual([]);
-    const held = [];
-    await page.route(WHOLE_SHEET, (route) => held.push(route));
+for (const [failure, answer] of [
+  ['a lost connection', (route) => route.abort()],
+  ['a server error', (route) => route.fulfill({ status: 503 })],
+  ['a login page', (route) => route.fulfill({ body: '<h1>Log in</h1>' })],
+]) {
+  pageTest(`the playground runs without its cards after ${failure}, and a retry opens the card`, options, async (page) => {
+    page.expectedProblems = /ERR_|request failed|503|CompileError/;
+    await page.route(/shared-/, answer);
     await installClock(page);
-    await start(page, query);
-    await looksTheSame();
-    if (query) await page.locator('.address-note button').click();
+    await start(page);
     await press(page, 'write-a');
-    await advance(page, 2_500);
-    await looksTheSame();
-    await press(page, 'network');
-    await press(page, 'crash');
-    await advanceUntil(page, '.member[data-role=candidate]');
-    await page.locator('#app .pg-client.first [aria-expanded]').dispatchEvent('click');
+    await advanceUntil(page, '.pg-response', 'OK');
     await page.locator('#app .member').first().dispatchEvent('click');
-    await expect(page.locator('.chunk-note'), 'the card waits for its styles').toBeVisible();
-    await looksTheSame();
-    await held[0].continue();
+    await expect(page.locator('.chunk-note')).toContainText('Could not load');
+    await page.unroute(/shared-/);
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.locator('#app .detail-card')).toBeVisible();
     await expect(page.locator('.chunk-note')).toHaveCount(0);
+    await expect(page.locator('#app .request-row').first()).toContainText('name = ann Committed');
   });
 }
 
-pageTest('a style sheet that failed to load is requested again', options, async (page) => {
-  await page.route(WHOLE_SHEET, (route) => route.abort());
-  await start(page);
-  await page.locator('#share').click();
-  await expect(page.locator('.chunk-note')).toContainText('Could not load');
-  await page.unroute(WHOLE_SHEET);
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.locator('#share-link')).toBeVisible();
-  await expect(page.locator('link[rel=stylesheet][href*=style-]')).toHaveCount(1);
-  page.expectedProblems = /ERR_FAILED|request failed/;
+for (const [query, file] of [['', /style-/], ['', /program-/], ['?workbench', /shared-/]]) {
+  pageTest(`if /${query} can't start without ${file}, it offers a retry that resumes the run`, options, async (page) => {
+    page.expectedProblems = /ERR_|request failed/;
+    await start(page, query);
+    await page.locator('#app .power').first().click();
+    await page.route(file, (route) => route.abort());
+    await page.reload();
+    await expect(page.locator('#loading > [role=alert]')).toContainText('Could not load Quorum');
+    await page.unroute(file);
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.locator('#app .member[data-role=crashed]')).toHaveCount(1);
+  });
+}
+
+pageTest('a link that loses its fragment while the app loads still opens the workbench', options, async (page) => {
+  await page.route(/program-/, async (route) => {
+    await page.evaluate(() => history.replaceState(null, '', './'));
+    await route.continue();
+  });
+  await start(page, '#r=A');
+  await expect(page.locator('#new-cluster')).toBeVisible();
 });
 
 for (const size of sizes) {
