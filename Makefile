@@ -1,7 +1,7 @@
 # Entry points for the scripts in scripts/.
 
 .DEFAULT_GOAL := help
-.PHONY: help run build test soak setup clean
+.PHONY: help run build release test soak setup clean
 
 help: ## list the commands
 	@sed -n 's/^\([a-z]*\):[^#]*## /  make \1 — /p' Makefile
@@ -13,6 +13,9 @@ run: ## install missing tools, then build and serve the site (PORT=… sets the 
 build: ## build an optimised site in dist/ for publishing (SITE=https://… enables link previews)
 	@scripts/build
 
+release: build ## write the single file, the site as a zip, the npm package and their checksums into release/
+	@node scripts/release/main.mjs
+
 setup: ## install the build tools
 	@scripts/setup
 
@@ -22,5 +25,5 @@ test: ## install missing tools, then run the quick test suites
 soak: ## run the suites for a merge: also long random runs, compatibility checks and all browser tests
 	@scripts/test soak
 
-clean: ## delete dist/ and target/, but keep the tools in .tools/
-	@rm -rf dist target
+clean: ## delete dist/, release/ and target/, but keep the tools in .tools/
+	@rm -rf dist release target

@@ -31,7 +31,7 @@ function fingerprint(paths) {
  * @returns {string[]}
  */
 export const sources = (root) => readdirSync(root)
-  .filter((name) => !/^(\..*|target|tests|node_modules|dist|dist\.new)$/.test(name))
+  .filter((name) => !/^(\..*|target|tests|node_modules|release|dist|dist\.new)$/.test(name))
   .map((name) => path.join(root, name));
 
 /**

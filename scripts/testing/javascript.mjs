@@ -18,7 +18,7 @@ export const exempt = readFileSync(new URL('javascript-exempt.txt', import.meta.
 function checkedFiles(folder = '.') {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const file = path.join(folder, entry.name);
-    if (/^(\.git|\.tools|target|dist|dist\.new)$/.test(file) || entry.name === 'node_modules') return [];
+    if (/^(\.git|\.tools|target|release|dist|dist\.new)$/.test(file) || entry.name === 'node_modules') return [];
     if (entry.isDirectory()) return checkedFiles(file);
     return /\.[cm]?[jt]s$/.test(file) && !exempt.includes(file) ? [file] : [];
   });

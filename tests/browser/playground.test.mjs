@@ -14,6 +14,7 @@ import { swipe, tabTo } from './input-devices.mjs';
 import { clock, frames, middle, roles, until } from './quorum.mjs';
 import { serveSimply } from './simple-server.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
+import { TOUR } from './tour.mjs';
 
 const laptop = { width: 1440, height: 820 };
 const phone = { width: 390, height: 664, hasTouch: true, isMobile: true };
@@ -115,9 +116,6 @@ playgroundTest('Enter in the field of a client writes the typed value as text', 
 });
 
 // The tour
-
-/** The tour's actions in order: the step, and the button that it highlights. */
-const TOUR = [[0, 'write-a'], [1, 'crash'], [1, 'crash'], [2, 'network'], [2, 'write-'], [3, 'write-'], [4, 'network']];
 
 /**
  * Presses each highlighted button with `press` until the tour ends, and returns the tour's prompts. Fails if, at any time, the

@@ -85,17 +85,16 @@ test('make run builds and serves the site', async (t) => {
 
 test('make test passes', (t) => reportStages(t, run(take('make test'))));
 
-test('make build writes the single file', (t) => {
+test('make release writes the single file', (t) => {
   rmSync(path.join(clone, 'dist'), { recursive: true, force: true });
-  reportStages(t, run(take('make build')));
-  assert.ok(existsSync(path.join(clone, 'dist/quorum.html')));
+  reportStages(t, run(take('make release')));
+  assert.ok(existsSync(path.join(clone, 'release/quorum.html')));
 });
 
 test('the npm package works in a project outside the checkout', async (t) => {
-  run(take('make build && npm pack'));
   mkdirSync(project);
   run('npm init --yes', { cwd: project });
-  run(take('npm install').replace('path/to', clone), { cwd: project });
+  run(take('npm install').replace('path/to', `${clone}/release`), { cwd: project });
   rmSync(path.join(clone, 'dist'), { recursive: true });
   run(take('mkdir'), { cwd: project });
   assert.ok(existsSync(path.join(project, 'public/quorum/quorum-cluster.js')));
