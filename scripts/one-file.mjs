@@ -6,7 +6,7 @@ import { fontUrls, fonts } from './fonts.mjs';
 
 const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/gzip', woff2: 'font/woff2' };
 
-/** The page with all that it loads inside: it works from a disk, too. `folder` has the files of the program. */
+/** The page with all that it loads inside: it works from a disk, too. `folder` has the files of the program, and their .gz copies. */
 export async function inOneFile(page, program, lessons, folder) {
   const within = (text, contents) => Object.entries(contents).reduce((all, [address, content]) => all.replaceAll(address, () => content), text);
   const asData = (address, content) => `data:${kinds[address.split('.').pop()]};base64,${Buffer.from(content).toString('base64')}`;
