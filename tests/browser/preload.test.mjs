@@ -23,7 +23,8 @@ async function expectPreloadsUsed(page, address) {
   await isThere(page);
   const [script, ...modules] = await page.locator('link[rel=preload]').evaluateAll((all) => all.map(({ href }) => href));
   expect(script).toMatch(/\/script-\w+\.js$/);
-  expect(modules.length).toBeGreaterThan(1);
+  expect(modules[0]).toMatch(/\/program-\w+\.wasm$/);
+  expect(modules.length === 1, 'only the playground starts without a chunk').toBe(['./', '?playground'].includes(address));
   expect(await page.evaluate(() => window.fetched)).toEqual(expect.arrayContaining(modules));
   // A request that doesn't match its preload would add a second entry.
   for (const file of [script, ...modules]) {
