@@ -10,4 +10,6 @@ export function failed(error) {
   alert.textContent = say('failed').replace('{why}', () => error?.message ?? error);
   if (error?.message === say('old')) return;
   alert.append(' ', Object.assign(document.createElement('button'), { className: 'btn', textContent: say('again'), onclick: () => location.reload() }));
+  // The button is last in the tab order. An iframe must not take the focus from its host page.
+  if (self === parent) alert.lastChild.focus();
 }

@@ -45,7 +45,8 @@ for (const [query, file] of [['', /style-/], ['', /program-/], ['?workbench', /s
     await page.reload();
     await expect(page.locator('#loading > [role=alert]')).toContainText('Could not load Quorum');
     await page.unroute(file);
-    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.getByRole('button', { name: 'Try again' })).toBeFocused();
+    await page.keyboard.press('Enter');
     await expect(page.locator('#app .member[data-role=crashed]')).toHaveCount(1);
   });
 }
