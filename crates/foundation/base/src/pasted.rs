@@ -40,6 +40,12 @@ pub fn parse_with_cleanup<T, E>(
     (text, result)
 }
 
+/// Normalizes non-ASCII spaces and straightens curly quotes, as [`parse_with_cleanup`] does. Line numbers are preserved.
+#[doc(hidden)]
+pub fn normalize_typography(text: &str) -> String {
+    straighten_quotes(&normalize_spaces(text))
+}
+
 /// Returns whether `c` is non-ASCII whitespace or an invisible character, such as a zero-width space.
 pub fn is_odd_space(c: char) -> bool {
     is_invisible(c) || c.is_whitespace() && !c.is_ascii()

@@ -90,7 +90,9 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
 /// suitable panels). Returns `None` if no panel is needed, e.g. because the cluster diagram offers the action.
 fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static [UiPart])> {
     match kind {
-        StatementKind::Request { .. } => Some(("write", &[UiPart::Write, UiPart::Console])),
+        StatementKind::Request { .. } | StatementKind::BlockingRequest { .. } => {
+            Some(("write", &[UiPart::Write, UiPart::Console]))
+        }
         StatementKind::Maintenance {
             work: Maintenance::MoveLeader(_),
             ..

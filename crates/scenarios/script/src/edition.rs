@@ -26,7 +26,8 @@ impl Script {
     /// Returns the older editions to try if the script fails under the current edition, newest first. An
     /// [edition](EDITION) is a version of the simulated etcd behaviour.
     ///
-    /// `text` is the script's source. The iterator is empty if the `start` statement specifies an edition.
+    /// `text` is the script's source. The iterator is empty if the `start` statement specifies an edition, or if
+    /// the script uses syntax that no older edition had.
     pub fn older_editions(&self, text: &str) -> impl Iterator<Item = u64> + use<> {
         let start = text.lines().nth(self.start.line.saturating_sub(1));
         let start_tokens = tokenize(self.start.line, start.unwrap_or_default()).unwrap_or_default();
@@ -35,7 +36,9 @@ impl Script {
         let has_edition = start_tokens
             .iter()
             .any(|token| is_edition_keyword(&token.kind));
-        (FIRST_EDITION..EDITION).rev().filter(move |_| !has_edition)
+        let mut statements = self.statements.iter();
+        let is_fixed = has_edition || statements.any(|it| is_newer_than_old_editions(&it.kind));
+        (FIRST_EDITION..EDITION).rev().filter(move |_| !is_fixed)
     }
 
     /// Switches the script to the newest older edition under which it passes, and returns that edition. An
@@ -59,6 +62,17 @@ impl Script {
         let edition = older.find(|edition| succeeds(*edition))?;
         self.set_edition(edition);
         Some(edition)
+    }
+}
+
+/// Returns whether the statement's syntax was added in edition 6, so that its script wasn't written for an older one.
+fn is_newer_than_old_editions(kind: &StatementKind) -> bool {
+    match kind {
+        StatementKind::Timed(kind, _) => is_newer_than_old_editions(kind),
+        StatementKind::MemberNames(_)
+        | StatementKind::BlockingRequest { .. }
+        | StatementKind::PartitionBySize(_) => true,
+        _ => false,
     }
 }
 

@@ -3,11 +3,10 @@
 use super::backup::{is_snapshot_restored, is_snapshot_saved};
 use super::comparison::MemberMetric;
 use super::kubernetes;
+use super::member_names::member_name;
 use super::member_state::{MemberState, format_bytes, format_entry, format_request};
 use super::members::{Members, Quantifier};
-use super::resolver::{
-    MemberResolver, NameBindings, format_member_names, member_name, member_role,
-};
+use super::resolver::{MemberResolver, NameBindings, format_member_names, member_role};
 use super::syntax::{
     ComparedState, Condition, EntryState, ExpectedResponse, ExpectedRole, MemberPredicate,
     Predicate,
@@ -64,7 +63,10 @@ impl Evaluator<'_> {
     fn member_state(&self, id: NodeId) -> Result<MemberState<'_>, String> {
         match self.resolver.world.member(id) {
             Some(member) => Ok(MemberState { member }),
-            None => Err(format!("there is no {}", member_name(id))),
+            None => Err(format!(
+                "there is no {}",
+                member_name(self.resolver.world, id)
+            )),
         }
     }
 
@@ -127,12 +129,14 @@ impl Evaluator<'_> {
                 self.resolver.resolve_target(one),
                 self.resolver.resolve_target(other),
             ) {
-                (Ok(one), Ok(other)) if one == other => format!("both are {}", member_name(one)),
+                (Ok(one), Ok(other)) if one == other => {
+                    format!("both are {}", member_name(self.resolver.world, one))
+                }
                 (Ok(one), Ok(other)) => {
                     format!(
                         "the first is {}, the second is {}",
-                        member_name(one),
-                        member_name(other)
+                        member_name(self.resolver.world, one),
+                        member_name(self.resolver.world, other)
                     )
                 }
                 (Err(error), _) | (_, Err(error)) => error,
@@ -158,14 +162,20 @@ impl Evaluator<'_> {
                 let descriptions: Vec<String> = descriptions.collect();
                 if descriptions.is_empty() {
                     // The predicate is true, so the failed condition must have negated it.
-                    format!("it is true at {}", format_member_names(&ids))
+                    format!(
+                        "it is true at {}",
+                        format_member_names(self.resolver.world, &ids)
+                    )
                 } else {
                     descriptions.join(", ")
                 }
             }
             Predicate::Highest(number) => match self.max_across_members(number.quantity) {
                 Some((highest, id)) => {
-                    format!("the highest is {highest}, at {}", member_name(id))
+                    format!(
+                        "the highest is {highest}, at {}",
+                        member_name(self.resolver.world, id)
+                    )
                 }
                 None => "no member is running".to_owned(),
             },
@@ -213,7 +223,7 @@ impl Evaluator<'_> {
     fn describe_roles(&self) -> String {
         let roles: Vec<String> = self
             .member_states()
-            .map(MemberState::describe_role)
+            .map(|member_state| member_state.describe_role(self.resolver.world))
             .collect();
         roles.join(", ")
     }
@@ -308,13 +318,18 @@ impl Evaluator<'_> {
     ) -> String {
         let name = member_state.name();
         match predicate {
-            MemberPredicate::Role(_) | MemberPredicate::Follows(_) => member_state.describe_role(),
+            MemberPredicate::Role(_) | MemberPredicate::Follows(_) => {
+                member_state.describe_role(self.resolver.world)
+            }
             MemberPredicate::Reaches(_) => {
                 let from = member_state.member.id();
                 let reached = |id: &NodeId| *id != from && self.resolver.world.connected(from, *id);
                 let ids = self.resolver.world.members().map(Member::id);
                 let reached: Vec<NodeId> = ids.filter(reached).collect();
-                format!("{name} reaches {}", format_member_names(&reached))
+                format!(
+                    "{name} reaches {}",
+                    format_member_names(self.resolver.world, &reached)
+                )
             }
             MemberPredicate::Number(number) => match metric_value(member_state, number.quantity) {
                 Some(value) => format!("{} is {value} at {name}", number.quantity),

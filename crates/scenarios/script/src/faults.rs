@@ -1,8 +1,9 @@
 //! The syntax tree of fault injection statements, and their translation into the [`Action`]s that the simulation
 //! executes.
 
+use super::member_names::member_name;
 use super::members::Members;
-use super::resolver::{MemberResolver, ResolveError, member_name};
+use super::resolver::{MemberResolver, ResolveError};
 use quorum_cluster::{Action, Address, ClientId, LinkFault, Links, MemberFault, MessageFault};
 use quorum_sim::{HeldBy, SimTime};
 
@@ -150,7 +151,7 @@ impl LinkEndpoints {
         match from.first() {
             Some(Address::Member(id)) => Err(format!(
                 "there is no link from {} to itself",
-                member_name(*id)
+                member_name(resolver.world, *id)
             )),
             _ => Err("there are no links between clients".to_owned()),
         }

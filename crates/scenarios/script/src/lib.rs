@@ -53,7 +53,9 @@
 //! 3. `resolver` resolves member expressions.
 //! 4. `evaluate` evaluates conditions, and describes the actual state when a condition is false.
 //! 5. `runner` executes statements. `kubernetes` adds the statements and predicates of the Kubernetes demo, and
-//!    `backup` those for snapshot backups.
+//!    `backup` those for snapshot backups. `blocking_request` executes requests without `via`, `partition` splits the
+//!    network, and `member_names` launches members under the names that `start` gives them.
+//! 6. `immediate` executes statements in a run that already exists, for pages that embed the app.
 //!
 //! # Limits
 //!
@@ -64,18 +66,22 @@
 #![warn(missing_docs)]
 
 mod backup;
+mod blocking_request;
 mod comparison;
 mod deprecated;
 mod edition;
 mod error;
 mod evaluate;
 mod faults;
+mod immediate;
 mod kubernetes;
 mod lexer;
 mod lost_writes;
+mod member_names;
 mod member_state;
 mod members;
 mod parser;
+mod partition;
 mod resolver;
 mod runner;
 mod scenarios;
@@ -87,6 +93,8 @@ pub use edition::edition_advice;
 pub use error::closest_match;
 pub use error::{ScriptError, ScriptErrors, SourceSpan};
 pub use faults::{Fault, LinkEndpoints, Side, StartTime, Timing};
+#[doc(hidden)]
+pub use immediate::run_immediately;
 pub use lost_writes::lost_write;
 pub use members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
 pub use parser::{FragmentParser, LineParser};

@@ -1,8 +1,8 @@
 //! Read access to the state of a running or crashed member, and formatting of that state for failure messages.
 
-use super::resolver::member_name;
+use super::member_names::{member_name, name_of};
 use bytes::Bytes;
-use quorum_cluster::{Command, Member};
+use quorum_cluster::{Command, Member, World};
 use quorum_kv::{Request, Store};
 use quorum_raft::{Entry, Index, Node, Payload, Role, Term};
 
@@ -23,7 +23,7 @@ impl<'a> MemberState<'a> {
     }
 
     pub(super) fn name(self) -> String {
-        member_name(self.member.id())
+        name_of(self.member)
     }
 
     pub(super) fn term(self) -> Term {
@@ -87,7 +87,7 @@ impl<'a> MemberState<'a> {
     }
 
     /// Describes the member's role and term, such as `infra1 is the leader of term 2`.
-    pub(super) fn describe_role(self) -> String {
+    pub(super) fn describe_role(self, world: &World) -> String {
         let Some(node) = self.node() else {
             return format!("{} is crashed", self.name());
         };
@@ -97,7 +97,7 @@ impl<'a> MemberState<'a> {
             (Role::Candidate, _) => format!("is a candidate in term {term}"),
             (Role::PreCandidate, _) => format!("is a pre-candidate in term {term}"),
             (Role::Follower, Some(leader)) => {
-                format!("follows {} in term {term}", member_name(leader))
+                format!("follows {} in term {term}", member_name(world, leader))
             }
             (Role::Follower, None) => format!("has no leader in term {term}"),
         };
@@ -105,7 +105,7 @@ impl<'a> MemberState<'a> {
     }
 
     /// Returns a one-line summary of the member's role, log indexes and revision.
-    pub(super) fn summary(self) -> String {
+    pub(super) fn summary(self, world: &World) -> String {
         let synced = match (self.last_index(), self.synced_index()) {
             (last, synced) if last == synced => String::new(),
             (_, synced) => format!(" (synced {synced})"),
@@ -118,7 +118,7 @@ impl<'a> MemberState<'a> {
         };
         format!(
             "{}: last {}{synced}, commit {}{applied}",
-            self.describe_role(),
+            self.describe_role(world),
             self.last_index(),
             self.commit_index()
         )

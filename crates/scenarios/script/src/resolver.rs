@@ -1,6 +1,8 @@
 //! Resolves member expressions, such as `leader` or `minority`, to member IDs in the current simulation state.
 
+use super::blocking_request::has_connected_quorum;
 use super::error::format_list;
+use super::member_names::member_name;
 use super::members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
 use quorum_cluster::{Action, Member, MemberFault, World};
 use quorum_raft::quorum::majority;
@@ -38,6 +40,9 @@ impl Members {
 /// The reason why a member expression can't be resolved, such as "there is no leader". A failure report prints it after
 /// the word "because".
 pub(super) type ResolveError = String;
+
+/// The fix for a statement that needs a leader or its followers while an election is yet to finish.
+pub(super) const ELECTION_HINT: &str = "; add `wait until leader` before this line";
 
 /// The cluster's members and voters. They determine which side of a network partition is the `majority` and which is
 /// the `minority`.
@@ -84,6 +89,23 @@ impl MemberResolver<'_> {
         }
     }
 
+    /// Returns the members that haven't been removed, ordered by ID.
+    pub(super) fn current_members(&self) -> Vec<NodeId> {
+        self.membership().members
+    }
+
+    /// Appends a fix to `reason` if it is about a role, and an election could assign that role.
+    pub(super) fn with_suggested_fix(&self, reason: ResolveError) -> String {
+        let is_about_role = reason.contains(" leader")
+            || reason.contains(" a follower")
+            || reason.ends_with(" followers");
+        if is_about_role && self.world.leader().is_none() && has_connected_quorum(self.world) {
+            reason + ELECTION_HINT
+        } else {
+            reason
+        }
+    }
+
     /// Returns the ID of the member that `target` selects, or the reason why no member matches.
     pub(super) fn resolve_target(&self, target: &Target) -> Result<NodeId, ResolveError> {
         match target {
@@ -110,7 +132,7 @@ impl MemberResolver<'_> {
                         0 => format!("no member is {}", describe_group_singular(*group)),
                         1 => format!(
                             "only {} is {}",
-                            member_name(all[0]),
+                            member_name(self.world, all[0]),
                             describe_group_singular(*group)
                         ),
                         n => format!("only {n} members are {}", describe_group_plural(*group)),
@@ -237,14 +259,9 @@ pub(super) fn member_role(member: &Member) -> Option<Role> {
     Some(member.server()?.node().role())
 }
 
-/// Returns the member's name in scripts, such as `infra2`.
-pub(super) fn member_name(id: NodeId) -> String {
-    format!("infra{id}")
-}
-
 /// Formats member IDs as a list of names, such as `infra1, infra2 and infra3`.
-pub(super) fn format_member_names(ids: &[NodeId]) -> String {
-    let all: Vec<String> = ids.iter().copied().map(member_name).collect();
+pub(super) fn format_member_names(world: &World, ids: &[NodeId]) -> String {
+    let all: Vec<String> = ids.iter().map(|id| member_name(world, *id)).collect();
     format_list(&all, "and", "nobody")
 }
 

@@ -1,9 +1,12 @@
 //! The interpreter, which executes a script's statements in a simulation session.
 
+use super::blocking_request::{BlockingRequest, Poll};
 use super::evaluate::{Evaluator, describe_first_violation};
 use super::kubernetes;
+use super::member_names::{describe_action_error, member_name, naming_actions};
 use super::member_state::MemberState;
-use super::members::{Group, Members, Target};
+use super::members::{Members, Target};
+use super::partition::{partition_action, partition_by_size_action};
 use super::resolver::{MemberResolver, NameBindings, ResolveError};
 use super::syntax::{Maintenance, MembershipChange, Script, Statement, StatementKind};
 use quorum_cluster::{
@@ -12,7 +15,6 @@ use quorum_cluster::{
     default_peer_url, member_id, with_tls_prefix,
 };
 use quorum_kv::{CompactionRequest, Request};
-use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{Recording, Session};
 use std::fmt;
@@ -46,6 +48,8 @@ enum StatementState {
     WaitingUntil(SimTime),
     /// A `step` statement that still has this many simulation events to run.
     EventsRemaining(u64),
+    /// A request without `via`.
+    Request(BlockingRequest),
 }
 
 /// The outcome of one attempt to advance the current statement. An attempt runs at most one simulation event.
@@ -163,15 +167,22 @@ impl fmt::Display for Failure {
 }
 
 impl Script {
-    /// Creates a simulation session at time 0 with the options of the script's `start` statement. `seed`, if given,
-    /// overrides the script's seed.
+    /// Creates a simulation session at time 0 with the options and member names of the script's `start` statement.
+    /// `seed`, if given, overrides the script's seed.
     ///
     /// # Errors
     /// Returns an error if the options are invalid. This can't happen for an unmodified parsed script, because the
     /// parser validates the options.
     pub fn session(&self, seed: Option<u64>) -> Result<Session, WorldOptionsError> {
         let seed = seed.unwrap_or(self.start.seed);
-        Session::with_setup(self.start.options.clone(), seed, self.setup())
+        let mut session = Session::with_setup(self.start.options.clone(), seed, self.setup())?;
+        for action in naming_actions(session.world(), self.member_names()) {
+            // If an action is rejected, the runner tries again and reports the error with its line.
+            if session.act(action).is_err() {
+                break;
+            }
+        }
+        Ok(session)
     }
 }
 
@@ -279,7 +290,8 @@ impl Runner {
             Some(statement) => (statement.line, statement.text.clone()),
             None => (0, String::new()),
         };
-        let members = session.world().members();
+        let world = session.world();
+        let members = world.members();
         let failure = Failure {
             line,
             statement,
@@ -287,7 +299,7 @@ impl Runner {
             found: error.explanation,
             time: session.now(),
             state: members
-                .map(|member| MemberState { member }.summary())
+                .map(|member| MemberState { member }.summary(world))
                 .collect(),
         };
         self.finish(Verdict::Failed(Box::new(failure)))
@@ -307,7 +319,7 @@ impl Runner {
                 let member = self
                     .resolver(session)
                     .resolve_target(target)
-                    .map_err(cannot_execute_error)?;
+                    .map_err(|reason| self.unresolved_error(session, reason))?;
                 self.names.insert(name.clone(), member);
                 Ok(StepOutcome::StatementDone)
             }
@@ -346,6 +358,24 @@ impl Runner {
             {
                 Ok(StepOutcome::StatementDone)
             }
+            (
+                StatementKind::BlockingRequest { request, client },
+                StatementState::Request(mut progress),
+            ) => {
+                let poll = progress.poll(session, request, *client);
+                self.statement_state = Some(StatementState::Request(progress));
+                Ok(
+                    match poll.map_err(|error| rejected_action_error(session, &error))? {
+                        Poll::Advanced => StepOutcome::Advanced,
+                        Poll::Done => StepOutcome::StatementDone,
+                        Poll::Pending => match step_simulation(session, progress.deadline, limit) {
+                            // The deadline ends only the current phase of the request.
+                            StepOutcome::StatementDone => StepOutcome::Advanced,
+                            outcome => outcome,
+                        },
+                    },
+                )
+            }
             (kind, StatementState::WaitingUntil(end)) => {
                 match (kind, step_simulation(session, end, limit)) {
                     (
@@ -378,17 +408,22 @@ impl Runner {
                 }
                 Ok(step)
             }
-            (kind, StatementState::Immediate) => {
+            (kind, StatementState::Immediate | StatementState::Request(_)) => {
                 for action in self
                     .statement_actions(session, kind)
-                    .map_err(cannot_execute_error)?
+                    .map_err(|reason| self.unresolved_error(session, reason))?
                 {
-                    let to_error = |error: ActionError| cannot_execute_error(error.to_string());
-                    session.act(action).map_err(to_error)?;
+                    session
+                        .act(action)
+                        .map_err(|error| rejected_action_error(session, &error))?;
                 }
                 Ok(StepOutcome::StatementDone)
             }
         }
+    }
+
+    fn unresolved_error(&self, session: &Session, reason: ResolveError) -> StatementError {
+        cannot_execute_error(self.resolver(session).with_suggested_fix(reason))
     }
 
     fn resolver<'a>(&'a self, session: &'a Session) -> MemberResolver<'a> {
@@ -458,6 +493,10 @@ impl Runner {
                 resolver.fault_action_per_member(members, MemberFault::Restart)
             }
             StatementKind::Cut(groups) => Ok(vec![partition_action(&resolver, groups)?]),
+            StatementKind::PartitionBySize(sizes) => {
+                Ok(vec![partition_by_size_action(&resolver, sizes)?])
+            }
+            StatementKind::MemberNames(names) => Ok(naming_actions(session.world(), names)),
             &StatementKind::Shop { workers, pods } => Ok(vec![Action::OpenShop { workers, pods }]),
             StatementKind::CrashWorkers(workers) => Ok(kubernetes::crash_worker_actions(workers)),
             StatementKind::RestartWorkers(workers) => {
@@ -494,6 +533,7 @@ impl Runner {
             | StatementKind::Step(_)
             | StatementKind::Start(_)
             | StatementKind::ProduceLogs(_)
+            | StatementKind::BlockingRequest { .. }
             | StatementKind::Expect(_) => Ok(Vec::new()),
         }
     }
@@ -506,6 +546,10 @@ fn cannot_execute_error(reason: String) -> StatementError {
     }
 }
 
+fn rejected_action_error(session: &Session, error: &ActionError) -> StatementError {
+    cannot_execute_error(describe_action_error(session.world(), error))
+}
+
 fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState {
     match kind {
         StatementKind::Wait(us) => StatementState::WaitingUntil(now.after(*us)),
@@ -513,6 +557,7 @@ fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState
             StatementState::WaitingUntil(now.after(*within_us))
         }
         StatementKind::Step(events) => StatementState::EventsRemaining(*events),
+        StatementKind::BlockingRequest { .. } => StatementState::Request(BlockingRequest::new(now)),
         _ => StatementState::Immediate,
     }
 }
@@ -614,23 +659,28 @@ fn restore_actions(
     let saved_dir = backup_data_dir(from);
     let directories = resolver.world.data_dirs();
     let saved_dir = directories.iter().find(|(name, ..)| *name == saved_dir);
-    let (_, _, data) = saved_dir
-        .ok_or_else(|| format!("there is no disk image of infra{from}; create one with `keep`"))?;
+    let (_, _, data) = saved_dir.ok_or_else(|| {
+        let name = member_name(resolver.world, from);
+        format!("there is no disk image of {name}; create one with `keep`")
+    })?;
     let snapshot = data.store(resolver.world.options()).save();
     let peers = resolver.world.members().map(|member| {
         let id = member.id();
-        format!("{}={}", default_name(id), default_peer_url(id))
+        format!(
+            "{}={}",
+            member_name(resolver.world, id),
+            default_peer_url(id)
+        )
     });
     let initial_cluster = peers.collect::<Vec<_>>().join(",");
     let actions = resolver
         .resolve_members(members)?
         .into_iter()
         .map(|member| {
-            let name = default_name(member);
             let change = DataChange::Restore(Restore {
-                directory: default_data_dir(&name),
+                directory: default_data_dir(&default_name(member)),
                 snapshot: snapshot.clone(),
-                name,
+                name: member_name(resolver.world, member),
                 initial_cluster: initial_cluster.clone(),
                 token: "restored".to_owned(),
                 bump_revision: 0,
@@ -640,30 +690,6 @@ fn restore_actions(
             }
         });
     Ok(actions.collect())
-}
-
-/// Returns the action that partitions the network into `groups`. A `None` group stands for the keyword `others`, and
-/// gets all members that no other group lists.
-fn partition_action(
-    resolver: &MemberResolver<'_>,
-    groups: &[Option<Members>],
-) -> Result<Action, ResolveError> {
-    let mut sides = Vec::new();
-    for group in groups {
-        sides.push(match group {
-            Some(members) => resolver.resolve_members(members)?,
-            None => Vec::new(),
-        });
-    }
-    let named: Vec<NodeId> = sides.iter().flatten().copied().collect();
-    if let Some(others) = groups.iter().position(Option::is_none) {
-        sides[others] = resolver.resolve_group(Group::All)?;
-        sides[others].retain(|id| !named.contains(id));
-        if sides[others].is_empty() {
-            return Err("`others` is empty: every member is already listed".to_owned());
-        }
-    }
-    Ok(Action::Partition { groups: sides })
 }
 
 /// Takes one step of `recording`, up to its last action. The clock never advances past `limit`.

@@ -193,6 +193,21 @@ pub enum StatementKind {
     Kubectl(Kubectl, String),
     /// `snapshot save`, `snapshot restore` or `start-kubeadm … at`: a step in backing up a member or in restoring it.
     Backup(Backup),
+    /// `named a b c` in `start`: gives each initial member a name, in order of member ID. The parser lists it after
+    /// that `start` and its preset, with the same line number.
+    MemberNames(Vec<String>),
+    /// `put`, `get` or `delete` without `via`: a client sends a key-value request to the leader, and the script waits
+    /// for the result. The statement takes virtual time, and doesn't fail if the request does.
+    #[non_exhaustive]
+    BlockingRequest {
+        /// The key-value request to send.
+        request: Request,
+        /// The client that sends the request; client A unless the statement has an `as` clause.
+        client: ClientId,
+    },
+    /// `partition 3 | 2`: partitions the network into groups of these sizes, in order of member ID. A `None` size
+    /// stands for the keyword `others`: the number of members that the other groups leave.
+    PartitionBySize(Vec<Option<usize>>),
 }
 
 /// An etcd maintenance operation that a client can request in a script.

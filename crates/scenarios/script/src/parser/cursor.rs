@@ -53,7 +53,8 @@ impl<'a> Cursor<'a> {
         self.word_at(self.token_index + 1)
     }
 
-    fn word_at(&self, index: usize) -> Option<&'a str> {
+    /// Returns the text of the token at `index`, if it is an unquoted word.
+    pub(super) fn word_at(&self, index: usize) -> Option<&'a str> {
         match &self.tokens.get(index)?.kind {
             TokenKind::Word(word) => Some(word),
             _ => None,

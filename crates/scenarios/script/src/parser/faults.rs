@@ -249,7 +249,10 @@ pub(super) fn parse_for_duration_suffix(
 /// when the duration ends.
 fn can_have_duration(kind: &StatementKind) -> bool {
     match kind {
-        StatementKind::Crash(_) | StatementKind::CrashWorkers(_) | StatementKind::Cut(_) => true,
+        StatementKind::Crash(_)
+        | StatementKind::CrashWorkers(_)
+        | StatementKind::Cut(_)
+        | StatementKind::PartitionBySize(_) => true,
         StatementKind::Fault(Fault::Members(fault, _)) => fault.action(NodeId(1)).can_end(),
         StatementKind::Fault(Fault::Links(fault, _)) => {
             fault.action(Links::BetweenMembers).can_end()

@@ -70,8 +70,7 @@ fn parse_worker_number(word: &str) -> Option<u64> {
 }
 
 pub(super) fn is_worker_next(cursor: &Cursor<'_>, context: &ParseContext) -> bool {
-    let is_worker =
-        |word: &str| parse_worker_number(word).is_some() && !context.defined_names.contains(word);
+    let is_worker = |word: &str| parse_worker_number(word).is_some() && !context.is_name(word);
     context.worker_count.is_some() && peek_word_without_comma(cursor).is_some_and(is_worker)
 }
 

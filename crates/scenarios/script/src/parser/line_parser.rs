@@ -7,7 +7,7 @@ use super::super::members::{Members, Target};
 use super::super::syntax::{Condition, Script, Start, Statement, StatementKind};
 use super::cursor::{Cursor, ParseResult};
 use super::{ParseContext, conditions, kubernetes, members, parse_statement, start};
-use quorum_cluster::{ClientId, MAX_MEMBERS};
+use quorum_cluster::{ClientId, EDITION, MAX_MEMBERS, WorldOptions};
 use quorum_raft::rules::Rule;
 use std::collections::BTreeSet;
 
@@ -31,6 +31,8 @@ impl LineParser {
             context: ParseContext {
                 default_edition: edition,
                 member_count: MAX_MEMBERS as u64,
+                is_size_uncertain: true,
+                member_names: Vec::new(),
                 defined_names: BTreeSet::new(),
                 has_start_statement: false,
                 worker_count: None,
@@ -39,6 +41,21 @@ impl LineParser {
             start: None,
             statements: Vec::new(),
         }
+    }
+
+    /// Creates a parser for statements without a `start`, for a running cluster whose members have these names.
+    pub(super) fn for_existing_cluster(names: &[String]) -> LineParser {
+        let mut parser = LineParser::new(EDITION);
+        parser.context.has_start_statement = true;
+        parser.context.member_count = names.len() as u64;
+        parser.context.member_names = names.to_vec();
+        let options = WorldOptions::with_members(names.len());
+        parser.start = Some(Start {
+            line: 0,
+            options,
+            seed: 1,
+        });
+        parser
     }
 
     /// Parses the line `source` and appends its statement to the script. `number` is the line number, starting at 1.
@@ -63,8 +80,13 @@ impl LineParser {
                     "the first statement must start a cluster: start 5 members seed 7".to_owned();
                 return Err(error);
             }
-            let (start, setup_statements) =
-                start::parse_start(&mut cursor, number, context.default_edition)?;
+            let (start, setup_statements) = start::parse_start(
+                &mut cursor,
+                number,
+                context.default_edition,
+                &mut context.member_names,
+            )?;
+            context.is_size_uncertain = false;
             context.member_count = start.options.members as u64;
             match self.start {
                 None => self.start = Some(start),
@@ -90,9 +112,11 @@ impl LineParser {
     /// Prepares the parser for another `start` statement, so that one document can use several clusters in turn. The
     /// next statement must be that `start`.
     ///
-    /// Forgets all `let` names and any Kubernetes demo, but keeps the statements parsed so far.
+    /// Forgets all names and any Kubernetes demo, but keeps the statements parsed so far.
     pub fn reset_for_new_cluster(&mut self) {
         self.context.has_start_statement = false;
+        self.context.is_size_uncertain = true;
+        self.context.member_names.clear();
         self.context.defined_names.clear();
         (
             self.context.worker_count,
@@ -169,10 +193,10 @@ pub struct FragmentParser<'a> {
 
 impl FragmentParser<'_> {
     /// Consumes the next word if it is one of `keywords`, and returns the value paired with it. Returns `None` for any
-    /// other word, and also if a `let` statement has defined the word as a name.
+    /// other word, and also if the word is a member's name or a `let` name.
     pub fn one_of<T: Copy>(&mut self, keywords: &[(&'static str, T)]) -> Option<T> {
         let word = self.cursor.peek_word();
-        if word.is_some_and(|word| self.context.defined_names.contains(word)) {
+        if word.is_some_and(|word| self.context.is_name(word)) {
             return None;
         }
         self.cursor.eat_one_of(keywords)

@@ -109,7 +109,7 @@ fn can_be_target(word: &str) -> bool {
     word == "leader" || !is_reserved(word)
 }
 
-/// Interprets `word` as a `let` name, a member name (`infra2`) or a position in a group (`follower:1`). Consumes no
+/// Interprets `word` as a `let` name, a member name (`infra2` or a custom one) or a position in a group (`follower:1`). Consumes no
 /// token.
 fn parse_named_target(
     cursor: &Cursor<'_>,
@@ -129,6 +129,9 @@ fn parse_named_target(
             n => format!("it has infra1 to infra{n}"),
         };
         return Err(cursor.error_here(format!("this cluster has no {word}; {last}")));
+    }
+    if let Some(member) = context.member_named(word) {
+        return Ok(Target::Member(member));
     }
     if let Some((group, position)) = word.split_once(':') {
         let found = GROUP_KEYWORDS
@@ -160,7 +163,8 @@ fn unknown_member_error(cursor: &Cursor<'_>, word: &str, context: &ParseContext)
     let groups = GROUP_KEYWORDS
         .iter()
         .map(|keywords| keywords.plural.to_owned());
-    let candidates: Vec<String> = numbered
+    let candidates: Vec<String> = (context.member_names.iter().cloned())
+        .chain(numbered)
         .chain(context.defined_names.iter().cloned())
         .chain(described)
         .chain(words)
@@ -169,10 +173,13 @@ fn unknown_member_error(cursor: &Cursor<'_>, word: &str, context: &ParseContext)
     let suggestion = closest_match(word, candidates.iter().map(String::as_str));
     let help = match suggestion {
         Some(suggestion) => format!("did you mean `{suggestion}`?"),
-        None => format!(
-            "use infra1 to infra{}, leader, follower:1, or a name defined with `let`",
-            context.member_count
-        ),
+        None => {
+            let members = match &context.member_names[..] {
+                [] => format!("infra1 to infra{}", context.member_count),
+                names => names.join(", "),
+            };
+            format!("use {members}, leader, follower:1, or a name defined with `let`")
+        }
     };
     let error = cursor.error_here(format!("unknown member or name `{word}`"));
     error.with_help(help)

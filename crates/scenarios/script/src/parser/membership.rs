@@ -36,6 +36,7 @@ pub(super) fn parse_membership_statement(
         "remove" => MembershipChange::Remove(members::parse_target(cursor, context)?),
         _ => MembershipChange::Promote(members::parse_target(cursor, context)?),
     };
+    context.is_size_uncertain = true;
     cursor.expect_keyword("via")?;
     let via = members::parse_target(cursor, context)?;
     let client = parse_as_client(cursor)?;

@@ -11,12 +11,15 @@ mod faults;
 mod kubernetes;
 mod line_parser;
 mod maintenance;
+mod member_names;
 mod members;
 mod membership;
+mod partition_sizes;
 mod start;
 #[cfg(test)]
 mod tests;
 
+use super::comparison::Comparison;
 use super::error::{ScriptError, ScriptErrors};
 use super::faults::{Fault, Side};
 use super::lexer::TokenKind;
@@ -26,6 +29,7 @@ use cursor::{Cursor, ParseResult, is_digits};
 use quorum_base::pasted;
 use quorum_cluster::{ClientId, EDITION, LinkFault};
 use quorum_kv::{KvError, Request};
+use quorum_raft::NodeId;
 use quorum_timeline::is_recording;
 use std::collections::BTreeSet;
 
@@ -101,6 +105,10 @@ struct ParseContext {
     ///
     /// If `start` was invalid, this is the maximum cluster size, so that member names don't cause further errors.
     member_count: u64,
+    /// Whether `member_count` may differ from the size of the running cluster, as it may after `add` or `remove`.
+    is_size_uncertain: bool,
+    /// The names that `start` gave the members, in order of member ID; empty if it gave none.
+    member_names: Vec<String>,
     /// The names that `let` statements have defined so far.
     defined_names: BTreeSet<String>,
     /// Whether the parser has seen the first statement, which must be `start`. An invalid first statement also counts.
@@ -115,6 +123,19 @@ struct ParseContext {
     default_client_for_predicates: ClientId,
 }
 
+impl ParseContext {
+    /// Returns the member to which `start` gave this name.
+    fn member_named(&self, name: &str) -> Option<NodeId> {
+        let index = self.member_names.iter().position(|it| it == name)?;
+        Some(NodeId(index as u64 + 1))
+    }
+
+    /// Returns whether `start` or `let` has defined `word` as a name.
+    fn is_name(&self, word: &str) -> bool {
+        self.defined_names.contains(word) || self.member_named(word).is_some()
+    }
+}
+
 impl Script {
     /// Parses a script.
     ///
@@ -125,17 +146,43 @@ impl Script {
     /// Returns one error for each invalid line. Returns a single error if the script is empty or too large, or if
     /// `text` is a recording of a simulation run rather than a script.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
-        let (_, script) = pasted::parse_with_cleanup(text, parse_script);
-        script.map_err(|errors| {
-            if is_recording(text) {
-                ScriptErrors::for_whole_script(
-                    "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
-                )
-            } else {
-                remap_errors_to_source(errors, text)
-            }
-        })
+        parse_pasted(text, text)
     }
+
+    /// Parses the script of a Markdown code block. Unlike [`Script::parse`], this always normalizes unusual spaces and
+    /// curly quotes, even if the script is valid with them. Line numbers are those of `text.lines()`.
+    ///
+    /// # Errors
+    /// Returns the same errors as [`Script::parse`].
+    #[doc(hidden)]
+    pub fn parse_block(text: &str) -> Result<Script, ScriptErrors> {
+        parse_pasted(&pasted::normalize_typography(text), text)
+    }
+}
+
+/// Parses `text`, with cleanup if necessary. Errors quote the lines of `source`, from which `text` was derived.
+fn parse_pasted(text: &str, source: &str) -> Result<Script, ScriptErrors> {
+    let parse = |text: &str| parse_script(text, LineParser::new(EDITION));
+    let (_, script) = pasted::parse_with_cleanup(text, parse);
+    script.map_err(|errors| {
+        if is_recording(source) {
+            ScriptErrors::for_whole_script(
+                "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
+            )
+        } else {
+            remap_errors_to_source(errors, source)
+        }
+    })
+}
+
+/// Parses statements without a `start`, for a running cluster whose members have these names.
+pub(super) fn parse_for_existing_cluster(
+    text: &str,
+    names: &[String],
+) -> Result<Script, ScriptErrors> {
+    let parse = |text: &str| parse_script(text, LineParser::for_existing_cluster(names));
+    let (_, script) = pasted::parse_with_cleanup(text, parse);
+    script.map_err(|errors| remap_errors_to_source(errors, text))
 }
 
 impl Condition {
@@ -172,14 +219,13 @@ fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors 
     errors
 }
 
-fn parse_script(text: &str) -> Result<Script, ScriptErrors> {
+fn parse_script(text: &str, mut parser: LineParser) -> Result<Script, ScriptErrors> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(ScriptErrors::for_whole_script(format!(
             "this script has {} bytes; the limit is {MAX_SCRIPT_BYTES}",
             text.len()
         )));
     }
-    let mut parser = LineParser::new(EDITION);
     let mut errors = Vec::new();
     for (number, source) in (1..).zip(text.lines()) {
         errors.extend(parser.parse_line(number, source).err());
@@ -207,6 +253,15 @@ fn parse_statement(
     let when = faults::parse_start_time(cursor)?;
     let start = cursor.token_index();
     let kind = parse_untimed_statement(cursor, context)?;
+    if when.is_some() && matches!(kind, StatementKind::BlockingRequest { .. }) {
+        let error = cursor.error_at(
+            cursor.span_since(start),
+            "a request with `after` or `at` needs `via`",
+        );
+        return Err(error.with_help(
+            "name the member that receives it, as in: after 1s put name joe via leader",
+        ));
+    }
     if when.is_some() && !faults::can_be_scheduled(&kind) {
         let span = cursor.span_at(start);
         return Err(cursor.error_at(span, "this statement cannot be scheduled"));
@@ -214,6 +269,7 @@ fn parse_statement(
     context.default_client_for_predicates = match &kind {
         StatementKind::Kubectl(..) => ClientId::KUBECTL,
         StatementKind::Request { client, .. }
+        | StatementKind::BlockingRequest { client, .. }
         | StatementKind::Membership { client, .. }
         | StatementKind::Maintenance { client, .. }
             if *client == ClientId(0) =>
@@ -308,9 +364,9 @@ fn unknown_statement_error(cursor: &Cursor<'_>) -> ScriptError {
 
 /// Parses the rest of a key-value statement, whose first keyword is `verb`:
 ///
-/// - `put KEY VALUE via TARGET [as CLIENT]`
-/// - `get KEY via TARGET [serializable | local] [as CLIENT]`
-/// - `delete KEY via TARGET [as CLIENT]`
+/// - `put KEY VALUE [via TARGET] [as CLIENT]`
+/// - `get KEY [via TARGET] [serializable | local] [as CLIENT]`
+/// - `delete KEY [via TARGET] [as CLIENT]`
 fn parse_request(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -318,24 +374,53 @@ fn parse_request(
 ) -> ParseResult<StatementKind> {
     let start = cursor.token_index();
     let key = parse_text_as_bytes(cursor, "a key")?;
+    let is_equals_next = cursor
+        .peek()
+        .is_some_and(|it| it.kind == TokenKind::Comparison(Comparison::Equal));
     let mut request = match verb {
+        "put" if is_equals_next => {
+            let help = "write a space between the key and the value, as in `put age 10`; quote a key that contains `=`: \"a=b\"";
+            return Err(cursor
+                .error_here("expected a value, found `=`")
+                .with_help(help));
+        }
         "put" => Request::put(key, parse_value(cursor)?),
         "get" => Request::get(key, false),
         _ => Request::delete(key),
     };
     validate_request(cursor, start, &request)?;
-    cursor.expect_keyword("via")?;
-    let via = members::parse_target(cursor, context)?;
+    let last_argument = cursor.token_index() - 1;
+    let via = cursor.parse_after_keyword("via", |cursor| members::parse_target(cursor, context))?;
     if let Request::Range(range) = &mut request {
         // `serializable` isn't a reserved word, because existing scripts may use it as a `let` name.
         range.serializable = cursor.eat_keyword("serializable") || cursor.eat_keyword("local");
     }
     let client = parse_as_client(cursor)?;
-    Ok(StatementKind::Request {
-        request,
-        via,
-        client,
-    })
+    match via {
+        Some(via) => Ok(StatementKind::Request {
+            request,
+            via,
+            client,
+        }),
+        None if cursor.token_index() == last_argument + 1 && !cursor.at_end() => {
+            Err(extra_argument_error(cursor, verb, last_argument))
+        }
+        None => Ok(StatementKind::BlockingRequest { request, client }),
+    }
+}
+
+/// Returns the error for a token that follows a request's key or value, which is the token at `last_argument`.
+fn extra_argument_error(cursor: &mut Cursor<'_>, verb: &str, last_argument: usize) -> ScriptError {
+    cursor.record_expected("the end of the line");
+    let error = cursor.unexpected_token();
+    let help = match (cursor.text_since(last_argument).as_str(), verb) {
+        ("via" | "as", "put") => "`put` needs a key and a value, as in: put name joe via leader",
+        ("via" | "as", _) => "add a key, as in: get name via leader",
+        _ if error.help.is_some() => return error,
+        (_, "put") => "quote a value that contains spaces, as in: put name \"ann lee\"",
+        _ => "give only one key, and quote it if it contains spaces",
+    };
+    error.with_help(help)
 }
 
 /// Parses the value of a `put`: a word, a quoted string, or `bytes NUMBER` for a filler value of that length.
@@ -415,6 +500,9 @@ fn parse_partition(
     context: &ParseContext,
     verb: &str,
 ) -> ParseResult<StatementKind> {
+    if partition_sizes::is_size_next(cursor) {
+        return partition_sizes::parse_sizes(cursor, context, verb);
+    }
     let verb_span = cursor.span_at(cursor.token_index() - 1);
     let mut groups = Vec::new();
     let mut has_others = false;
@@ -478,6 +566,8 @@ fn parse_let(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult
         Some("use lower-case letters, digits and hyphens, without quotes")
     } else if members::is_reserved(name) || name.starts_with("infra") {
         Some("this word is reserved; choose another name, such as `old`")
+    } else if context.member_named(name).is_some() {
+        Some("a member already has this name; choose another name, such as `old`")
     } else {
         None
     };

@@ -3,6 +3,7 @@
 use super::super::error::closest_match;
 use super::super::syntax::{Start, Statement, StatementKind};
 use super::cursor::{Cursor, ParseResult};
+use super::member_names::maybe_parse_names;
 use super::{duration_us_from_str, parse_duration};
 use quorum_cluster::{EDITION, EtcdVersion, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
@@ -10,13 +11,15 @@ use quorum_raft::rules::Rule;
 use quorum_raft_logs::{Feasibility, LogHistory, LogInput, text};
 
 /// Parses the rest of `start (NUMBER members | logs LOGS) [seed NUMBER] [with OPTION { OPTION }]`, and validates the
-/// options.
+/// options. After `members`, a `named` clause may precede or follow each of the other clauses. Its names are stored in
+/// `names`, even if the statement is invalid.
 ///
-/// Also returns the statements that stand for the options `etcd` and `paper` and for the logs, in that order.
+/// Also returns the statements that stand for the options `etcd` and `paper`, the names and the logs, in that order.
 pub(super) fn parse_start(
     cursor: &mut Cursor<'_>,
     line: usize,
     edition: u64,
+    names: &mut Vec<String>,
 ) -> ParseResult<(Start, Vec<Statement>)> {
     let history = cursor.parse_after_keyword("logs", parse_logs)?;
     let mut options = match &history {
@@ -24,13 +27,21 @@ pub(super) fn parse_start(
         None => WorldOptions::with_members(parse_member_count(cursor)?),
     };
     options.edition = edition;
+    let (members, has_logs) = (options.members, history.is_some());
+    let mut eat_names = |cursor: &mut Cursor<'_>| -> ParseResult<bool> {
+        Ok(!has_logs && maybe_parse_names(cursor, members, names)?)
+    };
+    eat_names(cursor)?;
     let seed = cursor.parse_after_keyword("seed", |cursor| {
         cursor.expect_number("the seed", 0, u64::MAX)
     })?;
+    eat_names(cursor)?;
     let (mut version, mut uses_paper_preset) = (None, history.is_some());
     if cursor.eat_keyword("with") {
         let first = cursor.token_index();
-        while cursor.token_index() == first || !cursor.at_end() {
+        while cursor.token_index() == first
+            || !cursor.at_end() && cursor.peek_word() != Some("named")
+        {
             match cursor.parse_after_keyword("etcd", parse_etcd_version)? {
                 Some(chosen) => version = Some(chosen),
                 None if cursor.eat_keyword("paper") => {
@@ -45,6 +56,7 @@ pub(super) fn parse_start(
             .validate()
             .map_err(|invalid| cursor.error_at(options_span, invalid.to_string()))?;
     }
+    eat_names(cursor)?;
     cursor.expect_end()?;
     let start = Start {
         line,
@@ -54,6 +66,12 @@ pub(super) fn parse_start(
     let statements = [
         version.map(|it| (format!("etcd {it}"), StatementKind::EtcdVersion(it))),
         uses_paper_preset.then(|| ("paper".to_owned(), StatementKind::PaperPreset)),
+        (!names.is_empty()).then(|| {
+            (
+                format!("named {}", names.join(" ")),
+                StatementKind::MemberNames(names.clone()),
+            )
+        }),
         history.map(|it| {
             (
                 cursor.text_since(0),
@@ -79,7 +97,10 @@ fn parse_member_count(cursor: &mut Cursor<'_>) -> ParseResult<usize> {
     let has_members_keyword =
         cursor.eat_keyword("members") || (count == 1 && cursor.eat_keyword("member"));
     if !has_members_keyword {
-        return Err(cursor.unexpected_token());
+        let help = format!("write `start {members} members`");
+        let mut error = cursor.unexpected_token();
+        error.help.get_or_insert(help);
+        return Err(error);
     }
     Ok(members)
 }

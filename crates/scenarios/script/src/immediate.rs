@@ -1,0 +1,48 @@
+//! Executes statements in a run that already exists, without advancing time. A page that embeds the app does this with
+//! its `act` command.
+
+use super::member_names::member_name;
+use super::parser::parse_for_existing_cluster;
+use super::resolver::ELECTION_HINT;
+use super::runner::{Progress, Runner, Verdict};
+use super::syntax::StatementKind;
+use quorum_cluster::MAX_MEMBERS;
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+
+/// Executes the statements in `text` at the session's playhead. They can use the names of the run's members.
+///
+/// # Errors
+/// Returns a message if a statement doesn't parse, is impossible in the current state, or takes time (like `wait`).
+pub fn run_immediately(text: &str, session: &mut Session) -> Result<(), String> {
+    let world = session.world();
+    let ids = (1..=world.members().count().min(MAX_MEMBERS) as u64).map(NodeId);
+    let names: Vec<String> = ids.map(|id| member_name(world, id)).collect();
+    let script = parse_for_existing_cluster(text, &names).map_err(|errors| errors.render("act"))?;
+    for statement in &script.statements {
+        match statement.kind {
+            StatementKind::Wait(_) | StatementKind::WaitUntil { .. } | StatementKind::Step(_) => {
+                return Err("act does not wait; listen to the events instead".to_owned());
+            }
+            StatementKind::BlockingRequest { .. } => {
+                return Err(
+                    "act does not wait, so a request needs `via`, as in: put name joe via leader"
+                        .to_owned(),
+                );
+            }
+            _ => {}
+        }
+    }
+    let mut runner = Runner::new(script);
+    let now = session.now();
+    loop {
+        match runner.next(session, now) {
+            Progress::Finished(Verdict::Failed(failure)) => {
+                // The hint suggests a statement that isn't allowed here.
+                return Err(failure.found.trim_end_matches(ELECTION_HINT).to_owned());
+            }
+            Progress::Finished(Verdict::Passed) | Progress::Paused => return Ok(()),
+            Progress::Began { .. } | Progress::Moved => {}
+        }
+    }
+}
