@@ -368,6 +368,14 @@ pub enum Action {
     ///
     /// It is [set-up](Action::is_setup), and must come before the first step of a run.
     UsePaperPreset,
+    /// Gives the initial members other names than `infra1`, `infra2` and so on, as if they had been bootstrapped with
+    /// those `--name` flags. Their URLs and data directories stay the same, and so does the course of the run.
+    ///
+    /// It is [set-up](Action::is_setup), must come before the first step of a run, and is valid only once.
+    NameMembers {
+        /// The names, in order of member ID. Members without one keep their default name, and extra names are ignored.
+        names: Vec<String>,
+    },
 }
 
 /// A Unix signal that pauses, resumes or kills a client's process. The etcd members aren't told that this has happened.
@@ -427,7 +435,10 @@ impl Action {
     /// Returns whether the action is set-up: like an option, it configures the cluster before the run's first step. It
     /// takes no step and emits no trace event, so it can't be rewound or undone.
     pub fn is_setup(&self) -> bool {
-        matches!(self, Action::SetEtcdVersion { .. } | Action::UsePaperPreset)
+        matches!(
+            self,
+            Action::SetEtcdVersion { .. } | Action::UsePaperPreset | Action::NameMembers { .. }
+        )
     }
 
     /// Wraps this action in [`Action::During`], so that it is undone after `for_us` microseconds.

@@ -204,7 +204,7 @@ macro_rules! impl_fault_action_conversions {
 impl_fault_action_conversions! {
     none {
         Request Run Feed Interrupt SetLoad Signal Launch Data Partition Heal ResetNetwork During At
-        OpenShop RestartWorker SetEtcdVersion SetKubelet MoveDataDir SaveSnapshot UsePaperPreset
+        OpenShop RestartWorker SetEtcdVersion SetKubelet MoveDataDir SaveSnapshot UsePaperPreset NameMembers
     }
     Member(member: NodeId = NodeId(0)) MemberFault {
         41: Join => Join, ends: false;

@@ -217,7 +217,7 @@ impl BranchHistory {
         let (options, seed) = (start.world.options().clone(), start.world.seed());
         let state = RunState::new(options, seed, &mut |event| events.push(event));
         let mut state = state.expect("options were already validated");
-        for recorded in Setup::of(&start.world).actions() {
+        for recorded in Setup::actions_of(&start.world) {
             state.set_up(recorded.action);
         }
         (state, events)

@@ -2,7 +2,7 @@
 
 use super::position::Position;
 use super::setup::Setup;
-use quorum_cluster::{Action, EtcdVersion, WorldOptions};
+use quorum_cluster::{Action, EtcdVersion, World, WorldOptions};
 use quorum_sim::SimTime;
 
 /// The inputs of a simulation run: its options, its seed and its actions (such as client requests and injected faults).
@@ -72,7 +72,7 @@ pub struct RecordedAction {
 }
 
 impl Setup {
-    /// Splits the actions of a run into its set-up and the rest. The set-up has the order of [`Setup::actions`].
+    /// Splits the actions of a run into its set-up and the rest. The set-up has the order of [`Setup::actions_of`].
     pub(super) fn split(mut actions: &[RecordedAction]) -> (Setup, &[RecordedAction]) {
         let mut setup = Setup::default();
         if let [first, rest @ ..] = actions
@@ -87,15 +87,29 @@ impl Setup {
         {
             (setup.uses_paper_preset, actions) = (true, rest);
         }
+        if let [first, rest @ ..] = actions
+            && first.position() == Position::START
+            && matches!(first.action, Action::NameMembers { .. })
+        {
+            actions = rest;
+        }
         (setup, actions)
     }
 
-    /// Returns the actions that record this set-up. A default needs none.
-    pub(super) fn actions(self) -> impl Iterator<Item = RecordedAction> {
+    /// Returns the set-up actions of the run that `world` belongs to. A default needs none.
+    pub(super) fn actions_of(world: &World) -> impl Iterator<Item = RecordedAction> + use<> {
+        Setup::of(world).actions(world.initial_names())
+    }
+
+    /// Returns the actions that record this set-up and the initial members' `names`, if any.
+    pub(super) fn actions(self, names: &[String]) -> impl Iterator<Item = RecordedAction> + use<> {
         let version = self.etcd_version;
         let actions = [
             (version != EtcdVersion::default()).then_some(Action::SetEtcdVersion { version }),
             self.uses_paper_preset.then_some(Action::UsePaperPreset),
+            (!names.is_empty()).then(|| Action::NameMembers {
+                names: names.to_vec(),
+            }),
         ];
         actions.into_iter().flatten().map(|action| RecordedAction {
             step: 0,

@@ -224,7 +224,8 @@ impl Replayer {
     pub fn new(saved: Saved) -> Result<Replayer, ReplayError> {
         saved.check()?;
         let (setup, _) = Setup::split(&saved.branches[0].actions);
-        let session = Session::with_setup(saved.options.clone(), saved.seed, setup)?;
+        let mut session = Session::with_setup(saved.options.clone(), saved.seed, setup)?;
+        session.copy_member_names(&saved.branches[0].actions);
         let total = saved.total_steps();
         let mut replayer = Replayer {
             branch_ids: vec![session.current_branch()],

@@ -3,6 +3,7 @@
 use super::position::Position;
 use super::recording::{RecordedAction, Recording};
 use super::session::{BranchId, Session};
+use super::setup::Setup;
 use quorum_cluster::WorldOptions;
 
 /// A saved session: the inputs needed to restore a [`Session`] with its branches and its playhead (the position being
@@ -66,7 +67,7 @@ impl Session {
         let branches = infos.iter().filter_map(|info| {
             let history = self.branch_history(info.id).ok()?;
             let before = history.count_actions_until(info.fork.step);
-            let setup = self.setup().actions().filter(|_| info.parent.is_none());
+            let setup = Setup::actions_of(self.world()).filter(|_| info.parent.is_none());
             Some(SavedBranch {
                 name: info.name.clone(),
                 parent: info.parent.and_then(index_of),

@@ -12,7 +12,7 @@ pub use moment::{Moment, TraceCursor};
 
 use super::history::{BranchHistory, SeekTarget};
 use super::position::Position;
-use super::recording::Recording;
+use super::recording::{RecordedAction, Recording};
 use super::run_state::{Operations, RunState};
 use super::setup::Setup;
 use super::summary::RunSummary;
@@ -86,7 +86,7 @@ impl Session {
         setup: Setup,
     ) -> Result<Session, WorldOptionsError> {
         let mut history = BranchHistory::new(options, seed)?;
-        for recorded in setup.actions() {
+        for recorded in setup.actions(&[]) {
             history.set_up(recorded.action);
         }
         Ok(Session {
@@ -221,7 +221,7 @@ impl Session {
 
     /// Returns a recording that reproduces the current branch up to its end.
     pub fn recording(&self) -> Recording {
-        let setup = self.setup().actions();
+        let setup = Setup::actions_of(self.world());
         Recording {
             options: self.options().clone(),
             seed: self.seed(),
@@ -257,10 +257,26 @@ impl Session {
         Ok(())
     }
 
+    /// Gives the members of a new session the names that they have in the run with these `actions`. A [`Setup`] doesn't
+    /// include them.
+    #[doc(hidden)]
+    pub fn copy_member_names(&mut self, actions: &[RecordedAction]) {
+        let setup = &actions[..actions.len() - Setup::split(actions).1.len()];
+        if let Some(RecordedAction {
+            action: action @ Action::NameMembers { .. },
+            ..
+        }) = setup.last()
+        {
+            // This fails only if the session isn't new, and then leaves it unchanged.
+            let _ = self.set_up(action.clone());
+        }
+    }
+
     fn set_up(&mut self, action: Action) -> Result<(), ActionError> {
         if self.end().step > 0 || self.branches().count() > 1 {
             return Err(ActionError::VersionIsFixed);
         }
+        self.world().check(&action)?;
         self.branches.current_history_mut().set_up(action.clone());
         if let Some(rewound) = &mut self.rewound {
             rewound.state.set_up(action);

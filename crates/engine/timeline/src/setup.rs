@@ -3,6 +3,8 @@
 use quorum_cluster::{EtcdVersion, World};
 
 /// The result of a run's [set-up actions](quorum_cluster::Action::is_setup). All branches share it.
+///
+/// Custom member names are set-up too, but aren't part of this type. See [`quorum_cluster::Action::NameMembers`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Setup {

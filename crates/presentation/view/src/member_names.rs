@@ -119,6 +119,20 @@ fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use quorum_script::{Runner, Script};
+
+    #[test]
+    fn names_from_a_script_are_shown_and_fit_the_playground() {
+        let script = Script::parse("start 3 members named Ann db.b c\nput age 10").unwrap();
+        let mut session = script.session(None).unwrap();
+        let names = Names::from_world(session.world());
+        assert_eq!(
+            names.comma_separated(&[1, 2, 3].map(NodeId)),
+            "Ann, db.b, c"
+        );
+        Runner::new(script).run(&mut session);
+        assert!(crate::playground::supports_session(&session));
+    }
 
     #[test]
     fn short_name_among_long_ones_is_unchanged() {

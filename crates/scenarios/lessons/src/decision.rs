@@ -81,6 +81,7 @@ impl RuleOffRun {
         let mut options = recording.options.clone();
         options.raft.rules = options.raft.rules.without(rule);
         let mut session = Session::with_setup(options, recording.seed, recording.setup()).ok()?;
+        session.copy_member_names(&recording.actions);
         for RecordedAction { step, time, action } in recording.actions_after_setup().iter().cloned()
         {
             let step = step - 1;

@@ -54,7 +54,7 @@
 //! 4. `evaluate` evaluates conditions, and describes the actual state when a condition is false.
 //! 5. `runner` executes statements. `kubernetes` adds the statements and predicates of the Kubernetes demo, and
 //!    `backup` those for snapshot backups. `blocking_request` executes requests without `via`, `partition` splits the
-//!    network, and `member_names` launches members under the names that `start` gives them.
+//!    network, and `member_names` gives members the names in `start`.
 //! 6. `immediate` executes statements in a run that already exists, for pages that embed the app.
 //!
 //! # Limits

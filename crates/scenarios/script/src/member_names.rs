@@ -1,12 +1,9 @@
 //! Custom member names, as in `start 3 members named a b c`.
 //!
-//! A name is the member's `--name` flag. The members are launched again with that flag at time 0, so a recording keeps
-//! the names without the script. Their URLs and data directories stay the default ones.
+//! A name is the member's `--name` flag. It is part of the run's set-up, so a recording keeps it without the script.
 
 use super::syntax::{Script, StatementKind};
-use quorum_cluster::{
-    Action, ActionError, Launch, Member, World, default_data_dir, default_name, default_peer_url,
-};
+use quorum_cluster::{Action, ActionError, Member, World, default_data_dir, default_name};
 use quorum_raft::NodeId;
 
 impl Script {
@@ -23,24 +20,11 @@ impl Script {
     }
 }
 
-/// Returns the actions that give the initial members these names, or none if the members already have them.
-pub(super) fn naming_actions(world: &World, names: &[String]) -> Vec<Action> {
-    let members = || world.options().member_ids().zip(names);
-    if members().all(|(id, name)| member_name(world, id) == *name) {
-        return Vec::new();
-    }
-    let peers = members().map(|(id, name)| format!("{name}={}", default_peer_url(id)));
-    let initial_cluster = peers.collect::<Vec<_>>().join(",");
-    let crashes = members().map(|(member, _)| Action::Crash { member });
-    let launches = members().map(|(machine, name)| Action::Launch {
-        machine,
-        launch: Box::new(Launch {
-            name: name.clone(),
-            initial_cluster: initial_cluster.clone(),
-            ..Launch::for_machine(machine, world.options())
-        }),
-    });
-    crashes.chain(launches).collect()
+/// Returns the action that gives the initial members these names, or `None` if they already have them.
+pub(super) fn naming_action(world: &World, names: &[String]) -> Option<Action> {
+    (world.initial_names() != names).then(|| Action::NameMembers {
+        names: names.to_vec(),
+    })
 }
 
 /// Returns the name in scripts of the member with this ID, which need not exist.

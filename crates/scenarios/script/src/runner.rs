@@ -3,7 +3,7 @@
 use super::blocking_request::{BlockingRequest, Poll};
 use super::evaluate::{Evaluator, describe_first_violation};
 use super::kubernetes;
-use super::member_names::{describe_action_error, member_name, naming_actions};
+use super::member_names::{describe_action_error, member_name, naming_action};
 use super::member_state::MemberState;
 use super::members::{Members, Target};
 use super::partition::{partition_action, partition_by_size_action};
@@ -176,11 +176,9 @@ impl Script {
     pub fn session(&self, seed: Option<u64>) -> Result<Session, WorldOptionsError> {
         let seed = seed.unwrap_or(self.start.seed);
         let mut session = Session::with_setup(self.start.options.clone(), seed, self.setup())?;
-        for action in naming_actions(session.world(), self.member_names()) {
-            // If an action is rejected, the runner tries again and reports the error with its line.
-            if session.act(action).is_err() {
-                break;
-            }
+        if let Some(action) = naming_action(session.world(), self.member_names()) {
+            // A new session accepts any names.
+            let _ = session.act(action);
         }
         Ok(session)
     }
@@ -496,7 +494,9 @@ impl Runner {
             StatementKind::PartitionBySize(sizes) => {
                 Ok(vec![partition_by_size_action(&resolver, sizes)?])
             }
-            StatementKind::MemberNames(names) => Ok(naming_actions(session.world(), names)),
+            StatementKind::MemberNames(names) => {
+                Ok(naming_action(session.world(), names).into_iter().collect())
+            }
             &StatementKind::Shop { workers, pods } => Ok(vec![Action::OpenShop { workers, pods }]),
             StatementKind::CrashWorkers(workers) => Ok(kubernetes::crash_worker_actions(workers)),
             StatementKind::RestartWorkers(workers) => {

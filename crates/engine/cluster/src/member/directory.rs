@@ -205,6 +205,14 @@ impl Member {
         self.failure = None;
     }
 
+    /// Gives a member that has only just started the name in `launch`. `initial_names` are those of all initial members.
+    pub(crate) fn rename(&mut self, launch: Launch, initial_names: &[String]) {
+        self.set_launch_config(self.machine, launch);
+        if let Some(server) = &mut self.server {
+            server.rename(self.name.clone(), initial_names);
+        }
+    }
+
     /// Sets the machine and the command-line flags for future starts of the member.
     pub(crate) fn set_launch_config(&mut self, machine: NodeId, launch: Launch) {
         self.machine = machine;

@@ -27,8 +27,14 @@ const PANIC_EXIT_CODE: u8 = 2;
 
 impl Member {
     /// Starts the member's process from the persisted state. Startup fails if, for example, the WAL is corrupt or the
-    /// member was removed from the cluster.
-    pub(crate) fn start(&mut self, options: &WorldOptions, seed: u64, out: &mut Effects) {
+    /// member was removed from the cluster. `initial_names` are the custom names of the initial members, if any.
+    pub(crate) fn start(
+        &mut self,
+        options: &WorldOptions,
+        seed: u64,
+        initial_names: &[String],
+        out: &mut Effects,
+    ) {
         self.starts += 1;
         self.disk_wiped = false;
         self.is_shut_down = false;
@@ -50,8 +56,19 @@ impl Member {
                     let timer = MemberTimer::AdvanceElectionTicks(server::MAX_PEER_CHECKS);
                     out.set_timer(out.now.after(server::PEER_CHECK_INTERVAL_US), timer);
                 }
-                let state = server::restore_state(&self.persistent_state.snapshot, &options);
-                self.server = Some(Server::new(node, state, self, out.now, options));
+                let (store, mut membership) =
+                    server::restore_state(&self.persistent_state.snapshot, &options);
+                // Until the first snapshot, the initial membership isn't on disk.
+                if !initial_names.is_empty() {
+                    Arc::make_mut(&mut membership).replace_default_names(initial_names);
+                }
+                self.server = Some(Server::new(
+                    node,
+                    (store, membership),
+                    self,
+                    out.now,
+                    options,
+                ));
                 self.started_at = out.now;
                 out.emit(|| TraceEventKind::Started { member });
             }

@@ -68,6 +68,7 @@ impl World {
             Action::RestartWorker { client } => self.restart_worker(client),
             Action::SetEtcdVersion { version } => self.etcd_version = version,
             Action::UsePaperPreset => self.uses_paper_preset = true,
+            Action::NameMembers { names } => self.name_members(names),
             Action::SetKubelet { machine, kubelet } => self.set_kubelet(machine, *kubelet),
             Action::MoveDataDir { member, to } => self.move_data_dir(member, to),
             Action::SaveSnapshot { member, path } => self.save_snapshot(member, path),

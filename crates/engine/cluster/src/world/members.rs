@@ -141,7 +141,7 @@ mod tests {
             let mut environment = Environment::default();
             let mut out = Effects::new(&mut environment, id, 1);
             let mut member = Member::new_unstarted(id, id, &options, 1);
-            member.start(&options, 1, &mut out);
+            member.start(&options, 1, &[], &mut out);
             members.add(member);
             members.set_timer(id, SimTime::ZERO, |at| queue.reserve(at));
         }
@@ -189,7 +189,7 @@ mod tests {
                 let mut environment = Environment::default();
                 let mut out = Effects::new(&mut environment, id, 1);
                 let mut member = Member::new_unstarted(id, id, &options, seed);
-                member.start(&options, seed, &mut out);
+                member.start(&options, seed, &[], &mut out);
                 members.add(member);
                 members.set_timer(id, SimTime::ZERO, |at| queue.reserve(at));
                 assert_eq!(members.earliest_timer(), first(&members));

@@ -10,6 +10,7 @@ mod client_signals;
 mod connections;
 mod data_dirs;
 mod host_files;
+mod initial_names;
 mod kubernetes;
 mod members;
 mod membership;
@@ -84,6 +85,7 @@ pub struct World {
     kubernetes: Option<Box<KubernetesState>>,
     etcd_version: EtcdVersion,
     uses_paper_preset: bool,
+    initial_names: Vec<String>,
     host_files: HostFiles,
     /// The steps in which a member exited after a graceful shutdown or its removal.
     shutdown_steps: Vec<u64>,
@@ -116,6 +118,7 @@ impl Clone for World {
             kubernetes: self.kubernetes.clone(),
             etcd_version: self.etcd_version,
             uses_paper_preset: self.uses_paper_preset,
+            initial_names: self.initial_names.clone(),
             host_files: self.host_files.clone(),
         }
     }
@@ -149,6 +152,7 @@ impl World {
             kubernetes: None,
             etcd_version: EtcdVersion::default(),
             uses_paper_preset: false,
+            initial_names: Vec::new(),
             host_files: HostFiles::default(),
             options,
         };
@@ -486,8 +490,9 @@ impl World {
     /// Starts a member's process from the state on its disk.
     fn start_member(&mut self, id: NodeId) {
         let (options, seed) = (self.options.clone(), self.seed());
+        let initial_names = self.initial_names.clone();
         self.with_member(id, |member, out| {
-            member.start(&options, seed, out);
+            member.start(&options, seed, &initial_names, out);
         });
     }
 

@@ -95,6 +95,10 @@ impl World {
             Action::SetEtcdVersion { .. } | Action::UsePaperPreset => {
                 require(self.steps() == 0, ActionError::VersionIsFixed)
             }
+            Action::NameMembers { .. } => require(
+                self.steps() == 0 && self.initial_names.is_empty(),
+                ActionError::VersionIsFixed,
+            ),
             Action::SetKubelet { machine, .. } => self.check_set_kubelet(*machine),
             Action::MoveDataDir { member, to } => {
                 self.check_running(*member)?;

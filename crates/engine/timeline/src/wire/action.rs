@@ -76,6 +76,7 @@ action_tags! {
     51 => MoveDataDir { member: NodeId(0), to: String::new() },
     52 => SaveSnapshot { member: NodeId(0), path: String::new() },
     53 => UsePaperPreset {},
+    54 => NameMembers { names: Vec::new() },
 }
 
 /// Reads or writes an action.
@@ -211,6 +212,7 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
         }
         Action::RestartWorker { client: worker } => visit_client_id(coder, worker),
         Action::SetEtcdVersion { version } => visit_codec_bytes(coder, version),
+        Action::NameMembers { names } => visit_codec_bytes(coder, names),
         Action::SetKubelet { machine, kubelet } => {
             coder.visit_u64(1, &mut machine.0);
             visit_codec_bytes(coder, kubelet);

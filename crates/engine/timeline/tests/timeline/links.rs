@@ -292,6 +292,9 @@ fn every_action() -> Vec<Action> {
             version: quorum_cluster::EtcdVersion::V3_6,
         },
         Action::UsePaperPreset,
+        Action::NameMembers {
+            names: vec!["Node.A".to_owned(), String::new()],
+        },
         Action::SetKubelet {
             machine: member,
             kubelet: {

@@ -5,7 +5,7 @@ use super::metrics::{MessageCounter, RunMetrics};
 use quorum_cluster::{Action, ActionError, Packet, TraceEventKind, WorldOptions};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session, Setup};
+use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Recording, Session, Setup};
 
 /// The timed actions of a simulation run, and the time at which the run ended.
 #[derive(Debug)]
@@ -96,6 +96,11 @@ impl ScheduleReplay {
             message_counter: MessageCounter::default(),
             counted_events: 0,
         })
+    }
+
+    /// Gives the members of a new replay the names that they have in `recording`.
+    pub(super) fn copy_member_names(&mut self, recording: &Recording) {
+        self.session.copy_member_names(&recording.actions);
     }
 
     /// Simulates at most `steps` steps. Returns whether the replay has finished.

@@ -211,6 +211,19 @@ impl ClusterMembership {
         Ok(())
     }
 
+    /// Gives the initial members that still have their default name the one in `names`, which is ordered by ID.
+    pub(in crate::member) fn replace_default_names(&mut self, names: &[String]) {
+        for (id, info) in &mut self.members {
+            let name = (1..).zip(names).find(|(number, _)| *number == id.0);
+            if let Some((_, name)) = name
+                && info.id == member_id(*id)
+                && info.name == default_name(*id)
+            {
+                info.name.clone_from(name);
+            }
+        }
+    }
+
     pub(super) fn update_attributes(&mut self, publish: Publish) {
         let is_publisher = |(_, info): &&mut (NodeId, MemberInfo)| info.id == publish.member;
         if let Some((_, info)) = self.members.iter_mut().find(is_publisher) {

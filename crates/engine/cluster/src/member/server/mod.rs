@@ -193,6 +193,12 @@ impl Server {
         }
     }
 
+    /// Sets the names of this member and of the initial members, without publishing them.
+    pub(super) fn rename(&mut self, name: Arc<str>, initial_names: &[String]) {
+        self.name = name;
+        Arc::make_mut(&mut self.membership).replace_default_names(initial_names);
+    }
+
     /// Returns the server's Raft node.
     pub fn node(&self) -> &Node {
         &self.node
