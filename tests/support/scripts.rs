@@ -34,6 +34,7 @@ pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
         "first-election"
         "given-logs"
         "members"
+        "named-members"
         "nine-members"
         "no-pre-vote"
         "partition-3-2"

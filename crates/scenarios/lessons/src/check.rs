@@ -15,6 +15,7 @@ use super::play::{
 use super::text::{Link, StyledSpan, Text};
 use decision::check_decision;
 use quorum_base::SharedSort;
+use quorum_cluster::default_name;
 use quorum_raft::NodeId;
 use quorum_script::{Maintenance, StatementKind};
 use quorum_timeline::Session;
@@ -64,7 +65,7 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
 
 /// Reports members and other elements that a step's text highlights, but that don't exist or aren't visible.
 fn check_highlights(step: &Step, played: &PlayedStep, session: &mut Session) -> Vec<Lint> {
-    let mut lints = check_member_references(step, played);
+    let mut lints = check_member_references(step, played, session.world().initial_names());
     lints.extend(lint_hidden_highlights(step, played, session));
     lints
 }
@@ -106,8 +107,8 @@ fn panels_for_statement(kind: &StatementKind) -> Option<(&'static str, &'static 
 }
 
 /// Reports links in a step's text that should highlight a member but match none, or match the wrong one: for example, a
-/// link labelled "infra2" that highlights infra1.
-fn check_member_references(step: &Step, played: &PlayedStep) -> Vec<Lint> {
+/// link labelled "infra2" that highlights infra1. `names` are the members' custom names, if any.
+fn check_member_references(step: &Step, played: &PlayedStep, names: &[String]) -> Vec<Lint> {
     let mut lints = Vec::new();
     for HighlightedText { text, halos } in played.texts_and_highlights(step) {
         for (index, highlight) in halos.iter().enumerate() {
@@ -116,14 +117,22 @@ fn check_member_references(step: &Step, played: &PlayedStep) -> Vec<Lint> {
             };
             let links = |span: &&StyledSpan| span.link == Some(Link::Mark(index));
             let label = text.spans().find(links).map(|span| span.text.trim());
-            let named = label.and_then(|label| label.strip_prefix("infra")?.parse().ok());
+            let named = label.and_then(|label| {
+                let custom = zip(1.., names).find(|(_, name)| *name == label);
+                custom
+                    .map(|(id, _)| id)
+                    .or_else(|| label.strip_prefix("infra")?.parse().ok())
+            });
             let message = match (&members[..], label, named) {
                 ([], label, _) => {
                     let label = label.unwrap_or("the `look` block");
                     format!("“{label}” matches no member")
                 }
                 ([first, ..], Some(label), Some(named)) if !members.contains(&NodeId(named)) => {
-                    format!("“{label}” refers to infra{first} at this point")
+                    let custom = zip(1.., names).find(|(id, _)| *id == first.0);
+                    let name =
+                        custom.map_or_else(|| default_name(*first), |(_, name)| name.clone());
+                    format!("“{label}” refers to {name} at this point")
                 }
                 _ => continue,
             };

@@ -31,8 +31,8 @@ pub struct PlayedStep {
     /// change its role, term or log.
     #[doc(alias = "stable_duration_us")]
     pub calm_us: u64,
-    /// The positions in this step at which a `wait until` statement of the lesson's script finished waiting. The UI may
-    /// slow playback just before each one.
+    /// The positions in this step at which a `wait until` statement or a request without `via` finished waiting. The UI
+    /// may slow playback just before each one.
     pub moments: Vec<Position>,
     /// The script's actions between `from` and `stop`. In a step with a task, they are the reference solution.
     pub actions: Vec<RecordedAction>,
@@ -228,7 +228,8 @@ fn stable_duration_us(session: &Session) -> u64 {
     change.map_or(LOOKAHEAD_US, |at| at.since(now).saturating_sub(1))
 }
 
-/// Runs the script's statements before index `range.end`. Returns the position at which each `wait until` finished.
+/// Runs the script's statements before index `range.end`. Returns the position at which each `wait until`, and
+/// each request without `via`, finished.
 fn run_statements(
     range: Range<usize>,
     runner: &mut Runner,
@@ -238,7 +239,10 @@ fn run_statements(
     while runner.statement_index() < range.end {
         let index = runner.statement_index();
         let kind = runner.statement().map(|statement| &statement.kind);
-        let waits = matches!(kind, Some(StatementKind::WaitUntil { .. }));
+        let waits = matches!(
+            kind,
+            Some(StatementKind::WaitUntil { .. } | StatementKind::BlockingRequest { .. })
+        );
         match runner.next(session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
             Progress::Finished(Verdict::Failed(failure)) => return Err(*failure),

@@ -16,7 +16,8 @@ use quorum_timeline::Session;
 /// Returns a message if a statement doesn't parse, is impossible in the current state, or takes time (like `wait`).
 pub fn run_immediately(text: &str, session: &mut Session) -> Result<(), String> {
     let world = session.world();
-    let ids = (1..=world.members().count().min(MAX_MEMBERS) as u64).map(NodeId);
+    let count = world.members().count() + world.unstarted_members().len();
+    let ids = (1..=count.min(MAX_MEMBERS) as u64).map(NodeId);
     let names: Vec<String> = ids.map(|id| member_name(world, id)).collect();
     let script = parse_for_existing_cluster(text, &names).map_err(|errors| errors.render("act"))?;
     for statement in &script.statements {

@@ -129,7 +129,7 @@ impl<'a> Cursor<'a> {
         let found = self.peek_word() == Some(word);
         if found {
             self.advance();
-        } else {
+        } else if !self.expected_keywords.contains(&word) {
             self.expected_keywords.push(word);
         }
         found

@@ -1,0 +1,69 @@
+//! Tests of the script language through its public API.
+
+mod blocking_requests;
+mod code_blocks;
+mod member_names;
+mod partition_sizes;
+
+use quorum_script::{Failure, Runner, Script, ScriptError, Verdict};
+use quorum_timeline::Session;
+
+fn parse(text: &str) -> Script {
+    Script::parse(text).unwrap_or_else(|errors| panic!("{}", errors.render("script")))
+}
+
+fn run(script: Script) -> (Session, Verdict) {
+    let mut session = script.session(None).expect("the options are valid");
+    let verdict = Runner::new(script).run(&mut session);
+    (session, verdict)
+}
+
+/// Runs a script that must pass, and returns its session.
+fn pass(text: &str) -> Session {
+    match run(parse(text)) {
+        (session, Verdict::Passed) => session,
+        (_, Verdict::Failed(failure)) => panic!("{text}\n{failure}"),
+    }
+}
+
+fn failure(text: &str) -> Failure {
+    match run(parse(text)).1 {
+        Verdict::Failed(failure) => *failure,
+        Verdict::Passed => panic!("this script passed:\n{text}"),
+    }
+}
+
+/// Asserts that the script's only error is in its last line, and has this cause and this fix.
+fn assert_refused(text: &str, cause: &str, fix: &str) {
+    let errors = Script::parse(text).expect_err(text).errors;
+    let [
+        ScriptError {
+            place,
+            message,
+            help: Some(help),
+            ..
+        },
+    ] = &errors[..]
+    else {
+        panic!("{text}\n{errors:?}");
+    };
+    assert_eq!(place.line, text.lines().count(), "{text}");
+    assert!(
+        message.contains(cause) && help.contains(fix),
+        "{text}\n{errors:?}"
+    );
+}
+
+#[test]
+fn script_with_newer_syntax_has_no_older_editions() {
+    let count = |text: &str| parse(text).older_editions(text).count();
+    assert!(count("start 3 members\nput a 1 via infra1\npartition infra1 | others") > 0);
+    for text in [
+        "start 3 members named a b c",
+        "start 3 members\nget a",
+        "start 3 members\npartition 2 | 1",
+        "start 3 members\nafter 1s cut 2 | 1 for 1s",
+    ] {
+        assert_eq!(count(text), 0, "{text}");
+    }
+}
