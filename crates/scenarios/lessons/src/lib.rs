@@ -45,8 +45,6 @@ mod play;
 mod prose_extraction;
 mod puzzle;
 mod scorm;
-#[cfg(test)]
-mod script_syntax_tests;
 mod shared_lesson;
 mod solution_search;
 mod source_map;

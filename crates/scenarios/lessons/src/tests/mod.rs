@@ -4,6 +4,7 @@ mod decision;
 mod guide;
 mod parser;
 mod puzzle;
+mod script_syntax;
 mod shared_lesson;
 mod submission;
 

@@ -15,20 +15,20 @@ fn lints(steps: &str) -> Vec<String> {
 #[test]
 fn text_and_goals_can_use_member_names() {
     let steps = "## One\nSee [Ann](#Ann) and [link](#link).\n\
-        ## Two\nCrash it.\n```task\ngoal bob is crashed\n```\n```quorum\ncrash bob\nwait 1ms\n```\n";
+        ## Two\nCrash it.\n```do\ngoal bob is crashed\n```\n```quorum\ncrash bob\nwait 1ms\n```\n";
     assert_eq!(lints(steps), [""; 0]);
 }
 
 #[test]
 fn link_that_is_labelled_with_another_members_name_is_reported() {
     let found = lints("## One\nSee [Ann](#bob).\n");
-    assert_eq!(found, ["“Ann” refers to bob at this point"]);
+    assert_eq!(found, ["One: “Ann” refers to bob at this point"]);
 }
 
 #[test]
 fn task_with_a_request_without_via_needs_the_write_panel() {
     let found =
-        lints("## One\nWrite.\n```task\ngoal value a = 2 at all\n```\n```quorum\nput a 2\n```\n");
+        lints("## One\nWrite.\n```do\ngoal value a = 2 at all\n```\n```quorum\nput a 2\n```\n");
     assert!(
         found.iter().any(|it| it.contains("`show write`")),
         "{found:?}"
