@@ -24,17 +24,18 @@ pub(super) struct BlockingRequest {
     pub(super) deadline: SimTime,
 }
 
+/// The event that a request is waiting for.
 #[derive(Clone, Copy, Debug)]
 enum Phase {
-    AwaitingLeader,
-    AwaitingResponse {
+    Election,
+    Response {
         operation: OperationId,
         member: NodeId,
         /// The last known applied index of `member`, which may crash while its response is in flight.
         applied: Index,
     },
     /// The members that `member` reaches have yet to apply the log up to `index`.
-    AwaitingApply {
+    Apply {
         member: NodeId,
         index: Index,
     },
@@ -52,7 +53,7 @@ pub(super) enum Poll {
 impl BlockingRequest {
     pub(super) fn new(now: SimTime) -> BlockingRequest {
         BlockingRequest {
-            phase: Phase::AwaitingLeader,
+            phase: Phase::Election,
             deadline: now.after(LEADER_WAIT_US),
         }
     }
@@ -69,7 +70,7 @@ impl BlockingRequest {
         let is_overdue =
             now >= self.deadline && world.next_time().is_none_or(|next| next > self.deadline);
         match &mut self.phase {
-            Phase::AwaitingLeader => {
+            Phase::Election => {
                 let member = match quorum_leader(world) {
                     Some(leader) => leader,
                     None if !is_overdue && has_connected_quorum(world) => return Ok(Poll::Pending),
@@ -86,14 +87,14 @@ impl BlockingRequest {
                     return Ok(Poll::Done);
                 };
                 let applied = Index(0);
-                self.phase = Phase::AwaitingResponse {
+                self.phase = Phase::Response {
                     operation,
                     member,
                     applied,
                 };
                 Ok(Poll::Advanced)
             }
-            Phase::AwaitingResponse {
+            Phase::Response {
                 operation,
                 member,
                 applied,
@@ -106,7 +107,7 @@ impl BlockingRequest {
                 match sent.and_then(|it| it.returned.as_ref()) {
                     None if !is_overdue => Ok(Poll::Pending),
                     Some((_, Outcome::Answered(_))) if !matches!(request, Request::Range(_)) => {
-                        self.phase = Phase::AwaitingApply {
+                        self.phase = Phase::Apply {
                             member: *member,
                             index: *applied,
                         };
@@ -116,7 +117,7 @@ impl BlockingRequest {
                     _ => Ok(Poll::Done),
                 }
             }
-            Phase::AwaitingApply { member, index } => {
+            Phase::Apply { member, index } => {
                 let removed = world.removed_members();
                 let is_applied = reachable_nodes(world, *member)
                     .all(|node| node.applied_index() >= *index || removed.contains(&node.id()));
