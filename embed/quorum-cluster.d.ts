@@ -42,6 +42,9 @@ export interface QuorumStep {
  * `experiment` starts one of its experiments, and `paper` the preset *Basic Raft (Figure 2)*. `view="logs"` shows the logs
  * instead of the ring. `lesson` and `show` take precedence over `playground`.
  *
+ * `script` plays a script in the playground, and `scenario="figure-7"` a built-in scenario. With either, the element takes the
+ * height of its content, unless your CSS sets one.
+ *
  * `logs="1,2/1/1,3"` shows *Edit logs* with these logs, and `answers="hidden"` hides its answers until they are clicked.
  */
 export class QuorumCluster extends HTMLElement {
@@ -50,6 +53,7 @@ export class QuorumCluster extends HTMLElement {
   seek(seconds: number): Promise<void>;
   speed(times: string | number): Promise<void>;
   step(number: number): Promise<void>;
+  /** Runs one statement. A request needs `via`, as in `put age 10 via leader`. */
   act(statement: string): Promise<void>;
   load(what: string): Promise<void>;
   recording(): Promise<string>;
@@ -60,6 +64,9 @@ export class QuorumCluster extends HTMLElement {
   ): void;
   addEventListener(name: string, listener: EventListenerOrEventListenerObject, options?: boolean | AddEventListenerOptions): void;
 }
+
+/** The default of the attribute `home`: the URL of the folder of `quorum-cluster.js`. It is empty with a bundler. */
+export const defaultHome: string;
 
 declare global {
   interface HTMLElementTagNameMap {

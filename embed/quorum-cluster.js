@@ -10,7 +10,7 @@ import { isShown, watchShown } from '../start/shown.js';
 /** The version of the messages. */
 const VERSION = 1;
 /** The attributes that become parameters of the address. */
-const PARAMETERS = ['playground', 'experiment', 'paper', 'view', 'logs', 'answers', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
+const PARAMETERS = ['playground', 'scenario', 'experiment', 'paper', 'view', 'logs', 'answers', 'lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
 /** It makes itself so high at most, in pixels. */
 const MOST = 1_200;
 /** The fraction of the window that Page Up and Page Down scroll. */
@@ -20,6 +20,7 @@ const PAGE_SCROLL = 0.875;
  * They would take `new URL('./', …)` for a file to pack.
  */
 const HOME = import.meta.url.replace(/[?#].*/, '').replace(/[^/]*$/, '');
+export { HOME as defaultHome };
 /** What the element says if it does not know that folder. */
 const HOMELESS = '<quorum-cluster> needs the attribute home when it is bundled. '
   + 'Copy node_modules/quorum-cluster to your site\'s static files, for example public/quorum, and set home="/quorum/".';
@@ -33,7 +34,21 @@ STYLE?.replaceSync(`
   :host::before { content: ''; grid-area: 1 / 1; padding-bottom: 62.5% }
   iframe { grid-area: 1 / 1; width: 512px; min-width: 100%; max-width: 100%; height: 100%; border: 0 }
   p { grid-area: 1 / 1; margin: 0; padding: 1em; border: 1px solid }
+
+  /* A scenario is as high as the app asks, unless the page sets a height. The border lies over the iframe, and so takes no space. */
+  :host([script]), :host([scenario]) { min-height: 0; border-radius: 12px }
+  :host([script])::before, :host([scenario])::before { z-index: 1; padding: 0; border: 1px solid #8884; border-radius: inherit; pointer-events: none }
+  :host([script]) iframe, :host([scenario]) iframe { height: var(--content-height, 400px); min-height: 100%; max-height: 100% }
 `);
+
+/**
+ * Returns the URL fragment that carries a script.
+ * @param {string} script
+ */
+function scriptFragment(script) {
+  // `encodeURIComponent` throws on a lone surrogate.
+  return `#s=${encodeURIComponent(script.replace(/\p{Surrogate}/gu, '\uFFFD'))}`;
+}
 
 /** The address of Quorum's page for a value of the attribute `home`. Throws an error that says what to change. */
 function pageAt(home) {
@@ -56,7 +71,7 @@ function pageAt(home) {
 const Base = globalThis.HTMLElement ?? class {};
 
 export class QuorumCluster extends Base {
-  static observedAttributes = [...PARAMETERS, 'recording', 'home'];
+  static observedAttributes = [...PARAMETERS, 'recording', 'script', 'home'];
 
   #frame = Object.assign(document.createElement('iframe'), { allowFullscreen: true });
   #note = document.createElement('p');
@@ -122,6 +137,9 @@ export class QuorumCluster extends Base {
   /** The run as the end of a link, which `load` and the attribute `recording` take. */
   recording() { return this.#call('recording'); }
 
+  /** Whether it plays a script or a built-in scenario. */
+  get #isScenario() { return this.hasAttribute('script') || this.hasAttribute('scenario'); }
+
   #load() {
     this.#forget('Another run was loaded.');
     this.#trouble = undefined;
@@ -135,8 +153,10 @@ export class QuorumCluster extends Base {
       const value = this.getAttribute(name);
       if (value !== null) address.searchParams.set(name, value);
     }
+    if (this.#isScenario) address.searchParams.set('playground', '');
     if (location.origin !== 'null') address.searchParams.set('host', location.origin);
-    address.hash = this.getAttribute('recording') ?? '';
+    const script = this.getAttribute('script');
+    address.hash = script === null ? this.getAttribute('recording') ?? '' : scriptFragment(script);
     // A lesson that is on no server comes as the end of a link, with all of it.
     const lesson = this.getAttribute('lesson') ?? '';
     if (lesson.startsWith('#')) {
@@ -182,6 +202,21 @@ export class QuorumCluster extends Base {
     if (isUnused && direction) scrollBy(0, direction * PAGE_SCROLL * innerHeight);
   }
 
+  /**
+   * Applies the height that the app asks for. A scenario takes it exactly; any other embed only grows.
+   * @param {number} height in pixels
+   */
+  #resize(height) {
+    if (this.#isScenario) {
+      if (height > 0) this.#frame.style.setProperty('--content-height', `${height}px`);
+      return;
+    }
+    // Nothing is cut off, unless the page gives it another least height.
+    // On a slide with `display: none`, the iframe measures its content at a default size.
+    const { clientHeight } = this.#frame;
+    if (clientHeight > 0 && height > clientHeight) this.style.setProperty('--quorum-height', `${Math.min(height, MOST)}px`);
+  }
+
   /** Nobody will answer these any more. */
   #forget(why) {
     for (const { failed } of this.#calls.values()) failed(new Error(why));
@@ -215,10 +250,7 @@ export class QuorumCluster extends Base {
       this.#post({ quorum: VERSION, id: 0, method: 'connect' });
       this.#waiting.splice(0).forEach((message) => this.#post(message));
     }
-    // Nothing is cut off, unless the page gives it another least height.
-    // On a slide with `display: none`, the iframe measures its content at a default size.
-    const { clientHeight } = this.#frame;
-    if (event === 'height' && clientHeight > 0 && detail.height > clientHeight) this.style.setProperty('--quorum-height', `${Math.min(detail.height, MOST)}px`);
+    if (event === 'height') this.#resize(detail.height);
     if (event === 'key') return this.#press(detail);
     if (event === 'loading') {
       this.#acceptsVisible = true;

@@ -63,6 +63,22 @@ for (const [name, library] of [['webpack', 'webpack'], ['Rspack', '@rspack/core'
   });
 }
 
+pageTest('quorum-cluster/blocks has types, does nothing on a server, and embeds code blocks in a Vite build', { soak: true }, async (page) => {
+  const { folder } = await project();
+  const source = "import { embedBlocks } from 'quorum-cluster/blocks'; embedBlocks({ home: '/quorum/' });";
+  await run(process.execPath, ['--input-type=module', '--eval', source], { cwd: folder });
+  await assert.rejects(run(process.execPath, ['--input-type=module', '--eval', source.replace(/\(.*\)/, '()')], { cwd: folder }), /needs the URL of Quorum's folder/);
+  await writeFile(path.join(folder, 'main.ts'), source);
+  await run(tool('tsc'), ['--project', folder]);
+  const html = await readFile(path.join(folder, 'index.html'), 'utf8');
+  await writeFile(path.join(folder, 'index.html'), html.replace(/<quorum-cluster.*/, '<pre class="quorum">start 3 members\nput age 10</pre>'));
+  await run(tool('vite'), ['build', folder, '--logLevel', 'error']);
+  const { url, server } = await serve(path.join(folder, 'dist'));
+  server.unref();
+  await page.goto(url);
+  await page.frameLocator('iframe').locator('#app #scenario-next').waitFor();
+});
+
 pageTest('the package works with Vite, with TypeScript, and as a plain module', { soak: true }, async (page) => {
   const { folder, installed } = await project();
   assert.ok((await readdir(installed)).includes('LICENSE-MIT'));

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 
 import { root, tools } from '../../scripts/tools.mjs';
+import { appIn, fence, NOTES, openNotes, SCRIPT } from './notes-site.mjs';
 import { pageTest, test } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
@@ -46,6 +47,14 @@ for (const [name, query, chunk, brotli, gzip, requests] of [
     expect.soft(kilobytes(files, '.gz'), advice).toBeLessThanOrEqual(gzip);
   });
 }
+
+pageTest("ten code blocks together stay within a lesson's 1200 kB of Brotli", { ...NOTES, height: 5_000, alone: true }, async (page) => {
+  const { sent } = await openNotes(page, fence(SCRIPT).repeat(10), { hasApp: true });
+  for (let i = 0; i < 10; i++) await expect(appIn(page, i).locator('html[data-settled] #app #scenario-next')).toBeVisible({ timeout: 90_000 });
+  const files = sent.map((file) => `/${file}`);
+  console.log(`ten code blocks: ${kilobytes(files, '.br')} kB of Brotli, ${kilobytes(files, '.gz')} kB of gzip`);
+  expect(kilobytes(files, '.br'), files.join(' ')).toBeLessThanOrEqual(1_200);
+});
 
 test('the site has at most seven lazy chunks in 24 Wasm files', () => {
   const files = readdirSync(`${root}dist`).filter((name) => name.endsWith('.wasm'));
