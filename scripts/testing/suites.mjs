@@ -165,6 +165,13 @@ export const suites = [
       node tests/other-browsers/webkit-stack-bug.mjs; node tests/other-browsers/main.mjs`),
   },
   {
+    name: 'generators', lane: 'last', isForRelease: true, needs: 'page',
+    run: async (stage) => {
+      const installed = await stage.run(['scripts/install/generators']);
+      return installed.ok ? ofPlaywright(await stage.run(['playwright', 'test', '--config', 'tests/generators'])) : ofCheck(installed);
+    },
+  },
+  {
     name: 'readme', lane: 'last', isForRelease: true,
     run: async (stage) => ofNodeTest(await stage.run(['node', '--test-reporter=spec', 'tests/readme/commands.test.mjs'], { env })),
   },
