@@ -2,23 +2,8 @@
 //!
 //! A name is the member's `--name` flag. It is part of the run's set-up, so a recording keeps it without the script.
 
-use super::syntax::{Script, StatementKind};
 use quorum_cluster::{Action, ActionError, Member, World, default_data_dir, default_name};
 use quorum_raft::NodeId;
-
-impl Script {
-    /// Returns the names that the initial `start` statement gives the members, or an empty list if it has no `named`.
-    pub fn member_names(&self) -> &[String] {
-        for statement in &self.statements {
-            match &statement.kind {
-                StatementKind::EtcdVersion(_) | StatementKind::PaperPreset => {}
-                StatementKind::MemberNames(names) => return names,
-                _ => break,
-            }
-        }
-        &[]
-    }
-}
 
 /// Returns the action that gives the initial members these names, or `None` if they already have them.
 pub(super) fn naming_action(world: &World, names: &[String]) -> Option<Action> {

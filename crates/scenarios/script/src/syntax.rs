@@ -33,6 +33,18 @@ impl Script {
         }
     }
 
+    /// Returns the names that the initial `start` statement gives the members, or an empty list if it has no `named`.
+    pub fn member_names(&self) -> &[String] {
+        for statement in &self.statements {
+            match &statement.kind {
+                StatementKind::EtcdVersion(_) | StatementKind::PaperPreset => {}
+                StatementKind::MemberNames(names) => return names,
+                _ => break,
+            }
+        }
+        &[]
+    }
+
     /// Returns the etcd version and the preset that the initial `start` statement selects.
     pub fn setup(&self) -> Setup {
         let mut kinds = self.statements.iter().map(|statement| &statement.kind);

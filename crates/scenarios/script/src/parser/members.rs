@@ -80,8 +80,9 @@ pub(super) fn parse_target(cursor: &mut Cursor<'_>, context: &ParseContext) -> P
             cursor.record_expected("`leader`");
             let error = cursor.unexpected_token();
             let mut groups = GROUP_KEYWORDS.iter();
+            let word = cursor.peek_word().unwrap_or_default();
             return Err(
-                match groups.find(|keywords| cursor.peek_word() == Some(keywords.plural)) {
+                match groups.find(|keywords| [keywords.plural, keywords.singular].contains(&word)) {
                     Some(GroupKeywords { plural, singular, .. }) => error.with_help(format!(
                         "this needs a single member; for the first of `{plural}`, write `{singular}:1`"
                     )),
