@@ -182,6 +182,13 @@ impl ClientSettings {
                     .all(|it| it.value != *value)
             })
         };
+        // A key that holds a number gets the next one. Each client suggests its own.
+        let next_number = || {
+            let mut writes = requests.iter().filter_map(RequestView::as_write);
+            let last = writes.find(|it| it.key == self.key(client).trim() && !it.is_delete)?;
+            let number = u64::from(last.value.parse::<u32>().ok()?);
+            Some((number + 1 + client_index(client) as u64).to_string())
+        };
         let typed = self.typed_values[client_index(client)].clone();
         let pending_put = waiting
             .and_then(RequestView::as_write)
@@ -199,6 +206,7 @@ impl ClientSettings {
             key: self.key(client).to_owned(),
             input: typed
                 .or_else(|| Some(pending_put.or(lost_put)?.value.clone()))
+                .or_else(next_number)
                 .or_else(suggestion)
                 .unwrap_or_default(),
             pending_at: pending_at.filter(|it| *it != via),

@@ -3,7 +3,7 @@
 use super::track_segments::{TrackSegment, track_segments};
 use quorum_base::SharedSort;
 use quorum_sim::SimTime;
-use quorum_timeline::{MarkerKind, Session};
+use quorum_timeline::{MarkerKind, Position, Session};
 
 /// The time before an election win and after an action in which messages are worth watching.
 const BUSY_US: u64 = 50_000;
@@ -24,9 +24,21 @@ pub struct EventTrack {
 
 impl EventTrack {
     pub fn new(session: &Session) -> EventTrack {
+        EventTrack::after_setup(session, None)
+    }
+
+    /// Like [`EventTrack::new`], but starts at the end of a scenario's setup, if that is given.
+    #[doc(hidden)]
+    pub fn after_setup(session: &Session, setup_end: Option<Position>) -> EventTrack {
         let (end, recording) = (session.end().time.0, session.recording());
         let actions = recording.actions_after_setup();
-        let mut times = vec![0, end];
+        // The default cluster's first write is not the user's.
+        let setup_actions = match setup_end {
+            Some(start) => actions.partition_point(|it| it.step <= start.step),
+            None => usize::from(!session.world().uses_paper_preset()),
+        };
+        let start = setup_end.map_or(0, |it| it.time.0.min(end));
+        let mut times = vec![start, end];
         for action in actions {
             times.extend([action.time.0, action.time.0 + BUSY_US]);
         }
@@ -39,11 +51,11 @@ impl EventTrack {
                 times.push(marker.at.time.0.saturating_sub(BUSY_US));
             }
         }
-        times.retain(|time| *time <= end);
+        times.retain(|time| (start..=end).contains(time));
         times.shared_sort();
         times.dedup();
 
-        let (mut track, mut length, mut previous) = (EventTrack::default(), 0, 0);
+        let (mut track, mut length, mut previous) = (EventTrack::default(), 0, start);
         for time in times {
             let gap_us = time - std::mem::replace(&mut previous, time);
             length += if gap_us > BUSY_US || time == end {
@@ -57,13 +69,13 @@ impl EventTrack {
             *place = 100.0 * *place / length.max(1) as f64;
         }
         track.segments = track_segments(session, &|time| track.percent_at(time));
-        // The wait for the first election is not worth a warning, and the default cluster's first write is not the user's.
+        // The wait for the first election is not worth a warning.
         track
             .segments
-            .retain(|it| it.start_percent > 0.0 || it.term.is_some());
+            .retain(|it| it.start_percent > 0.0 || it.term.is_some() || start > 0);
         track.action_marks = actions
             .iter()
-            .skip(usize::from(!session.world().uses_paper_preset()))
+            .skip(setup_actions)
             .map(|it| track.percent_at(it.time))
             .collect();
         track.action_marks.dedup();
@@ -71,7 +83,7 @@ impl EventTrack {
     }
 
     pub fn percent_at(&self, time: SimTime) -> f64 {
-        self.interpolate(0, time.0 as f64)
+        self.interpolate(0, time.0 as f64).max(0.0)
     }
 
     pub fn time_at(&self, percent: f64) -> SimTime {

@@ -120,7 +120,7 @@ fn is_unsettled_or_pending(world: &World) -> bool {
 }
 
 /// Returns whether there is a leader and all running members have applied its whole log.
-fn has_settled(world: &World) -> bool {
+pub(crate) fn has_settled(world: &World) -> bool {
     let leader = crate::members::leader_node(world);
     leader.is_some_and(|leader| leader.applied_index() == leader.last_index())
         && world.is_converged()

@@ -3,15 +3,30 @@
 //! A scenario opens as an ordinary recording with the playhead at the start. Playing and rewinding it changes nothing;
 //! a user action creates a new branch.
 //!
-//! The app replays the recordings and never runs the scripts. The tests run each script, check its expectations and
-//! compare the result with the recording.
+//! The app replays these recordings and never runs their scripts. The tests run each script, check its expectations and
+//! compare the result with the recording. An author's script is recorded in the same way when it opens.
 
+mod captioned;
+#[cfg(test)]
+mod captioned_tests;
+mod examples;
+mod outline;
 mod paper;
+mod problem;
+mod recorder;
 
 pub use crate::deprecated::scenarios::*;
+#[doc(hidden)]
+pub use captioned::{CaptionedRun, ScriptLoader, ScriptUsage, opening_position, parse_block};
+#[doc(hidden)]
+pub use examples::{EXAMPLES, Example, code_block};
+#[doc(hidden)]
+pub use outline::Outline;
 pub use paper::PaperOpening;
 #[doc(hidden)]
 pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_figure_8};
+#[doc(hidden)]
+pub use problem::ScriptProblem;
 
 use crate::wording::Wording;
 use quorum_script::{SCENARIOS, Scenario, Theme};
@@ -184,9 +199,21 @@ pub fn script_progress(
     session: &Session,
     branch: BranchId,
 ) -> ScriptProgress {
+    let position = position_on_branch(session, branch);
+    let back = timeline.previous_boundary(position).is_some();
+    let forward = timeline.next_boundary(position).is_some();
+    ScriptProgress {
+        done: timeline.completed_steps(position),
+        is_own: session.current_branch() != branch,
+        ends: (back, forward),
+    }
+}
+
+/// Returns the playhead's position, or the position at which the current branch has left `branch` if that is earlier.
+#[doc(hidden)]
+pub fn position_on_branch(session: &Session, branch: BranchId) -> Position {
     let mut position = session.position();
     let mut current = session.current_branch();
-    let is_own = current != branch;
     while current != branch {
         let parent = session.branches().find(|info| info.id == current);
         let Some((parent, fork)) = parent.and_then(|info| Some((info.parent?, info.fork))) else {
@@ -195,13 +222,7 @@ pub fn script_progress(
         position = position.min(fork);
         current = parent;
     }
-    let back = timeline.previous_boundary(position).is_some();
-    let forward = timeline.next_boundary(position).is_some();
-    ScriptProgress {
-        done: timeline.completed_steps(position),
-        is_own,
-        ends: (back, forward),
-    }
+    position
 }
 
 #[cfg(test)]
@@ -209,39 +230,23 @@ mod tests {
     use super::*;
     use quorum_cluster::Action;
     use quorum_raft::NodeId;
-    use quorum_script::{Progress, Runner, Script, Verdict};
-    use quorum_sim::SimTime;
+    use quorum_script::Script;
     use std::fmt::Write;
     use std::path::Path;
 
     /// Runs a script, and returns the session and the contents of its `.played` file.
     fn record_script(script: &str) -> (Session, String) {
-        let mut runner = Runner::new(Script::parse(script).unwrap());
-        let mut session = runner.script().session(None).unwrap();
-        let mut numbers = String::new();
-        let (mut lines, mut before) = (Vec::new(), Position::START);
-        loop {
-            let progress = runner.next(&mut session, SimTime(u64::MAX));
-            // `with paper` is a statement on the line of `start`.
-            if matches!(progress, Progress::Began { line } if line == runner.script().start.line) {
-                continue;
-            }
-            let position = session.position();
-            if !matches!(progress, Progress::Moved | Progress::Paused) {
-                let (steps, time) = (position.step - before.step, position.time.0 - before.time.0);
-                write!(numbers, "{steps} {time} ").unwrap();
-                before = position;
-            }
-            match progress {
-                Progress::Began { line } => lines.push(line),
-                Progress::Moved | Progress::Paused => {}
-                Progress::Finished(verdict) => {
-                    assert_eq!(verdict, Verdict::Passed);
-                    break;
-                }
-            }
+        let mut recorder = recorder::Recorder::new(Script::parse(script).unwrap()).unwrap();
+        while !recorder.step().unwrap() {}
+        let (timeline, mut session) = (recorder.timeline(), recorder.session);
+        let (mut numbers, mut before) = (String::new(), Position::START);
+        let starts = timeline.steps.iter().map(|step| step.from);
+        for position in starts.chain([timeline.end]) {
+            let (steps, time) = (position.step - before.step, position.time.0 - before.time.0);
+            write!(numbers, "{steps} {time} ").unwrap();
+            before = position;
         }
-        assert!(statement_lines(script).eq(lines));
+        assert!(statement_lines(script).eq(timeline.steps.iter().map(|step| step.line)));
         session.seek_step(0);
         let code = session.save_branch().to_base64url();
         (session, format!("{code}\n{}\n", numbers.trim_end()))

@@ -29,6 +29,28 @@ pub fn layout_members(ids: &[NodeId], size: (f64, f64), cards: &[Rect]) -> Stage
     StageLayout::largest_ring(ids, size, cards, true)
 }
 
+/// Returns the areas of the clients' name tags, which replace the cards when the clients' forms are beside the stage.
+#[doc(hidden)]
+pub fn client_tag_areas(size: (f64, f64)) -> [Rect; 2] {
+    let (inset, width, height) = (6.0, 62.0, 20.0);
+    [inset, size.0 - inset - width].map(|left| Rect {
+        left,
+        top: inset,
+        right: left + width,
+        bottom: inset + height,
+    })
+}
+
+/// Like [`layout_members`], but prefers smaller members with their roles and terms to larger ones without.
+#[doc(hidden)]
+pub fn layout_members_with_roles(ids: &[NodeId], size: (f64, f64), tags: &[Rect]) -> StageLayout {
+    let usual = layout_members(ids, size, tags);
+    if usual.fits_key_name() {
+        return usual;
+    }
+    StageLayout::small_ring_with_roles(ids, size, tags).unwrap_or(usual)
+}
+
 /// Divides the stage among the `sides` of a partition, and places the meters and labels where they cover nothing.
 /// `sides` must be ordered largest first.
 pub fn layout_partition(

@@ -16,6 +16,8 @@ const UNLABELLED_MEMBER_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
 const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member's role is shown below its name, in pixels.
 const MIN_RADIUS_FOR_ROLE_LABEL: f64 = 30.0;
+/// The radii to try, in pixels, when a small stage must show the roles.
+const SMALL_RADII_WITH_ROLE: [f64; 6] = [30.0, 27.0, 24.0, 22.0, 20.0, 18.0];
 /// The height of the stage (cluster diagram) below which the quorum meter (vote counter) shrinks, as on a phone.
 const COMPACT_METER_THRESHOLD_PX: f64 = 200.0;
 /// The largest width-to-height ratio of the ring of members.
@@ -35,6 +37,15 @@ pub fn fits_full_client_cards((width, height): (f64, f64)) -> bool {
 /// Returns whether a stage (cluster diagram) is large enough for secondary text, such as the members' roles.
 fn stage_fits_details(size: (f64, f64)) -> bool {
     fits_full_client_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
+}
+
+/// Returns the width of a label with a role and a term, in pixels. A small stage has a smaller font.
+fn role_label_width(size: (f64, f64)) -> f64 {
+    if stage_fits_details(size) {
+        124.0
+    } else {
+        104.0
+    }
 }
 
 /// The pixel dimensions of a member drawn as a large circle around a key's value. Positions are relative to the centre.
@@ -212,6 +223,35 @@ impl StageLayout {
         fit_ring(ids, size, smallest, 0.0, MAX_ASPECT)
     }
 
+    /// Returns the largest ring that shows each member's role and term and has room for the quorum meter, if any fits.
+    pub(in crate::stage) fn small_ring_with_roles(
+        ids: &[NodeId],
+        size: (f64, f64),
+        reserved: &[Rect],
+    ) -> Option<StageLayout> {
+        let rings = SMALL_RADII_WITH_ROLE.into_iter().flat_map(|radius| {
+            let member = (radius, LabelPlace::Below);
+            [1.6, 1.9, MAX_ASPECT, 1.25].map(|aspect| fit_ring(ids, size, member, 0.0, aspect))
+        });
+        let mut rings = rings.filter(|it| it.members_avoid(reserved, true));
+        let largest = rings.next()?;
+        if largest.has_room_for_meter() {
+            return Some(largest);
+        }
+        rings
+            .find(StageLayout::has_room_for_meter)
+            .or(Some(largest))
+    }
+
+    /// Returns whether a quorum meter fits at the ring's centre or a little below it.
+    fn has_room_for_meter(&self) -> bool {
+        let (meter, taken) = (self.quorum_meter_size(1), self.large_member_areas());
+        [0.0, 15.0, 30.0, 45.0].into_iter().any(|drop| {
+            let area = Rect::around(self.centre.moved(0.0, drop), meter.width, meter.height);
+            taken.iter().all(|it| it.overlap(&area) == 0.0)
+        })
+    }
+
     pub fn member_metrics(&self) -> MemberMetrics {
         MemberMetrics::new(self.radius)
     }
@@ -286,7 +326,7 @@ impl StageLayout {
             Rect::around(at.moved(0.0, (top + bottom) / 2.0), width, bottom - top)
         };
         let label_width = match member.label {
-            LabelPlace::Below => 124.0,
+            LabelPlace::Below => role_label_width((self.width, self.height)),
             LabelPlace::Hidden => 0.0,
             _ => sizes.name_font_size * 3.4,
         };
@@ -362,7 +402,7 @@ fn fit_ring(
 ) -> StageLayout {
     let ((width, height), sizes) = (size, MemberMetrics::new(radius));
     let side = match label {
-        LabelPlace::Below => 70.0,
+        LabelPlace::Below => role_label_width(size) / 2.0 + 8.0,
         _ => radius + 14.0,
     };
     let angles = || (0..ids.len()).map(|index| ring_angle(index, ids.len()));

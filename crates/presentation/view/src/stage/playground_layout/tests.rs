@@ -350,3 +350,26 @@ fn paused_write_keeps_its_labels_unless_they_crowd() {
         assert!(labels(PHONE, 9, 9, tenths) < 8, "{tenths}");
     }
 }
+
+#[test]
+fn members_keep_their_roles_in_a_text_column() {
+    for (members, width) in (1..=9).flat_map(|it| {
+        (560..=760)
+            .step_by(8)
+            .map(move |width| (it, f64::from(width)))
+    }) {
+        // The preferred sizes in styles/playground/docked.css.
+        let height = (members as f64 * 44.0 + 116.0).clamp(262.0, 420.0);
+        let size = (
+            if members > 6 {
+                width
+            } else {
+                width - (width * 0.39).max(228.0)
+            },
+            height,
+        );
+        let ids: Vec<NodeId> = (1..=members).map(NodeId).collect();
+        let layout = layout_members_with_roles(&ids, size, &client_tag_areas(size));
+        assert!(layout.fits_key_name(), "{members} members at {size:?}");
+    }
+}

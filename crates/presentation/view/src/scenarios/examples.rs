@@ -1,0 +1,109 @@
+//! The example scripts of *Put a cluster in your notes*, and the Markdown that carries a script.
+
+use quorum_words::{Key, key, tr};
+
+/// A script whose comments are in the UI language.
+#[non_exhaustive]
+pub struct Example {
+    /// The name under which the user's changes are stored.
+    pub id: &'static str,
+    pub name: Key,
+    has_title: bool,
+    setup: &'static str,
+    /// Each comment, and the statements below it.
+    steps: &'static [(Key, &'static str)],
+}
+
+pub const EXAMPLES: [Example; 5] = [
+    Example {
+        id: "follower",
+        name: key!("notes.follower"),
+        has_title: true,
+        setup: "start 3 members\nput color red",
+        steps: &[
+            (
+                key!("notes.follower.write"),
+                "put color blue via follower:1\nwait until value color = blue at all",
+            ),
+            (key!("notes.follower.read"), "get color via follower:2"),
+            (key!("notes.follower.end"), ""),
+        ],
+    },
+    Example {
+        id: "failover",
+        name: key!("notes.failover"),
+        has_title: true,
+        setup: "start 3 members\nput name joe",
+        steps: &[
+            (
+                key!("notes.failover.crash"),
+                "crash leader\nwait until leader",
+            ),
+            (key!("notes.failover.write"), "put name ann"),
+            (
+                key!("notes.failover.restart"),
+                "restart crashed\nwait until value name = ann at all",
+            ),
+        ],
+    },
+    Example {
+        id: "writers",
+        name: key!("notes.writers"),
+        has_title: true,
+        setup: "start 3 members\nput name joe",
+        steps: &[
+            (
+                key!("notes.writers.write"),
+                "put name ann via follower:1\nput name bob via follower:2 as B",
+            ),
+            (key!("notes.writers.end"), ""),
+        ],
+    },
+    Example {
+        id: "tolerance",
+        name: key!("notes.tolerance"),
+        has_title: false,
+        setup: "start 3 members named controller-0 controller-1 controller-2\nput age 10",
+        steps: &[
+            (key!("notes.tolerance.one"), "crash follower:1\nput age 11"),
+            (key!("notes.tolerance.two"), "crash follower:1\nput age 12"),
+        ],
+    },
+    Example {
+        id: "six",
+        name: key!("notes.six"),
+        has_title: true,
+        setup: "start 6 members\nput x 1",
+        steps: &[
+            (key!("notes.six.four-two"), "partition 4 | 2\nput x 2"),
+            (
+                key!("notes.six.heal"),
+                "heal\nwait until value x = 2 at all",
+            ),
+            (key!("notes.six.three-three"), "partition 3 | 3\nput x 3"),
+        ],
+    },
+];
+
+impl Example {
+    pub fn script(&self) -> String {
+        let mut script = String::new();
+        if self.has_title {
+            script = format!("# {}\n", tr(self.name));
+        }
+        script += self.setup;
+        for (comment, statements) in self.steps {
+            script += &format!("\n\n# {}\n{statements}", tr(*comment));
+        }
+        script.trim_end().to_owned() + "\n"
+    }
+}
+
+/// Returns `script` as a Markdown code block, with a fence that no line of the script can close.
+pub fn code_block(script: &str) -> String {
+    let mut fence = "```".to_owned();
+    while script.contains(&fence) {
+        fence.push('`');
+    }
+    format!("{fence}quorum\n{}\n{fence}\n", script.trim_end())
+}

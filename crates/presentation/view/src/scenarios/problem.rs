@@ -1,0 +1,83 @@
+//! The errors that a code block shows in place of its cluster.
+
+use crate::wording::names::format_duration;
+use crate::wording::text_width::truncate;
+use quorum_script::{Failure, FailureKind, ScriptErrors};
+use quorum_words::tr;
+
+/// The number of parse errors to list. Later ones often follow from the first.
+const MAX_LISTED: usize = 3;
+/// The maximum length of a quoted line or of a cause, in characters.
+const MAX_TEXT_CHARS: usize = 300;
+
+/// A reason why a scenario can't play.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ScriptProblem {
+    /// The line's number and its text, unless the problem concerns the whole script.
+    pub line: Option<(usize, String)>,
+    pub cause: String,
+    pub fix: String,
+}
+
+impl ScriptProblem {
+    /// Creates a problem in the line with the given number. If `script` has no such line, it concerns the whole script.
+    pub(super) fn new(script: &str, line: usize, cause: &str, fix: &str) -> ScriptProblem {
+        let shorten = |text: &str| truncate(text.trim(), MAX_TEXT_CHARS);
+        let text = line.checked_sub(1).and_then(|it| script.lines().nth(it));
+        ScriptProblem {
+            line: text.map(|text| (line, shorten(text))),
+            cause: shorten(cause),
+            fix: fix.to_owned(),
+        }
+    }
+
+    pub(super) fn from_errors(script: &str, errors: &ScriptErrors) -> Vec<ScriptProblem> {
+        let listed = errors.errors.iter().take(MAX_LISTED);
+        let problems = listed.map(|error| {
+            let (line, fix) = if error.source.is_empty() {
+                (0, tr!("block.fix-start"))
+            } else {
+                (error.place.line, tr!("block.fix-syntax"))
+            };
+            let fix = error.help.as_deref().unwrap_or(fix);
+            ScriptProblem::new(script, line, &error.message, fix)
+        });
+        problems.collect()
+    }
+
+    pub(super) fn from_failure(script: &str, failure: &Failure) -> ScriptProblem {
+        let found = &failure.found;
+        let (cause, fix) = match failure.kind {
+            FailureKind::Expectation => (tr!("block.false", found = found), tr!("block.fix-false")),
+            FailureKind::Timeout { within_us } => {
+                let time = format_duration(within_us);
+                let cause = tr!("block.timeout", time = time, found = found);
+                (cause, tr!("block.fix-timeout"))
+            }
+            FailureKind::Violation => (
+                tr!("block.violation", found = found),
+                tr!("block.fix-violation"),
+            ),
+            // The runner puts its own advice after a semicolon.
+            FailureKind::Impossible => match found.split_once("; ") {
+                Some((cause, fix)) => (cause.to_owned(), fix),
+                None => (found.clone(), tr!("block.fix-impossible")),
+            },
+        };
+        ScriptProblem::new(script, failure.line, &cause, fix)
+    }
+
+    /// Returns the cause with its line number.
+    pub fn headline(&self) -> String {
+        match self.line {
+            Some((line, _)) => tr!("block.line", n = line, cause = self.cause),
+            None => self.cause.clone(),
+        }
+    }
+
+    /// Returns the problem as one line of text.
+    pub fn text(&self) -> String {
+        format!("{} ({})", self.headline(), self.fix)
+    }
+}
