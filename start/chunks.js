@@ -3,12 +3,12 @@
 /**
  * Returns the names of the chunks that a page starts with.
  * @param {Manifest} manifest
- * @param {{ route: string, language: string, search?: string }} page
+ * @param {{ route: string, language: string, search?: string, hash?: string }} page
  * @returns {string[]}
  */
-export function chunksFor({ preloads }, { route, language, search }) {
+export function chunksFor({ preloads }, { route, language, search, hash = '' }) {
   const parameters = [...new URLSearchParams(search)].flatMap(([name, value]) => value.split(/[, ]/).map((word) => `${name}=${word}`).concat(name));
-  const conditions = new Set([`route:${route}`, `language:${language}`, ...parameters]);
+  const conditions = new Set([`route:${route}`, `language:${language}`, hash.slice(0, 3), ...parameters]);
   return preloads.filter(([condition]) => conditions.has(condition)).map(([, chunk]) => chunk);
 }
 

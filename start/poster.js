@@ -1,7 +1,7 @@
 // The poster: a picture of a cluster that loads the app when it is clicked. src/ui/prerender/stage_placeholder.rs draws it.
 
 import { courseLink, element } from './dom.js';
-import { hasRun } from './route.js';
+import { hasRun, hasScenario } from './route.js';
 import { say } from './words.js';
 
 /**
@@ -28,7 +28,7 @@ function drawCutLinks(picture, cuts) {
  */
 export function showPoster(parameters, loadApp) {
   const [, roles, cuts] = /^([Lfcx]{1,9})((?:-\d\d)*)$/.exec(parameters.get('poster') ?? '') ?? [];
-  const isRun = hasRun(location.hash);
+  const isRun = hasRun(location.hash) || hasScenario(location);
   const link = courseLink(parameters.get('lesson'));
   const { content } = /** @type {HTMLTemplateElement} */ (element('#posters'));
   const picture = element(`[data-members="${roles?.length ?? link?.dataset.members ?? 5}"]`, content) ?? content.lastElementChild;

@@ -2,10 +2,13 @@
 // and tests/routes.txt tests both.
 
 /** The parameters that configure a run. Without a route, they open the workbench. */
-const RUN_PARAMETERS = 'answers step at speed play view experiment paper compare poster title allow alone host'.split(' ');
+const RUN_PARAMETERS = 'answers step at speed play view experiment paper scenario compare poster title allow alone host'.split(' ');
 
 /** @param {string} fragment */
-export const hasRun = (fragment) => /[#&]r=/.test(fragment) && !/^#[ln]=/.test(fragment);
+export const hasRun = (fragment) => /[#&]r=/.test(fragment) && !/^#[lns]=/.test(fragment);
+
+/** @param {{ search: string, hash: string }} url */
+export const hasScenario = ({ search, hash }) => hash.startsWith('#s=') || (new URLSearchParams(search).has('scenario') && !hasRun(hash));
 
 /**
  * @param {{ search: string, hash: string }} url
@@ -20,8 +23,10 @@ export function routeOf({ search, hash }, isFramed) {
   if (has('logs') && !hasRun(hash)) return 'log-editor';
   if (has('incident')) return 'incident';
   if (has('proofs')) return 'proofs';
+  if (has('notes')) return 'notes';
   if (parameters.get('show')?.trim().split(/[, ]/).every((word) => /^(log|write|console|timeline|stage|play)?$/.test(word))) return 'embedded';
   if (['workbench', 'show', 'lesson', 'logs'].some(has)) return workbench;
+  if (hasScenario({ search, hash })) return 'playground';
   if (has('playground')) return parameters.get('playground') === 'home' && !isFramed ? 'home' : 'playground';
   return isFramed || hasRun(hash) || RUN_PARAMETERS.some(has) ? 'workbench' : 'home';
 }

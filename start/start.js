@@ -11,7 +11,7 @@ import { nameFiles } from './links.js';
 import { handleMenu } from './menu.js';
 import { showPoster } from './poster.js';
 import { showPreview } from './preview.js';
-import { hasRun } from './route.js';
+import { hasRun, hasScenario } from './route.js';
 import { keepVisitSettings } from './visit.js';
 import { show } from './welcome.js';
 import { say } from './words.js';
@@ -24,7 +24,7 @@ keepVisitSettings(site);
 const { script, style } = PROGRAM;
 /** `home`, `alone`, or undefined for any other page: see start/head.js. */
 const { playground, opens: route = 'home' } = document.documentElement.dataset;
-const firstChunks = () => chunksFor(PROGRAM, { route, language: document.documentElement.lang, search: location.search });
+const firstChunks = () => chunksFor(PROGRAM, { route, language: document.documentElement.lang, search: location.search, hash: location.hash });
 const files = (chunks) => filesOf(PROGRAM, chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
 
 /**
@@ -111,7 +111,9 @@ addEventListener('click', ({ target }) => {
   if (!location.search && target.closest('#app a[href$="#course"]')) history.replaceState(history.state, '', `?${location.hash}`);
 });
 const firstFrame = document.getElementById('first-frame');
-if (!playground || hasRun(location.hash) || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
+// The same query as TEXT_COLUMN_QUERY in src/ui/app/preferences.rs. The first frame doesn't have that layout.
+const isTextColumn = playground === 'alone' && matchMedia('(35em <= width <= 47.5em)').matches;
+if (!playground || isTextColumn || hasRun(location.hash) || hasScenario(location) || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
 else coverApp(firstFrame);
 fitFirstFrame(firstFrame);
 // Without a preview, the loading text shows. A blank page would also keep `painted` waiting.

@@ -144,6 +144,8 @@ for (const [query, expected, soak = true] of [
   ['?logs', ['lesson', 'program']],
   ['?lesson=reading-logs', ['lesson', 'program']],
   ['?playground', ['program']],
+  ['?playground#s=start%203%20members', ['lesson', 'program']],
+  ['?playground&scenario=figure-7', ['lesson', 'program']],
   ['?playground&experiment=race', ['controls', 'program'], false],
   ['?playground&view=logs', ['controls', 'program']],
   ['?show=log,write', ['controls', 'program']],

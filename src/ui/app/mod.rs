@@ -49,6 +49,8 @@ pub enum AppMessage {
     Announce,
     /// Sends the host page the height that the iframe needs.
     ReportHeight,
+    /// The window has a new size.
+    Resized,
     UrlChanged,
     /// Handles the pending click, if any, on a button in the static HTML of `index.html`.
     StaticClick,
@@ -88,7 +90,7 @@ pub struct App {
     /// The time of the last key press while an element had the focus.
     last_keydown_ms: f64,
     _visibility: VisibilityObserver,
-    _listeners: [Listener; 7],
+    _listeners: [Listener; 8],
     _drop_target: DropTarget,
 }
 
@@ -113,6 +115,7 @@ impl Component for App {
             preferences::has_finished_tour(),
         );
         page.layout.sidebar_fits = preferences::is_desktop();
+        page.set_text_column(preferences::is_text_column());
         let reduced = browser::media_matches("(prefers-reduced-motion: reduce)");
         page.frame_schedule = FrameSchedule::new_throttled(reduced);
         preferences::restore(&mut page);
@@ -203,6 +206,7 @@ impl Component for App {
                 true
             }
             AppMessage::StaticClick => self.handle_static_click(),
+            AppMessage::Resized => self.page.set_text_column(preferences::is_text_column()),
             AppMessage::UrlChanged => {
                 self.page.open_location(current_location());
                 true
@@ -410,7 +414,7 @@ fn send_after(ctx: &Context<App>, delay_ms: u32, message: AppMessage) -> Timeout
     Timeout::new(delay_ms, move || link.send_message(message))
 }
 
-fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
+fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 8] {
     let window = browser::window();
     let on = |kind, to_message: fn(web_sys::Event) -> AppMessage| {
         let callback = link.callback(to_message);
@@ -418,6 +422,7 @@ fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
     };
     [
         on("keydown", |key| AppMessage::KeyDown(key.unchecked_into())),
+        on("resize", |_| AppMessage::Resized),
         on("hashchange", |_| AppMessage::UrlChanged),
         on("popstate", |_| AppMessage::UrlChanged),
         on("beforeprint", |_| AppMessage::SetPrinting(true)),

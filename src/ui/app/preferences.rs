@@ -32,6 +32,8 @@ const DESKTOP_QUERY: &str = "(min-width: 75em) and (min-height: 38.75em)";
 const TABLET_QUERY: &str = "(min-width: 55em) and (min-height: 38.75em)";
 /// Media query for phones in either orientation, which fit only one panel at a time.
 const PHONE_QUERY: &str = "(width < 37.5em), (height < 30em)";
+/// Media query for an iframe in a text column, from 560 to 760 pixels wide.
+const TEXT_COLUMN_QUERY: &str = "(35em <= width <= 47.5em)";
 /// The panic dialog's texts, as `(CSS selector, translation key)`. They are translated at startup, before any panic.
 const PANIC_DIALOG_TEXTS: [(&str, Key); 6] = [
     ("#broken h2", key!("broken.title")),
@@ -50,6 +52,10 @@ pub fn is_desktop() -> bool {
 /// Returns whether the window fits only one panel at a time.
 pub fn is_phone() -> bool {
     media_matches(PHONE_QUERY)
+}
+
+pub fn is_text_column() -> bool {
+    media_matches(TEXT_COLUMN_QUERY)
 }
 
 /// Returns an attribute of `<html>`. `index.html` sets these from the URL and the stored preferences.

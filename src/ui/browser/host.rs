@@ -96,18 +96,10 @@ impl HostPage {
 
     /// Sends the height that the iframe needs to show everything without scrolling, if it has changed.
     pub fn send_height(&mut self) {
-        const SCROLL_CONTAINERS: [&str; 6] = [
-            ".given",
-            ".given-figure",
-            ".lesson-text",
-            ".playground",
-            ".embedded .desk",
-            ".embedded .scroller",
-        ];
-        let scrolled = SCROLL_CONTAINERS.into_iter().filter_map(query_selector);
-        let hidden = scrolled.map(|area| area.scroll_height() - area.client_height());
-        let hidden: i32 = hidden.max().unwrap_or_default();
-        let height = window_size().1 + hidden;
+        if query_selector("[data-unknown-height]").is_some() {
+            return;
+        }
+        let height = preferred_height().unwrap_or_else(height_without_scrolling);
         if std::mem::replace(&mut self.sent_height, height) != height {
             self.send_event("height", json!({ "height": height }));
         }
@@ -120,7 +112,38 @@ impl HostPage {
     }
 }
 
-fn post_message(to: &Window, origin: &str, mut message: Value) {
+/// Returns the height of a layout that has one of its own, whatever the window's height.
+///
+/// The element with `data-fixed-height` is the whole layout. If a part of it stretches to fill the window, that part
+/// counts with the height of `.height-ruler`.
+fn preferred_height() -> Option<i32> {
+    let height = |selector| {
+        Some(
+            query_selector(selector)?
+                .get_bounding_client_rect()
+                .height(),
+        )
+    };
+    let stretched = height(".pg-stage, .bench").zip(height(".height-ruler"));
+    let excess = stretched.map_or(0.0, |(actual, preferred)| actual - preferred);
+    Some((height("[data-fixed-height]")? - excess).round() as i32)
+}
+
+fn height_without_scrolling() -> i32 {
+    const SCROLL_CONTAINERS: [&str; 6] = [
+        ".given",
+        ".given-figure",
+        ".lesson-text",
+        ".playground",
+        ".embedded .desk",
+        ".embedded .scroller",
+    ];
+    let scrolled = SCROLL_CONTAINERS.into_iter().filter_map(query_selector);
+    let hidden = scrolled.map(|area| area.scroll_height() - area.client_height());
+    window_size().1 + hidden.max().unwrap_or_default()
+}
+
+pub(super) fn post_message(to: &Window, origin: &str, mut message: Value) {
     message["quorum"] = PROTOCOL_VERSION.into();
     // Can't fail: the input is serialized JSON.
     let message = JSON::parse(&message.to_string()).unwrap_or_default();
@@ -138,11 +161,11 @@ fn get_property(data: &JsValue, name: &str) -> Option<JsValue> {
     value.filter(|value| !value.is_undefined())
 }
 
-fn get_number(data: &JsValue, name: &str) -> Option<f64> {
+pub(super) fn get_number(data: &JsValue, name: &str) -> Option<f64> {
     get_property(data, name)?.as_f64()
 }
 
-fn get_string(data: &JsValue, name: &str) -> String {
+pub(super) fn get_string(data: &JsValue, name: &str) -> String {
     let Some(value) = get_property(data, name) else {
         return String::new();
     };

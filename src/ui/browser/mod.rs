@@ -5,6 +5,7 @@ mod fetch;
 mod file_stream;
 mod files;
 mod focus;
+mod guest;
 mod home;
 mod host;
 mod lesson_list;
@@ -23,6 +24,7 @@ pub use fetch::fetch_text;
 pub use file_stream::{AbortHandle, FileEvent, stream_files};
 pub use files::{DropTarget, download_bytes, download_text, read_text_file, take_selected_files};
 pub use focus::{focus, has_focused_element, open_dialog};
+pub use guest::GuestFrame;
 pub use home::{STATIC_CLICK_EVENT, remove_static_home, take_static_click};
 pub(crate) use home::{click_static_button, dispatch_ready_event, previewed_step};
 pub use host::{HostCall, HostPage};
@@ -38,7 +40,10 @@ pub use url::{
     base_url, current_url, is_localhost_or_file, is_sandboxed, is_single_file, open_app_in_new_tab,
     reload, set_url, static_pages_url,
 };
-pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
+pub use visibility::{
+    VisibilityObserver, can_fullscreen, exit_fullscreen, has_host_page, is_fullscreen,
+    is_in_iframe, request_fullscreen,
+};
 pub(crate) use web_animations::request_animation_frame;
 pub use web_animations::{LinearMotion, animate, with_view_transition};
 pub use worker_pool::{WorkerPool, run_worker};

@@ -70,9 +70,22 @@ pub fn is_in_iframe() -> bool {
     !matches!(window().parent(), Ok(Some(parent)) if parent == window())
 }
 
+/// Like [`is_in_iframe`], but `false` outside a browser.
+pub fn has_host_page() -> bool {
+    has_window() && is_in_iframe()
+}
+
 /// Returns whether the app is in an iframe that its host page allows to go fullscreen.
 pub fn can_fullscreen() -> bool {
-    has_window() && is_in_iframe() && document().fullscreen_enabled()
+    has_host_page() && document().fullscreen_enabled()
+}
+
+pub fn is_fullscreen() -> bool {
+    document().fullscreen_element().is_some()
+}
+
+pub fn exit_fullscreen() {
+    document().exit_fullscreen();
 }
 
 pub fn request_fullscreen() {

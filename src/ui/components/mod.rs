@@ -7,6 +7,7 @@ mod copy_field;
 mod dialog;
 mod entry_history;
 mod field;
+mod full_screen;
 mod glossary_tooltip;
 mod legend;
 mod log_cell_text;
@@ -18,6 +19,7 @@ mod receiver_checks;
 mod server_render;
 mod sheet;
 mod shell_command;
+mod source_editor;
 mod spans;
 mod term_color;
 mod text_widgets;
@@ -39,6 +41,7 @@ pub use field::{
     dropdown, file_button, input_value, labeled_number_input, on_input, selected_index,
     validated_input,
 };
+pub use full_screen::full_screen_button;
 pub(crate) use glossary_tooltip::inline_glossary_term;
 pub use glossary_tooltip::{
     DefinitionTooltip, close_glossary_tooltip, glossary_term_button, with_glossary_tooltip,
@@ -56,6 +59,7 @@ pub(crate) use receiver_checks::view_receiver_checks;
 pub(crate) use server_render::render_to_string;
 pub use sheet::sheet_header;
 pub use shell_command::CopyableCommand;
+pub use source_editor::source_editor;
 pub use spans::{view_markup, view_spans};
 pub use term_color::term_style;
 pub use text_widgets::{autoscroll_list, error_alert, name_value_row};

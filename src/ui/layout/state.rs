@@ -25,6 +25,8 @@ pub struct Layout {
     pub sidebar_ignores_escape: bool,
     /// Whether only one panel fits at a time. If so, no panel opens automatically.
     pub is_phone: bool,
+    /// Whether the window is as wide as the text column of a documentation site.
+    pub is_text_column: bool,
     pub overlay: Option<ViewId>,
     /// The page area that is open as an overlay on top of the cluster diagram, if any. Applies only in small windows.
     pub sheet_area: Option<PageArea>,
@@ -44,6 +46,7 @@ impl Default for Layout {
             sidebar_fits: false,
             sidebar_ignores_escape: false,
             is_phone: false,
+            is_text_column: false,
             overlay: None,
             sheet_area: None,
         }

@@ -25,7 +25,11 @@ impl Page {
                 // The printout comes first, so that its SVG pattern ids resolve to it and not to the hidden page.
                 if let Some(printout) = &self.printout { <article class="printout">{printout.clone()}</article> }
                 <div class={classes!("page", self.route.css_classes(self), printed)} {key}>
-                    if self.is_route_loaded() { {self.route.view(self)} }
+                    if let Some(content) = self.view_instead_of_scenario() {
+                        {content}
+                    } else if self.is_route_loaded() {
+                        {self.route.view(self)}
+                    }
                 </div>
                 {self.view_loading_banner()}
             </>

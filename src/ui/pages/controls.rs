@@ -30,6 +30,12 @@ impl Page {
             ) if has_cards && self.player.session.world().uses_paper_preset() => {
                 self.control_message(Control::Step(forward))
             }
+            // An explanation would suspend the step, and a card would hide the client.
+            Message::ScenarioBar(_) => {
+                self.layout.close(ViewId::Why);
+                self.close_card();
+                message
+            }
             _ if !has_cards => message,
             Message::Navigate(Navigation::ChooseSides) => {
                 // The members must be in view, and on a phone the card needs the inspector's place.

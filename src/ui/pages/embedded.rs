@@ -1,12 +1,12 @@
 //! The route for iframes: the cluster diagram, the status line, and the UI panels that the host page requests.
 
 use super::{Page, Route, TargetRoute, chunks};
-use crate::ui::components::{PlaybackBar, button};
+use crate::ui::components::{PlaybackBar, button, full_screen_button};
 use crate::ui::layout;
 use crate::ui::player::{CardPlacement, Chunk, Policy, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunSlot;
-use crate::ui::tools::{help, log};
+use crate::ui::tools::{help, log, scenario_bar};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -53,17 +53,26 @@ impl EmbedRoute {
             tr!("embed.full"),
             layout::Message::OpenInNewTab,
         );
-        let end = html! { <>{open}{help::view_button()}</> };
+        let has_script = player.script.is_some();
+        let end = html! {
+            if has_script {
+                {button("btn ghost", tr!("playground.reset"), scenario_bar::Message::Reset)}{full_screen_button()}
+            } else {
+                {open}{help::view_button()}
+            }
+        };
         html! {
             <>
                 <main>
                     <h1 class="visually-hidden">{tr!("top.brand")}</h1>
+                    {page.view_scenario_bar()}
                     {page.view_stage_grid(stage, classes.chain(has_caption.then_some("has-caption")).collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }
                     {PlaybackBar { end, ..PlaybackBar::default() }.view(player)}
                 </footer>
+                if has_script { <div class="height-ruler" /><div class="page-ruler" data-fixed-height="" /> }
                 {log::view_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
@@ -118,8 +127,11 @@ impl Route for EmbedRoute {
         &[]
     }
 
-    fn css_classes(&self, _: &Page) -> Classes {
-        classes!("embedded")
+    fn css_classes(&self, page: &Page) -> Classes {
+        classes!(
+            "embedded",
+            page.player.script.is_some().then_some("with-scenario")
+        )
     }
 
     fn view(&self, page: &Page) -> Html {

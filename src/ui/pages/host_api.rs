@@ -72,7 +72,10 @@ impl Page {
     /// The queue waits while a lesson or run is loading, so that later calls act on the loaded content. It also waits
     /// while the next call's Wasm chunk loads. If that chunk can't be loaded, the call fails.
     pub fn process_host_calls(&mut self) {
-        while !self.tools.lesson.is_loading() && self.tools.share.replay_progress().is_none() {
+        while !self.tools.lesson.is_loading()
+            && !self.is_opening_scenario()
+            && self.tools.share.replay_progress().is_none()
+        {
             if let Some((id, load_error)) = self.host_calls.load_in_progress.take() {
                 let error = load_error(self).map(str::to_owned);
                 let result = error.map_or(Ok(Value::Null), Err);
@@ -172,6 +175,14 @@ pub struct ReportedState {
 
 impl ReportedState {
     pub fn capture(page: &Page) -> ReportedState {
+        // The run that is loaded until a scenario opens is never shown.
+        let problem = page.tools.scenario_bar.problems.first();
+        if problem.is_some() || page.is_opening_scenario() {
+            return ReportedState {
+                load_error: problem.map(|it| it.text()),
+                ..ReportedState::default()
+            };
+        }
         let (frame, lesson) = (page.player.frame(), &page.tools.lesson);
         let vitals = &frame.vitals;
         let leader = vitals.leader.map(|id| frame.names.member(id));

@@ -35,9 +35,9 @@ impl Page {
         log::enlarged::view(&self.tools.log, &self.player, open_member, has_question)
     }
 
-    /// Returns the caption of the figure from the Raft paper that the *Logs* view shows, if any.
+    /// Returns the caption of the figure from the Raft paper that the *Logs* view shows, unless a scenario's bar has it.
     pub(super) fn figure_caption(&self) -> Option<&'static str> {
-        (self.shows_logs_view() && Chunk::Controls.is_loaded())
+        (self.shows_logs_view() && self.player.script.is_none() && Chunk::Controls.is_loaded())
             .then(|| chunks::controls::figure_caption(&self.player))?
     }
 

@@ -3,8 +3,8 @@
 
 use super::saved_position::decode_stored_run;
 use super::{
-    EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, Page, PlaygroundRoute,
-    Route, SubmissionsRoute, TargetRoute, WorkbenchRoute,
+    EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, NotesRoute, Page,
+    PlaygroundRoute, Route, SubmissionsRoute, TargetRoute, WorkbenchRoute,
 };
 use crate::ui::player::{Chunk, Effect, ViewId};
 use crate::ui::router::{Location, RouteId};
@@ -36,6 +36,7 @@ pub(crate) fn route_for(id: RouteId) -> &'static dyn Route {
         RouteId::LogEditor => &LogEditorRoute,
         RouteId::Incident => &IncidentRoute,
         RouteId::Submissions => &SubmissionsRoute,
+        RouteId::Notes => &NotesRoute,
     }
 }
 
@@ -48,10 +49,15 @@ impl Page {
         self.save_before_leaving();
         self.tools.share.cancel_opening();
         self.tools.lesson.cancel_loading();
+        self.tools.scenario_bar.cancel_opening();
         self.drop_deferred_messages();
         self.retry_failed_chunks();
         (self.location, self.url_parameters) = (location, None);
-        if route_for(self.location.route).needs_static_html() && !self.is_on(self.location.route) {
+        let lacks_static_html =
+            route_for(self.location.route).needs_static_html() && !self.is_on(self.location.route);
+        // The route's own first cluster is gone.
+        let leaves_scenario = self.shows_scenario() && !self.location.has_scenario();
+        if lacks_static_html || leaves_scenario {
             self.transition = Some(Transition::Reloading);
             self.effects.push(Effect::Reload(self.location.to_url()));
         } else {
@@ -62,6 +68,7 @@ impl Page {
     /// Returns the Wasm chunk without which the location can't open.
     pub(super) fn chunk_for_location(&self) -> Chunk {
         match self.transition {
+            Some(Transition::AwaitingChunks) if self.location.has_scenario() => Chunk::Lesson,
             Some(Transition::AwaitingChunks) => route_for(self.location.route).required_chunk(),
             _ => Chunk::Core,
         }
@@ -77,7 +84,7 @@ impl Page {
             self.refresh();
         }
         let (is_replaying, is_fetching) = (
-            self.tools.share.replay_progress().is_some(),
+            self.tools.share.replay_progress().is_some() || self.tools.scenario_bar.is_opening(),
             self.tools.lesson.is_loading(),
         );
         let has_arrived =
@@ -107,6 +114,9 @@ impl Page {
         }
         self.set_route(route);
         self.show_view_of_location();
+        if let Some(source) = self.location.scenario() {
+            return self.open_scenario(source);
+        }
         match self.location.get("lesson").map(str::to_owned) {
             Some(name)
                 if self.tools.lesson.url_id() == Some(&name)

@@ -113,7 +113,10 @@ impl Page {
         let message = self.redirect_file_message(message);
         self.player.playback.record_user_input();
         // The actions of a script are not the user's, and a lesson may replace the run in place.
-        let is_scripted = matches!(message, Message::Lesson(_) | Message::Scenarios(_));
+        let is_scripted = matches!(
+            message,
+            Message::Lesson(_) | Message::Scenarios(_) | Message::ScenarioBar(_)
+        );
         if is_scripted {
             self.save_run();
         }
@@ -128,6 +131,9 @@ impl Page {
             generation == self.player.run_generation() && edits != self.player.session.edits();
         if is_edited && !is_scripted {
             self.runs.user_generation = Some(generation);
+            if self.player.script.is_some() {
+                chunks::lesson::after_reader_action(self);
+            }
         }
         if is_edited || is_scripted {
             self.tools.recent_runs.offer = None;
@@ -196,6 +202,7 @@ impl Page {
                     with_tour,
                     experiment,
                 } => self.restart_cluster(*session, with_tour, experiment),
+                Effect::ShowScenario(run) => self.show_scenario(*run),
                 Effect::SetStageView(view) => self.layout.stage_view = view,
                 Effect::ShowLogEditor => self.set_route(&LogEditorRoute),
                 Effect::PlayTo(position) => self.player.play_to(position),

@@ -2,7 +2,7 @@
 
 use super::{Page, Route, TargetRoute, chunks};
 use crate::cluster::EtcdVersion;
-use crate::ui::components::on_click;
+use crate::ui::components::{full_screen_button, on_click};
 use crate::ui::layout;
 use crate::ui::player::{
     Chunk, Navigation, PlaybackHold, Policy, StageStyle, ViewId, WhyPlacement,
@@ -10,13 +10,16 @@ use crate::ui::player::{
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::{
-    Message, cards, client, experiments, log, playground, share, stage, timeline,
+    Message, cards, client, experiments, log, playground, scenario_bar, share, stage, timeline,
 };
 use crate::view::playground::{
     CLIENT_IDS, TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version,
 };
 use crate::words::tr;
 use yew::prelude::*;
+
+/// The largest cluster whose roles and terms fit beside the log in a text column.
+const MAX_MEMBERS_BESIDE_LOG: usize = 6;
 
 #[non_exhaustive]
 pub struct PlaygroundRoute {
@@ -45,12 +48,20 @@ impl Route for PlaygroundRoute {
     }
 
     fn policy(&self, page: &Page) -> Policy {
-        // A standalone playground with a recording always opens at that recording.
-        let is_recording = self.slot == RunSlot::Standalone && page.location.run().is_some();
+        // A standalone playground with a recording or a scenario always opens at that.
+        let is_standalone = self.slot == RunSlot::Standalone;
+        let is_recording =
+            is_standalone && (page.location.run().is_some() || page.location.has_scenario());
+        let script = page.player.script.as_ref();
         Policy {
-            clients: &CLIENT_IDS,
+            clients: script.map_or(&CLIENT_IDS, |it| it.clients),
+            names_clients: true,
             why: WhyPlacement::Inline,
-            stage: StageStyle::WITH_CLIENTS,
+            stage: if script.is_some() || is_standalone && page.layout.is_text_column {
+                StageStyle::WITH_CLIENT_TAGS
+            } else {
+                StageStyle::WITH_CLIENTS
+            },
             storage: Some(if is_recording {
                 RunSlot::Transient
             } else {
@@ -167,7 +178,8 @@ impl Route for PlaygroundRoute {
         }
     }
 
-    /// Handles playback without a timeline. Lets Escape close the list of experiments, and *Reset* restart an embedded one.
+    /// Handles playback without a timeline. Lets Escape close the list of experiments, and *Reset* restart an embedded
+    /// experiment or a scenario.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         let tools = &page.tools;
         match message {
@@ -184,6 +196,9 @@ impl Route for PlaygroundRoute {
                 if page.layout.overlay.is_none() && tools.experiments.is_list_open =>
             {
                 Some(experiments::Message::ToggleList.into())
+            }
+            Message::Playground(playground::Message::Reset) if page.player.script.is_some() => {
+                Some(scenario_bar::Message::Reset.into())
             }
             Message::Playground(playground::Message::Reset) => {
                 match tools.experiments.active_name(&page.player) {
@@ -205,6 +220,10 @@ impl Route for PlaygroundRoute {
             tools.playground.notice.take_if(|it| {
                 *it == playground::Notice::PartitionHint && page.layout.is_open(ViewId::Logs)
             });
+            if page.player.script.is_some() {
+                // The scenario's bar offers the way back, and says which button is next.
+                tools.playground.init_for_session(&page.player, false);
+            }
             page.layout.close(ViewId::Why);
             tools.client.open_menu = None;
             // On a phone, the card would cover the notice.
@@ -255,6 +274,21 @@ impl Page {
         page
     }
 
+    /// Renders the text that guides the user: a scenario's captions, the preset's name, an experiment or the tour.
+    fn view_guide(&self) -> Html {
+        let (experiment, player) = (&self.tools.experiments, &self.player);
+        if player.script.is_some() {
+            self.view_scenario_bar()
+        } else if player.session.world().uses_paper_preset() {
+            html! { <p class="pg-preset"><b>{tr!("preset.basic-raft")}</b>{" "}<span>{tr!("preset.basic-raft-note")}</span></p> }
+        } else if experiment.is_list_open || experiment.active_name(player).is_some() {
+            self.view_when_loaded(Chunk::Controls, chunks::controls::view_experiments)
+        } else {
+            let next = experiments::view_list_button("pg-link", tr!("tour.experiments"));
+            playground::view_tour(&self.tools.playground, player, next)
+        }
+    }
+
     /// Renders the playground's controls and panels around `stage`, the cluster diagram. `card` takes the log's place.
     pub(crate) fn view_playground(&self, stage: Html, card: Option<Html>) -> Html {
         let (state, experiment, player) = (
@@ -267,38 +301,51 @@ impl Page {
             _ => state.suggested_button(player),
         };
         let is_standalone = self.is_embedded;
-        let share =
-            is_standalone.then(|| share::view_panel_toggle(self.layout.is_open(ViewId::Share)));
+        let is_docked = player.policy.stage == StageStyle::WITH_CLIENT_TAGS;
+        let buttons = html! {
+            <>
+                if is_standalone { {share::view_panel_toggle(self.layout.is_open(ViewId::Share))} }
+                if is_docked { {full_screen_button()} }
+            </>
+        };
+        let clients = || client::view_cards(&self.tools.client, player, suggested);
+        // Beside the clients, only the list of experiments has room.
+        let has_guide_above = is_docked && !experiment.is_list_open;
+        let members = player.frame().member_ids.len();
+        let sizes = format!(
+            "--members:{members};--clients:{}",
+            player.policy.clients.len()
+        );
         let uses_paper_preset = player.session.world().uses_paper_preset();
         let class = classes!(
             "pg",
+            is_docked.then_some("docked"),
+            player.script.is_some().then_some("with-scenario"),
+            (is_docked && (members > MAX_MEMBERS_BESIDE_LOG || self.shows_logs_view()))
+                .then_some("wide-stage"),
             self.shows_logs_view().then_some("with-logs-view"),
             (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
         );
         html! {
-            <main {class} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
+            <main {class} style={is_docked.then_some(sizes)} data-fixed-height={is_docked.then_some("")} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
                 if is_standalone { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
+                if has_guide_above { {self.view_guide()} }
                 <div class="pg-stage">
-                    {client::view_cards(&self.tools.client, player, suggested)}
+                    if is_docked { <div class="height-ruler" /> } else { {clients()} }
                     if self.shows_logs_view() { <button type="button" class="btn" id="show-ring" onclick={on_click(Navigation::CloseView(ViewId::Logs))}>{tr!("logs.shrink")}</button> }
                     {stage}
                     if let Some(caption) = self.figure_caption() { <p class="logs-caption">{caption}</p> }
                 </div>
                 {playground::view_status_line(player, &self.announcement)}
-                {playground::view_playback_bar(state, player, suggested, share.unwrap_or_default())}
+                {playground::view_playback_bar(state, player, suggested, buttons)}
                 <div class="pg-side">
                     if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
-                    if uses_paper_preset {
-                        <p class="pg-preset"><b>{tr!("preset.basic-raft")}</b>{" "}<span>{tr!("preset.basic-raft-note")}</span></p>
-                    } else if experiment.is_list_open || experiment.active_name(player).is_some() {
-                        {self.view_when_loaded(Chunk::Controls, chunks::controls::view_experiments)}
-                    } else {
-                        {playground::view_tour(state, player, experiments::view_list_button("pg-link", tr!("tour.experiments")))}
-                    }
+                    if !has_guide_above { {self.view_guide()} }
                     if let Some(card) = card { {card} }
                     {playground::view_notice(state)}
                     {self.view_run_notice()}
                     if !self.shows_logs_view() { {log::view_with_values(player)} } else if !is_standalone { {self.view_edit_logs_button()} }
+                    if is_docked { <div class="pg-clients">{clients()}</div> }
                     {client::view_short_list(&self.tools.client, player)}
                     if self.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(self)} }
                     if !is_standalone {
@@ -307,7 +354,7 @@ impl Page {
                             {playground::view_restart_tour_button(state)}
                         </div>
                     }
-                    {playground::view_cluster_size(player)}
+                    if player.script.is_none() { {playground::view_cluster_size(player)} }
                 </div>
                 {log::view_tooltip(&self.tools.log)}
             </main>

@@ -3,7 +3,7 @@
 use super::hidden_scene::HiddenScene;
 use super::{EmbedRoute, Page, Route, TargetRoute, WorkbenchRoute};
 use crate::ui::components::chart::Gesture;
-use crate::ui::player::{Playback, Tool as _};
+use crate::ui::player::{Playback, StageStyle, Tool as _};
 use crate::ui::router::RouteId;
 use crate::view::incident::IncidentPlayback;
 use crate::view::narrator::EntryNaming;
@@ -23,9 +23,20 @@ impl Page {
         if self.shows_logs_view() {
             policy.entry_naming = EntryNaming::Index;
         }
-        if std::mem::replace(&mut self.player.policy, policy).clients != policy.clients {
+        let before = std::mem::replace(&mut self.player.policy, policy);
+        if (before.clients, before.names_clients) != (policy.clients, policy.names_clients) {
             self.tools.client.start(&self.player);
         }
+    }
+
+    /// Records whether the window is as wide as a text column. Returns whether the page must adapt to the new size.
+    pub(crate) fn set_text_column(&mut self, is_text_column: bool) -> bool {
+        let style = self.player.policy.stage;
+        self.layout.is_text_column = is_text_column;
+        self.apply_policy();
+        // These layouts tell the host page their height, which depends on the width.
+        [style, self.player.policy.stage].contains(&StageStyle::WITH_CLIENT_TAGS)
+            || self.shows_scenario()
     }
 
     /// Switches to `route`. If that swaps the simulation run for an incident (a replay of real etcd logs) or vice

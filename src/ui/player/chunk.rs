@@ -13,8 +13,8 @@ macro_rules! chunk_table {
         $generate! {
             /// The cards, stepping, the experiments, the *Logs* view and the embed route.
             Controls in controls, needs [], preloaded for ["experiment", "view=logs"];
-            /// Lessons, Markdown, the script language, *Edit logs* and the view of one member's knowledge.
-            Lesson in lesson, needs [controls], preloaded for [];
+            /// Lessons, Markdown, the script language, scenarios with captions, *Edit logs* and the view of one member's knowledge.
+            Lesson in lesson, needs [controls], preloaded for ["scenario", "#s="];
             /// All routes and tools that are in no other chunk.
             Workbench in workbench, needs [lesson], preloaded for ["show=timeline"];
             /// The analysis of a real cluster's etcd logs.
@@ -45,7 +45,7 @@ macro_rules! define_enum {
                 ["core", $(stringify!($module)),*][self as usize]
             }
 
-            /// Returns the URL parameters for which the chunk loads before the app starts, as `name` or `name=word`.
+            /// Returns the URL parameters for which the chunk loads before the app starts, as `name`, `name=word` or `#prefix=`.
             pub fn preload_parameters(self) -> &'static [&'static str] {
                 [&[][..], $(&$parameters),*][self as usize]
             }

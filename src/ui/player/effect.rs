@@ -7,6 +7,7 @@ use crate::timeline::{Position, Session};
 use crate::ui::storage::StoredRun;
 use crate::view::commands::CommandTarget;
 use crate::view::incident::IncidentPlayback;
+use crate::view::scenarios::CaptionedRun;
 use serde_json::Value;
 use yew::Callback;
 
@@ -25,6 +26,8 @@ pub enum Effect {
         with_tour: bool,
         experiment: Option<String>,
     },
+    /// Shows a scenario with its captions, in the playground if that can draw it.
+    ShowScenario(Box<CaptionedRun>),
     /// Selects the ring or the *Logs* view, without moving the focus or changing the route.
     SetStageView(ViewId),
     /// Switches to *Edit logs*.

@@ -15,6 +15,7 @@ mod partition;
 mod permissions;
 mod playback;
 mod policy;
+mod script_playback;
 mod selected;
 mod selection;
 mod tool;
@@ -38,6 +39,7 @@ pub use playback::{PauseReason, Playback, PlaybackHold, Speed};
 pub use policy::{
     CardPlacement, Exports, Policy, StageCorners, StageStyle, StepMode, WhyPlacement,
 };
+pub use script_playback::ScriptPlayback;
 pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection, parse_number_input};
 pub use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};
 pub use view_id::{PageArea, ViewId, ViewInfo};
@@ -49,6 +51,7 @@ use crate::timeline::{BranchId, Session};
 use crate::view::Wording;
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
+use crate::view::scenarios::ScriptUsage;
 use crate::words::{key, language, tr, tr_with};
 use endpoint::EndpointChoice;
 use selected::Selected;
@@ -74,6 +77,8 @@ pub struct Player {
     pub error: Option<(ViewId, String)>,
     /// The status message about the user's last command, such as stepping, undoing, branching or opening a file.
     pub status: Option<String>,
+    /// The setup, clients and key of the run's script, if the run is a scenario with captions.
+    pub script: Option<ScriptUsage>,
     run_generation: u64,
     selected: Selected,
     endpoint: EndpointChoice,
@@ -95,6 +100,7 @@ impl Player {
             why: WhyQuery::None,
             error: None,
             status: None,
+            script: None,
             selected: Selected::first_member(&session),
             endpoint: EndpointChoice::default(),
             models: ViewModels::default(),

@@ -10,6 +10,8 @@ use crate::view::playground::CLIENT_IDS;
 pub struct Policy {
     /// The clients that have a form.
     pub clients: &'static [ClientId],
+    /// Whether each form belongs to one client, which has a letter. Otherwise the only form uses any idle client.
+    pub names_clients: bool,
     pub step_mode: StepMode,
     pub cards: CardPlacement,
     pub why: WhyPlacement,
@@ -33,6 +35,7 @@ impl Default for Policy {
     fn default() -> Policy {
         Policy {
             clients: &CLIENT_IDS[..1],
+            names_clients: false,
             step_mode: StepMode::Sentence,
             cards: CardPlacement::OnLargeStage,
             why: WhyPlacement::None,
@@ -57,11 +60,6 @@ impl Policy {
             exports: Exports::None,
             ..Policy::default()
         }
-    }
-
-    /// Returns whether each form belongs to one client, which has a letter. A single form uses any idle client.
-    pub fn has_named_clients(&self) -> bool {
-        self.clients.len() > 1
     }
 }
 
@@ -142,6 +140,10 @@ impl StageStyle {
         keeps_message_labels: true,
         ..StageStyle::PLAIN
     };
+    pub const WITH_CLIENT_TAGS: StageStyle = StageStyle {
+        corners: StageCorners::ClientTags,
+        ..StageStyle::WITH_CLIENTS
+    };
 }
 
 /// The controls that cover the stage's upper corners.
@@ -153,6 +155,14 @@ pub enum StageCorners {
     Buttons,
     /// One client's card each. Otherwise the diagram draws the clients itself.
     Clients,
+    /// One client's name each, while it waits for a response. The forms are beside the stage.
+    ClientTags,
+}
+
+impl StageCorners {
+    pub fn has_clients(self) -> bool {
+        matches!(self, StageCorners::Clients | StageCorners::ClientTags)
+    }
 }
 
 /// The content that can be printed or saved as an image.

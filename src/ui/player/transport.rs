@@ -35,7 +35,7 @@ impl Player {
         self.pacing.is_console_waiting = is_waiting;
     }
 
-    #[cfg(test)]
+    /// Returns the position at which playback pauses by itself, if any.
     pub fn auto_pause_at(&self) -> Option<Position> {
         self.pacing.auto_pause_at
     }
@@ -69,6 +69,7 @@ impl Player {
     pub fn step_sentence(&mut self, forward: bool) -> bool {
         (self.playback.is_playing, self.playback.hold, self.error) =
             (false, PlaybackHold::None, None);
+        self.pacing.auto_pause_at = None;
         let has_moved = if forward {
             step_to_next_sentence(&mut self.session)
         } else {

@@ -122,7 +122,7 @@ impl Player {
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
         self.models.shown_key.update_with_reads(session);
-        let key = if self.policy.has_named_clients() {
+        let key = if self.policy.names_clients {
             playground::last_used_key(session)
         } else {
             self.models.shown_key.get()
@@ -137,9 +137,10 @@ impl Player {
         if self.policy.shows_log_values {
             state.count_other_keys(session, &self.models.replication_cache);
             let columns = (frame.log.first, frame.log.last);
+            let only_key = self.script.as_ref().and_then(|it| it.only_key.as_deref());
             frame.log.rows = replication::log_rows_with_values(
                 session,
-                playground::KEY,
+                only_key.unwrap_or(playground::KEY),
                 columns,
                 &state.overwritten,
             );

@@ -7,11 +7,12 @@ mod query;
 mod tests;
 
 /// The parameters that the app knows, in the order in which a URL lists them.
-pub const KNOWN_PARAMETERS: [&str; 24] = [
+pub const KNOWN_PARAMETERS: [&str; 26] = [
     "playground",
     "workbench",
     "incident",
     "proofs",
+    "notes",
     "logs",
     "answers",
     "lesson",
@@ -22,6 +23,7 @@ pub const KNOWN_PARAMETERS: [&str; 24] = [
     "member",
     "show",
     "view",
+    "scenario",
     "experiment",
     "paper",
     "compare",
@@ -50,6 +52,7 @@ const START_PARAMETERS: [&str; 9] = [
 /// The valid words in `show`.
 const SHOW_WORDS: [&str; 7] = ["log", "write", "console", "timeline", "stage", "play", ""];
 const LESSON_PREFIX: &str = "#l=";
+const SCRIPT_PREFIX: &str = "#s=";
 const INCIDENT_PREFIX: &str = "#n=";
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -68,10 +71,22 @@ pub enum RouteId {
     LogEditor,
     Incident,
     Submissions,
+    /// *Put a cluster in your notes*.
+    Notes,
+}
+
+/// The origin of a scenario with captions.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ScenarioSource {
+    /// The text of an author's script.
+    Script(String),
+    /// The name of a built-in scenario.
+    BuiltIn(String),
 }
 
 impl RouteId {
-    pub const ALL: [RouteId; 9] = [
+    pub const ALL: [RouteId; 10] = [
         RouteId::Home,
         RouteId::Playground,
         RouteId::Workbench,
@@ -81,6 +96,7 @@ impl RouteId {
         RouteId::LogEditor,
         RouteId::Incident,
         RouteId::Submissions,
+        RouteId::Notes,
     ];
 
     /// Returns the name that the loader and the previews use.
@@ -95,6 +111,7 @@ impl RouteId {
             RouteId::LogEditor => "log-editor",
             RouteId::Incident => "incident",
             RouteId::Submissions => "proofs",
+            RouteId::Notes => "notes",
         }
     }
 
@@ -111,7 +128,7 @@ pub struct Location {
     pub route: RouteId,
     /// The parameters, except those that only select a route. A lesson in the fragment is here too, as `lesson`.
     parameters: Vec<(String, String)>,
-    /// The fragment with its `#`: a run, an incident, a submission or an anchor. Empty if there is none.
+    /// The fragment with its `#`: a run, a script, an incident, a submission or an anchor. Empty if there is none.
     pub fragment: String,
 }
 
@@ -129,6 +146,12 @@ impl Location {
         Location::new(RouteId::Lesson).with("lesson", lesson)
     }
 
+    /// Returns the location at which the playground plays `script`.
+    pub fn of_script(script: &str) -> Location {
+        let fragment = SCRIPT_PREFIX.to_owned() + &query::encode_fragment(script);
+        Location::new(RouteId::Playground).with_fragment(fragment)
+    }
+
     /// Interprets the query and the fragment of `url`. `is_framed` is whether the app is in an iframe.
     pub fn parse(url: &str, is_framed: bool) -> Location {
         let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
@@ -144,7 +167,7 @@ impl Location {
         let (route, has_run) = (location.select_route(is_framed), location.run().is_some());
         location.route = route;
         location.parameters.retain(|(name, value)| match &name[..] {
-            "playground" | "incident" | "proofs" => false,
+            "playground" | "incident" | "proofs" | "notes" => false,
             "workbench" => value == "scenarios",
             "lesson" => !has_run,
             "logs" => route == RouteId::LogEditor && !value.is_empty(),
@@ -178,10 +201,14 @@ impl Location {
             RouteId::Incident
         } else if has("proofs") {
             RouteId::Submissions
+        } else if has("notes") {
+            RouteId::Notes
         } else if self.get("show").is_some_and(is_panel_list) {
             RouteId::Embed
         } else if ["workbench", "show", "lesson", "logs"].into_iter().any(has) {
             workbench
+        } else if self.names_scenario() {
+            RouteId::Playground
         } else {
             match self.get("playground") {
                 Some("home") if !is_framed => RouteId::Home,
@@ -216,6 +243,7 @@ impl Location {
             RouteId::LogEditor => Some(("logs", "")),
             RouteId::Incident => Some(("incident", "")),
             RouteId::Submissions => Some(("proofs", "")),
+            RouteId::Notes => Some(("notes", "")),
         };
         if let Some((name, value)) = selector {
             url.set(name, self.get(name).or(Some(value)));
@@ -275,7 +303,29 @@ impl Location {
             .fragment
             .split(['#', '&'])
             .any(|it| it.starts_with("r="));
-        (has_run && self.incident().is_none()).then_some(&self.fragment)
+        let is_other = self.incident().is_some() || self.fragment.starts_with(SCRIPT_PREFIX);
+        (has_run && !is_other).then_some(&self.fragment)
+    }
+
+    fn names_scenario(&self) -> bool {
+        self.fragment.starts_with(SCRIPT_PREFIX)
+            || self.get("scenario").is_some() && self.run().is_none()
+    }
+
+    /// Returns whether the location has a scenario, and a route that plays it.
+    pub fn has_scenario(&self) -> bool {
+        matches!(self.route, RouteId::Playground | RouteId::Embed) && self.names_scenario()
+    }
+
+    /// Returns the scenario to play. A script takes precedence over a name.
+    pub fn scenario(&self) -> Option<ScenarioSource> {
+        let script = self.fragment.strip_prefix(SCRIPT_PREFIX);
+        self.has_scenario().then(|| match script {
+            Some(text) => ScenarioSource::Script(query::decode(text)),
+            None => {
+                ScenarioSource::BuiltIn(self.get("scenario").unwrap_or_default().trim().to_owned())
+            }
+        })
     }
 
     /// Returns the encoded incident in the fragment.

@@ -1,4 +1,4 @@
-//! The syntax of a URL's query.
+//! The syntax of a URL's query and fragment.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
@@ -14,13 +14,20 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b')')
     .remove(b' ');
 
+/// The characters to escape in a fragment. A parenthesis or a final full stop would end a link in Markdown or a chat.
+const ESCAPED_IN_FRAGMENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b':');
+
+pub fn encode_fragment(text: &str) -> String {
+    utf8_percent_encode(text, ESCAPED_IN_FRAGMENT).collect()
+}
+
+pub fn decode(text: &str) -> String {
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
+}
+
 /// Returns the names and values of a query without its `?`.
 pub fn parse(query: &str) -> impl Iterator<Item = (String, String)> {
-    let decode = |text: &str| {
-        percent_decode_str(&text.replace('+', " "))
-            .decode_utf8_lossy()
-            .into_owned()
-    };
+    let decode = |text: &str| decode(&text.replace('+', " "));
     let pairs = query
         .split('&')
         .map(|pair| pair.split_once('=').unwrap_or((pair, "")));

@@ -33,10 +33,12 @@ pub mod knowledge;
 pub mod lesson;
 pub mod log;
 pub mod log_editor;
+pub mod notes;
 pub mod planner;
 pub mod playground;
 pub mod recent_runs;
 mod register_macro;
+pub mod scenario_bar;
 pub mod scenarios;
 pub mod search;
 pub mod sequence;
@@ -76,6 +78,8 @@ register_tools! {
         Incident(incident)
         Stage(stage)
         Playground(playground)
+        ScenarioBar(scenario_bar)
+        Notes(notes)
         Cards(cards)
         Experiments(experiments)
         Sequence(sequence)

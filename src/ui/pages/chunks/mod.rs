@@ -10,8 +10,8 @@
 mod loaders;
 
 use super::{
-    EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, Page, SubmissionsRoute,
-    WorkbenchRoute,
+    EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, NotesRoute, Page,
+    SubmissionsRoute, WorkbenchRoute,
 };
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
@@ -55,6 +55,9 @@ entry_points! { lesson {
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
     /// Runs one script statement. Returns the error message if it fails.
     fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
+    fn view_scenario_bar(page: &Page) -> Html { tools::scenario_bar::view_bar(&page.tools.scenario_bar, &page.player) }
+    fn view_script_problems(page: &Page) -> Html { tools::scenario_bar::view_problems(&page.tools.scenario_bar.problems) }
+    fn after_reader_action(page: &mut Page) { page.tools.scenario_bar.after_reader_action(&mut page.player) }
     fn view_log_editor(page: &Page) -> Html { LogEditorRoute::view(page) }
 }}
 
@@ -67,6 +70,7 @@ entry_points! { workbench {
     fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
     fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
+    fn view_notes(page: &Page) -> Html { NotesRoute::view(page) }
     fn view_embed_dialog(page: &Page) -> Html { tools::embed::view_dialog(&page.tools.embed) }
     fn render_printout(page: &Page) -> Option<Html> { page.view_printout() }
 

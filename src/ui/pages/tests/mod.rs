@@ -24,6 +24,7 @@ mod majority;
 mod member_view;
 mod navigation;
 mod new_cluster;
+mod notes;
 mod playground;
 mod puzzle;
 mod recent_runs;

@@ -173,6 +173,10 @@ impl Tab {
     fn finish(&mut self) {
         self.page.fetch_files();
         self.page.finish_opening();
+        while self.tools.scenario_bar.is_opening() {
+            self.page
+                .send(tools::scenario_bar::Message::ContinueOpening);
+        }
         self.page.save_run();
         for effect in std::mem::take(&mut self.page.effects) {
             match effect {

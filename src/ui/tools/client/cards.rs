@@ -1,4 +1,4 @@
-//! The named clients: their cards in the upper corners of the stage, and the list of their requests.
+//! The named clients: their cards, in the upper corners of the stage or beside it, and the list of their requests.
 
 use super::form::ClientForm;
 use super::request_list::view_request_list;

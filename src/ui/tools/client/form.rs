@@ -38,7 +38,7 @@ impl ClientForm {
         let members = player.frame().members.iter();
         ClientForm {
             id: client.id,
-            letter: player.policy.has_named_clients().then(|| client.letter()),
+            letter: player.policy.names_clients.then(|| client.letter()),
             key: client.key.clone(),
             value: client.input.clone(),
             endpoint: client.via,

@@ -1,7 +1,7 @@
 //! The clients of every screen: their forms, validation, failover and requests.
 //!
-//! The route's policy lists the clients. Several clients are *named*: each has a letter, a card and suggested values. A
-//! single one is *unnamed*: it starts at the console's endpoint, and any idle client sends its requests.
+//! The route's policy lists the clients. The playground's are *named*: each has a letter, a card and suggested values.
+//! Elsewhere, the only one is *unnamed*: it starts at the console's endpoint, and any idle client sends its requests.
 
 mod cards;
 mod form;
@@ -70,6 +70,8 @@ pub struct State {
     task_input: Option<(String, String)>,
     /// The latest request from a form, whose response screen readers announce.
     last_sent: Option<OperationId>,
+    /// The request of a scenario whose key and endpoint each client has last taken.
+    followed_requests: [Option<OperationId>; 2],
     cache: RequestCache,
 }
 
@@ -101,6 +103,7 @@ impl Default for State {
             stopped_endpoint: None,
             task_input: None,
             last_sent: None,
+            followed_requests: [None, None],
             cache: RequestCache::default(),
         }
     }
@@ -118,7 +121,7 @@ impl Tool for State {
             Message::SetValue(client, text) => self.settings.set_value(client, text),
             Message::SetEndpoint(client, member) => {
                 self.settings.set_endpoint(client, member);
-                if !player.policy.has_named_clients() {
+                if !player.policy.names_clients {
                     self.stopped_endpoint = Some(member);
                     player.pin_endpoint(member);
                 }
@@ -144,6 +147,11 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         self.settings.rewind_to(&player.session);
         self.refresh_requests(player);
+        if let Some(script) = &player.script {
+            self.rows
+                .retain(|it| it.operation.0 > script.setup_operations);
+            self.follow_script(player);
+        }
         self.fail_over(player);
         let clients = player.policy.clients.iter();
         self.clients = clients
@@ -174,7 +182,7 @@ impl State {
         for client in CLIENT_IDS {
             self.settings.set_key(client, key.to_owned());
         }
-        if !player.policy.has_named_clients() {
+        if !player.policy.names_clients {
             self.settings.set_value(FIRST, before.input);
         }
     }
@@ -202,7 +210,7 @@ impl State {
             };
         }
         let version = player.refresh_counter(RefreshFrequency::WithSidePanels);
-        if player.policy.has_named_clients() {
+        if player.policy.names_clients {
             let recent = cache.tracker.recent_requests(session);
             if self.requests != recent {
                 // Only after a change: while the past stands still, the user may choose another endpoint.
@@ -223,6 +231,24 @@ impl State {
         }
     }
 
+    /// Gives each named client the key and the endpoint of its latest request, or else of its first one.
+    fn follow_script(&mut self, player: &Player) {
+        let session = &player.session;
+        for (client, followed) in CLIENT_IDS.into_iter().zip(&mut self.followed_requests) {
+            let past = session.operations().iter().rev();
+            let mut requests = past.chain(session.branch_operations().iter());
+            if player.policy.names_clients
+                && let Some(operation) = requests.find(|it| it.client == client)
+                && followed.replace(operation.id) != Some(operation.id)
+                && let Some(key) = operation.request().and_then(|it| it.key())
+            {
+                self.settings
+                    .set_key(client, String::from_utf8_lossy(key).into_owned());
+                self.settings.set_endpoint(client, operation.member);
+            }
+        }
+    }
+
     /// Reconnects each client whose member is down. The console keeps its endpoint.
     fn fail_over(&mut self, player: &Player) {
         let (world, console) = (player.session.world(), player.endpoint());
@@ -230,7 +256,7 @@ impl State {
             .frame()
             .member_ids
             .contains(&self.settings.endpoint(FIRST));
-        if !player.policy.has_named_clients()
+        if !player.policy.names_clients
             && (self.followed_endpoint.replace(console) != Some(console) || is_removed)
         {
             self.settings.set_endpoint(FIRST, console);

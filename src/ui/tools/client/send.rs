@@ -11,7 +11,7 @@ impl State {
     pub(super) fn send(&mut self, client: ClientId, command: ClientCommand, player: &mut Player) {
         self.fail_over(player);
         let form = self.settings.card_for_requests(client, &self.requests);
-        let (action, view) = if player.policy.has_named_clients() {
+        let (action, view) = if player.policy.names_clients {
             (
                 self.settings
                     .request_action(&form, command, player.session.world()),

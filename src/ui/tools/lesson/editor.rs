@@ -3,7 +3,7 @@
 use super::{Message, State};
 use crate::lessons::{MAX_LESSON_BYTES, check_with_source};
 use crate::ui::browser::read_text_file;
-use crate::ui::components::{button, file_button, on_input};
+use crate::ui::components::{button, file_button, on_input, source_editor};
 use crate::ui::player::dispatcher;
 use crate::words::{Language, tr};
 use web_sys::File;
@@ -43,7 +43,7 @@ pub fn read_lesson_files(files: &[File]) {
 /// Renders the lesson editor, with the draft's errors or lints below it.
 pub fn view_editor(state: &State) -> Html {
     let text = state.draft.as_deref().unwrap_or_default();
-    let oninput = on_input(Message::SetDraft);
+    let problems = state.error.as_ref().unwrap_or(&state.lint_output);
     html! {
         <div class="lesson-text own">
             <div class="row between">
@@ -53,8 +53,7 @@ pub fn view_editor(state: &State) -> Html {
                     {button("btn primary", tr!("lesson.read"), Message::ToggleEditor)}
                 </span>
             </div>
-            <textarea aria-label={tr!("lesson.own")} spellcheck="false" value={text.to_owned()} {oninput} />
-            <pre role="status" class="mistakes">{state.error.as_ref().unwrap_or(&state.lint_output).clone()}</pre>
+            {source_editor(tr!("lesson.own"), text.to_owned(), on_input(Message::SetDraft), html! { if !problems.is_empty() { <pre>{problems}</pre> } })}
         </div>
     }
 }

@@ -25,6 +25,8 @@ const WIDE_COLUMN_PX: u32 = 104;
 const MIN_LABEL_COLUMN_PX: u32 = 74;
 /// The least width of a column with labels of up to five characters. The playground's leave out the usual key.
 const MIN_VALUE_COLUMN_PX: u32 = 54;
+/// The least width of a column with labels of up to two characters.
+const MIN_SHORT_COLUMN_PX: u32 = 40;
 /// The width that is assumed for the cells until it has been measured.
 const INITIAL_WIDTH_PX: u32 = 1_200;
 
@@ -219,10 +221,12 @@ impl Component for LogMatrix {
             self.columns(props),
             ctx.link().callback(MatrixMessage::Expand),
         );
+        let names = props.members.iter().map(|it| it.name.chars().count());
+        let name_length = names.max().unwrap_or_default();
         let head = html! { <><h2>{tr!("log.title")}</h2><span class="legend">{tr!("value.log-legend")}</span></> };
         html! {
             <section class={classes!(class, dense.then_some("dense"), (!columns.has_values).then_some("terms-only"))} id="sheet-log"
-                style={format!("--column:{}px", columns.column_width)} aria-label={tr!("log.title")}>
+                style={format!("--column:{}px;--name-length:{name_length}", columns.column_width)} aria-label={tr!("log.title")}>
                 if props.shows_values {
                     {head}
                     <button type="button" class="pg-link" data-press="enlarge" onclick={on_click(Navigation::OpenView(ViewId::Logs))}>{tr!("log.enlarge")}</button>
@@ -258,6 +262,11 @@ impl LogMatrix {
         } else {
             MIN_VALUE_COLUMN_PX
         };
+        let fitting = (self.width / MIN_SHORT_COLUMN_PX) as usize;
+        let mut latest = rows
+            .iter()
+            .flat_map(|row| row.cells.iter().rev().take(fitting));
+        let has_short_values = latest.all(|cell| cell.label.len() <= 2 && cell.term.0 < 10);
         MatrixContent {
             first,
             last,
@@ -266,7 +275,11 @@ impl LogMatrix {
             value_widths: match (props.shows_values, props.prefers_wide) {
                 // `start/welcome.css` has the same greatest width.
                 (true, _) => (
-                    MIN_VALUE_COLUMN_PX,
+                    if has_short_values {
+                        MIN_SHORT_COLUMN_PX
+                    } else {
+                        MIN_VALUE_COLUMN_PX
+                    },
                     (self.width / 5).max(MIN_VALUE_COLUMN_PX + 6),
                 ),
                 (_, true) => (narrowest, WIDE_COLUMN_PX),

@@ -35,7 +35,7 @@ pub fn view_playback_bar(
     );
     let bar = PlaybackBar {
         start: html! {
-            if player.permits(Permission::Crash) {
+            if player.permits(Permission::Crash) && player.script.is_none() {
                 // It stays clickable while disabled, so that a click can show the reason.
                 <button type="button" {class} data-press="crash" aria-disabled={(state.crash_button == CrashButton::NoLeader).then_some("true")}
                     onclick={on_click(Message::CrashOrRestart)}>{crash}</button>
@@ -79,6 +79,8 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
                             <rect width="5" height="5" /><rect class="stripe" width="2" height="5" />
                         </pattern>
                         {for track.segments.iter().map(render_segment)}
+                        // A coming outage would answer the question in a scenario's caption.
+                        if player.script.is_some() { <rect class="ahead" x={format!("{}%", format_coord(track.percent_at(now)))} width="100%" height="100%" /> }
                     </svg>
                     <svg class="pg-marks" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true"><path d={marks} /></svg>
                     <input type="range" min="0" max={steps(100.0)} value={steps(track.percent_at(now))} data-us={now.0.to_string()} aria-valuetext={clock.clone()}

@@ -129,7 +129,9 @@ impl State {
         });
         self.has_finished_tour |= self.tour.as_ref().is_some_and(Tour::is_finished);
         self.crash_button = playground::crash_button(session);
-        self.track.set_if_changed(EventTrack::new(session));
+        let setup_end = player.script.as_ref().map(|it| it.start);
+        self.track
+            .set_if_changed(EventTrack::after_setup(session, setup_end));
     }
 
     /// Initializes the playground for the player's current session.

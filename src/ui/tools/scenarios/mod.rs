@@ -9,10 +9,10 @@ pub use page::view_panel_buttons;
 use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
 use crate::ui::browser::media_matches;
-use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId};
+use crate::ui::player::{Effect, Navigation, Player, ScriptPlayback, Tool, ViewId};
 use crate::view::scenarios::{
-    PaperOpening, ScriptProgress, ScriptTimeline, find_panel, follows_script, load_recording,
-    script_progress, script_timeline,
+    PaperOpening, ScriptTimeline, find_panel, follows_script, load_recording, opening_position,
+    script_timeline,
 };
 use crate::words::tr;
 use yew::Html;
@@ -42,9 +42,7 @@ pub enum Message {
 struct ActiveScenario {
     scenario: &'static Scenario,
     shows_script: bool,
-    /// The history branch that holds the scenario's scripted run. The user may have deleted the branch.
-    branch: BranchId,
-    progress: ScriptProgress,
+    playback: ScriptPlayback,
 }
 
 impl ActiveScenario {
@@ -52,8 +50,23 @@ impl ActiveScenario {
         ActiveScenario {
             scenario,
             shows_script: false,
-            branch,
-            progress: ScriptProgress::default(),
+            playback: ScriptPlayback::new(branch),
+        }
+    }
+
+    fn control_playback(&self, message: Message, player: &mut Player) {
+        let playback = &self.playback;
+        playback.return_to_script(player);
+        match message {
+            Message::Seek(position) => playback.seek(position, player),
+            Message::NextStep => playback.play_step(&self.script_steps(), player),
+            Message::PreviousStep => {
+                let position = player.session.position();
+                if let Some(start) = self.script_steps().previous_boundary(position) {
+                    playback.seek(start, player);
+                }
+            }
+            _ => (player.playback.is_playing, player.status) = (false, None),
         }
     }
 
@@ -99,36 +112,22 @@ impl Tool for State {
                 self.shows_list = true;
                 player.emit(Effect::Focus(".scenario[aria-current], .scenario"));
             }
-            Message::Seek(position) => {
-                self.return_to_script(player);
-                seek_and_pause(player, position);
-            }
-            Message::NextStep => {
-                self.move_to_step(player, ScriptTimeline::next_boundary, |player, position| {
-                    player.play_to(position);
-                    player.status = None;
-                })
-            }
-            Message::PreviousStep => {
-                self.move_to_step(player, ScriptTimeline::previous_boundary, seek_and_pause)
-            }
             Message::ToggleScript => {
                 if let Some(active) = &mut self.active {
                     active.shows_script = !active.shows_script;
                 }
             }
-            Message::ReturnToScript => {
-                self.return_to_script(player);
-                player.playback.is_playing = false;
-                player.status = None;
+            _ => {
+                if let Some(active) = &self.active {
+                    active.control_playback(message, player);
+                }
             }
         }
     }
 
     fn refresh(&mut self, player: &Player) {
         if let Some(active) = &mut self.active {
-            active.progress =
-                script_progress(&active.script_steps(), &player.session, active.branch);
+            active.playback.refresh(&active.script_steps(), player);
         }
     }
 
@@ -151,10 +150,13 @@ impl State {
 
     /// Returns the script's comment at the playhead, unless the user has left the scripted run.
     pub fn current_caption(&self) -> Option<&'static str> {
-        let active = self.active.as_ref().filter(|it| !it.progress.is_own)?;
+        let active = self
+            .active
+            .as_ref()
+            .filter(|it| !it.playback.progress.is_own)?;
         active
             .script_steps()
-            .caption(active.scenario, active.progress.done)
+            .caption(active.scenario, active.playback.progress.done)
     }
 
     fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {
@@ -166,12 +168,9 @@ impl State {
         let title = tr(scenario.title);
         player.status = Some(tr!("scenario.opened", title = title));
         let opening = PaperOpening::of(scenario);
-        if let Some(opening) = opening {
-            session.seek_position(opening.position);
+        session.seek_position(opening_position(scenario));
+        if opening.is_some() {
             player.status = Some(tr!("scenario.step-keys").to_owned());
-        } else if scenario.name == "kubeadm" {
-            // Its script is only set-up. A command in the console needs the certificates and keys.
-            session.seek_position(session.end());
         }
         player.emit(Effect::ReplaceSession(Box::new(session), opening.is_none()));
         select_view(opening, player);
@@ -186,8 +185,10 @@ impl State {
         let Some((scenario, position)) = find_panel(active.scenario, label) else {
             return;
         };
-        if scenario == active.scenario && player.session.switch_branch(active.branch).is_ok() {
-            return seek_and_pause(player, position);
+        if scenario == active.scenario
+            && player.session.switch_branch(active.playback.branch).is_ok()
+        {
+            return active.playback.seek(position, player);
         }
         match load_recording(scenario) {
             Ok((mut session, _)) => {
@@ -201,34 +202,11 @@ impl State {
         }
     }
 
-    fn move_to_step(
-        &self,
-        player: &mut Player,
-        find: fn(&ScriptTimeline, Position) -> Option<Position>,
-        seek: fn(&mut Player, Position),
-    ) {
-        self.return_to_script(player);
-        let current = player.session.position();
-        let active = self.active.as_ref();
-        if let Some(position) = active.and_then(|active| find(&active.script_steps(), current)) {
-            seek(player, position);
-        }
-    }
-
-    /// Switches to the history branch that holds the scenario's scripted run.
-    fn return_to_script(&self, player: &mut Player) {
-        let branch = self.active.as_ref().map(|active| active.branch);
-        if let Some(branch) = branch.filter(|branch| *branch != player.session.current_branch()) {
-            // If the branch was deleted, the playhead stays where it is.
-            let _ = player.session.switch_branch(branch);
-        }
-    }
-
     /// Returns the active scenario's state for browser storage, or `None` if there is no active scenario.
     pub fn to_saved(&self, player: &Player) -> Option<SavedScenario> {
         let active = self.active.as_ref()?;
         let mut branches = player.session.branches();
-        let branch = branches.position(|branch| branch.id == active.branch);
+        let branch = branches.position(|branch| branch.id == active.playback.branch);
         Some(SavedScenario {
             scenario: active.scenario,
             branch_number: branch.map_or(0, |index| index + 1),
@@ -265,9 +243,4 @@ fn select_view(opening: Option<PaperOpening>, player: &mut Player) {
             ViewId::Stage
         }));
     }
-}
-
-fn seek_and_pause(player: &mut Player, position: Position) {
-    player.seek_position(position);
-    player.status = None;
 }

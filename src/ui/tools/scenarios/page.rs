@@ -68,7 +68,7 @@ fn view_list() -> Html {
 
 impl ActiveScenario {
     fn view(&self) -> Html {
-        let (scenario, progress) = (self.scenario, self.progress);
+        let (scenario, progress) = (self.scenario, self.playback.progress);
         let toggle = if self.shows_script {
             key!("lesson.hide-script")
         } else {
@@ -91,7 +91,7 @@ impl ActiveScenario {
 
     /// Renders the progress through the script, and the previous and next step buttons.
     fn view_footer(&self) -> Html {
-        let progress = self.progress;
+        let progress = self.playback.progress;
         let total = self.script_steps().steps.len();
         let state = if progress.is_own {
             Some(("own", tr!("scenario.own")))
@@ -156,7 +156,7 @@ impl ActiveScenario {
     }
 
     fn view_step(&self, index: usize, step: &Step, text: Html) -> Html {
-        let progress = self.progress;
+        let progress = self.playback.progress;
         let (symbol, state, name) = if index < progress.done {
             ("✓", "done", tr!("scenario.line.done"))
         } else if index > progress.done || progress.is_own {

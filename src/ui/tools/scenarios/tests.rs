@@ -84,24 +84,28 @@ fn scenario_plays_from_the_start() {
     assert!(status.contains("leader crashes"));
     page.player.session.advance(300_000);
     page.state.refresh(&page.player);
-    let before = page.active().progress.done;
+    let before = page.active().playback.progress.done;
     assert!(before > 0, "progress follows playback");
     page.send(Message::NextStep);
-    assert_eq!(page.active().progress.done, before, "plays, not jumps");
+    assert_eq!(
+        page.active().playback.progress.done,
+        before,
+        "plays, not jumps"
+    );
     let wall = (0..6_000).find(|_| {
         page.player.advance(100_000);
         !page.player.playback.is_playing
     });
     page.state.refresh(&page.player);
     assert!(wall.is_some(), "playback stops at the next step");
-    assert!(page.active().progress.done > before);
-    while page.active().progress.ends.1 {
+    assert!(page.active().playback.progress.done > before);
+    while page.active().playback.progress.ends.1 {
         page.send(Message::NextStep);
     }
     let all = page.active().script_steps().steps.len();
-    assert_eq!(page.active().progress.done, all);
+    assert_eq!(page.active().playback.progress.done, all);
     page.send(Message::PreviousStep);
-    assert_eq!(page.active().progress.done, all - 1);
+    assert_eq!(page.active().playback.progress.done, all - 1);
     page.seek_statement(0);
     assert_eq!(page.player.session.steps(), 0);
 }
@@ -111,13 +115,13 @@ fn acting_by_hand_is_undone_by_returning_to_the_scenario() {
     let mut page = Fixture::new();
     page.open_with_script("leader-crash");
     page.seek_statement(3);
-    let before = page.active().progress.done;
+    let before = page.active().playback.progress.done;
     let main = page.player.session.current_branch();
     page.crash_member();
-    assert!(page.active().progress.is_own);
+    assert!(page.active().playback.progress.is_own);
     page.send(Message::ReturnToScript);
     assert_eq!(page.player.session.current_branch(), main);
-    assert!(page.active().progress.done >= before);
+    assert!(page.active().playback.progress.done >= before);
     let other = Session::new(WorldOptions::with_members(5), 1).unwrap();
     page.load_session(other, true);
     assert_eq!(
@@ -134,7 +138,10 @@ fn reload_restores_the_scenario() {
     page.seek_statement(3);
     let reloaded = page.reloaded();
     assert_eq!(reloaded.active().scenario, page.active().scenario);
-    assert_eq!(reloaded.active().progress, page.active().progress);
+    assert_eq!(
+        reloaded.active().playback.progress,
+        page.active().playback.progress
+    );
     assert!(!reloaded.state.shows_list);
 }
 
@@ -143,15 +150,15 @@ fn reload_keeps_the_scenario_branch() {
     let mut page = Fixture::new();
     page.open_with_script("leader-crash");
     page.seek_statement(3);
-    let before = page.active().progress.done;
+    let before = page.active().playback.progress.done;
     page.crash_member();
     page.send(Message::ShowList);
     let mut reloaded = page.reloaded();
     assert!(reloaded.state.shows_list, "the list stays open");
-    assert!(reloaded.active().progress.is_own);
+    assert!(reloaded.active().playback.progress.is_own);
     reloaded.send(Message::ReturnToScript);
-    assert!(!reloaded.active().progress.is_own);
-    assert!(reloaded.active().progress.done >= before);
+    assert!(!reloaded.active().playback.progress.is_own);
+    assert!(reloaded.active().playback.progress.done >= before);
     assert!(Fixture::new().reloaded().state.active.is_none());
 }
 
@@ -170,7 +177,11 @@ fn steps_are_grouped_by_comment_by_default() {
     assert!(are_comments, "{captions:?}");
     page.send(Message::NextStep);
     page.send(Message::NextStep);
-    assert_eq!(page.active().progress.done, 1, "a second click jumps");
+    assert_eq!(
+        page.active().playback.progress.done,
+        1,
+        "a second click jumps"
+    );
 }
 
 #[test]

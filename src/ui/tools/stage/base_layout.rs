@@ -15,10 +15,12 @@ const ENLARGED_CARDS: (f64, f64) = (1.2, 1.3);
 
 impl StageCorners {
     fn place_members(self, ids: &[NodeId], size: (f64, f64), corners: &[Rect]) -> StageLayout {
-        if self == StageCorners::Clients {
-            playground_layout::layout_members(ids, size, corners)
-        } else {
-            StageLayout::with_large_members(ids, size, corners)
+        match self {
+            StageCorners::Clients => playground_layout::layout_members(ids, size, corners),
+            StageCorners::ClientTags => {
+                playground_layout::layout_members_with_roles(ids, size, corners)
+            }
+            _ => StageLayout::with_large_members(ids, size, corners),
         }
     }
 
@@ -27,6 +29,7 @@ impl StageCorners {
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             StageCorners::Free => return Vec::new(),
+            StageCorners::ClientTags => return playground_layout::client_tag_areas(size).to_vec(),
             StageCorners::Clients => {
                 let (min_zoom, factor) = ENLARGED_CARDS;
                 let zoom = if zoom >= min_zoom {
@@ -138,7 +141,7 @@ impl BaseLayout {
         let endpoints = inputs.client_endpoints.iter().copied();
         let cards: Vec<ClientRectAndEndpoint> = corners.iter().copied().zip(endpoints).collect();
         let sides = &inputs.partition_sides;
-        let partition = if style.corners == StageCorners::Clients {
+        let partition = if style.corners.has_clients() {
             playground_layout::layout_partition(&layout, sides, &cards)
         } else {
             partition_areas::layout_partition(&layout, sides, &cards, &corners)

@@ -1,12 +1,12 @@
 //! A client on the stage: a small card outside the ring of members, with a line to its endpoint.
 
 use super::positions::{CLIENT_CARD_SIZE, Positions};
-use crate::cluster::Address;
+use crate::cluster::{Address, ClientId};
 use crate::ui::components::on_click;
 use crate::ui::player::{Navigation, dispatcher};
 use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
 use crate::view::commands::CommandTarget;
-use crate::view::stage::geometry::{format_coord, svg_translate};
+use crate::view::stage::geometry::{Point, Rect, format_coord, svg_translate};
 use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -127,5 +127,16 @@ fn view_last_response(client: &ClientView) -> Html {
         <text class={classes!("operation", names::outcome_class(&last.outcome))} y="11">
             {format!("{} {sign}", command_verb(last))}
         </text>
+    }
+}
+
+/// Renders the name of a client whose form is beside the stage.
+pub fn view_client_tag(client: ClientId, area: &Rect) -> Html {
+    let (width, height) = (area.right - area.left, area.bottom - area.top);
+    html! {
+        <g class="client-tag" aria-hidden="true" transform={svg_translate(Point::new(area.left, area.top))}>
+            <rect width={format_coord(width)} height={format_coord(height)} rx="6" />
+            <text x={format_coord(width / 2.0)} y="14">{tr!("playground.client", client = char::from(b'A' + client.0))}</text>
+        </g>
     }
 }

@@ -10,7 +10,11 @@ use super::message_layer::{MessageLayer, view_lost_messages};
 use super::network::{LinksProps, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
 use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
-use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
+use super::{
+    StageProps,
+    client::{ClientProps, view_client_tag},
+    fault_badges, kubernetes, partition_sides,
+};
 use crate::cluster::Address;
 use crate::ui::browser::{Listener, SizeObserver, initial_element_size, media_matches};
 use crate::ui::components::error_alert;
@@ -175,7 +179,7 @@ impl Component for StageDiagram {
                 <p class="visually-hidden" role="status" data-testid="sides">
                     {props.frame.names.partition_announcement(props.draft_sides().unwrap_or(&props.frame.partition_sides))}
                 </p>
-                if props.style.corners != StageCorners::Clients && props.fixed_size.is_none() {
+                if !props.style.corners.has_clients() && props.fixed_size.is_none() {
                     {view_corner_buttons(props)}
                     <div class="stage-notice">{error_alert("stage-error", props.error.clone())}</div>
                 }
@@ -453,7 +457,9 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
 
 fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
     if let Some(links) = &props.client_links {
-        let lines = links.iter().filter_map(|link| {
+        let has_tags = props.style.corners == StageCorners::ClientTags;
+        let links = links.iter().zip(&positions.covered_corners);
+        let lines = links.filter_map(|(link, corner)| {
             let (from, _) = positions.centre_and_radius(Address::Client(link.client))?;
             let (to, _) = positions.centre_and_radius(Address::Member(link.member))?;
             let class = if link.is_waiting {
@@ -461,6 +467,10 @@ fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
             } else {
                 "client-wire"
             };
+            if has_tags {
+                let wire = || html! { <>{view_line(class, from, to)}{view_client_tag(link.client, corner)}</> };
+                return link.is_waiting.then(wire);
+            }
             Some(view_line(class, from, to))
         });
         return lines.collect();

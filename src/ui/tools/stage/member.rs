@@ -11,7 +11,7 @@ use crate::ui::components::{
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
-use crate::view::replication::{truncate, truncate_key};
+use crate::view::replication::{truncate, truncate_key, truncate_value};
 use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, StageLayout, format_coord, svg_translate,
@@ -23,6 +23,10 @@ use yew::prelude::*;
 
 /// The radius below which a power button would hide its member, in pixels. The card still has *Crash*.
 const MIN_POWER_RADIUS_PX: f64 = 13.0;
+/// The radius below which `key =` would reach under the power button, in pixels.
+const MIN_EQUALS_RADIUS_PX: f64 = 27.0;
+/// The maximum width of a member's name in its label, in columns.
+const MAX_NAME_WIDTH: usize = 16;
 
 #[derive(PartialEq)]
 pub struct MemberProps {
@@ -170,7 +174,7 @@ impl MemberProps {
         let min_font = if radius < 24.0 { 9.0 } else { 10.0 };
         let font = (radius * 0.28).clamp(min_font, 12.0);
         let heading = match value {
-            Some(value) if layout.fits_key_name() => {
+            Some(value) if layout.fits_key_name() && radius >= MIN_EQUALS_RADIUS_PX => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
                 let key = truncate_key(&value.key, columns);
                 Some(("applied-key", format!("{key} =")))
@@ -214,7 +218,7 @@ impl MemberProps {
         } else if pos.label == LabelPlace::Hidden {
             return Html::default();
         } else {
-            member.name.clone()
+            truncate_value(&member.name, MAX_NAME_WIDTH)
         };
         let is_stale_leader = self
             .key_value

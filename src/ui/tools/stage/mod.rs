@@ -185,7 +185,7 @@ pub(crate) fn view_for_playground(
         open_card,
         fixed_size: size,
         client_links: Some(client_links),
-        ..base_props(player, StageStyle::WITH_CLIENTS)
+        ..base_props(player, player.policy.stage)
     };
     html! { <StageDiagram ..props /> }
 }

@@ -6,6 +6,7 @@ mod experiments;
 mod paper;
 mod playback;
 mod saved_runs;
+mod scenarios;
 
 use super::super::{UrlParameters, button_message};
 use super::*;

@@ -1,0 +1,44 @@
+//! The host's side of the `postMessage` protocol, for a page of the app that embeds the app.
+
+use super::host::{get_number, get_string, post_message};
+use super::{Listener, window};
+use serde_json::json;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::js_sys::Reflect;
+use web_sys::{Element, MessageEvent, Window};
+
+/// A connection to the app in an iframe. It ends when this value is dropped.
+pub struct GuestFrame {
+    window: Window,
+    _listener: Listener,
+}
+
+impl GuestFrame {
+    /// Connects to `iframe` whenever its app is ready, and reports each height that it asks for.
+    pub fn new(iframe: &Element, on_height: impl Fn(u32) + 'static) -> Option<GuestFrame> {
+        let content = Reflect::get(iframe, &"contentWindow".into()).ok()?;
+        let guest: Window = (!content.is_null()).then(|| content.unchecked_into())?;
+        let target = guest.clone();
+        let listener = Listener::new(&window(), "message", move |event: MessageEvent| {
+            if event.source().map(JsValue::from).as_ref() != Some(target.as_ref()) {
+                return;
+            }
+            let data = event.data();
+            match (&get_string(&data, "event")[..], get_number(&data, "height")) {
+                ("ready", _) => post_message(&target, "*", json!({ "method": "connect" })),
+                ("height", Some(height)) => on_height(height as u32),
+                _ => {}
+            }
+        });
+        Some(GuestFrame {
+            window: guest,
+            _listener: listener,
+        })
+    }
+
+    /// Navigates the iframe without adding to the tab's history.
+    pub fn replace_url(&self, url: &str) {
+        // Fails only for an invalid URL.
+        let _ = self.window.location().replace(url);
+    }
+}

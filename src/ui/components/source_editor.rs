@@ -1,0 +1,18 @@
+//! The text area in which authors write lessons and scripts.
+
+use yew::prelude::*;
+
+/// Renders the editor, with the text's `problems` below it. Its parent needs the class `own`.
+pub fn source_editor(
+    label: &'static str,
+    text: String,
+    oninput: Callback<InputEvent>,
+    problems: Html,
+) -> Html {
+    html! {
+        <>
+            <textarea aria-label={label} spellcheck="false" autocapitalize="off" value={text} {oninput} />
+            <div role="status" class="mistakes">{problems}</div>
+        </>
+    }
+}

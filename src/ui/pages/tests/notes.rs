@@ -1,0 +1,72 @@
+//! Tests of *Put a cluster in your notes*.
+
+use super::*;
+use crate::ui::router::ScenarioSource;
+use crate::ui::tools::notes::{Format, Message as Notes};
+
+fn script_in(url: &str) -> String {
+    match Location::parse(url, true).scenario() {
+        Some(ScenarioSource::Script(text)) => text,
+        other => panic!("{url} has {other:?}"),
+    }
+}
+
+fn previewed(tab: &Tab) -> String {
+    script_in(tab.dom().attribute("iframe", "src"))
+}
+
+fn type_script(tab: &mut Tab, text: &str) {
+    tab.send(Notes::SetScript(text.to_owned()));
+    let (update, _) = tab.next_tool_work_message().unwrap();
+    tab.send(update);
+}
+
+#[test]
+fn result_follows_the_script_and_stays_while_it_has_errors() {
+    let mut tab = Tab::open("?notes");
+    assert_eq!(tab.dom().count(".segments button"), 5);
+    assert_contains(&previewed(&tab), "via follower:1");
+    type_script(&mut tab, "start 5 members");
+    assert_eq!(previewed(&tab), "start 5 members");
+    type_script(&mut tab, "start 5 members\ncrsh leader");
+    assert_eq!(previewed(&tab), "start 5 members");
+    assert_contains(&tab.text(".mistakes"), "Line 2");
+}
+
+#[test]
+fn each_example_keeps_its_changes_until_they_are_discarded() {
+    let mut tab = Tab::open("?notes");
+    type_script(&mut tab, "start 5 members");
+    tab.send(Notes::Choose(4));
+    assert_contains(&previewed(&tab), "partition 3 | 3");
+    tab.send(Notes::Choose(0));
+    assert_eq!(previewed(&tab), "start 5 members");
+    tab.send(Notes::RestoreExample);
+    tab.send(Notes::UpdatePreview);
+    assert_contains(&previewed(&tab), "via follower:1");
+}
+
+#[test]
+fn link_and_iframe_carry_any_text() {
+    let script = "# 100% \"a+b\" (é) &r=1 </iframe>.\nstart 3 members";
+    let mut tab = Tab::open("?notes");
+    type_script(&mut tab, script);
+    tab.send(Notes::Copy(Format::Link));
+    let link = tab.dom().attribute("#notes-code", "value").to_owned();
+    assert_eq!(script_in(&link), script);
+    assert!(!link.contains([' ', '(', ')', '"', '<', '&']), "{link}");
+    tab.send(Notes::PreviewResized(432));
+    tab.send(Notes::Copy(Format::Iframe));
+    let iframe = tab.dom().attribute("#notes-code", "value").to_owned();
+    assert!(
+        iframe.contains(&link) && iframe.contains("height=\"432\""),
+        "{iframe}"
+    );
+
+    type_script(
+        &mut tab,
+        &format!("# {}\nstart 3 members", "é".repeat(6_000)),
+    );
+    tab.send(Notes::Copy(Format::Link));
+    assert_contains(&tab.text(".notes-copy [role=alert]"), "too long");
+}

@@ -1,0 +1,261 @@
+//! Tests of scenarios in the playground: `#s=` and `scenario`.
+
+use super::*;
+use crate::ui::pages::ReportedState;
+use crate::ui::tools::scenario_bar::Message as Bar;
+use crate::view::scenarios::EXAMPLES;
+
+const CAPTION: &str = ".pg-scenario p";
+const BUTTON: &str = "#scenario-next";
+
+fn open(script: &str) -> Tab {
+    Tab::open(&Location::of_script(script).to_url())
+}
+
+fn fault_tolerance() -> Tab {
+    open(&EXAMPLES[3].script())
+}
+
+/// Presses *Next*, and waits until playback pauses.
+fn play_step(tab: &mut Tab) {
+    tab.send(Bar::Next);
+    wait_for_pause(tab);
+}
+
+fn wait_for_pause(tab: &mut Tab) {
+    for _ in 0..1_000 {
+        tab.frame_after(100_000);
+    }
+    assert!(!tab.player.playback.is_playing);
+}
+
+fn bar(tab: &Tab) -> [String; 2] {
+    [CAPTION, BUTTON].map(|it| tab.text(it))
+}
+
+#[test]
+fn button_plays_each_step_until_its_request_has_finished() {
+    let mut tab = fault_tolerance();
+    let first = "One member fails. Two of three are still a quorum.";
+    assert_eq!(bar(&tab), [first, "Play"]);
+    assert!(!tab.player.playback.is_playing);
+    assert!(tab.tools.client.rows.is_empty(), "the setup isn't listed");
+    let start = tab.position();
+
+    play_step(&mut tab);
+    assert_eq!(bar(&tab), [first, "Next"]);
+    assert_eq!(tab.text(".pg-scenario-step"), "1 of 2");
+    assert_eq!(tab.text(".pg-response"), "age = 11: ✓ OK");
+    assert_eq!(tab.tools.client.rows.len(), 1);
+
+    play_step(&mut tab);
+    assert_eq!(
+        bar(&tab),
+        ["A second one fails. Can the leader still commit?", "Replay"]
+    );
+    assert_eq!(tab.text(".pg-response"), "age = 12: Timed out");
+
+    tab.send(Bar::Replay);
+    assert_eq!(
+        (tab.position(), bar(&tab)),
+        (start, [first, "Skip"].map(str::to_owned))
+    );
+    tab.send(Bar::Next);
+    assert_eq!(bar(&tab), [first, "Next"]);
+    tab.send(Play::Reset);
+    assert_eq!(
+        (tab.position(), tab.text(BUTTON)),
+        (start, "Play".to_owned())
+    );
+}
+
+#[test]
+fn scenario_shows_its_names_its_key_and_only_its_clients() {
+    let mut tab = fault_tolerance();
+    play_step(&mut tab);
+    let dom = tab.dom();
+    assert_eq!(
+        dom.texts(".member-label .name"),
+        ["controller-0", "controller-1", "controller-2"]
+    );
+    assert_eq!(dom.texts(".pg-clients .pg-client > b"), ["Client A"]);
+    assert_eq!(dom.attributes(".pg-client input", "value"), ["age", "12"]);
+    assert_eq!(tab.tools.client.settings.endpoint(A), tab.leader_id());
+    assert_eq!(
+        dom.texts(".logrow[data-role=leader] .cell-value"),
+        ["no-op", "10", "11"]
+    );
+    assert!(!dom.has(".pg-size, [data-press=crash]"));
+
+    assert!(!open("start 3 members").dom().has(".pg-client"));
+    let dom = open("start 3 members\nput color red as B").dom();
+    assert_eq!(dom.texts(".pg-client > b"), ["Client B"]);
+    assert_eq!(dom.attribute("[name=key]", "value"), "color");
+}
+
+#[test]
+fn reader_can_act_at_any_moment_and_return() {
+    for steps in 0..=2 {
+        let mut tab = fault_tolerance();
+        (0..steps).for_each(|_| play_step(&mut tab));
+        let (before, left_at) = (bar(&tab), tab.position());
+        let scripted = tab.player.session.recording().actions;
+        for _ in 0..2 {
+            tab.write("mine");
+            assert_eq!(bar(&tab), ["You have taken over.", "Back to the scenario"]);
+            assert!(tab.player.playback.is_playing);
+            assert!(!tab.dom().has(".pg-notice p"));
+            tab.send(Bar::Return);
+            assert_eq!((bar(&tab), tab.position()), (before.clone(), left_at));
+            assert!(!tab.player.playback.is_playing && !tab.shows("mine"));
+        }
+        tab.send(Bar::Replay);
+        tab.advance(60_000_000);
+        assert_eq!(tab.player.session.recording().actions, scripted);
+    }
+}
+
+#[test]
+fn action_during_the_readers_own_pause_keeps_it() {
+    let mut tab = fault_tolerance();
+    tab.send(Bar::Next);
+    tab.frame_after(300_000);
+    tab.press("play");
+    tab.press("write-a");
+    assert!(!tab.player.playback.is_playing);
+}
+
+#[test]
+fn next_closes_an_explanation_that_would_hold_the_step() {
+    let mut tab = fault_tolerance();
+    play_step(&mut tab);
+    tab.send(Navigation::ExplainStatusLine);
+    play_step(&mut tab);
+    assert_eq!(tab.text(BUTTON), "Replay");
+}
+
+#[test]
+fn stepping_past_the_end_of_a_step_does_not_jump_back() {
+    let mut tab = fault_tolerance();
+    tab.send(Bar::Next);
+    while tab.text(".pg-scenario-step") == "1 of 2" {
+        tab.press("step-forward");
+    }
+    let stepped_to = tab.position();
+    tab.press("play");
+    tab.frame_after(100_000);
+    assert!(tab.position() >= stepped_to && tab.player.playback.is_playing);
+}
+
+#[test]
+fn every_caption_is_shown_even_if_its_step_takes_no_time() {
+    let mut tab = open(
+        "# Title\nstart 3 members\n# One\nput a 1\n# Two\nexpect leader\n# Three\nput a 2\n# End",
+    );
+    assert_eq!(tab.text(".pg-scenario h2"), "Title");
+    for expected in [["One", "Next"], ["Two", "Next"], ["End", "Replay"]] {
+        play_step(&mut tab);
+        assert_eq!(bar(&tab), expected);
+    }
+    tab.press("step-back");
+    assert_eq!(tab.text(CAPTION), "Three");
+}
+
+#[test]
+fn captions_and_errors_stay_text() {
+    let dom = open("# <b>&amp;</b>\nstart 3 members\n# <img src=x> **a** &r=1\nput a 1").dom();
+    assert_eq!(dom.text(".pg-scenario h2"), "<b>&amp;</b>");
+    assert_eq!(dom.text(CAPTION), "<img src=x> **a** &r=1");
+    let dom = open("start 3 members\n<img src=x>").dom();
+    assert_eq!(dom.text(".pg-script-error pre"), "<img src=x>");
+    assert!(!dom.has("img"));
+}
+
+#[test]
+fn error_takes_the_clusters_place_until_the_script_changes() {
+    let mut tab = open("start 3 members\ncrash leader");
+    let text = tab.text(".pg-script-error");
+    assert_contains(&text, "Line 2: there is no leader");
+    assert_contains(&text, "wait until leader");
+    assert!(!tab.dom().has(".member") && !tab.player.playback.is_playing);
+    let events = ReportedState::default().diff_events(&ReportedState::capture(&tab));
+    assert_eq!(events.iter().map(|it| it.0).collect::<Vec<_>>(), ["error"]);
+
+    tab.page
+        .open_location(Location::of_script("start 3 members"));
+    tab.page.settle();
+    assert_eq!(tab.dom().count(".member"), 3);
+}
+
+#[test]
+fn long_script_opens_in_slices_and_never_shows_another_cluster() {
+    let mut tab = Tab::open("?playground");
+    tab.start_loading(&Location::of_script("start 3 members\nwait 200s").to_url());
+    let mut slices = 0;
+    while let Some((message, _)) = tab.next_tool_work_message() {
+        assert!(!tab.dom().has(".member"));
+        tab.page.send(message);
+        slices += 1;
+    }
+    assert!(slices > 1, "{slices}");
+    assert_eq!(tab.player.session.end().time.0, 200_000_000);
+    assert_eq!(tab.dom().count(".member"), 3);
+}
+
+#[test]
+fn script_with_other_faults_opens_with_the_embeds_panels() {
+    let mut tab =
+        open("start 3 members\nput a 1\n# Paused\npause leader\nwait 1s\n# Write\nput a 2");
+    for _ in 0..2 {
+        assert!(tab.is_on(RouteId::Embed) && tab.dom().has(".logs"));
+        assert_eq!(bar(&tab), ["Paused", "Play"]);
+        assert!(tab.tools.client.rows.is_empty());
+        play_step(&mut tab);
+        assert_eq!(bar(&tab), ["Paused", "Next"]);
+        tab.reload();
+    }
+}
+
+#[test]
+fn built_in_scenario_opens_at_its_usual_moment_with_its_captions() {
+    let mut tab = Tab::open("?playground&scenario=figure-7");
+    assert!(tab.is_on(RouteId::Playground) && tab.layout.is_open(ViewId::Logs));
+    assert_contains(&tab.text(CAPTION), "The seven logs now match the figure");
+    assert!(!tab.dom().has(".logs-caption") && tab.tools.client.rows.is_empty());
+    play_step(&mut tab);
+    assert_contains(&tab.text(CAPTION), "S1 wins without S4 and S5");
+    assert_contains(
+        &Tab::open("?playground&scenario=figure-9").text("[role=alert]"),
+        "figure-9",
+    );
+}
+
+#[test]
+fn edited_script_stays_at_its_step_and_leaves_the_saved_playground_alone() {
+    let mut tab = Tab::open("?playground");
+    tab.write("kept");
+    tab.follow_link(&Location::of_script(&EXAMPLES[3].script()).to_url());
+    play_step(&mut tab);
+    tab.page.open_location(Location::of_script(
+        &EXAMPLES[3].script().replace("11", "21"),
+    ));
+    tab.page.settle();
+    assert!(tab.shows("21"));
+    assert_eq!(tab.text(BUTTON), "Next");
+    tab.write("mine");
+    tab.go(-1);
+    assert!(tab.shows("kept") && !tab.dom().has(".pg-scenario"));
+}
+
+#[test]
+fn only_an_embedded_playground_has_the_layout_for_a_text_column() {
+    for (url, is_docked) in [("?playground", true), ("", false)] {
+        let mut tab = Tab::open(url);
+        assert!(!tab.dom().has(".docked"));
+        assert_eq!(tab.set_text_column(true), is_docked);
+        assert_eq!(
+            tab.dom().count(".pg-side .pg-client"),
+            2 * usize::from(is_docked)
+        );
+    }
+}

@@ -1,0 +1,128 @@
+//! Renders the examples, the editor, the result and the code to paste.
+
+use super::preview::Preview;
+use super::{Format, Message, State};
+use crate::timeline::MAX_LINK;
+use crate::ui::browser::{base_url, is_localhost_or_file, is_single_file};
+use crate::ui::components::{
+    AutoCopyField, button, copy_status_text, on_input, segment_button, source_editor,
+};
+use crate::ui::player::dispatcher;
+use crate::ui::router::Location;
+use crate::view::embed::iframe_snippet;
+use crate::view::scenarios::{EXAMPLES, ScriptProblem, code_block};
+use crate::words::{key, language, tr};
+use yew::prelude::*;
+
+/// The height of the result until it has reported its own, in pixels.
+const DEFAULT_HEIGHT_PX: u32 = 440;
+
+pub fn view(state: &State, view_problems: fn(&[ScriptProblem]) -> Html) -> Html {
+    let examples = EXAMPLES.iter().enumerate().map(|(index, example)| {
+        segment_button(
+            tr(example.name),
+            index == state.example,
+            Message::Choose(index),
+        )
+    });
+    let problems = html! { if !state.problems.is_empty() { {view_problems(&state.problems)} } };
+    html! {
+        <main class="notes-page">
+            <header>
+                <h1>{tr!("notes.title")}</h1>
+                <p class="dim">{tr!("notes.about")}</p>
+                <div class="segments" role="group" aria-label={tr!("notes.examples")}>{for examples}</div>
+            </header>
+            <div class="own">
+                {source_editor(tr!("scenario.script"), state.script(), on_input(Message::SetScript), problems)}
+                if state.changed[state.example].is_some() { {button("quiet", tr!("notes.restore"), Message::RestoreExample)} }
+            </div>
+            <div class="notes-result">
+                // The key gives each example a new document, which starts at the first step.
+                if let Some(script) = &state.previewed {
+                    <Preview key={state.example} url={base_url() + &Location::of_script(script).with("lang", language().code()).to_url()} height={state.height()} />
+                }
+                {state.view_copy()}
+            </div>
+            {view_reference()}
+        </main>
+    }
+}
+
+impl State {
+    fn height(&self) -> u32 {
+        self.preview_height.unwrap_or(DEFAULT_HEIGHT_PX)
+    }
+
+    /// Returns the text to paste, or the reason why there is none.
+    fn text_to_copy(&self, format: Format) -> Result<String, String> {
+        let script = self.script();
+        let url = base_url() + &Location::of_script(&script).to_url();
+        match format {
+            Format::Block => Ok(code_block(&script)),
+            _ if url.len() > MAX_LINK => Err(tr!("notes.too-long").to_owned()),
+            Format::Link => Ok(url),
+            Format::Iframe => Ok(iframe_snippet(&url, tr!("embed.run"), 0, self.height())),
+        }
+    }
+
+    fn view_copy(&self) -> Html {
+        let (format, succeeded) = self.copied.unzip();
+        html! {
+            <div class="notes-copy">
+                <div class="row">
+                    {button("btn primary", tr!("notes.copy-block"), Message::Copy(Format::Block))}
+                    {button("btn", tr!("notes.copy-link"), Message::Copy(Format::Link))}
+                    {button("btn", tr!("notes.copy-iframe"), Message::Copy(Format::Iframe))}
+                    <b role="status">{copy_status_text(succeeded.flatten())}</b>
+                </div>
+                {format.map(|format| match self.text_to_copy(format) {
+                    Ok(text) => html! {
+                        <AutoCopyField id="notes-code" aria_label={tr!("embed.code")} {text} succeeded={succeeded.flatten()}
+                            is_multiline={format == Format::Block} on_result={dispatcher().reform(Message::Copied)} />
+                    },
+                    Err(reason) => html! { <p class="error" role="alert">{reason}</p> },
+                })}
+                {view_setup()}
+            </div>
+        }
+    }
+}
+
+/// Renders the script tag that a site needs for code blocks.
+fn view_setup() -> Html {
+    let home = base_url();
+    let folder = home.rsplit_once('/').map_or("", |it| it.0);
+    html! {
+        <>
+            if is_single_file() {
+                <p class="dim">{tr!("notes.needs-site")}</p>
+            } else {
+                <p class="dim">{tr!("notes.setup")}</p>
+                <pre>{format!("<script type=\"module\" src=\"{folder}/quorum-blocks.js\"></script>")}</pre>
+            }
+            if is_localhost_or_file() { <p class="dim">{tr!("embed.home", address = home)}</p> }
+        </>
+    }
+}
+
+fn view_reference() -> Html {
+    let rows = [
+        ("start 3 members named a b c", key!("notes.help.start")),
+        ("# …", key!("notes.help.comment")),
+        ("put x 1\nget x\ndelete x", key!("notes.help.request")),
+        ("put x 1 via follower:1 as B", key!("notes.help.via")),
+        ("crash leader\nrestart crashed", key!("notes.help.crash")),
+        (
+            "partition 2 | 1\npartition leader | others\nheal",
+            key!("notes.help.partition"),
+        ),
+        (
+            "wait until leader\nwait until answer\nwait 500ms",
+            key!("notes.help.wait"),
+        ),
+    ];
+    let rows = rows
+        .map(|(code, text)| html! { <div><dt><code>{code}</code></dt><dd>{tr(text)}</dd></div> });
+    html! { <section class="notes-help"><h2>{tr!("notes.help")}</h2><dl>{for rows}</dl></section> }
+}

@@ -1,0 +1,224 @@
+//! The bar above a scenario in the playground or an embed: its captions, and the button that plays each step.
+//!
+//! The tool also opens the scenario. An author's script is recorded in slices, so that the host page stays responsive.
+
+mod view;
+
+pub use view::{view_bar, view_problems};
+
+use crate::timeline::Session;
+use crate::ui::browser::unix_time_us;
+use crate::ui::player::{Chunk, Effect, Player, ScriptPlayback, Tool};
+use crate::view::scenarios::{
+    CaptionedRun, Outline, ScriptLoader, ScriptProblem, position_on_branch,
+};
+
+/// The limits of one slice of recording: wall-clock microseconds, and statements or simulation events.
+const SLICE_US: i64 = 20_000;
+const SLICE_STEPS: u32 = 5_000;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Message {
+    OpenScript(String),
+    OpenBuiltIn(String),
+    /// Records the next slice of the script that is being opened.
+    ContinueOpening,
+    /// Plays the rest of the current step, or else the next one. During that playback, jumps to the step's end.
+    Next,
+    /// Plays the first step again.
+    Replay,
+    /// Pauses at the end of the setup.
+    Reset,
+    /// Returns to the moment at which the reader left the scenario.
+    Return,
+}
+
+struct OpenScenario {
+    outline: Outline,
+    playback: ScriptPlayback,
+    /// The number of actions in the scripted run. An action after its end doesn't fork a branch, but adds to these.
+    action_count: usize,
+    /// The index of the step whose caption is shown.
+    step: usize,
+    /// Whether the run has the reader's actions.
+    is_own: bool,
+}
+
+#[derive(Default)]
+#[non_exhaustive]
+pub struct State {
+    open: Option<OpenScenario>,
+    /// The scenario that becomes `open` once the page has switched to its run.
+    pending: Option<OpenScenario>,
+    loader: Option<Box<ScriptLoader>>,
+    /// The reasons why the last scenario can't play.
+    pub problems: Vec<ScriptProblem>,
+}
+
+impl Tool for State {
+    type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
+
+    fn update(&mut self, message: Message, player: &mut Player) {
+        player.error = None;
+        match message {
+            Message::OpenScript(text) => match ScriptLoader::new(&text) {
+                Ok(loader) => self.record_slice(Box::new(loader), player),
+                Err(problems) => self.fail(problems, player),
+            },
+            Message::OpenBuiltIn(name) => match CaptionedRun::built_in(&name) {
+                Ok(run) => self.show(run, player),
+                Err(problem) => self.fail(vec![problem], player),
+            },
+            Message::ContinueOpening => {
+                if let Some(loader) = self.loader.take() {
+                    self.record_slice(loader, player);
+                }
+            }
+            _ => {
+                if let Some(open) = &mut self.open {
+                    open.control_playback(message, player);
+                }
+            }
+        }
+    }
+
+    fn refresh(&mut self, player: &Player) {
+        if let Some(open) = &mut self.open {
+            open.refresh(player);
+        }
+    }
+
+    fn reset(&mut self) {
+        *self = State {
+            open: self.pending.take(),
+            ..State::default()
+        };
+    }
+
+    fn next_background_message(&self) -> Option<(Message, u32)> {
+        self.is_opening().then_some((Message::ContinueOpening, 0))
+    }
+}
+
+impl State {
+    pub fn is_opening(&self) -> bool {
+        self.loader.is_some()
+    }
+
+    pub fn cancel_opening(&mut self) {
+        self.loader = None;
+    }
+
+    /// Starts playback if the reader's first action finds it paused between two steps, where the reader didn't pause it.
+    pub fn after_reader_action(&mut self, player: &mut Player) {
+        if let Some(open) = self.open.as_mut().filter(|it| !it.is_own) {
+            let position = position_on_branch(&player.session, open.playback.branch);
+            let step_start = open.outline.timeline.steps[open.step].from;
+            player.playback.is_playing |=
+                position == step_start || position >= open.outline.end_of(open.step);
+            open.refresh(player);
+        }
+    }
+
+    fn record_slice(&mut self, mut loader: Box<ScriptLoader>, player: &mut Player) {
+        let (deadline, mut steps) = (unix_time_us().map(|it| it + SLICE_US), 0);
+        let mut should_yield = || {
+            steps += 1;
+            steps >= SLICE_STEPS || unix_time_us() > deadline
+        };
+        match loader.advance(&mut should_yield) {
+            Ok(Some(run)) => self.show(run, player),
+            Ok(None) => self.loader = Some(loader),
+            Err(problem) => self.fail(vec![problem], player),
+        }
+    }
+
+    fn show(&mut self, mut run: CaptionedRun, player: &mut Player) {
+        let (outline, mut step) = (run.outline.clone(), 0);
+        // An author who is editing the script stays at the same step.
+        if let Some(before) = self.open.as_ref().filter(|it| {
+            (&it.outline.title, &it.outline.captions[0]) == (&outline.title, &outline.captions[0])
+        }) && player.session.position() > before.outline.start()
+        {
+            step = before.step.min(outline.step_count() - 1);
+            run.session.seek_position(outline.end_of(step));
+        }
+        self.pending = Some(OpenScenario {
+            outline,
+            playback: ScriptPlayback::new(run.session.current_branch()),
+            action_count: count_actions(&run.session),
+            step,
+            is_own: false,
+        });
+        player.emit(Effect::ShowScenario(Box::new(run)));
+    }
+
+    fn fail(&mut self, problems: Vec<ScriptProblem>, player: &mut Player) {
+        (self.problems, self.loader) = (problems, None);
+        player.playback.is_playing = false;
+    }
+}
+
+impl OpenScenario {
+    fn refresh(&mut self, player: &Player) {
+        self.playback.refresh(&self.outline.timeline, player);
+        self.is_own =
+            self.playback.progress.is_own || count_actions(&player.session) != self.action_count;
+        if !self.is_own {
+            self.step = self.outline.step_at(player.session.position(), self.step);
+        }
+    }
+
+    fn control_playback(&mut self, message: Message, player: &mut Player) {
+        self.refresh(player);
+        if self.is_own {
+            self.return_to_script(player);
+        }
+        if matches!(message, Message::Replay | Message::Reset) {
+            self.playback.seek(self.outline.start(), player);
+            self.step = 0;
+        }
+        if matches!(message, Message::Next | Message::Replay) {
+            self.play_step(player);
+        }
+    }
+
+    fn return_to_script(&mut self, player: &mut Player) {
+        let end = self.outline.timeline.end;
+        let left_at = position_on_branch(&player.session, self.playback.branch).min(end);
+        self.playback.return_to_script(player);
+        if count_actions(&player.session) != self.action_count {
+            self.playback.seek(end, player);
+            player.session.fork();
+            self.playback = ScriptPlayback::new(player.session.current_branch());
+        }
+        self.playback.seek(left_at, player);
+    }
+
+    fn play_step(&mut self, player: &mut Player) {
+        if player.session.position() < self.outline.start() {
+            self.playback.seek(self.outline.start(), player);
+        }
+        let position = player.session.position();
+        if position >= self.outline.end_of(self.step) && !self.is_at_last_caption() {
+            self.step += 1;
+        }
+        // A step of only `expect` statements takes no time, and just shows its caption.
+        if position < self.outline.end_of(self.step) {
+            self.playback.play_step(&self.outline.timeline, player);
+        }
+    }
+
+    fn is_at_last_caption(&self) -> bool {
+        self.step + 1 == self.outline.captions.len()
+    }
+}
+
+/// Returns the number of actions on the current branch.
+fn count_actions(session: &Session) -> usize {
+    let mut branches = session.branches();
+    let current = branches.find(|it| it.id == session.current_branch());
+    current.map_or(0, |it| it.actions)
+}

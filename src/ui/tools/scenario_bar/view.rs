@@ -1,0 +1,82 @@
+//! Renders the caption bar, and the problems that take a scenario's place.
+
+use super::{Message, OpenScenario, State};
+use crate::ui::components::on_click;
+use crate::ui::player::Player;
+use crate::view::scenarios::ScriptProblem;
+use crate::words::tr;
+use yew::prelude::*;
+
+pub fn view_bar(state: &State, player: &Player) -> Html {
+    let Some(open) = &state.open else {
+        return Html::default();
+    };
+    let (outline, steps) = (&open.outline, open.outline.step_count());
+    let caption = match &outline.captions[open.step][..] {
+        _ if open.is_own => tr!("block.own"),
+        "" if outline.title.is_empty() => tr!("block.no-caption"),
+        caption => caption,
+    };
+    let is_counted = !open.is_own && steps > 1 && open.step < steps;
+    html! {
+        <section class="pg-scenario" aria-label={tr!("block.scenario")} data-own={open.is_own.then_some("")}>
+            if !outline.title.is_empty() { <h2>{&outline.title}</h2> }
+            if is_counted { <span class="pg-scenario-step">{tr!("scenario.step", n = open.step + 1, all = steps)}</span> }
+            <div class="pg-captions">
+                <p role="status">{caption}</p>
+                // The bar is as high as its longest caption, so that the cluster never moves.
+                {for outline.captions.iter().map(|it| html! { <span aria-hidden="true" data-caption={it.clone()} /> })}
+            </div>
+            {open.view_button(player)}
+        </section>
+    }
+}
+
+impl OpenScenario {
+    /// Renders the bar's only button. It stays the same element, and so keeps the focus.
+    fn view_button(&self, player: &Player) -> Html {
+        let (outline, position) = (&self.outline, player.session.position());
+        let is_at_start = self.step == 0 && position <= outline.start();
+        let is_playing_step = player.playback.is_playing && player.auto_pause_at().is_some();
+        let last = outline.captions.len() - 1;
+        let (label, message, is_primary) = if self.is_own {
+            (tr!("block.return"), Message::Return, true)
+        } else if is_playing_step {
+            (tr!("block.skip"), Message::Next, false)
+        } else if last == 0 && outline.start() == outline.timeline.end {
+            return Html::default();
+        } else if is_at_start {
+            (tr!("play.play"), Message::Next, true)
+        } else if self.step == last {
+            (tr!("block.replay"), Message::Replay, false)
+        } else {
+            (tr!("block.next"), Message::Next, true)
+        };
+        html! {
+            <button type="button" id="scenario-next" class={classes!("btn", is_primary.then_some("primary"))} onclick={on_click(message)}>{label}</button>
+        }
+    }
+}
+
+pub fn view_problems(problems: &[ScriptProblem]) -> Html {
+    let items = problems.iter().map(|problem| {
+        html! {
+            <li>
+                <p>{view_code_spans(&problem.headline())}</p>
+                if let Some((_, text)) = &problem.line { <pre>{text}</pre> }
+                <p class="dim">{view_code_spans(&problem.fix)}</p>
+            </li>
+        }
+    });
+    html! { <ul class="script-problems">{for items}</ul> }
+}
+
+/// Renders the parts of a message that are in backticks as code.
+fn view_code_spans(text: &str) -> Html {
+    let parts = text.split('`').enumerate();
+    let parts = parts.map(|(index, part)| match index % 2 {
+        0 => html! { {part} },
+        _ => html! { <code>{part}</code> },
+    });
+    parts.collect()
+}
