@@ -12,6 +12,8 @@ test.describe('reveal.js', () => {
   for (const [screen, options] of Object.entries(SCREENS)) {
     for (const [deck, theme] of [['white', 'light'], ['black', 'dark']]) {
       pageTest(`the block plays on a slide of the ${deck} theme, on a ${screen}`, options, async (page) => {
+        // On a phone, reveal.js 6.0.2 throws this on about half of the loads of this deck, also without Quorum's script.
+        if (screen === 'phone') page.expectedProblems = /Cannot set properties of undefined \(setting 'innerHTML'\)/;
         await page.goto(`${site.url}${deck}.html`);
         await expect(page.locator('.reveal.ready')).toBeVisible();
         await page.keyboard.press('PageDown');
