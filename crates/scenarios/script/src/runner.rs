@@ -547,7 +547,17 @@ fn cannot_execute_error(reason: String) -> StatementError {
 }
 
 fn rejected_action_error(session: &Session, error: &ActionError) -> StatementError {
-    cannot_execute_error(describe_action_error(session.world(), error))
+    let mut reason = describe_action_error(session.world(), error);
+    match error {
+        ActionError::AlreadyCrashed(_) => {
+            reason += ", or select only running members, as in `crash running`"
+        }
+        ActionError::AlreadyRunning(_) => {
+            reason += ", or select only crashed members, as in `restart crashed`"
+        }
+        _ => {}
+    }
+    cannot_execute_error(reason)
 }
 
 fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState {

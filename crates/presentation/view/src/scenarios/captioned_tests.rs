@@ -112,12 +112,13 @@ fn usage_has_the_clients_and_the_only_key() {
 fn playground_is_used_only_if_it_can_draw_every_step() {
     let fits = |setup: &str, step: &str| {
         load(&format!(
-            "start 3 members\nput a 1\n{setup}\n# Step\n{step}"
+            "start 3 members named p q r\nput a 1\n{setup}\n# Step\n{step}"
         ))
         .fits_playground
     };
     for step in [
         "isolate leader",
+        "crash followers\nrestart crashed:1\nwait 1s",
         "after 1s crash leader",
         "crash leader for 1s",
         "stop leader\nwait 1s",
@@ -179,11 +180,43 @@ fn problems_have_a_line_a_cause_and_a_fix() {
             "{problem:?}"
         );
     }
-    assert!(problem("").text().contains("start"));
+    assert_eq!(problem("").cause, "this script is empty");
     let long = "start 3 members\n".to_owned() + &"heal\n".repeat(1_000);
     assert!(problem(&long).fix.contains("1000 lines"));
     let large = "start 3 members\n".to_owned() + &"put a bytes 1000000\n".repeat(21);
     assert!(problem(&large).fix.contains("20 MB"));
+}
+
+#[test]
+fn options_of_a_request_may_come_in_any_order() {
+    let actions = |options: &str| {
+        load(&format!("start 3 members\nget a {options}"))
+            .session
+            .recording()
+            .actions
+    };
+    let usual = actions("via infra2 serializable as B");
+    assert_eq!(actions("as B serializable via infra2"), usual);
+    assert_eq!(actions("serializable via infra2 as B"), usual);
+    assert_eq!(
+        problem("start 3 members\nget a via infra1 via infra2")
+            .line
+            .unwrap()
+            .0,
+        2
+    );
+}
+
+#[test]
+fn usual_mistakes_of_authors_name_the_statement_to_write() {
+    for (statements, fix) in [
+        ("crash infra3\ncrash all", "`crash running`"),
+        ("crash infra3\nrestart all", "`restart crashed`"),
+        ("get a --consistency=s", "via follower:1 serializable"),
+    ] {
+        let problem = problem(&format!("start 3 members\n{statements}"));
+        assert!(problem.fix.contains(fix), "{problem:?}");
+    }
 }
 
 #[test]

@@ -35,13 +35,16 @@ impl ScriptProblem {
     pub(super) fn from_errors(script: &str, errors: &ScriptErrors) -> Vec<ScriptProblem> {
         let listed = errors.errors.iter().take(MAX_LISTED);
         let problems = listed.map(|error| {
-            let (line, fix) = if error.source.is_empty() {
-                (0, tr!("block.fix-start"))
+            let line = if error.source.is_empty() {
+                0
             } else {
-                (error.place.line, tr!("block.fix-syntax"))
+                error.place.line
             };
-            let fix = error.help.as_deref().unwrap_or(fix);
-            ScriptProblem::new(script, line, &error.message, fix)
+            let (cause, fix) = match &error.help {
+                Some(help) => (&error.message[..], &help[..]),
+                None => split_advice(&error.message, tr!("block.fix-syntax")),
+            };
+            ScriptProblem::new(script, line, cause, fix)
         });
         problems.collect()
     }
@@ -59,11 +62,10 @@ impl ScriptProblem {
                 tr!("block.violation", found = found),
                 tr!("block.fix-violation"),
             ),
-            // The runner puts its own advice after a semicolon.
-            FailureKind::Impossible => match found.split_once("; ") {
-                Some((cause, fix)) => (cause.to_owned(), fix),
-                None => (found.clone(), tr!("block.fix-impossible")),
-            },
+            FailureKind::Impossible => {
+                let (cause, fix) = split_advice(found, tr!("block.fix-impossible"));
+                (cause.to_owned(), fix)
+            }
         };
         ScriptProblem::new(script, failure.line, &cause, fix)
     }
@@ -80,4 +82,9 @@ impl ScriptProblem {
     pub fn text(&self) -> String {
         format!("{} ({})", self.headline(), self.fix)
     }
+}
+
+/// Splits a message into the cause and the advice after its semicolon, or `otherwise` if it has none.
+fn split_advice<'a>(message: &'a str, otherwise: &'a str) -> (&'a str, &'a str) {
+    message.split_once("; ").unwrap_or((message, otherwise))
 }

@@ -362,7 +362,7 @@ fn unknown_statement_error(cursor: &Cursor<'_>) -> ScriptError {
     }
 }
 
-/// Parses the rest of a key-value statement, whose first keyword is `verb`:
+/// Parses the rest of a key-value statement, whose first keyword is `verb`. The optional parts may come in any order.
 ///
 /// - `put KEY VALUE [via TARGET] [as CLIENT]`
 /// - `get KEY [via TARGET] [serializable | local] [as CLIENT]`
@@ -390,12 +390,23 @@ fn parse_request(
     };
     validate_request(cursor, start, &request)?;
     let last_argument = cursor.token_index() - 1;
-    let via = cursor.parse_after_keyword("via", |cursor| members::parse_target(cursor, context))?;
-    if let Request::Range(range) = &mut request {
-        // `serializable` isn't a reserved word, because existing scripts may use it as a `let` name.
-        range.serializable = cursor.eat_keyword("serializable") || cursor.eat_keyword("local");
+    let (mut via, mut client) = (None, None);
+    loop {
+        if via.is_none() && cursor.eat_keyword("via") {
+            via = Some(members::parse_target(cursor, context)?);
+        } else if let Request::Range(range) = &mut request
+            && !range.serializable
+            // `serializable` isn't a reserved word, because existing scripts may use it as a `let` name.
+            && (cursor.eat_keyword("serializable") || cursor.eat_keyword("local"))
+        {
+            range.serializable = true;
+        } else if client.is_none() && cursor.eat_keyword("as") {
+            client = Some(parse_client(cursor)?);
+        } else {
+            break;
+        }
     }
-    let client = parse_as_client(cursor)?;
+    let client = client.unwrap_or(ClientId(0));
     match via {
         Some(via) => Ok(StatementKind::Request {
             request,
@@ -416,6 +427,9 @@ fn extra_argument_error(cursor: &mut Cursor<'_>, verb: &str, last_argument: usiz
     let help = match (cursor.text_since(last_argument).as_str(), verb) {
         ("via" | "as", "put") => "`put` needs a key and a value, as in: put name joe via leader",
         ("via" | "as", _) => "add a key, as in: get name via leader",
+        (_, "get") if cursor.peek_word().is_some_and(|it| it.starts_with("--")) => {
+            "scripts have no flags; for a serializable read, write: get name via follower:1 serializable"
+        }
         _ if error.help.is_some() => return error,
         (_, "put") => "quote a value that contains spaces, as in: put name \"ann lee\"",
         _ => "give only one key, and quote it if it contains spaces",
