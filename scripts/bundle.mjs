@@ -63,11 +63,18 @@ async function packed(content, cached, quality) {
   return result;
 }
 
+/**
+ * Compresses with gzip. Node's fork of zlib is faster, but the original, which pako ports, makes Wasm about 0.7% smaller.
+ * @param {Buffer} content
+ * @param {number} quality Brotli's quality. Only the best is worth the time.
+ */
+const gzipAt = (content, quality) => (quality === constants.BROTLI_MAX_QUALITY ? tools('pako').gzip : promisify(gzip))(content, { level: 9 });
+
 /** Writes compressed versions beside a file, which a server can send instead of it. */
 export async function pack(file, quality = constants.BROTLI_MAX_QUALITY) {
   const content = readFileSync(file);
   const cached = `target/brotli/${quality}/${hash(file)}`;
-  const [brotli, gzipped] = await Promise.all([packed(content, cached, quality), promisify(gzip)(content, { level: 9 })]);
+  const [brotli, gzipped] = await Promise.all([packed(content, cached, quality), gzipAt(content, quality)]);
   await Promise.all([writeFile(`${file}.br`, brotli), writeFile(`${file}.gz`, gzipped)]);
 }
 
