@@ -75,7 +75,8 @@ const open = async () => {
     // The words are asked for first: on one connection, whatever follows the program waits for much of it.
     const preview = playground ? Promise.resolve() : showPreview(dress());
     // They also appear first. But the line to a far server would be idle for half a second until then.
-    const shown = Promise.race([preview.then(painted), new Promise((done) => setTimeout(done, previewTimeout))]);
+    // A code block's iframe is hidden until it has started, so it may never paint.
+    const shown = Promise.race([preview.then(hasScenario(location) ? undefined : painted), new Promise((done) => setTimeout(done, previewTimeout))]);
     if (!isFar()) await shown;
     load('preload', [script, 'script'], ...files([]));
     await shown;

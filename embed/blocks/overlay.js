@@ -11,8 +11,8 @@ const COVERED = 'data-quorum-covered';
 const UNSTYLED = ['padding: 0', 'border: 0', 'background: none', 'box-shadow: none', 'max-height: none', 'overflow: visible']
   .map((declaration) => `${declaration} !important;`).join(' ');
 
-// An embed that is loading takes no space, but has its final width. One faint row of pixels remains, because the app waits up to a
-// second for its first paint.
+// An embed that is loading takes no space, but has its final width. One faint row of pixels remains, because browsers
+// throttle an iframe that isn't rendered.
 const SHADOW_CSS = 'div { height: 1px; margin-bottom: -1px; overflow: hidden; opacity: 0.01 }';
 const COVERING_CSS = `@media screen {
   :host { ${UNSTYLED} }

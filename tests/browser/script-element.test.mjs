@@ -71,7 +71,7 @@ pageTest('a script is higher on a phone than in a text column, and an error is l
 
 pageTest('Full screen fills the screen with the embed', NOTES, async (page) => {
   await openElement(page, `script="${SCRIPT}"`, { hasApp: true });
-  await appIn(page).locator('#app').getByText('Full screen').click();
+  await appIn(page).getByRole('button', { name: 'Full screen' }).click();
   await expect.poll(() => page.evaluate(() => document.fullscreenElement?.localName)).toBe('quorum-cluster');
   await expect.poll(() => page.locator('iframe').boundingBox()).toEqual({ x: 0, y: 0, ...page.viewportSize() });
 });

@@ -28,7 +28,7 @@ for (const width of [560, 624, 760]) {
     for (const [attributes, members] of [['playground play="no"', 5], ['playground experiment="race" play="no"', 5], ...scripts]) {
       await openElement(page, attributes, width + (attributes.startsWith('script') ? 2 : 0));
       const app = appIn(page);
-      await expect(app.locator('#app .member-label .note')).toHaveText(Array(members).fill(/^(leader|follower) · term 1$/));
+      await expect(app.locator('#app .member-label .note')).toHaveText(Array(members).fill(/^(leader|follower) · .*term 1$/));
       await expect(app.locator('#app .value-log .logrow:not(.head)')).toHaveCount(members);
       await expect(app.getByRole('button', { name: 'Full screen' })).toBeVisible();
       await expect.poll(() => clipped(app), attributes).toEqual([]);

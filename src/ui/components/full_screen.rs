@@ -19,7 +19,7 @@ pub fn full_screen_button() -> Html {
     } else {
         (tr!("embed.fill"), request_fullscreen)
     };
-    html! { <button type="button" class="btn ghost full-screen" onclick={move |_| toggle()}>{view_label(label)}</button> }
+    html! { <button type="button" class="btn ghost full-screen" title={label} onclick={move |_| toggle()}>{view_label(label)}</button> }
 }
 
 /// Renders the label and an icon. The style sheet shows one of them.
@@ -27,7 +27,6 @@ fn view_label(label: &'static str) -> Html {
     html! {
         <>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
-                <title>{label}</title>
                 <path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" />
             </svg>
             <span>{label}</span>

@@ -11,7 +11,7 @@ use crate::ui::components::{
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
-use crate::view::replication::{truncate, truncate_key, truncate_value};
+use crate::view::replication::{display_width, truncate, truncate_key, truncate_value};
 use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, StageLayout, format_coord, svg_translate,
@@ -23,8 +23,6 @@ use yew::prelude::*;
 
 /// The radius below which a power button would hide its member, in pixels. The card still has *Crash*.
 const MIN_POWER_RADIUS_PX: f64 = 13.0;
-/// The radius below which `key =` would reach under the power button, in pixels.
-const MIN_EQUALS_RADIUS_PX: f64 = 27.0;
 /// The maximum width of a member's name in its label, in columns.
 const MAX_NAME_WIDTH: usize = 16;
 
@@ -113,6 +111,11 @@ impl Memo for MemberProps {
     }
 }
 
+/// Returns whether `key =` stays clear of the power button. In a larger circle, the key is shortened instead.
+fn fits_equals_sign(key: &str, radius: f64) -> bool {
+    radius > 30.0 || (display_width(key) + 2) as f64 * 4.2 <= radius
+}
+
 fn color_style(member: &MemberView) -> &'static str {
     match member.role {
         RoleView::Crashed => "--term:var(--t0)",
@@ -174,7 +177,7 @@ impl MemberProps {
         let min_font = if radius < 24.0 { 9.0 } else { 10.0 };
         let font = (radius * 0.28).clamp(min_font, 12.0);
         let heading = match value {
-            Some(value) if layout.fits_key_name() && radius >= MIN_EQUALS_RADIUS_PX => {
+            Some(value) if layout.fits_key_name() && fits_equals_sign(&value.key, radius) => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
                 let key = truncate_key(&value.key, columns);
                 Some(("applied-key", format!("{key} =")))
