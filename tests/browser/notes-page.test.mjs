@@ -7,7 +7,8 @@ import { root, tools } from '../../scripts/tools.mjs';
 import { pasted } from './consumer.mjs';
 import { accessibleInBothThemes, pageTest, test } from './support.mjs';
 
-const { expect } = tools('@playwright/test');
+// Each iframe starts an app of its own.
+const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 
 const MINE = '# Mine\nstart 2 members named Ann Bob\nput x 1';
 

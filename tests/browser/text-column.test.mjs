@@ -5,7 +5,8 @@ import { advanceUntil, installClock } from './clock.mjs';
 import { ELEMENT_TAG, NOTES, SCRIPT, appIn, openNotes } from './notes-site.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
-const { expect } = tools('@playwright/test');
+// Each iframe starts an app of its own.
+const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 
 const openElement = (page, attributes, width = 624) => (
   openNotes(page, `<div style="width: ${width}px"><quorum-cluster ${attributes}></quorum-cluster></div>`, { head: ELEMENT_TAG, hasApp: true })
