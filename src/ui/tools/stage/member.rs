@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 /// The radius below which a power button would hide its member, in pixels. The card still has *Crash*.
 const MIN_POWER_RADIUS_PX: f64 = 13.0;
-/// The maximum width of a member's name in its label, in columns.
+/// The maximum width of a member's name on the playground's stage, where labels must not overlap, in columns.
 const MAX_NAME_WIDTH: usize = 16;
 
 #[derive(PartialEq)]
@@ -220,8 +220,10 @@ impl MemberProps {
             tr!("know.you").to_owned()
         } else if pos.label == LabelPlace::Hidden {
             return Html::default();
-        } else {
+        } else if self.positions.has_corner_clients {
             truncate_value(&member.name, MAX_NAME_WIDTH)
+        } else {
+            member.name.clone()
         };
         let is_stale_leader = self
             .key_value
