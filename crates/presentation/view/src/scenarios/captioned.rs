@@ -1,21 +1,12 @@
 //! Prepares a scenario for the playground, from an author's script or from a built-in recording.
 
-use super::recorder::{Epilogue, Recorder};
 use super::{Outline, PaperOpening, ScriptProblem, load_recording, translate_comment};
 use crate::playground::{CLIENT_IDS, supports_session};
 use quorum_cluster::{Action, ClientId};
 use quorum_kv::Request;
-use quorum_script::{SCENARIOS, Scenario, Script, closest_match};
+use quorum_script::{SCENARIOS, Scenario, closest_match};
 use quorum_timeline::{Position, Session};
 use quorum_words::tr;
-
-/// The number of statements and simulation events after which a script is stopped. Five idle members take about ten minutes.
-const MAX_STEPS: u32 = 200_000;
-/// The limits of a script's text, which is parsed and checked in one go.
-const MAX_LINES: usize = 1_000;
-const MAX_BYTES: usize = 100_000;
-/// The limit of all values that `put KEY bytes N` generates.
-const MAX_FILLER_BYTES: usize = 20_000_000;
 
 /// A recorded scenario, with the playhead at the moment at which it opens.
 #[non_exhaustive]
@@ -66,7 +57,7 @@ impl CaptionedRun {
         Ok(CaptionedRun::new(session, outline))
     }
 
-    fn new(mut session: Session, outline: Outline) -> CaptionedRun {
+    pub(super) fn new(mut session: Session, outline: Outline) -> CaptionedRun {
         let start = outline.start();
         session.seek_position(start);
         let operations = session.branch_operations();
@@ -135,99 +126,5 @@ fn is_drawn(action: &Action) -> bool {
                 | Action::Heal
                 | Action::TimeOutNow { .. }
         ),
-    }
-}
-
-/// Parses a code block. It always runs in the edition that it names, or else in the current one.
-///
-/// # Errors
-/// Returns the first few problems.
-pub fn parse_block(text: &str) -> Result<Script, Vec<ScriptProblem>> {
-    if text.len() > MAX_BYTES || text.lines().count() > MAX_LINES {
-        let fix = tr!("block.fix-size", lines = MAX_LINES, kb = MAX_BYTES / 1_000);
-        return Err(vec![ScriptProblem::new(
-            "",
-            0,
-            tr!("block.too-large"),
-            &fix,
-        )]);
-    }
-    let words = || text.split_whitespace();
-    let fillers = words().zip(words().skip(1)).filter(|it| it.0 == "bytes");
-    let lengths = fillers.filter_map(|it| it.1.parse().ok());
-    if lengths.fold(0, usize::saturating_add) > MAX_FILLER_BYTES {
-        let fix = tr!("block.fix-filler", mb = MAX_FILLER_BYTES / 1_000_000);
-        return Err(vec![ScriptProblem::new(
-            "",
-            0,
-            tr!("block.too-large"),
-            &fix,
-        )]);
-    }
-    Script::parse_block(text).map_err(|errors| ScriptProblem::from_errors(text, &errors))
-}
-
-/// An author's script that is being run, a few steps at a time.
-#[non_exhaustive]
-pub struct ScriptLoader {
-    text: String,
-    recorder: Recorder,
-    /// `None` until the last statement has run.
-    epilogue: Option<Epilogue>,
-    steps: u32,
-}
-
-impl ScriptLoader {
-    /// Parses `text`.
-    ///
-    /// # Errors
-    /// Returns the first few problems.
-    pub fn new(text: &str) -> Result<ScriptLoader, Vec<ScriptProblem>> {
-        let recorder = Recorder::new(parse_block(text)?)
-            .map_err(|error| vec![ScriptProblem::new("", 0, &error, tr!("block.fix-start"))])?;
-        Ok(ScriptLoader {
-            text: text.to_owned(),
-            recorder,
-            epilogue: None,
-            steps: 0,
-        })
-    }
-
-    /// Runs the script until it has ended, or until `should_yield` returns `true`. Returns the run if it has ended.
-    ///
-    /// # Errors
-    /// Returns the problem if a statement fails, or if the script runs for too long.
-    pub fn advance(
-        &mut self,
-        should_yield: &mut dyn FnMut() -> bool,
-    ) -> Result<Option<CaptionedRun>, ScriptProblem> {
-        while !self.step()? {
-            if should_yield() {
-                return Ok(None);
-            }
-        }
-        let outline = Outline::new(&self.text, &self.recorder.timeline(), &|_, text| text);
-        Ok(Some(CaptionedRun::new(
-            self.recorder.session.clone(),
-            outline,
-        )))
-    }
-
-    fn step(&mut self) -> Result<bool, ScriptProblem> {
-        self.steps += 1;
-        if self.steps > MAX_STEPS {
-            let (cause, fix) = (tr!("block.too-long"), tr!("block.fix-long"));
-            let line = self.recorder.line();
-            return Err(ScriptProblem::new(&self.text, line, cause, fix));
-        }
-        if let Some(epilogue) = &mut self.epilogue {
-            return Ok(epilogue.step(&mut self.recorder.session));
-        }
-        match self.recorder.step() {
-            Ok(true) => self.epilogue = Some(Epilogue::after(&mut self.recorder)),
-            Ok(false) => {}
-            Err(failure) => return Err(ScriptProblem::from_failure(&self.text, &failure)),
-        }
-        Ok(false)
     }
 }

@@ -74,8 +74,9 @@ fn pasted_text_gives_the_same_scenario() {
 
 #[test]
 fn recording_in_slices_gives_the_trace_of_the_cli() {
-    for example in &EXAMPLES {
-        let text = example.script();
+    // The first example has a step that ends with `via`.
+    let examples = EXAMPLES[1..].iter().map(Example::script);
+    for text in examples.chain(SCENARIOS.iter().map(|it| it.script.to_owned())) {
         let script = Script::parse(&text).unwrap();
         let mut expected = script.session(None).unwrap();
         assert_eq!(Runner::new(script).run(&mut expected), Verdict::Passed);
@@ -85,8 +86,57 @@ fn recording_in_slices_gives_the_trace_of_the_cli() {
         let mut run = slices.flatten().next().unwrap();
         run.session.seek_position(expected.position());
         assert_eq!(run.session.trace_hash(), expected.trace_hash(), "{text}");
-        assert!(run.fits_playground, "{text}");
     }
+}
+
+#[test]
+fn every_step_lasts_until_its_requests_have_finished() {
+    let mut run = load(
+        "start 3 members\nwait until leader\nisolate follower:2\nput a 1 via leader\n# Write\nput a 2 via follower:1\nput b 3 via leader as B\n\n# Crash\nexpect value a = 2 at majority\ncrash leader",
+    );
+    assert!(matches!(&responses(&run.session)[..], [Response::Ok(_)]));
+    let (start, end) = (run.outline.start(), run.outline.end_of(0));
+    run.session.seek_position(end);
+    assert_eq!(
+        responses(&run.session)
+            .iter()
+            .filter(|it| is_ok(it))
+            .count(),
+        3
+    );
+    assert!(
+        end.time.0 - start.time.0 < 200_000,
+        "the isolated member isn't waited for"
+    );
+}
+
+#[test]
+fn request_stays_pending_across_a_caption_that_is_next_to_a_wait() {
+    for statements in [
+        "wait 5ms\n# Two\ncrash leader",
+        "step 1\ncrash follower:1\n# Two\ncrash leader",
+        "# Two\nwait until answer",
+        "# Two\nlet old be leader\nexpect leader\nwait 1s",
+    ] {
+        let mut run = load(&format!(
+            "start 3 members\nput a 1\n# One\nput a 2 via leader\n{statements}"
+        ));
+        run.session.seek_position(run.outline.end_of(0));
+        assert_eq!(
+            responses(&run.session)[1],
+            Response::Waiting,
+            "{statements}"
+        );
+    }
+}
+
+#[test]
+fn requests_of_one_step_are_concurrent() {
+    let run = load(
+        "start 3 members\nput a 1\n# One\nput a 2 via leader # note\n\nput a 3 via leader as B\n# Two\nget a",
+    );
+    let actions = run.session.recording().actions;
+    assert_eq!(actions[1].time, actions[2].time);
 }
 
 #[test]
@@ -293,7 +343,12 @@ fn captions_of_the_examples_are_true() {
             ),
         };
         load(&format!("{text}{check}"));
-        let mut session = load(&text).session;
+        let CaptionedRun {
+            mut session,
+            fits_playground,
+            ..
+        } = load(&text);
+        assert!(fits_playground, "{text}");
         session.go_live();
         let responses = responses(&session);
         assert!(

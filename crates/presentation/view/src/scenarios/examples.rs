@@ -23,7 +23,7 @@ pub const EXAMPLES: [Example; 5] = [
         steps: &[
             (
                 key!("notes.follower.write"),
-                "put color blue via follower:1\nwait until value color = blue at all",
+                "put color blue via follower:1",
             ),
             (key!("notes.follower.read"), "get color via follower:2"),
             (key!("notes.follower.end"), ""),

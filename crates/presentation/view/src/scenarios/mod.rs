@@ -10,16 +10,20 @@ mod captioned;
 #[cfg(test)]
 mod captioned_tests;
 mod examples;
+mod loader;
 mod outline;
 mod paper;
 mod problem;
 mod recorder;
+mod step_end;
 
 pub use crate::deprecated::scenarios::*;
 #[doc(hidden)]
-pub use captioned::{CaptionedRun, ScriptLoader, ScriptUsage, opening_position, parse_block};
+pub use captioned::{CaptionedRun, ScriptUsage, opening_position};
 #[doc(hidden)]
 pub use examples::{EXAMPLES, Example, code_block};
+#[doc(hidden)]
+pub use loader::{ScriptLoader, parse_block};
 #[doc(hidden)]
 pub use outline::Outline;
 pub use paper::PaperOpening;

@@ -31,10 +31,9 @@ impl Outline {
         let mut remaining = statements.steps.iter().peekable();
         let join = |comments: &mut Vec<&str>| std::mem::take(comments).join(" ").trim().to_owned();
         for (text, line) in script.lines().zip(1..) {
-            let text = text.trim_matches(|c: char| c.is_whitespace() || is_odd_space(c));
-            if text.starts_with('#') {
-                comments.push(translate(line, text.trim_start_matches('#').trim_start()));
-            } else if !text.is_empty() && title.is_none() {
+            if let Some(comment) = comment_text(text) {
+                comments.push(translate(line, comment));
+            } else if !text.chars().all(is_space) && title.is_none() {
                 title = Some(join(&mut comments));
             } else if let Some(step) = remaining.next_if(|it| it.line == line)
                 && !comments.is_empty()
@@ -96,8 +95,23 @@ impl Outline {
             .into_iter()
             .chain(0..steps.len());
         let step = candidates.find(contains).unwrap_or(0);
-        let has_played = position == self.end_of(step) && position > steps[step].from;
-        let next_is_due = self.describes_states || step + 1 == self.step_count();
-        step + usize::from(has_played && next_is_due && step + 1 < steps.len())
+        let from = steps[step].from;
+        let next_is_due = if self.describes_states {
+            position > from
+        } else {
+            // A step of only faults takes no time, so the conclusion would hide its caption.
+            step + 1 == self.step_count() && position.time > from.time
+        };
+        step + usize::from(next_is_due && position == self.end_of(step) && step + 1 < steps.len())
     }
+}
+
+/// Returns the text of `line` without its `#`, if the whole line is a comment.
+pub(super) fn comment_text(line: &str) -> Option<&str> {
+    let comment = line.trim_matches(is_space).strip_prefix('#')?;
+    Some(comment.trim_start_matches('#').trim_start())
+}
+
+fn is_space(c: char) -> bool {
+    c.is_whitespace() || is_odd_space(c)
 }

@@ -159,6 +159,12 @@ fn every_caption_is_shown_even_if_its_step_takes_no_time() {
     }
     tab.press("step-back");
     assert_eq!(tab.text(CAPTION), "Three");
+
+    let mut tab = open("start 3 members\nput a 1\n# Crash\ncrash leader\n# End");
+    for expected in [["Crash", "Next"], ["End", "Replay"]] {
+        play_step(&mut tab);
+        assert_eq!(bar(&tab), expected);
+    }
 }
 
 #[test]
