@@ -70,6 +70,8 @@ fn pasted_text_gives_the_same_scenario() {
     let (plain, pasted) = (load(plain), load(pasted));
     assert_eq!(plain.outline, pasted.outline);
     assert_eq!(plain.session.recording(), pasted.session.recording());
+    // This one parses even with its typographic quotes.
+    load("start 3 members\nput a “z”\nexpect value a = z at all");
 }
 
 #[test]
@@ -108,6 +110,16 @@ fn every_step_lasts_until_its_requests_have_finished() {
         end.time.0 - start.time.0 < 200_000,
         "the isolated member isn't waited for"
     );
+}
+
+#[test]
+fn step_lasts_until_the_followers_have_applied_its_write() {
+    // The client is nearer to the leader than the followers are.
+    let mut run = load(
+        "start 3 members with latency 20ms client-latency 1ms\nput a 1\n# One\nput a 2 via leader\n# Two\nget a",
+    );
+    run.session.seek_position(run.outline.end_of(0));
+    assert!(is_ok(&responses(&run.session)[1]) && run.session.world().is_converged());
 }
 
 #[test]

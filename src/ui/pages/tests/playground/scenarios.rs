@@ -1,6 +1,7 @@
 //! Tests of scenarios in the playground: `#s=` and `scenario`.
 
 use super::*;
+use crate::ui::browser::HostCall;
 use crate::ui::pages::ReportedState;
 use crate::ui::tools::scenario_bar::Message as Bar;
 use crate::view::scenarios::EXAMPLES;
@@ -148,6 +149,19 @@ fn stepping_past_the_end_of_a_step_does_not_jump_back() {
 }
 
 #[test]
+fn slider_and_button_start_after_the_setup() {
+    let mut tab = fault_tolerance();
+    let start = tab.position();
+    assert_eq!(tab.dom().attribute("[type=range]", "value"), "0");
+    for _ in 0..3 {
+        tab.press("step-back");
+    }
+    assert!(tab.position() < start);
+    tab.send(Bar::Next);
+    assert!(tab.position() >= start && tab.player.playback.is_playing);
+}
+
+#[test]
 fn every_caption_is_shown_even_if_its_step_takes_no_time() {
     let mut tab = open(
         "# Title\nstart 3 members\n# One\nput a 1\n# Two\nexpect leader\n# Three\nput a 2\n# End",
@@ -206,6 +220,45 @@ fn long_script_opens_in_slices_and_never_shows_another_cluster() {
     assert!(slices > 1, "{slices}");
     assert_eq!(tab.player.session.end().time.0, 200_000_000);
     assert_eq!(tab.dom().count(".member"), 3);
+}
+
+#[test]
+fn host_call_waits_until_the_script_has_opened() {
+    let mut tab = Tab::open("?playground");
+    tab.start_loading(&Location::of_script("start 3 members named a b c\nwait 200s").to_url());
+    tab.page.enqueue_host_call(HostCall {
+        id: 0.0,
+        method: "act".to_owned(),
+        argument: "crash b".to_owned(),
+    });
+    while let Some((message, _)) = tab.next_tool_work_message() {
+        tab.page.send(message);
+    }
+    tab.page.process_host_calls();
+    let results = tab.page.take_effects(|effect| match effect {
+        Effect::RespondToHost(_, result) => Some(result.is_ok()),
+        _ => None,
+    });
+    assert_eq!(results, [true]);
+}
+
+#[test]
+fn another_url_ends_the_scenario() {
+    let mut tab = fault_tolerance();
+    tab.page
+        .open_location(Location::parse("?playground", false));
+    assert!(tab.effects.iter().any(|it| matches!(it, Effect::Reload(_))));
+
+    tab.start_loading(&Location::of_script("start 3 members\nwait 200s").to_url());
+    assert!(tab.tools.scenario_bar.is_opening());
+    tab.page.open_location(Location::parse("?workbench", false));
+    assert!(!tab.tools.scenario_bar.is_opening());
+}
+
+#[test]
+fn show_parameter_keeps_the_embeds_panels() {
+    let tab = Tab::open("?show=log#s=start%203%20members");
+    assert!(tab.is_on(RouteId::Embed) && tab.dom().has(BUTTON));
 }
 
 #[test]
