@@ -23,6 +23,7 @@ async function typeScript(page) {
 
 pageTest('the result follows the script, which is copied as a block or a link and survives a reload', { address: '', main: true }, async (page) => {
   await page.getByRole('link', { name: 'Put a cluster in your notes' }).click();
+  await page.getByRole('button', { name: 'Failover' }).click();
   const entries = await page.evaluate(() => history.length);
   await typeScript(page);
   expect(await page.evaluate(() => history.length)).toBe(entries);
@@ -46,6 +47,13 @@ pageTest('the result has its own height, and recovers from errors and other faul
   await typeScript(page);
   await expect(result.locator('.pg.docked')).toBeVisible();
   await expect(iframe).toHaveAttribute('height', /^4\d\d$/);
+});
+
+pageTest('in one column, the result begins on the first screen', { address: '?notes' }, async (page) => {
+  for (const [width, height] of [[390, 664], [454, 777], [820, 1_180]]) {
+    await page.setViewportSize({ width, height });
+    await expect(page.locator('.notes-result iframe')).toBeInViewport({ ratio: 0.15 });
+  }
 });
 
 pageTest('the page works in the single file', { address: '?poster' }, async (page) => {
