@@ -37,6 +37,22 @@ for (const width of [560, 624, 760]) {
   });
 }
 
+pageTest('the log has room beside the clients, and shows the end of each name', { ...NOTES, height: 1_000 }, async (page) => {
+  // Returns for each name whether its start and its end are cut off.
+  const cutOff = () => appIn(page).locator('#app .value-log .logrow:not(.head) .rowname b').evaluateAll((names) => names.map((name) => {
+    const range = new Range();
+    range.selectNodeContents(name);
+    const [text, box] = [range, name].map((one) => one.getBoundingClientRect());
+    return [text.left < box.left - 0.5, text.right > box.right + 0.5];
+  }));
+  await openElement(page, 'script="start 2 members named eu-west-1a prod-control-plane-node-2&#10;put x 1"');
+  await expect.poll(cutOff).toEqual([[false, false], [true, false]]);
+  await openElement(page, 'script="start 2 members named eu-west-1a eu-west-1b&#10;put x 1"');
+  await expect.poll(cutOff).toEqual([[false, false], [false, false]]);
+  await openElement(page, 'script="start 7 members&#10;put x 1"');
+  await expect.poll(async () => (await appIn(page).locator('#app .value-log').boundingBox()).width).toBeGreaterThan(280);
+});
+
 pageTest('the layout follows the width without restarting the run', { address: '?playground', paused: true, width: 900, height: 500 }, async (page) => {
   await page.locator('#app [data-press=write-a]').click();
   await page.setViewportSize({ width: 624, height: 500 });
