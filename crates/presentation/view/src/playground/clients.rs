@@ -177,9 +177,8 @@ impl ClientSettings {
                 SUGGESTED_VALUES[client_index(client)].map(|name| format!("{name}{suffix}"))
             });
             values.find(|value| {
-                sent()
-                    .filter_map(RequestView::as_write)
-                    .all(|it| it.value != *value)
+                let mut writes = requests.iter().filter_map(RequestView::as_write);
+                writes.all(|it| it.value != *value)
             })
         };
         // A key that holds a number gets the next one. Each client suggests its own.

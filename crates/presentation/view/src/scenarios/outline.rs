@@ -95,13 +95,9 @@ impl Outline {
             .into_iter()
             .chain(0..steps.len());
         let step = candidates.find(contains).unwrap_or(0);
-        let from = steps[step].from;
-        let next_is_due = if self.describes_states {
-            position > from
-        } else {
-            // A step of only faults takes no time, so the conclusion would hide its caption.
-            step + 1 == self.step_count() && position.time > from.time
-        };
+        // A caption stays until the reader moves on, so that it is there when its result is.
+        let next_is_due = self.describes_states && position > steps[step].from
+            || self.captions[step].is_empty() && position > self.start();
         step + usize::from(next_is_due && position == self.end_of(step) && step + 1 < steps.len())
     }
 }

@@ -95,6 +95,16 @@ fn scenario_shows_its_names_its_key_and_only_its_clients() {
 }
 
 #[test]
+fn client_does_not_suggest_a_value_that_the_other_has_written() {
+    let tab = open("start 3 members\nput owner bob\n# Read\nget owner as B");
+    let values = tab.dom().attributes("[name=value]", "value").join(" ");
+    assert!(
+        values.starts_with("ann ") && !values.contains("bob"),
+        "{values}"
+    );
+}
+
+#[test]
 fn reader_can_act_at_any_moment_and_return() {
     for steps in 0..=2 {
         let mut tab = fault_tolerance();
@@ -167,7 +177,12 @@ fn every_caption_is_shown_even_if_its_step_takes_no_time() {
         "# Title\nstart 3 members\n# One\nput a 1\n# Two\nexpect leader\n# Three\nput a 2\n# End",
     );
     assert_eq!(tab.text(".pg-scenario h2"), "Title");
-    for expected in [["One", "Next"], ["Two", "Next"], ["End", "Replay"]] {
+    for expected in [
+        ["One", "Next"],
+        ["Two", "Next"],
+        ["Three", "Next"],
+        ["End", "Replay"],
+    ] {
         play_step(&mut tab);
         assert_eq!(bar(&tab), expected);
     }
@@ -179,6 +194,10 @@ fn every_caption_is_shown_even_if_its_step_takes_no_time() {
         play_step(&mut tab);
         assert_eq!(bar(&tab), expected);
     }
+
+    let mut tab = open("start 3 members\nput a 1\n# End");
+    play_step(&mut tab);
+    assert_eq!(bar(&tab), ["End", "Replay"]);
 }
 
 #[test]
