@@ -53,6 +53,17 @@ pageTest('the log has room beside the clients, and shows the end of each name', 
   await expect.poll(async () => (await appIn(page).locator('#app .value-log').boundingBox()).width).toBeGreaterThan(280);
 });
 
+pageTest('a key of seven letters is whole, and a log without values says so', NOTES, async (page) => {
+  const setup = 'start 3 members&#10;put version 1&#10;crash infra2';
+  await openElement(page, `script="${setup}&#10;# Write&#10;${'put version 2&#10;'.repeat(5)}"`);
+  const app = appIn(page);
+  await expect(app.locator('#app .applied-key')).toHaveText(Array(3).fill('version'));
+  await expect(app.getByText('terms only')).toBeHidden();
+  await app.getByRole('button', { name: 'Play' }).first().click();
+  await app.getByRole('button', { name: 'Skip' }).click();
+  await expect(app.getByText('terms only')).toBeVisible();
+});
+
 pageTest('the layout follows the width without restarting the run', { address: '?playground', paused: true, width: 900, height: 500 }, async (page) => {
   await page.locator('#app [data-press=write-a]').click();
   await page.setViewportSize({ width: 624, height: 500 });

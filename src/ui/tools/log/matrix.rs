@@ -229,6 +229,7 @@ impl Component for LogMatrix {
                 style={format!("--column:{}px;--name-length:{name_length}", columns.column_width)} aria-label={tr!("log.title")}>
                 if props.shows_values {
                     {head}
+                    if !columns.has_values { <span class="legend short">{tr!("value.log-terms")}</span> }
                     <button type="button" class="pg-link" data-press="enlarge" onclick={on_click(Navigation::OpenView(ViewId::Logs))}>{tr!("log.enlarge")}</button>
                 } else {
                     <div class="sheet-head">{head}</div>

@@ -111,9 +111,14 @@ impl Memo for MemberProps {
     }
 }
 
+/// Returns the number of columns above a member's value that stay clear of the power button.
+fn key_columns(radius: f64) -> usize {
+    (radius.min(30.0) / 4.2).max(radius / 4.8) as usize
+}
+
 /// Returns whether `key =` stays clear of the power button. In a larger circle, the key is shortened instead.
 fn fits_equals_sign(key: &str, radius: f64) -> bool {
-    radius > 30.0 || (display_width(key) + 2) as f64 * 4.2 <= radius
+    radius > 30.0 || display_width(key) + 2 <= key_columns(radius)
 }
 
 fn color_style(member: &MemberView) -> &'static str {
@@ -185,7 +190,7 @@ impl MemberProps {
             Some(value) if pos.label != LabelPlace::Hidden && radius >= MIN_TWO_LINE_RADIUS_PX => {
                 Some((
                     "applied-key",
-                    truncate_key(&value.key, 5.max((radius / 4.8) as usize)),
+                    truncate_key(&value.key, key_columns(radius).max(5)),
                 ))
             }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
