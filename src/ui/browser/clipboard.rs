@@ -1,6 +1,6 @@
 //! Copies the text of DOM elements to the clipboard.
 
-use super::{document, query_selector, window};
+use super::{document, open_dialog, query_selector, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDocument, HtmlInputElement};
 
@@ -9,6 +9,8 @@ pub fn copy_field(selector: &str) -> bool {
     let Some(field) = query_selector(selector) else {
         return false;
     };
+    // Yew runs the effects of a field before those of the dialog around it, and a closed dialog has no selection.
+    open_dialog("dialog.share");
     // A `<textarea>` has the same method.
     field.unchecked_into::<HtmlInputElement>().select();
     copy_selected()

@@ -10,6 +10,7 @@ mod home;
 mod host;
 mod lesson_list;
 mod listener;
+mod raster;
 mod scroll;
 mod size;
 mod storage;
@@ -30,12 +31,13 @@ pub(crate) use home::{click_static_button, dispatch_ready_event, previewed_step}
 pub use host::{HostCall, HostPage};
 pub use lesson_list::{ListedLesson, listed_lessons};
 pub use listener::Listener;
+pub use raster::{download_image, rasterize, svg_data_url, with_fonts, yield_to_browser};
 pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
 };
 pub use size::{SizeObserver, initial_element_size, window_size};
 pub use storage::{load_local, save_local};
-pub use svg_export::{capture_svgs, download_image, svg_data_url};
+pub use svg_export::capture_svgs;
 pub use url::{
     base_url, current_url, is_localhost_or_file, is_sandboxed, is_single_file, open_app_in_new_tab,
     reload, set_url, static_pages_url,

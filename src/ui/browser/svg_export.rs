@@ -1,21 +1,15 @@
-//! Image export: serializes SVG elements of the DOM with their computed styles, and downloads them as SVG or PNG.
+//! Serializes SVG elements of the DOM with their computed styles, for image export.
 //!
 //! The output has only plain shapes and attributes, because slide software supports no style sheets, CSS variables or
 //! HTML inside an SVG.
 
-use super::files::download_blob;
-use super::{document, download_text, window};
+use super::{document, window};
 use crate::base::{SharedSort, escape_markup};
 use crate::view::image_export::{BoundingBox, SvgFragment};
 use crate::view::stage::geometry::format_coord;
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
-use web_sys::js_sys::{Promise, encode_uri_component, parse_float};
-use web_sys::{
-    CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement, HtmlImageElement,
-    Node,
-};
-use yew::platform::spawn_local;
+use wasm_bindgen::JsCast;
+use web_sys::js_sys::parse_float;
+use web_sys::{CssStyleDeclaration, Element, Node};
 
 /// The style properties to export for shapes, as `(name, default)`. A property is omitted if it equals its default.
 const PAINT_DEFAULTS: [(&str, &str); 6] = [
@@ -37,8 +31,7 @@ const FONT_DEFAULTS: [(&str, &str); 4] = [
 const GEOMETRY_ATTRIBUTES: &str =
     "d points x y x1 y1 x2 y2 cx cy r rx ry width height dx dy id patternUnits patternTransform";
 
-/// The minimum length of an exported PNG's longer side, so that it is sharp on a projector.
-const MIN_PNG_SIDE_PX: f64 = 1_920.0;
+const TRANSPARENT: &str = "rgba(0, 0, 0, 0)";
 
 /// Serializes each element that matches `selector`, without the descendants that match the selector `exclude`.
 pub fn capture_svgs(selector: &str, exclude: &str) -> Vec<SvgFragment> {
@@ -51,7 +44,11 @@ pub fn capture_svgs(selector: &str, exclude: &str) -> Vec<SvgFragment> {
 
 fn capture_svg(root: &Element, exclude: &str) -> Option<SvgFragment> {
     let rect = root.get_bounding_client_rect();
-    let page = ComputedStyle::new(&document().body()?.into())?;
+    // The colours of the image are those of the nearest element with a background.
+    let ancestors = std::iter::successors(Some(root.clone()), |it| it.parent_element());
+    let page = ancestors
+        .filter_map(|it| ComputedStyle::new(&it))
+        .find(|it| it.get("background-color") != TRANSPARENT)?;
     let size: (f64, f64) = (root.client_width().into(), root.client_height().into());
     let mut serializer = SvgSerializer {
         exclude_selector: exclude,
@@ -101,7 +98,7 @@ impl ComputedStyle {
     /// Returns the colour or pattern of the `fill` or `stroke` property, or `None` if it paints nothing.
     fn visible_paint(&self, name: &str) -> Option<String> {
         let paint = self.get(name).replace('"', "");
-        (paint != "none" && paint != "rgba(0, 0, 0, 0)").then_some(paint)
+        (paint != "none" && paint != TRANSPARENT).then_some(paint)
     }
 }
 
@@ -229,7 +226,11 @@ impl SvgSerializer<'_> {
         if tag != "text" {
             return Some(format!("<{tag}{attrs}{fill}{stroke}/>"));
         }
-        let attrs = attrs + &style.to_attributes(&FONT_DEFAULTS);
+        let mut attrs = attrs + &style.to_attributes(&FONT_DEFAULTS);
+        // A discarded value and a crashed member's name are struck through.
+        if style.get("text-decoration-line") == "line-through" {
+            attrs += &format_attribute("text-decoration", "line-through");
+        }
         let text = text_markup(element);
         // Draw the text's outline as a separate element below it, because few programs support `paint-order`.
         let outline = (!stroke.is_empty())
@@ -249,43 +250,4 @@ impl SvgSerializer<'_> {
             });
         }
     }
-}
-
-/// Returns a `data:` URL for an SVG document, for use in an `<img>`.
-pub fn svg_data_url(svg: &str) -> String {
-    format!("data:image/svg+xml,{}", encode_uri_component(svg))
-}
-
-/// Downloads an SVG document: as a PNG if `name` ends in `.png`, and otherwise unchanged.
-pub fn download_image(name: String, svg: String) {
-    if !name.ends_with(".png") {
-        return download_text(&name, &svg);
-    }
-    spawn_local(async move {
-        // Some browsers block canvas export to prevent fingerprinting. Fall back to SVG.
-        if download_png(&name, &svg).await.is_err() {
-            download_text(&name.replace(".png", ".svg"), &svg);
-        }
-    });
-}
-
-async fn download_png(name: &str, svg: &str) -> Result<(), JsValue> {
-    let image = HtmlImageElement::new()?;
-    image.set_src(&svg_data_url(svg));
-    JsFuture::from(image.decode()).await?;
-    let size: (f64, f64) = (image.natural_width().into(), image.natural_height().into());
-    let scale = (MIN_PNG_SIDE_PX / size.0.max(size.1)).max(2.0);
-    let (width, height) = ((size.0 * scale).round(), (size.1 * scale).round());
-    let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
-    canvas.set_width(width as u32);
-    canvas.set_height(height as u32);
-    let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
-    let context: CanvasRenderingContext2d = context.unchecked_into();
-    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-    let blob = Promise::new(&mut |done, failed| {
-        if canvas.to_blob(&done).is_err() {
-            let _ = failed.call0(&JsValue::NULL);
-        }
-    });
-    download_blob(name, &JsFuture::from(blob).await?.dyn_into()?)
 }

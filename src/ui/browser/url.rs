@@ -63,7 +63,7 @@ pub fn static_pages_url() -> Option<String> {
 /// Returns whether the page URL works only on this computer (`file:` or localhost).
 pub fn is_localhost_or_file() -> bool {
     let home = base_url();
-    let starts = ["//127.", "//localhost", "file:"];
+    let starts = ["//127.", "//localhost", "//[::1]", "//0.0.0.0", "file:"];
     starts.iter().any(|start| home.contains(start))
 }
 

@@ -63,7 +63,6 @@ fn non_empty_selectors(selectors: &'static str) -> FocusSelectors {
 impl Layout {
     /// Opens the UI panel `view`, and returns the selectors of the element to focus.
     pub fn open(&mut self, view: ViewId) -> FocusSelectors {
-        self.close_storyboard_for(view.info().area);
         match view.info().area {
             PageArea::Stage => {
                 self.stage_view = view;
@@ -147,16 +146,12 @@ impl Layout {
         (self.overlay, self.sheet_area) = (None, None);
     }
 
-    /// Makes space for `area` by closing the storyboard (still images of the run), if necessary. The storyboard
-    /// occupies the space of two areas: the log panel and the dock (write form and console).
-    fn close_storyboard_for(&mut self, area: PageArea) {
-        if self.stage_view == ViewId::Storyboard && matches!(area, PageArea::Log | PageArea::Dock) {
-            self.stage_view = ViewId::Stage;
-        }
+    /// Returns whether the *Share* dialog is open, on any of its tabs.
+    pub fn is_sharing(&self) -> bool {
+        self.overlay.is_some_and(ViewId::is_share_tab)
     }
 
     pub fn toggle_sheet(&mut self, area: PageArea) {
-        self.close_storyboard_for(area);
         self.log_open |= area == PageArea::Log;
         self.sheet_area = Some(area).filter(|area| self.sheet_area != Some(*area));
     }
@@ -165,19 +160,6 @@ impl Layout {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn opening_log_or_dock_closes_storyboard() {
-        let mut layout = Layout::default();
-        layout.open(ViewId::Storyboard);
-        layout.open(ViewId::Selected);
-        assert_eq!(layout.stage_view, ViewId::Storyboard);
-        layout.open(ViewId::Log);
-        assert_eq!(layout.stage_view, ViewId::Stage);
-        layout.open(ViewId::Storyboard);
-        layout.toggle_sheet(PageArea::Dock);
-        assert_eq!(layout.stage_view, ViewId::Stage);
-    }
 
     fn toggle(layout: &mut Layout, view: ViewId) -> FocusSelectors {
         if layout.is_open(view) {

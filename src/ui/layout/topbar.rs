@@ -134,7 +134,7 @@ pub fn next_language() -> Language {
     Language::ALL[(language() as usize + 1) % Language::ALL.len()]
 }
 
-/// Renders the button that toggles the share panel. `is_open` is `None` in static HTML, which doesn't follow the panel.
+/// Renders the button that opens the *Share* dialog. `is_open` is `None` in static HTML, which doesn't follow the dialog.
 pub fn view_share_button(is_open: Option<bool>, label: Html) -> Html {
     html! {
         <button type="button" class="btn share-button" id="share" data-press="share" aria-expanded={is_open.map(|it| it.to_string())}

@@ -118,6 +118,7 @@ impl Page {
             (console, Chunk::Console),
             (workbench, Chunk::Workbench),
             (self.shows_logs_view(), Chunk::Controls),
+            (self.layout.is_sharing(), Chunk::Export),
         ];
         all.into_iter()
             .filter_map(|(shows, chunk)| shows.then_some(chunk))

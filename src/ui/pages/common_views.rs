@@ -1,19 +1,13 @@
 //! The root view, and the view functions that several routes share.
 
 use super::shortcuts::help_entries;
-use super::{Page, TargetRoute, chunks};
+use super::{Page, chunks};
 use crate::ui::components::{DefinitionTooltip, button, close_button};
 use crate::ui::layout;
-use crate::ui::player::{Chunk, Exports, Navigation, ViewId};
-use crate::ui::tools::image_export::ImageSource;
-use crate::ui::tools::{
-    branches, client, help, image_export, recent_runs, sequence, share, stage, status_line,
-};
+use crate::ui::player::{Chunk, Navigation, ViewId};
+use crate::ui::tools::{branches, client, help, recent_runs, share, stage, status_line};
 use crate::words::{language, tr};
 use yew::prelude::*;
-
-/// The width and the row height of a saved image of the logs.
-const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
 
 impl Page {
     pub fn view(&self) -> Html {
@@ -31,6 +25,8 @@ impl Page {
                         {self.route.view(self)}
                     }
                 </div>
+                // Outside the page, no route's styles reach the drawings that are exported.
+                if self.layout.is_sharing() { {chunks::workbench::view_share_dialog(self)} }
                 {self.view_loading_banner()}
             </>
         }
@@ -94,49 +90,11 @@ impl Page {
         }
     }
 
-    /// Returns the content that the share panel would export as an image: the cluster diagram, a ready-made SVG, or
-    /// nothing.
-    fn exportable_image(&self) -> ImageSource {
-        let (view, has_question) = match self.player.policy.exports {
-            Exports::None | Exports::Lesson { has_image: false } => {
-                return ImageSource::Unavailable;
-            }
-            Exports::Lesson { .. } => (ViewId::Stage, self.tools.lesson.is_asking(&self.player)),
-            Exports::Run => (self.layout.stage_view, false),
-        };
-        match view {
-            _ if self.shows_logs_view() && !Chunk::Controls.is_loaded() => ImageSource::Unavailable,
-            _ if self.shows_logs_view() => ImageSource::Logs(chunks::controls::view_still_logs(
-                &self.tools.log,
-                &self.player,
-                LOGS_IMAGE_SIZE,
-                has_question,
-            )),
-            ViewId::Sequence => {
-                ImageSource::Svg(sequence::export_svg(&self.tools.sequence, &self.player))
-            }
-            // The storyboard has its own export buttons.
-            ViewId::Storyboard => ImageSource::Unavailable,
-            _ => ImageSource::Stage,
-        }
-    }
-
     /// Renders the open overlay panel, if any.
     pub(super) fn view_overlay_panel(&self) -> Html {
         let (tools, player) = (&self.tools, &self.player);
         match self.layout.overlay {
             Some(ViewId::Branches) => branches::view(&tools.branches, player),
-            Some(ViewId::Share) => share::view_panel(
-                &tools.share,
-                self.route.share_location(self),
-                image_export::view_export_buttons(
-                    player,
-                    self.exportable_image(),
-                    self.route.route_for_view(self, ViewId::Storyboard) != TargetRoute::Unavailable,
-                ),
-                recent_runs::view_list(&tools.recent_runs),
-            ),
-            Some(ViewId::Embed) => chunks::workbench::view_embed_dialog(self),
             Some(ViewId::Help) => {
                 let can_act = player.incident.is_none();
                 help::view_dialog(
@@ -154,7 +112,7 @@ impl Page {
     pub(super) fn view_overlays(&self) -> Html {
         html! {
             <>
-                if self.layout.overlay.is_some() {
+                if self.layout.overlay.is_some() && !self.layout.is_sharing() {
                     {self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_open_panel)}
                 }
                 if !self.url_errors.is_empty() { {view_url_errors(&self.url_errors)} }

@@ -15,14 +15,8 @@ use crate::ui::tools::{Message, help, knowledge, lesson, log, share, stage, stat
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// The views that are available in every lesson step.
-const ALWAYS_AVAILABLE_VIEWS: [ViewId; 5] = [
-    ViewId::Stage,
-    ViewId::Help,
-    ViewId::Share,
-    ViewId::Embed,
-    ViewId::Why,
-];
+/// The views that are available in every lesson step, besides the tabs of *Share*.
+const ALWAYS_AVAILABLE_VIEWS: [ViewId; 3] = [ViewId::Stage, ViewId::Help, ViewId::Why];
 
 pub struct LessonRoute;
 
@@ -34,7 +28,7 @@ impl LessonRoute {
         html! {
             <>
                 {TopBar::new(Some(Section::Course), page.is_dark, true).view(html! {
-                    <>{lesson::view_picker(state)}{share::view_panel_toggle(page.layout.is_open(ViewId::Share))}</>
+                    <>{lesson::view_picker(state)}{share::view_button(page.layout.is_sharing())}</>
                 })}
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
@@ -161,7 +155,7 @@ impl Route for LessonRoute {
             ViewId::Console => shows(UiPart::Console),
             // The lesson text is always visible, so there is nothing to open.
             ViewId::Lesson => return TargetRoute::Unavailable,
-            _ => ALWAYS_AVAILABLE_VIEWS.contains(&view),
+            _ => ALWAYS_AVAILABLE_VIEWS.contains(&view) || view.is_share_tab(),
         };
         if is_available {
             TargetRoute::ThisRoute
@@ -183,7 +177,7 @@ impl Route for LessonRoute {
                 Navigation::OpenView(view)
                 | Navigation::CloseView(view)
                 | Navigation::ToggleView(view),
-            ) => [ViewId::Help, ViewId::Share, ViewId::Embed].contains(view),
+            ) => *view == ViewId::Help || view.is_share_tab(),
             Message::Navigate(_)
             | Message::Player(_)
             | Message::Timeline(_)

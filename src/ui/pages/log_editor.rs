@@ -3,9 +3,9 @@
 use super::workbench::view_stage_switch;
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::layout::{Section, TopBar};
-use crate::ui::player::{Chunk, PageArea, Policy, ViewId};
+use crate::ui::player::{Chunk, Exports, PageArea, Policy, ViewId};
 use crate::ui::router::{Location, RouteId};
-use crate::ui::tools::log_editor;
+use crate::ui::tools::{log_editor, share};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ impl LogEditorRoute {
         };
         html! {
             <>
-                if is_whole_page { {bar.view(Html::default())} }
+                if is_whole_page { {bar.view(share::view_button(page.layout.is_sharing()))} }
                 <main class="given">
                     if !is_whole_page { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                     {log_editor::view_panel(state, is_whole_page)}
@@ -45,7 +45,10 @@ impl Route for LogEditorRoute {
     }
 
     fn policy(&self, _: &Page) -> Policy {
-        Policy::without_run()
+        Policy {
+            exports: Exports::GivenLogs,
+            ..Policy::without_run()
+        }
     }
 
     fn open(&self, page: &mut Page) {
@@ -97,10 +100,11 @@ impl Route for LogEditorRoute {
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
-        if view.info().area == PageArea::Stage && !page.is_embedded {
-            TargetRoute::Workbench
-        } else {
-            TargetRoute::Unavailable
+        match view.info().area {
+            _ if page.is_embedded => TargetRoute::Unavailable,
+            _ if view.is_share_tab() => TargetRoute::ThisRoute,
+            PageArea::Stage => TargetRoute::Workbench,
+            _ => TargetRoute::Unavailable,
         }
     }
 

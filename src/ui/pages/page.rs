@@ -290,14 +290,14 @@ impl Page {
             TargetRoute::Workbench if view == ViewId::Selected && self.tools.lesson.is_active() => {
                 self.set_lesson_only(false)
             }
-            // The storyboard is of the run on screen.
-            TargetRoute::Workbench
-                if view == ViewId::Storyboard || self.tools.lesson.is_active() =>
-            {
+            TargetRoute::Workbench if self.tools.lesson.is_active() => {
                 self.set_route(&WorkbenchRoute)
             }
             TargetRoute::Workbench => self.enter_workbench(),
             TargetRoute::Unavailable => return false,
+        }
+        if view.is_share_tab() && !self.layout.is_sharing() {
+            chunks::workbench::on_share_open(self);
         }
         let focus = self.layout.open(view);
         self.focus(focus);
@@ -319,25 +319,7 @@ impl Page {
         let (tools, player) = (&mut self.tools, &mut self.player);
         match view {
             ViewId::Sequence => tools.sequence.update(Gesture::ZoomToFit, player),
-            ViewId::Storyboard => {
-                let window = tools.timeline.window(player);
-                tools.image_export.on_open(player, window);
-                tools.cards.close(player);
-                self.layout.close_overlays();
-            }
             ViewId::Settings => tools.settings.load_from_run(player),
-            ViewId::Share => {
-                let is_exploring = tools.lesson.is_exploring(player);
-                let lesson = tools.lesson.shareable_lesson();
-                tools.share.on_panel_open(player, lesson, is_exploring);
-                self.list_recent_runs();
-            }
-            ViewId::Embed => {
-                let shows_run = tools.share.prefers_run();
-                let lesson = tools.lesson.shareable_lesson();
-                tools.embed.on_open(player, lesson, shows_run);
-                tools.embed.experiment = tools.experiments.active_name(player).map(str::to_owned);
-            }
             _ => {}
         }
     }
@@ -486,7 +468,7 @@ impl Page {
         self.player.replace_session(session, is_playing);
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
         self.tools.client.start(&self.player);
-        if [ViewId::SideBySide, ViewId::Storyboard].contains(&self.layout.stage_view) {
+        if self.layout.stage_view == ViewId::SideBySide {
             self.layout.stage_view = ViewId::Stage;
         }
         if self.tools.lesson.is_active() {
@@ -523,9 +505,6 @@ impl Page {
         if let Some(area) = self.layout.sheet_area.take() {
             return self
                 .focus((area == PageArea::Inspector).then_some(".member[aria-pressed=true]"));
-        }
-        if self.layout.stage_view == ViewId::Storyboard {
-            return self.close_view(ViewId::Storyboard);
         }
         if self.layout.sidebar_open && !self.layout.sidebar_ignores_escape {
             self.close_view(self.layout.sidebar_tab);

@@ -173,7 +173,8 @@ impl Route for PlaygroundRoute {
     /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
     fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
         match view {
-            ViewId::Logs | ViewId::Why | ViewId::Share | ViewId::Embed => TargetRoute::ThisRoute,
+            ViewId::Logs | ViewId::Why => TargetRoute::ThisRoute,
+            _ if view.is_share_tab() => TargetRoute::ThisRoute,
             _ => self.other_views,
         }
     }
@@ -304,7 +305,7 @@ impl Page {
         let is_docked = player.policy.stage == StageStyle::WITH_CLIENT_TAGS;
         let buttons = html! {
             <>
-                if is_standalone { {share::view_panel_toggle(self.layout.is_open(ViewId::Share))} }
+                if is_standalone { {share::view_button(self.layout.is_sharing())} }
                 if is_docked { {full_screen_button()} }
             </>
         };

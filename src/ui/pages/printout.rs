@@ -1,5 +1,5 @@
-//! The print view: a whole lesson, or one moment of a run with the events that led to it. It exists only while the
-//! browser prints. Diagrams have fixed sizes, because no resize events fire during print layout.
+//! The print view: a whole lesson, an exam sheet, a storyboard, or one moment of a run with the events that led to it.
+//! It exists only while the browser prints. Diagrams have fixed sizes, because no resize events fire during print layout.
 
 use super::{Page, chunks};
 use crate::lessons::UiPart;
@@ -8,8 +8,9 @@ use crate::ui::components::view_spans;
 use crate::ui::layout::view_brand;
 use crate::ui::player::{Chunk, Exports, Player, ViewId};
 use crate::ui::router::Location;
+use crate::ui::tools::image_export::{ImageKind, ImageView};
 use crate::ui::tools::lesson::PrintedStep;
-use crate::ui::tools::{image_export, knowledge, lesson, log, sequence, stage};
+use crate::ui::tools::{knowledge, lesson, log, sequence, stage};
 use crate::view::image_export::notable_event_positions;
 use crate::words::tr;
 use yew::prelude::*;
@@ -31,17 +32,25 @@ impl Page {
     /// instead if no simulation run is shown, or if the Wasm chunk for it isn't loaded yet (printing can't wait
     /// for a download).
     pub fn set_printing(&mut self, is_printing: bool) {
-        self.printout = if is_printing && Chunk::Workbench.is_loaded() {
-            chunks::workbench::render_printout(self)
-        } else {
-            None
+        self.printout = match self.player.policy.exports {
+            _ if !is_printing || !self.is_route_loaded() => None,
+            Exports::GivenLogs => chunks::lesson::view_exam_sheet(self),
+            _ if Chunk::Workbench.is_loaded() => chunks::workbench::render_printout(self),
+            _ => None,
         };
     }
 
     pub(super) fn view_printout(&self) -> Option<Html> {
+        let image = &self.tools.image_export;
+        let image = (self.layout.is_open(ViewId::Image) && image.is_prepared()).then_some(image);
         match self.player.policy.exports {
-            Exports::None => None,
-            Exports::Run => Some(self.run_printout()),
+            Exports::None | Exports::GivenLogs => None,
+            _ if image.is_some_and(|it| it.kind() == ImageKind::Storyboard) => Some(
+                html! { <>{view_header(tr!("picture.cluster"), None)}{chunks::export::view_printed_storyboard(self)}</> },
+            ),
+            Exports::Run => {
+                Some(self.run_printout(image.map_or(self.screen_view(), |it| it.view())))
+            }
             Exports::Lesson { .. } => self.lesson_printout(),
         }
     }
@@ -63,17 +72,11 @@ impl Page {
         })
     }
 
-    fn run_printout(&self) -> Html {
+    fn run_printout(&self, view: ImageView) -> Html {
         let session = &self.player.session;
-        if self.layout.stage_view == ViewId::Storyboard {
-            let still = |player: &Player| stage::view_static(player, image_export::PANEL_SIZE_PX);
-            let caption = |_, text: &str| html! { {text.to_owned()} };
-            let figures = image_export::view_figures(&self.tools.image_export, still, caption);
-            return html! { <>{view_header(tr!("picture.cluster"), None)}{figures}</> };
-        }
         let player = Player::new_paused(session.clone());
         // The logs stand alone, as on an exam sheet.
-        let limit = if self.shows_logs_view() {
+        let limit = if view == ImageView::Logs {
             0
         } else {
             MAX_EVENTS
@@ -88,16 +91,16 @@ impl Page {
             <>
                 {view_header(&tr!("picture.moment", time = session.now()), None)}
                 <figure class="across">
-                    if self.layout.stage_view == ViewId::Sequence {
+                    if view == ImageView::Sequence {
                         <img src={svg_data_url(&sequence::export_svg(&self.tools.sequence, &self.player))} alt={tr!("sequence.title")} />
-                    } else if self.shows_logs_view() {
+                    } else if view == ImageView::Logs {
                         {log::enlarged::view_still(&self.tools.log, &player, FULL_LOGS_SIZE, false)}
                     } else {
                         {stage::view_static(&player, FULL_STAGE_SIZE)}
                     }
                     <figcaption>{view_status_line(&player)}</figcaption>
                 </figure>
-                if !self.shows_logs_view() { {log::enlarged::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
+                if view != ImageView::Logs { {log::enlarged::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
                 if !events.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for events}</table></section> }
             </>
         }

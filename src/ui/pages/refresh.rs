@@ -95,6 +95,9 @@ impl Page {
         if self.player.why == WhyQuery::StatusLine && !self.layout.is_open(ViewId::Why) {
             self.player.why = WhyQuery::None;
         }
+        if self.layout.is_sharing() && Chunk::Export.is_loaded() {
+            chunks::export::prepare_tab(self);
+        }
         chunks::apply_lifecycle(&mut self.tools, Lifecycle::Refresh(&self.player));
         self.route.after_refresh(self);
         // `Page::on_chunk_settled` refreshes them once the chunk is loaded.

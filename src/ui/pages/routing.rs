@@ -3,6 +3,7 @@
 use super::hidden_scene::HiddenScene;
 use super::{EmbedRoute, Page, Route, TargetRoute, WorkbenchRoute};
 use crate::ui::components::chart::Gesture;
+use crate::ui::player::PauseReason;
 use crate::ui::player::{Playback, StageStyle, Tool as _};
 use crate::ui::router::RouteId;
 use crate::view::incident::IncidentPlayback;
@@ -23,6 +24,10 @@ impl Page {
         if self.shows_logs_view() {
             policy.entry_naming = EntryNaming::Index;
         }
+        // The link and the images are of the moment at which the dialog opened.
+        self.player
+            .playback
+            .set_paused_for(PauseReason::Sharing, self.layout.is_sharing());
         let before = std::mem::replace(&mut self.player.policy, policy);
         if (before.clients, before.names_clients) != (policy.clients, policy.names_clients) {
             self.tools.client.start(&self.player);

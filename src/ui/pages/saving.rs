@@ -1,7 +1,6 @@
 //! Saves the run in the slot of the current route, and reports a run that it replaces there.
 
 use super::Page;
-use crate::ui::player::ViewId;
 use crate::ui::storage::{RunActions, RunSlot, RunStore, StoredRun};
 use crate::words::{Key, key};
 
@@ -181,7 +180,7 @@ impl Page {
         if let Some(run) = replaced {
             self.tools.recent_runs.offer = Some((run, key!("recent.replaced")));
         }
-        let is_listed = self.layout.is_open(ViewId::Share);
+        let is_listed = self.layout.is_sharing();
         if is_listed {
             self.list_recent_runs();
         }

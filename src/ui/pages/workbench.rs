@@ -10,8 +10,7 @@ use crate::ui::router::RouteId;
 use crate::ui::scheduler::Slot;
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{
-    image_export, inspector, log, scenarios, sequence, settings, share, stage, timeline, vitals,
-    what_if,
+    inspector, log, scenarios, sequence, settings, share, stage, timeline, vitals, what_if,
 };
 use crate::words::tr;
 use yew::prelude::*;
@@ -53,7 +52,7 @@ impl WorkbenchRoute {
                         {timeline::view_history_controls(&tools.timeline)}
                         {page.view_sheet_buttons()}
                     </div>
-                    {page.render_slots.render_or_cached(Slot::Timeline, || page.view_timeline())}
+                    {page.render_slots.render_or_cached(Slot::Timeline, || timeline::view(&page.tools.timeline, &page.player))}
                     {page.render_slots.render_or_cached(Slot::Clock, || timeline::view_clock(player, layout.is_open(ViewId::Branches)))}
                 </footer>
                 {page.view_overlays()}
@@ -103,7 +102,6 @@ impl Route for WorkbenchRoute {
             layout.sidebar_open.then_some("with-left"),
             (layout.sheet_area == Some(PageArea::Inspector)).then_some("with-member"),
             timeline.has_marks.then_some("under-load"),
-            (layout.stage_view == ViewId::Storyboard).then_some("with-strip"),
             (page.has_docked_card() && page.tools.cards.has_checks()).then_some("shows-checks"),
             page.shows_logs_view().then_some("with-logs-view"),
         )
@@ -123,15 +121,9 @@ impl Route for WorkbenchRoute {
 }
 
 impl Page {
-    /// Renders the workbench's central area. It shows the ring, the logs, the sequence diagram, two runs side by side,
-    /// or the editor for exporting a storyboard (a series of stills).
+    /// Renders the workbench's central area. It shows the ring, the logs, the sequence diagram or two runs side by side.
     pub(super) fn view_stage_area(&self) -> Html {
         let shown = self.layout.stage_view;
-        if shown == ViewId::Storyboard {
-            return image_export::view(&self.tools.image_export, |player| {
-                stage::view_static(player, image_export::PANEL_SIZE_PX)
-            });
-        }
         html! {
             <div class="stagewrap">
                 // Server logs don't reveal the Raft logs.
@@ -170,17 +162,6 @@ impl Page {
             .then(|| tr!("preset.basic-raft")))
     }
 
-    /// Renders the timeline. While the user edits a storyboard (a series of stills to export), adds drag handles
-    /// that set the storyboard's time range.
-    fn view_timeline(&self) -> Html {
-        let state = &self.tools.timeline;
-        let has_handles = self.layout.stage_view == ViewId::Storyboard;
-        let handles = has_handles.then(|| {
-            image_export::view_range_handles(&self.tools.image_export, state.timeline.window)
-        });
-        timeline::view_with_slots(state, &self.player, handles.unwrap_or_default())
-    }
-
     /// Renders the top bar with the panel toggles, *New cluster*, cluster health, help and sharing.
     fn view_top_bar(&self) -> Html {
         let layout = &self.layout;
@@ -206,7 +187,7 @@ impl Page {
                 </div>
                 {vitals::view(&self.player)}
                 {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::ToggleView(ViewId::Help))}
-                {share::view_panel_toggle(layout.is_open(ViewId::Share))}
+                {share::view_button(layout.is_sharing())}
             </>
         })
     }

@@ -4,11 +4,9 @@ use super::{PlaybackHold, Player};
 use crate::sim::SimTime;
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
 use crate::view::auto_speed::{
-    SpeedInputs, SpeedLevel, is_under_steady_load, may_cost_leader_quorum, next_speed_change_time,
+    KEY_EVENT_PAUSE_US, SpeedInputs, SpeedLevel, is_under_steady_load, may_cost_leader_quorum,
+    next_speed_change_time,
 };
-
-/// The wall-clock time for which playback holds still after a commit or an election win.
-const KEY_EVENT_PAUSE_US: u64 = 800_000;
 
 impl Player {
     /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`. Returns the unused time.

@@ -17,8 +17,10 @@ macro_rules! chunk_table {
             Lesson in lesson, needs [controls], preloaded for ["scenario", "#s="];
             /// All routes and tools that are in no other chunk.
             Workbench in workbench, needs [lesson], preloaded for ["show=timeline"];
+            /// The *Image* and *Embed* tabs of the *Share* dialog, with the GIF encoder and the fonts to embed.
+            Export in export, needs [workbench], preloaded for [];
             /// The analysis of a real cluster's etcd logs.
-            Incident in incident, needs [workbench], preloaded for [];
+            Incident in incident, needs [export], preloaded for [];
             /// The shell, with `etcdctl` and `jq`.
             Console in console, needs [controls], preloaded for ["show=console"];
             /// All languages except English.

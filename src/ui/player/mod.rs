@@ -120,6 +120,16 @@ impl Player {
         player
     }
 
+    /// Creates a paused player for an exported image of `session`, which labels the run as this player does.
+    pub fn copy_for_image(&self, session: Session) -> Player {
+        let mut copy = Player::new_paused(session);
+        (copy.policy, copy.script) = (self.policy, self.script.clone());
+        copy.models.shown_key = self.models.shown_key.clone();
+        copy.set_highlights(self.highlights().clone());
+        copy.refresh(0);
+        copy
+    }
+
     /// Returns whether the user has `permission`. A replay of real etcd logs permits only playback control.
     pub fn permits(&self, permission: Permission) -> bool {
         match self.incident {

@@ -151,6 +151,8 @@ pub enum PauseReason {
     Scrubbing,
     /// The answer to *Why?* is open or loading.
     Explanation,
+    /// The *Share* dialog is open.
+    Sharing,
 }
 
 /// The playback state. It converts wall-clock time to simulated time without losing fractions of a microsecond.
@@ -162,7 +164,7 @@ pub struct Playback {
     /// Whether `speed` comes from the speed menu, so that a lesson leaves it alone.
     pub is_speed_pinned: bool,
     /// Whether each [`PauseReason`] applies.
-    pause_reasons: [bool; 2],
+    pause_reasons: [bool; 3],
     pub hold: PlaybackHold,
     /// The state of automatic speed, in which cluster activity sets the pace. `None` at a fixed [`Playback::speed`].
     auto_speed: Option<AutoSpeedState>,

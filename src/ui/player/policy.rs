@@ -175,4 +175,6 @@ pub enum Exports {
     Run,
     /// A printout of all steps, and the step's cluster if it `has_image`.
     Lesson { has_image: bool },
+    /// The typed logs, as an exam question or its answer key.
+    GivenLogs,
 }

@@ -391,6 +391,7 @@ pub struct FrozenAt(pub SimTime);
 /// A component that renders one element and keeps it registered with the [`Animator`] while it is mounted.
 pub struct Animated {
     frozen_at: Option<FrozenAt>,
+    _subscription: Option<ContextHandle<FrozenAt>>,
     id: u64,
     node_ref: NodeRef,
 }
@@ -406,7 +407,7 @@ pub fn view_animated(
 }
 
 impl Component for Animated {
-    type Message = ();
+    type Message = FrozenAt;
     type Properties = AnimatedProps;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -414,12 +415,19 @@ impl Component for Animated {
             animator.last_id += 1;
             animator.last_id
         });
-        let context = ctx.link().context(Callback::noop());
+        let on_change = ctx.link().callback(|at: FrozenAt| at);
+        let (frozen_at, subscription) = ctx.link().context(on_change).unzip();
         Animated {
-            frozen_at: context.map(|(frozen_at, _)| frozen_at),
+            frozen_at,
+            _subscription: subscription,
             id,
             node_ref: NodeRef::default(),
         }
+    }
+
+    fn update(&mut self, _: &Context<Self>, frozen_at: FrozenAt) -> bool {
+        self.frozen_at = Some(frozen_at);
+        true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {

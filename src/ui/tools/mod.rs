@@ -107,8 +107,6 @@ register_tools! {
         Sequence   Stage     "sequence.title"   ""             ""                 ""
         /// Two cluster diagrams side by side: the current run, and a what-if run with other settings.
         SideBySide Stage     "what-if.both"     ""             ""                 ""
-        /// Four still images from a time range of the simulation run.
-        Storyboard Stage     "picture.title"    ""             "#stretch-from"    "#share"
         Log        Log       "play.sheet-log"   ""             ""                 "#open-log"
         /// The form that sends put, get and delete requests.
         Write      Dock      "console.form"     ""             "[name=key]"       ""
@@ -127,10 +125,14 @@ register_tools! {
         /// The settings for starting a new cluster.
         Settings   Overlay   "top.new-cluster"  ""             "#members"         "#new-cluster"
         Branches   Overlay   "time.branches"    ""             ""                 "#branches"
-        /// The panel for sharing a simulation run as a link or a file.
-        Share      Overlay   "recording.share"  ""             ""                 "#share"
-        /// The panel with the HTML snippet that embeds the cluster in a host page.
-        Embed      Overlay   "embed.title"      ""             ""                 "#share"
+        /// The first tab of the *Share* dialog, with the link.
+        Share      Overlay   "share.tab.link"   "share-tab-link"  ""              "#share"
+        /// The tab of the *Share* dialog that saves an animation, a still or a storyboard.
+        Image      Overlay   "share.tab.image"  "share-tab-image" ""              "#share"
+        /// The tab of the *Share* dialog with the HTML that embeds the cluster in a host page.
+        Embed      Overlay   "share.tab.embed"  "share-tab-embed" ""              "#share"
+        /// The tab of the *Share* dialog that saves and opens files, and lists the recent runs.
+        File       Overlay   "share.tab.file"   "share-tab-file"  ""              "#share"
         /// The dialog with the keyboard shortcuts and the legend.
         Help       Overlay   "top.keys"         ""             ""                 "#help"
     }
@@ -144,6 +146,12 @@ impl ViewId {
         ("console", ViewId::Console),
         ("timeline", ViewId::Branches),
     ];
+
+    pub const SHARE_TABS: [ViewId; 4] = [ViewId::Share, ViewId::Image, ViewId::Embed, ViewId::File];
+
+    pub fn is_share_tab(self) -> bool {
+        ViewId::SHARE_TABS.contains(&self)
+    }
 
     pub fn info(self) -> &'static ViewInfo {
         &VIEW_INFOS[usize::from(self.0)]

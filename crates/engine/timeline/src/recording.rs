@@ -121,7 +121,8 @@ impl Setup {
 
 impl RecordedAction {
     /// Returns the position just before the action.
-    pub(super) fn position_before(&self) -> Position {
+    #[doc(hidden)]
+    pub fn position_before(&self) -> Position {
         Position {
             step: self.step - 1,
             time: self.time,

@@ -12,6 +12,9 @@ use quorum_raft::{Envelope, Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Session};
 
+/// The wall-clock time for which playback holds still after a commit or an election win.
+#[doc(hidden)]
+pub const KEY_EVENT_PAUSE_US: u64 = 800_000;
 /// The maximum number of simulation steps that [`next_speed_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
 

@@ -59,6 +59,7 @@ entry_points! { lesson {
     fn view_script_problems(page: &Page) -> Html { tools::scenario_bar::view_problems(&page.tools.scenario_bar.problems) }
     fn after_reader_action(page: &mut Page) { page.tools.scenario_bar.after_reader_action(&mut page.player) }
     fn view_log_editor(page: &Page) -> Html { LogEditorRoute::view(page) }
+    fn view_exam_sheet(page: &Page) -> Option<Html> { tools::log_editor::view_sheet(&page.tools.log_editor) }
 }}
 
 entry_points! { workbench {
@@ -71,9 +72,10 @@ entry_points! { workbench {
     fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
     fn view_notes(page: &Page) -> Html { NotesRoute::view(page) }
-    fn view_embed_dialog(page: &Page) -> Html { tools::embed::view_dialog(&page.tools.embed) }
+    fn view_share_dialog(page: &Page) -> Html { page.view_share_dialog() }
     fn render_printout(page: &Page) -> Option<Html> { page.view_printout() }
 
+    fn on_share_open(page: &mut Page) { page.on_share_open() }
     fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }
     fn ask_why(page: &mut Page, topic: Option<Topic>) { page.ask_why(topic) }
     fn explain_status_line(page: &mut Page) { page.explain_status_line() }
@@ -90,6 +92,12 @@ entry_points! { incident {
     fn view(page: &Page) -> Html { IncidentRoute::view(page) }
     fn reset(page: &mut Page) { page.tools.incident.clear(&mut page.player) }
     fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::IncidentPlayback>>) { page.show_incident(scene) }
+}}
+
+entry_points! { export {
+    fn prepare_tab(page: &mut Page) { page.prepare_export_tab() }
+    fn view_tab(page: &Page) -> Html { page.view_export_tab() }
+    fn view_printed_storyboard(page: &Page) -> Html { page.view_printed_storyboard() }
 }}
 
 entry_points! { console {

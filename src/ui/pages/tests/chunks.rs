@@ -93,7 +93,7 @@ fn loading_a_chunk_loads_exactly_those_that_it_needs() {
         ("controls", "core controls"),
         ("lesson", "core controls lesson"),
         ("workbench", "core controls lesson workbench"),
-        ("incident", "core controls lesson workbench incident"),
+        ("incident", "core controls lesson workbench export incident"),
         ("console", "core controls console"),
         ("translations", "core translations"),
         // The names of earlier releases.

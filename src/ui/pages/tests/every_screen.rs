@@ -104,29 +104,10 @@ fn shared_or_embedded_experiment_continues_with_its_prompt() {
 }
 
 #[test]
-fn storyboard_is_offered_only_where_it_opens() {
-    for (url, is_offered) in [
-        ("", true),
-        ("?playground", false),
-        ("?workbench", true),
-        ("?lesson=keys", true),
-    ] {
-        let mut tab = Tab::open(url);
-        tab.press("share");
-        assert_eq!(
-            tab.dom().has_text(".share button", "storyboard"),
-            is_offered
-        );
-        tab.send(Navigation::OpenView(ViewId::Storyboard));
-        assert_eq!(tab.dom().has(".strip"), is_offered);
-    }
-}
-
-#[test]
 fn failed_image_export_is_reported() {
     let mut tab = Tab::open("");
     tab.send(image_export::Message::CaptureFailed);
-    assert_contains(&tab.text("#failure-text"), "Could not create the image");
+    assert_contains(&tab.text("#failure-text"), "could not create the image");
 }
 
 #[test]

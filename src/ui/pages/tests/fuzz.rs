@@ -502,7 +502,7 @@ impl Fuzzer {
     fn share_message(&mut self, page: &Page) -> share::Message {
         match self.below(14) {
             0 => share::Message::CopyLink,
-            1 => share::Message::LinkCopied(self.flip()),
+            1 => share::Message::LinkCopied(self.text(), self.flip()),
             2 => share::Message::SetPreferRun(self.flip()),
             3 => share::Message::SaveFile,
             4 => {

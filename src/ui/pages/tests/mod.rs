@@ -32,6 +32,7 @@ mod reload;
 mod rendering;
 mod restore_drill;
 mod scheduler;
+mod sharing;
 mod tab;
 mod titles_and_links;
 mod why;

@@ -135,7 +135,7 @@ fn list_has_the_five_latest_runs_once_each() {
         assert_eq!(other.recent_labels().len(), 5);
         other.send(Reopen(index));
         assert!(other.shows(&format!("<b>|%{n}")) && other.url() == "?workbench");
-        other.recent_labels();
+        other.send(Navigation::OpenView(ViewId::File));
         assert_contains(&other.text(".recent-runs [disabled]"), &format!("<b>|%{n}"));
     }
 }

@@ -159,8 +159,10 @@ impl Tab {
 
     /// Opens *Share*, and returns the labels under *Recent runs*.
     pub fn recent_labels(&mut self) -> Vec<String> {
-        self.send(Navigation::OpenView(ViewId::Share));
-        self.dom().texts(".recent-runs span")
+        self.send(Navigation::OpenView(ViewId::File));
+        let labels = self.dom().texts(".recent-runs span");
+        self.send(Navigation::CloseView(ViewId::File));
+        labels
     }
 
     fn push(&mut self, url: String, document: usize) {

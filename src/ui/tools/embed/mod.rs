@@ -1,25 +1,23 @@
-//! The *Embed* dialog, which generates and previews the snippet that embeds a simulation run or a lesson in a host
-//! page.
+//! The *Embed* tab of the *Share* dialog, which generates and previews the snippet that embeds a run, a lesson or typed
+//! logs in a host page.
 
 mod panel;
 mod scorm;
 #[cfg(test)]
 mod tests;
 
-use crate::ui::player::{Effect, Permission, Player, Tool, ViewId};
+use crate::ui::player::{Chunk, Permission, Player, Tool, ViewId};
+use crate::ui::router::Location;
 use crate::view::embed::{
-    EmbedContent, EmbedFormat, EmbedOptions, POSTER_FILE_NAME, ShareableLesson,
-    cut_links_url_value, poster_svg, roles_url_value,
+    EmbedContent, EmbedFormat, EmbedOptions, ShareableLesson, cut_links_url_value, roles_url_value,
 };
 use crate::view::frame;
 use crate::view::playground::supports_session;
 use crate::words::tr;
-pub use panel::view_dialog;
+pub use panel::view;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Embeds the open lesson (`true`) or the current simulation run (`false`).
-    SetEmbedsLesson(bool),
     /// Selects the embed's layout: the playground, the workbench or a custom set of panels.
     SetLayout(EmbedLayout),
     /// Shows or hides the panel at this index of [`ViewId::EMBEDDABLE`].
@@ -41,12 +39,10 @@ pub enum Message {
     SetStartsPaused(bool),
     SetShowsLogsView(bool),
     SetIncludesExperiment(bool),
-    /// Selects the snippet's format: iframe, custom element or Markdown.
+    /// Selects the snippet's format: iframe or custom element.
     SetFormat(EmbedFormat),
     /// Reports whether the snippet was copied to the clipboard.
     Copied(bool),
-    /// Downloads the poster image as an SVG file.
-    DownloadPoster,
     /// Reports that the SCORM package was downloaded, or why it could not be built.
     ScormExportFinished(Result<(), String>),
 }
@@ -68,10 +64,10 @@ pub struct State {
     run_fragment: Option<Result<String, String>>,
     /// The `poster` query parameter, which encodes the preview image's roles and cut links.
     poster_param: String,
-    poster_svg: String,
-    /// The open lesson, if any.
+    /// The open lesson, unless the user has chosen to share its run.
     lesson: Option<ShareableLesson>,
-    embeds_run: bool,
+    /// The link to the typed logs, which are embedded instead of a run.
+    logs: Option<Location>,
     layout: EmbedLayout,
     /// Whether the playground page supports the simulation run's cluster.
     fits_playground: bool,
@@ -98,14 +94,15 @@ pub struct State {
 const DEFAULT_PANELS: [bool; ViewId::EMBEDDABLE.len()] = [true, true, false, false];
 const MIN_HEIGHT_PX: u32 = 320;
 const DEFAULT_HEIGHT_PX: u32 = 500;
+const DEFAULT_LOGS_HEIGHT_PX: u32 = 640;
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Export;
 
-    fn update(&mut self, message: Message, player: &mut Player) {
+    fn update(&mut self, message: Message, _: &mut Player) {
         self.copied = None;
         match message {
-            Message::SetEmbedsLesson(lesson) => self.embeds_run = !lesson,
             Message::SetLayout(page) => self.layout = page,
             Message::TogglePanel(index) => self.toggled_panels[index] = !self.toggled_panels[index],
             Message::TogglePermission(index) => {
@@ -123,27 +120,37 @@ impl Tool for State {
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
             Message::ScormExportFinished(result) => self.scorm_export_result = Some(result),
-            Message::DownloadPoster => {
-                let svg = self.poster_svg.clone();
-                player.emit(Effect::Download(POSTER_FILE_NAME.to_owned(), svg));
-            }
+        }
+    }
+
+    fn refresh(&mut self, player: &Player) {
+        if !player.open_views.iter().any(|view| view.is_share_tab()) {
+            self.run_fragment = None;
         }
     }
 }
 
 impl State {
-    /// Captures the current simulation run and the open lesson when the dialog opens. If `embeds_run`, the dialog
-    /// starts out set to embed the run rather than the lesson.
-    pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
-        self.run_fragment = Some(player.share_fragment());
-        self.embeds_run = embeds_run;
-        self.shows_logs_view = player.open_views.contains(&ViewId::Logs);
-        self.fits_playground = supports_session(&player.session);
-        let now = frame(&player.session);
-        (self.poster_param, self.poster_svg) = (roles_url_value(&now.members), poster_svg(&now));
-        self.poster_param += &cut_links_url_value(&now.members, player.session.world());
-        self.lesson = lesson;
-        (self.copied, self.scorm_export_result) = (None, None);
+    /// Sets the content to embed: `logs`, or else `lesson`, or else the run as it is when the dialog opens.
+    pub fn prepare(
+        &mut self,
+        player: &Player,
+        lesson: Option<&ShareableLesson>,
+        logs: Option<&Location>,
+    ) {
+        let is_changed = (lesson, logs) != (self.lesson.as_ref(), self.logs.as_ref());
+        if is_changed || self.run_fragment.is_none() {
+            (self.lesson, self.logs) = (lesson.cloned(), logs.cloned());
+            (self.copied, self.scorm_export_result) = (None, None);
+        }
+        if self.run_fragment.is_none() {
+            self.run_fragment = Some(player.share_fragment());
+            self.shows_logs_view = player.open_views.contains(&ViewId::Logs);
+            self.fits_playground = supports_session(&player.session);
+            let members = frame(&player.session).members;
+            self.poster_param =
+                roles_url_value(&members) + &cut_links_url_value(&members, player.session.world());
+        }
     }
 
     /// Returns the selected embed page, or `CustomPanels` if the playground is selected but can't show the run.
@@ -159,14 +166,28 @@ impl State {
         std::array::from_fn(|index| DEFAULT_PANELS[index] == self.toggled_panels[index])
     }
 
-    /// Returns the open lesson, unless the user has chosen to embed the simulation run instead.
-    fn embedded_lesson(&self) -> Option<&ShareableLesson> {
-        self.lesson.as_ref().filter(|_| !self.embeds_run)
+    fn default_height(&self) -> u32 {
+        if self.logs.is_some() {
+            DEFAULT_LOGS_HEIGHT_PX
+        } else {
+            DEFAULT_HEIGHT_PX
+        }
     }
 
     /// Builds the `EmbedOptions` from the dialog's options, or returns the message that says why embedding is impossible.
     fn build_embedding(&self) -> Result<EmbedOptions, String> {
-        let (subject, title) = match (self.embedded_lesson(), &self.run_fragment) {
+        if let Some(logs) = &self.logs {
+            let parameters = ["logs", "answers"]
+                .into_iter()
+                .filter_map(|name| Some((name, logs.get(name)?.to_owned())));
+            let parameters = parameters.chain(self.appearance_parameters()).collect();
+            return Ok(self.with_size(
+                EmbedContent::Run(String::new()),
+                tr!("given.question").to_owned(),
+                parameters,
+            ));
+        }
+        let (subject, title) = match (&self.lesson, &self.run_fragment) {
             (Some(lesson), _) => {
                 let step = self.start_step.trim().parse().unwrap_or(1).max(1);
                 (lesson.content_at_step(step)?, lesson.title.clone())
@@ -187,7 +208,7 @@ impl State {
                 names.join(",")
             }
         };
-        if self.embedded_lesson().is_none() {
+        if self.lesson.is_none() {
             let names = ViewId::EMBEDDABLE.map(|(name, _)| name);
             match self.effective_layout() {
                 EmbedLayout::Playground => {
@@ -214,22 +235,37 @@ impl State {
             let names = Permission::ALL.map(|(name, _)| name);
             parameters.push(("allow", list(&names, &self.denied_permissions, "play")));
         }
-        let overrides = [("lang", &self.language), ("theme", &self.theme)];
-        let overrides = overrides.into_iter().filter(|(_, value)| !value.is_empty());
-        parameters.extend(overrides.map(|(name, value)| (name, value.clone())));
+        parameters.extend(self.appearance_parameters());
         if !self.skips_poster {
             let mut poster = self.poster_param.clone();
             // A lesson doesn't start at the current moment, so it gets only the roles.
-            poster.retain(|it| it.is_ascii_alphabetic() || self.embedded_lesson().is_none());
+            poster.retain(|it| it.is_ascii_alphabetic() || self.lesson.is_none());
             parameters.push(("poster", poster));
         }
+        Ok(self.with_size(subject, title, parameters))
+    }
+
+    fn appearance_parameters(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let overrides = [
+            ("lang", self.language.clone()),
+            ("theme", self.theme.clone()),
+        ];
+        overrides.into_iter().filter(|(_, value)| !value.is_empty())
+    }
+
+    fn with_size(
+        &self,
+        subject: EmbedContent,
+        title: String,
+        parameters: Vec<(&'static str, String)>,
+    ) -> EmbedOptions {
         let height = self.height.trim().parse();
-        Ok(EmbedOptions {
+        EmbedOptions {
             subject,
             title,
             parameters,
             width: self.width.trim().parse().unwrap_or(0),
-            height: height.unwrap_or(DEFAULT_HEIGHT_PX).max(MIN_HEIGHT_PX),
-        })
+            height: height.unwrap_or(self.default_height()).max(MIN_HEIGHT_PX),
+        }
     }
 }

@@ -1,46 +1,38 @@
-//! Renders the *Embed* dialog: the options, the live preview and the snippet to copy.
+//! Renders the *Embed* tab: the options, the live preview and the snippet to copy.
 
-use super::{DEFAULT_HEIGHT_PX, EmbedLayout, Message, State, scorm};
+use super::{EmbedLayout, Message, State, scorm};
 use crate::lessons::PackagedLesson;
 use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, is_single_file, window_size};
-use crate::ui::components::{
-    Dialog, button, close_button, copy_status_text, input_value, on_input, segment_button,
-};
-use crate::ui::player::{Navigation, Permission, ViewId, dispatcher};
+use crate::ui::components::{copy_status_text, input_value, on_input, segment_button};
+use crate::ui::player::{Permission, ViewId, dispatcher};
 use crate::view::embed::{EmbedFormat, EmbedOptions, ShareableLesson};
 use crate::words::{Language, key, tr};
 use yew::prelude::*;
 
 /// The maximum width and height of the embed preview.
-const MAX_PREVIEW_SIZE_PX: (u32, u32) = (480, 330);
+const MAX_PREVIEW_SIZE_PX: (u32, u32) = (360, 300);
 
 /// The horizontal space that the dialog's margins and padding take up.
-const DIALOG_MARGINS_PX: u32 = 82;
+const DIALOG_MARGINS_PX: u32 = 64;
 
-const CLOSE_DIALOG_ACTION: Navigation = Navigation::CloseView(ViewId::Embed);
-
-pub fn view_dialog(state: &State) -> Html {
-    let title = tr!("embed.title");
+pub fn view(state: &State) -> Html {
     let home = base_url();
+    let (preview, actions) = match state.build_embedding() {
+        Ok(embedding) => (
+            view_preview(&embedding, &home),
+            state.view_snippet(&embedding, &home),
+        ),
+        // A lesson that cannot be embedded can still be exported as a SCORM package.
+        Err(error) => (
+            Html::default(),
+            html! { <><p class="error" role="alert">{error}</p><div>{state.view_scorm_button()}</div></> },
+        ),
+    };
     html! {
-        <Dialog label={title} class="embed" on_close={dispatcher().reform(|()| CLOSE_DIALOG_ACTION)}>
-            <div class="row between">
-                <h2>{title}</h2>
-                {close_button("close-embed", CLOSE_DIALOG_ACTION)}
-            </div>
-            <div class="embed-choice">{state.view_options()}</div>
-            {match state.build_embedding() {
-                Ok(embedding) => html! { <>{view_preview(&embedding, &home)}{state.view_snippet(&embedding, &home)}</> },
-                Err(error) => html! {
-                    <div>
-                        <p class="error" role="alert">{error}</p>
-                        // A lesson that cannot be embedded can still be exported as a SCORM package.
-                        {state.view_scorm_button()}
-                        {state.view_scorm_status()}
-                    </div>
-                },
-            }}
-        </Dialog>
+        <>
+            <div class="embed-setup"><div class="embed-choice">{state.view_options()}</div>{preview}</div>
+            <div class="embed-code share-actions">{actions}{state.view_scorm_status()}</div>
+        </>
     }
 }
 
@@ -88,13 +80,7 @@ impl State {
         });
         html! {
             <>
-                if let Some(ShareableLesson { title, .. }) = &self.lesson {
-                    <div class="segments" role="group" aria-label={tr!("embed.what")}>
-                        {segment_button(title.clone(), !self.embeds_run, Message::SetEmbedsLesson(true))}
-                        {segment_button(tr!("embed.moment"), self.embeds_run, Message::SetEmbedsLesson(false))}
-                    </div>
-                }
-                if self.embedded_lesson().is_none() {
+                if self.lesson.is_none() && self.logs.is_none() {
                     <fieldset>
                         <legend>{tr!("embed.shown")}</legend>
                         <div class="segments">{for pages}</div>
@@ -106,21 +92,23 @@ impl State {
                         {checkbox(tr!("embed.logs-view"), self.shows_logs_view, Message::SetShowsLogsView(!self.shows_logs_view))}
                     </fieldset>
                 }
-                <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset>
+                if self.logs.is_none() { <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset> }
                 <fieldset>
                     <legend>{tr!("embed.looks")}</legend>
-                    if self.embedded_lesson().is_some() {
+                    if self.lesson.is_some() {
                         {view_number_input("embed-step", tr!("embed.step"), &self.start_step, "1", Message::SetStartStep)}
                     }
                     {view_number_input("embed-width", tr!("embed.width"), &self.width, "100%", Message::SetWidth)}
                     {view_number_input("embed-height", tr!("embed.height"), &self.height,
-                        &DEFAULT_HEIGHT_PX.to_string(), Message::SetHeight)}
+                        &self.default_height().to_string(), Message::SetHeight)}
                     {view_select("embed-language", tr!("embed.language"), &self.language,
                         &Language::ALL.map(|language| (language.code(), language.name())), Message::SetLanguage)}
                     {view_select("embed-theme", tr!("embed.theme"), &self.theme,
                         &[("light", tr!("top.to-light")), ("dark", tr!("top.to-dark"))], Message::SetTheme)}
-                    {checkbox(tr!("embed.poster"), !self.skips_poster, Message::SetPosterEnabled(self.skips_poster))}
-                    {checkbox(tr!("embed.paused"), self.starts_paused, Message::SetStartsPaused(!self.starts_paused))}
+                    if self.logs.is_none() {
+                        {checkbox(tr!("embed.poster"), !self.skips_poster, Message::SetPosterEnabled(self.skips_poster))}
+                        {checkbox(tr!("embed.paused"), self.starts_paused, Message::SetStartsPaused(!self.starts_paused))}
+                    }
                 </fieldset>
             </>
         }
@@ -130,7 +118,6 @@ impl State {
         let formats = [
             (EmbedFormat::Frame, "HTML"),
             (EmbedFormat::Element, "<quorum-cluster>"),
-            (EmbedFormat::Markdown, "Markdown"),
         ];
         let formats = formats.into_iter().map(|(format, name)| {
             segment_button(name, format == self.format, Message::SetFormat(format))
@@ -138,21 +125,17 @@ impl State {
         let onclick =
             dispatcher().reform(|_: MouseEvent| Message::Copied(copy_field("#embed-code")));
         html! {
-            <div class="embed-code">
-                <div class="segments" role="group" aria-label={tr!("embed.form")}>{for formats}</div>
-                <textarea id="embed-code" readonly=true rows="4" spellcheck="false" aria-label={tr!("embed.code")}
+            <>
+                <textarea id="embed-code" readonly=true rows="3" spellcheck="false" aria-label={tr!("embed.code")}
                     value={embedding.to_snippet(self.format, home)} />
                 if is_localhost_or_file() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 <div class="row">
+                    <div class="segments" role="group" aria-label={tr!("embed.form")}>{for formats}</div>
                     <button type="button" class="btn primary" {onclick}>{tr!("recording.copy")}</button>
-                    if self.format == EmbedFormat::Markdown {
-                        {button("btn", tr!("embed.picture"), Message::DownloadPoster)}
-                    }
                     {self.view_scorm_button()}
                     <b role="status">{copy_status_text(self.copied)}</b>
                 </div>
-                {self.view_scorm_status()}
-            </div>
+            </>
         }
     }
 
@@ -162,7 +145,7 @@ impl State {
             name: Ok(name),
             title,
             ..
-        }) = self.embedded_lesson()
+        }) = &self.lesson
         else {
             return Html::default();
         };
@@ -179,7 +162,7 @@ impl State {
         match &self.scorm_export_result {
             Some(Ok(())) => html! { <p role="status">{tr!("embed.packed")}</p> },
             Some(Err(error)) => html! { <p class="error" role="alert">{error.clone()}</p> },
-            None if is_single_file() && self.embedded_lesson().is_some() => {
+            None if is_single_file() && self.lesson.is_some() => {
                 html! { <p class="dim">{tr!("share.needs-site")}</p> }
             }
             None => Html::default(),

@@ -7,7 +7,7 @@ use crate::timeline::Session;
 fn open_dialog(lesson: Option<ShareableLesson>) -> State {
     let player = Player::new(Session::new(WorldOptions::with_members(3), 7).unwrap());
     let mut state = State::default();
-    state.on_open(&player, lesson, false);
+    state.prepare(&player, lesson.as_ref(), None);
     state
 }
 
@@ -78,7 +78,7 @@ fn open_lesson_is_embedded_unless_run_is_chosen() {
     assert_eq!(content(&state), from(1), "the author's step is ignored");
     send(&mut state, Message::SetStartStep("2".to_owned()));
     assert_eq!(content(&state), from(2));
-    send(&mut state, Message::SetEmbedsLesson(false));
+    state.prepare(&Player::for_test(), None, None);
     assert!(matches!(content(&state), EmbedContent::Run(_)));
 }
 
@@ -93,6 +93,6 @@ fn playground_is_the_default_unless_it_cannot_continue_the_run() {
     assert!(url.starts_with("q/?playground&poster=fff#r="));
     let large = Player::new(Session::new(WorldOptions::with_members(11), 7).unwrap());
     let mut state = State::default();
-    state.on_open(&large, None, true);
+    state.prepare(&large, None, None);
     assert_eq!(query_params(&state)[0], ("show", "log,write".to_owned()));
 }

@@ -1,191 +1,339 @@
-//! Image export for slides, handouts and chats: a screenshot of the stage (cluster diagram), or a storyboard of four
-//! moments of a simulation run. There is no separate renderer: [`capture_svgs`] copies the stage's SVG from the DOM.
+//! The *Image* tab of the *Share* dialog, which saves a run as an animated GIF, a still or a storyboard.
+//!
+//! There is no separate renderer. The page draws a copy of the run with the stage and the *Logs* view, and
+//! [`capture_svgs`] copies that drawing from the DOM. `animation` and `still` are the components that preview and save it.
 
+mod animation;
+mod panel;
+mod range;
+mod still;
 mod storyboard;
 
-pub use storyboard::{PANEL_SIZE_PX, view, view_figures, view_range_handles};
+pub use panel::{PanelInputs, view};
+pub use still::StillSource;
+pub use storyboard::view_printed as view_printed_storyboard;
 
-use crate::sim::SimTime;
-use crate::timeline::BranchId;
-use crate::ui::browser::{capture_svgs, download_image};
-use crate::ui::components::button;
-use crate::ui::layout;
-use crate::ui::player::{Effect, Navigation, Player, Tool, ViewId, dispatcher};
-use crate::view::image_export::{
-    TimeRange, caption, default_time_range, single_image_svg, storyboard_times,
-};
-use crate::view::names;
-use crate::view::timeline::Window;
+use crate::timeline::Session;
+use crate::ui::browser::{capture_svgs, unix_time_us};
+use crate::ui::player::{Chunk, Effect, Player, Tool};
+use crate::ui::scheduler::Shared;
+use crate::view::image_export::animation::{CaptionedScript, Clip, MessageMotion, RangeHandle};
+use crate::view::image_export::{SvgFragment, TimeRange};
+use crate::view::narrator::EntryNaming;
 use crate::words::tr;
+use storyboard::Storyboard;
 use yew::prelude::*;
 
 /// The CSS selector for the elements left out of exported images: controls, their hints, and selection and focus marks.
+/// `styles/share/drawing.css` hides the same ones in the preview of an animation.
 const EXCLUDED_SELECTOR: &str =
     "button, .power, .brackets, .focus-ring, .stroke, .wall-text, .flight.selected .frame";
+/// The width and height of an animation, and of a still with the log and the status line.
+const FRAME_SIZE_PX: (u16, u16) = (1_280, 720);
+/// The size for which a frame is laid out. It is then scaled up, so that its text can be read in a column of notes.
+pub const LAYOUT_SIZE: (f64, f64) = (832.0, 468.0);
+/// The limits of one slice of planning: wall-clock microseconds, and simulation events.
+const SLICE_US: i64 = 30_000;
+const SLICE_EVENTS: u32 = 2_000;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum ImageKind {
+    Animation,
+    #[default]
+    Still,
+    Storyboard,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum ImageView {
+    #[default]
+    Ring,
+    Logs,
+    /// The sequence diagram, which is offered as a still while it is on screen.
+    Sequence,
+    /// The two runs of a comparison, which are offered as a still while they are on screen.
+    SideBySide,
+}
+
+impl ImageView {
+    /// Returns whether the view can be drawn at any time and in either theme.
+    fn is_redrawn(self) -> bool {
+        matches!(self, ImageView::Ring | ImageView::Logs)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum StillFormat {
+    #[default]
+    Png,
+    Svg,
+}
 
 #[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
 pub enum Message {
-    /// Moves the start (`false`) or the end (`true`) of the storyboard's time range.
-    MoveRangeHandle(bool, SimTime),
+    SetKind(ImageKind),
+    SetView(ImageView),
+    SetDark(bool),
+    /// Sets whether a still has the log and the status line.
+    SetDetails(bool),
+    /// Drags a handle of the range to a place on the track, in percent.
+    DragHandle(RangeHandle, f64),
+    /// Applies the range that the user has dragged.
+    ReleaseHandle,
+    /// Plans the next slice of the animation.
+    ContinuePlanning,
     /// Sets the caption of the storyboard panel at this index.
     SetPanelCaption(usize, String),
-    /// Reports that there was nothing to capture.
+    /// Reports the format in which a still or a storyboard was saved.
+    Saved(StillFormat),
+    CopyMarkdown,
+    /// Reports whether this Markdown was copied to the clipboard.
+    MarkdownCopied(String, bool),
+    /// Reports that the browser could not draw the image.
     CaptureFailed,
 }
 
-/// One of the four images of a storyboard.
-struct StoryboardPanel {
-    /// A copy of the simulation run, paused at the moment that this image shows.
-    player: Player,
-    /// The generated caption, before any edits by the user.
-    default_caption: String,
-    caption: String,
+/// The properties of a frame, apart from the moment that it shows.
+#[derive(Clone, Copy, PartialEq)]
+#[non_exhaustive]
+pub struct FrameOptions<'a> {
+    pub shows_logs_view: bool,
+    pub motion: MessageMotion,
+    pub caption: Option<&'a str>,
+}
+
+/// The drawings of an image. The page supplies them, because they are those of other tools.
+pub trait Drawings: 'static {
+    /// Renders the cluster with its log and its status line, in [`LAYOUT_SIZE`].
+    fn frame(player: &Player, options: FrameOptions) -> Html;
+    /// Renders the ring alone, for a storyboard.
+    fn ring(player: &Player, size: (f64, f64)) -> Html;
+}
+
+/// The state of the page when the dialog opens.
+pub struct ScreenState {
+    pub view: ImageView,
+    pub is_dark: bool,
+    /// Whether the screen has a question or typed logs. The rest of the run could give away the answer, or is not on screen.
+    pub offers_only_bare_still: bool,
+    /// The scenario that the run is, or has started from.
+    pub script: Option<CaptionedScript>,
+}
+
+/// The copy of the run that the open dialog exports.
+struct OpenRun {
+    /// A player at the run's playhead.
+    still: Shared<Player>,
+    clip: Clip,
+    /// A player of the clip's run, once that has reached its outcome.
+    clip_player: Option<Shared<Player>>,
+    /// The handle that the user is dragging, and the range so far.
+    drag: Option<(RangeHandle, TimeRange)>,
+    has_moved_handle: bool,
+    storyboard: Storyboard,
+    screen_view: ImageView,
+    offers_only_bare_still: bool,
 }
 
 #[derive(Default)]
+#[non_exhaustive]
 pub struct State {
-    time_range: TimeRange,
-    storyboard_panels: Vec<StoryboardPanel>,
-    /// The inputs that `storyboard_panels` was built from: the time range, the branch and the session's edit count.
-    cache_key: Option<(TimeRange, BranchId, u64)>,
+    run: Option<OpenRun>,
+    kind: ImageKind,
+    view: ImageView,
+    is_dark: bool,
+    omits_details: bool,
+    /// The format in which the last still was saved, which the Markdown names.
+    format: StillFormat,
+    shows_markdown: bool,
+    /// The Markdown that was last copied, and whether that succeeded.
+    copy_result: Option<(String, bool)>,
 }
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Export;
 
     fn update(&mut self, message: Message, player: &mut Player) {
-        let TimeRange { from, to } = &mut self.time_range;
+        // The copied Markdown may no longer describe the image.
+        self.shows_markdown &= match message {
+            Message::Saved(format) => format == self.format,
+            Message::MarkdownCopied(..) | Message::ContinuePlanning => true,
+            _ => false,
+        };
         match message {
+            Message::SetKind(kind) => self.kind = kind,
+            Message::SetView(view) => self.view = view,
+            Message::SetDark(is_dark) => self.is_dark = is_dark,
+            Message::SetDetails(has_details) => self.omits_details = !has_details,
+            Message::Saved(format) => self.format = format,
+            Message::CopyMarkdown => (self.shows_markdown, self.copy_result) = (true, None),
+            Message::MarkdownCopied(text, succeeded) => self.copy_result = Some((text, succeeded)),
             Message::CaptureFailed => {
-                player.emit(Effect::ReportFailure(tr!("picture.failed").to_owned()))
+                player.emit(Effect::ReportFailure(tr!("image.failed").to_owned()))
             }
-            Message::MoveRangeHandle(false, at) => *from = at.min(*to),
-            Message::MoveRangeHandle(true, at) => {
-                *to = at.min(player.session.end().time).max(*from)
-            }
-            Message::SetPanelCaption(index, text) => {
-                if let Some(panel) = self.storyboard_panels.get_mut(index) {
-                    panel.caption = text;
-                }
-            }
+            _ => self.edit_run(message),
         }
     }
 
     fn refresh(&mut self, player: &Player) {
-        if !player.open_views.contains(&ViewId::Storyboard) {
-            return;
+        if !player.open_views.iter().any(|view| view.is_share_tab()) {
+            (self.run, self.shows_markdown) = (None, false);
         }
-        let session = &player.session;
-        // The user may have switched to a shorter branch.
-        self.time_range.to = self.time_range.to.min(session.end().time);
-        self.time_range.from = self.time_range.from.min(self.time_range.to);
-        let key = Some((self.time_range, session.current_branch(), session.edits()));
-        if std::mem::replace(&mut self.cache_key, key) == key {
-            return;
-        }
-        let before = std::mem::take(&mut self.storyboard_panels);
-        let panel = |at: SimTime| {
-            let mut copy = session.clone();
-            copy.seek(at);
-            let caption = caption(&copy);
-            // Keep an edited caption as long as the panel shows the same moment.
-            let same = before
-                .iter()
-                .find(|old| old.player.frame().time == at && old.default_caption == caption);
-            StoryboardPanel {
-                caption: same.map_or(&caption, |old| &old.caption).clone(),
-                player: Player::new_paused(copy),
-                default_caption: caption,
-            }
+        let naming = if self.view() == ImageView::Logs {
+            EntryNaming::Index
+        } else {
+            EntryNaming::Value
         };
-        self.storyboard_panels = storyboard_times(session, self.time_range).map(panel).into();
+        if let Some(run) = &mut self.run {
+            run.refresh(naming, self.kind);
+        }
     }
 
     fn reset(&mut self) {
         *self = State::default();
     }
 
-    fn language_changed(&mut self) {
-        self.cache_key = None;
+    fn next_background_message(&self) -> Option<(Message, u32)> {
+        let run = self.run.as_ref().filter(|it| !it.offers_only_bare_still)?;
+        run.clip
+            .is_planning()
+            .then_some((Message::ContinuePlanning, 0))
     }
 }
 
 impl State {
-    /// Pauses playback and picks the initial time range from the timeline's visible `window`. Call it when the
-    /// storyboard opens.
-    pub fn on_open(&mut self, player: &mut Player, window: Window) {
-        player.playback.is_playing = false;
-        self.time_range = default_time_range(&player.session, window);
+    pub fn is_prepared(&self) -> bool {
+        self.run.is_some()
     }
-}
 
-/// The source of an exported image. It depends on the view that the app is showing.
-#[derive(Clone, PartialEq)]
-pub enum ImageSource {
-    Stage,
-    /// A still of the *Logs* view, which has all rows and a white background in either theme.
-    Logs(Html),
-    /// A view that supplies its own SVG document.
-    Svg(String),
-    /// A view that cannot be exported as an image.
-    Unavailable,
-}
-
-/// Renders the share panel's buttons for saving an image, opening the storyboard and printing.
-pub fn view_export_buttons(player: &Player, source: ImageSource, offers_storyboard: bool) -> Html {
-    let has_image = source != ImageSource::Unavailable;
-    let name = format!("quorum-{}", names::format_seconds(player.session.now()));
-    let title = player.status_line_text();
-    let still = match &source {
-        ImageSource::Logs(still) => html! { <div class="image-source">{still.clone()}</div> },
-        _ => Html::default(),
-    };
-    let save = move |extension: &str| {
-        let svg = match &source {
-            ImageSource::Svg(svg) => Some(svg.clone()),
-            ImageSource::Logs(_) => capture_svgs(".image-source > *", EXCLUDED_SELECTOR)
-                .pop()
-                .map(|mut drawing| {
-                    drawing.ground = "white".to_owned();
-                    single_image_svg(&drawing, &title)
-                }),
-            _ => capture_svgs("#app .page :is(.stagewrap, .stage)", EXCLUDED_SELECTOR)
-                .first()
-                .map(|drawing| single_image_svg(drawing, &title)),
+    /// Copies the run, and starts to plan its animation.
+    pub fn prepare(&mut self, player: &Player, screen: ScreenState) {
+        let run = OpenRun {
+            still: Shared::new(player.copy_for_image(player.session.clone())),
+            clip: Clip::new(&player.session, screen.script),
+            clip_player: None,
+            drag: None,
+            has_moved_handle: false,
+            storyboard: Storyboard::default(),
+            screen_view: screen.view,
+            offers_only_bare_still: screen.offers_only_bare_still,
         };
-        save_image(format!("{name}.{extension}"), svg);
-    };
-    html! {
-        <div class="row">
-            if has_image {
-                {view_save_buttons(tr!("picture.save"), save)}
-                if offers_storyboard { {button("btn", tr!("picture.strip"), Navigation::OpenView(ViewId::Storyboard))} }
-            }
-            {button("btn", tr!("picture.print"), layout::Message::Print)}
-            {still}
-        </div>
-    }
-}
-
-/// Downloads a captured image, or reports that there is none.
-fn save_image(name: String, svg: Option<String>) {
-    match svg {
-        Some(svg) => download_image(name, svg),
-        None => dispatcher().emit(Message::CaptureFailed),
-    }
-}
-
-/// Renders a save button each for PNG and SVG. `save` is called with the file extension.
-fn view_save_buttons(label: &'static str, save: impl Fn(&str) + Clone + 'static) -> Html {
-    let kind = |extension: &'static str, is_short: bool| {
-        let (save, kind) = (save.clone(), extension.to_uppercase());
-        let name = tr!("picture.as", what = label, kind = kind);
-        let text = if is_short {
-            tr!("picture.or", kind = kind)
+        let is_animated = run.offers(ImageKind::Animation) && screen.view.is_redrawn();
+        self.kind = if is_animated {
+            ImageKind::Animation
         } else {
-            name.clone()
+            ImageKind::Still
         };
-        html! { <button type="button" class="btn" aria-label={name} onclick={move |_| save(extension)}>{text}</button> }
-    };
-    html! { <span class="saves">{kind("png", false)}{kind("svg", true)}</span> }
+        (self.run, self.view, self.is_dark) = (Some(run), screen.view, screen.is_dark);
+    }
+
+    pub fn kind(&self) -> ImageKind {
+        self.kind
+    }
+
+    /// Returns the view of the image. Only a still can have any view.
+    pub fn view(&self) -> ImageView {
+        match (self.kind, self.view) {
+            (ImageKind::Still, view) | (ImageKind::Animation, view @ ImageView::Logs) => view,
+            _ => ImageView::Ring,
+        }
+    }
+
+    /// Returns the player for a still.
+    pub fn still_player(&self) -> Option<&Player> {
+        Some(&self.run.as_ref()?.still)
+    }
+
+    /// Returns the run, with the playhead where a link from the image should open it.
+    pub fn linked_session(&self) -> Option<Session> {
+        let run = self.run.as_ref()?;
+        let mut session = run.still.session.clone();
+        if let Some(range) = self.range().filter(|_| self.kind != ImageKind::Still) {
+            session.seek_position(run.clip.position_at(range.from));
+        }
+        Some(session)
+    }
+
+    fn range(&self) -> Option<TimeRange> {
+        let run = self.run.as_ref()?;
+        let applied = if self.kind == ImageKind::Animation {
+            run.clip.animated_range()
+        } else {
+            run.clip.range()
+        };
+        run.drag.map(|(_, range)| range).or(applied)
+    }
+
+    fn edit_run(&mut self, message: Message) {
+        let (range, Some(run)) = (self.range(), &mut self.run) else {
+            return;
+        };
+        match message {
+            Message::DragHandle(handle, percent) => {
+                run.drag = range.map(|it| (handle, run.clip.moved(it, handle, percent)))
+            }
+            Message::ReleaseHandle => {
+                if let Some((handle, range)) = run.drag.take() {
+                    run.clip.set_range(range, handle);
+                    run.has_moved_handle = true;
+                }
+            }
+            Message::SetPanelCaption(index, text) => run.storyboard.set_caption(index, text),
+            _ => run.plan_slice(),
+        }
+    }
+}
+
+impl OpenRun {
+    fn offers(&self, kind: ImageKind) -> bool {
+        match kind {
+            ImageKind::Still => true,
+            ImageKind::Storyboard => !self.offers_only_bare_still,
+            ImageKind::Animation => !self.offers_only_bare_still && self.clip.has_actions(),
+        }
+    }
+
+    fn plan_slice(&mut self) {
+        let (deadline, mut events) = (unix_time_us().map(|it| it + SLICE_US), 0);
+        self.clip.plan(&mut || {
+            events += 1;
+            events >= SLICE_EVENTS || unix_time_us() > deadline
+        });
+    }
+
+    fn refresh(&mut self, naming: EntryNaming, kind: ImageKind) {
+        if self.still.policy.entry_naming != naming {
+            let mut still = self.still.copy_for_image(self.still.session.clone());
+            still.policy.entry_naming = naming;
+            still.refresh(0);
+            (self.still, self.clip_player) = (Shared::new(still), None);
+        }
+        let Some(range) = self.clip.range() else {
+            return;
+        };
+        let player = self.clip_player.get_or_insert_with(|| {
+            let mut player = self.still.copy_for_image(self.clip.session().clone());
+            // A lesson's highlights belong to the current moment.
+            player.set_highlights(Shared::default());
+            Shared::new(player)
+        });
+        if kind == ImageKind::Storyboard {
+            self.storyboard.refresh(player, range);
+        }
+    }
+}
+
+/// Wraps drawings in the element that gives them their theme.
+fn view_themed(is_dark: bool, drawings: Html) -> Html {
+    html! { <div class="image-drawing" data-theme={if is_dark { "dark" } else { "light" }} inert=true>{drawings}</div> }
+}
+
+/// Copies the drawings that [`view_themed`] has rendered.
+fn capture_drawings() -> Vec<SvgFragment> {
+    capture_svgs(".image-drawing > *", EXCLUDED_SELECTOR)
 }

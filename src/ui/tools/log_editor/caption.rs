@@ -3,6 +3,7 @@
 use crate::raft_logs::{Demonstration, LogHistory, WatchGoal, text};
 use crate::timeline::{BranchId, Position};
 use crate::ui::player::Player;
+use crate::view::image_export::animation::{Caption, CaptionedScript};
 use crate::words::tr;
 
 pub(super) struct Captions {
@@ -31,13 +32,32 @@ impl Captions {
     /// Returns `None` once the user has left the prepared run.
     pub fn at_playhead(&self, player: &Player) -> Option<String> {
         let now = player.session.position();
-        if (player.run_generation(), player.session.current_branch())
-            != (self.run_generation, self.branch)
-            || now.step > self.end.step
-        {
-            return None;
-        }
-        Some(match self.goal {
+        let is_on_branch = (player.run_generation(), player.session.current_branch())
+            == (self.run_generation, self.branch);
+        (is_on_branch && now.step <= self.end.step).then(|| self.text_at(now))
+    }
+
+    /// Returns the captions of the part that plays when the run opens.
+    pub fn script(&self) -> CaptionedScript {
+        let start = if self.goal.is_some() {
+            self.given_at
+        } else {
+            Position::START
+        };
+        let later = self
+            .term_starts
+            .iter()
+            .filter(|it| start < **it && it.step < self.end.step);
+        let positions = [&start].into_iter().chain(later).chain([&self.end]);
+        let mut captions: Vec<Caption> = positions
+            .map(|at| Caption::new(*at, self.text_at(*at)))
+            .collect();
+        captions.dedup_by(|a, b| a.text == b.text);
+        CaptionedScript::new(captions, self.branch, self.end)
+    }
+
+    fn text_at(&self, now: Position) -> String {
+        match self.goal {
             Some(goal) if now.step == self.end.step => text::outcome(goal),
             _ if now.step == self.given_at.step => tr!("given.ready").to_owned(),
             _ => {
@@ -48,6 +68,6 @@ impl Captions {
                 let line = text::history_line(&self.history, position);
                 format!("{}: {}", line.heading, line.sentence)
             }
-        })
+        }
     }
 }

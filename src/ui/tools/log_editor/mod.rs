@@ -4,16 +4,19 @@ mod caption;
 mod detail;
 mod figure;
 mod panel;
+mod sheet;
 
 pub use detail::view as view_detail;
 pub use figure::view as view_figure;
-pub use panel::view as view_panel;
+pub use panel::{view as view_panel, view_hide_checkbox};
+pub use sheet::view as view_sheet;
 
 use crate::cluster::EtcdVersion;
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, WatchGoal};
+use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, WatchGoal, text};
 use crate::timeline::Position;
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
 use crate::ui::router::{Location, RouteId};
+use crate::view::image_export::animation::CaptionedScript;
 use crate::words::tr;
 use caption::Captions;
 
@@ -46,8 +49,6 @@ pub enum Message {
     Select(Question),
     ToggleHiding,
     Run(RunKind),
-    Copy(CopyFormat),
-    Copied(bool),
 }
 
 /// A part of the answer that the user can select, and thereby reveal.
@@ -69,13 +70,6 @@ pub enum RunKind {
     FromHere,
     /// Plays from the given logs to the goal.
     Future(WatchGoal),
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum CopyFormat {
-    Link,
-    Iframe,
 }
 
 struct Answers {
@@ -119,8 +113,6 @@ pub struct State {
     selected: Option<Question>,
     hides_answers: bool,
     revealed: Vec<Question>,
-    /// The format that the user has asked to copy, and whether that succeeded.
-    copy: Option<(CopyFormat, Option<bool>)>,
     /// The captions of the latest run that the editor has opened.
     captions: Option<Captions>,
     /// The text above the *Logs* view at the playhead.
@@ -135,7 +127,6 @@ impl Tool for State {
     const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
     fn update(&mut self, message: Message, player: &mut Player) {
-        let copy = self.copy.take();
         match message {
             Message::Open => self.open_from_run(player),
             Message::OpenUrl {
@@ -157,10 +148,6 @@ impl Tool for State {
                     (!self.hides_answers, None, Vec::new())
             }
             Message::Run(kind) => self.open_run(kind, player),
-            Message::Copy(format) => self.copy = Some((format, None)),
-            Message::Copied(succeeded) => {
-                self.copy = copy.map(|(format, _)| (format, Some(succeeded)))
-            }
         }
         self.link = self.answers.as_ref().map(|it| {
             let mut link = Location::new(RouteId::LogEditor)
@@ -185,6 +172,34 @@ impl State {
         self.captions
             .as_ref()
             .is_some_and(|it| it.run_generation == player.run_generation())
+    }
+
+    /// Returns the captions of the player's run, if the editor has opened it.
+    pub(crate) fn script(&self, player: &Player) -> Option<CaptionedScript> {
+        self.captions
+            .as_ref()
+            .filter(|_| self.owns_run(player))
+            .map(Captions::script)
+    }
+
+    /// Describes the logs for readers who can't see their image. Returns `None` while the text is invalid.
+    pub(crate) fn alt_text(&self) -> Option<String> {
+        let logs = &self.answers.as_ref()?.input.logs;
+        let rows = logs.members().map(|member| {
+            let terms: Vec<String> = logs.rows()[member].iter().map(u8::to_string).collect();
+            let terms = if terms.is_empty() {
+                "–".to_owned()
+            } else {
+                terms.join(" ")
+            };
+            format!("{}: {terms}", text::member_name(member))
+        });
+        let rows = rows.collect::<Vec<_>>().join("; ");
+        Some(if self.hides_answers {
+            tr!("sheet.alt.exam", logs = rows)
+        } else {
+            tr!("sheet.alt.key", logs = rows)
+        })
     }
 
     fn open_from_run(&mut self, player: &mut Player) {

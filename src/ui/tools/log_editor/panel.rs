@@ -1,20 +1,13 @@
-//! Renders the editor's panel: the text field, the verdict with its history, and the controls for teachers.
+//! Renders the editor's panel: the text field, the verdict with its history, and the option that hides the answers.
 
-use super::{Answers, CopyFormat, FIGURES, Message, Question, RunKind, State};
+use super::{Answers, FIGURES, Message, Question, RunKind, State};
 use crate::raft::Term;
 use crate::raft_logs::{Feasibility, LogHistory, text};
-use crate::ui::browser::base_url;
-use crate::ui::components::{
-    AutoCopyField, button, copy_status_text, dropdown, on_click, on_input, term_style,
-};
-use crate::ui::player::dispatcher;
-use crate::view::embed::iframe_snippet;
+use crate::ui::components::{button, dropdown, on_click, on_input, term_style};
 use crate::words::tr;
 use yew::prelude::*;
 
-const IFRAME_HEIGHT_PX: u32 = 640;
-
-pub fn view(state: &State, offers_sharing: bool) -> Html {
+pub fn view(state: &State, offers_hiding: bool) -> Html {
     let answers = state.answers.as_ref();
     let feasibility = answers
         .map(|it| &it.feasibility)
@@ -24,7 +17,7 @@ pub fn view(state: &State, offers_sharing: bool) -> Html {
             {view_field(state)}
             <div class="given-verdict" id="given-verdict" role="status" tabindex="-1">{answers.map(|it| view_verdict(state, it))}</div>
             if let Some(Feasibility::Possible(history)) = feasibility { {view_history(history)} }
-            if let Some(link) = state.link.as_ref().filter(|_| offers_sharing) { {view_sharing(state, &link.to_url())} }
+            if answers.is_some() && offers_hiding { <div class="given-sharing">{view_hide_checkbox(state, tr!("given.hide"))}</div> }
         </div>
     }
 }
@@ -122,24 +115,6 @@ fn view_sentence(sentence: &str) -> Html {
         .collect()
 }
 
-fn view_sharing(state: &State, query: &str) -> Html {
-    let url = base_url() + query;
-    let copied = state.copy.map(|(format, succeeded)| {
-        let (aria_label, text) = match format {
-            CopyFormat::Link => (tr!("given.copy-link"), url),
-            CopyFormat::Iframe => (tr!("given.copy-embed"), iframe_snippet(&url, tr!("given.question"), 0, IFRAME_HEIGHT_PX)),
-        };
-        html! { <AutoCopyField id="given-copy" {aria_label} {text} {succeeded} on_result={dispatcher().reform(Message::Copied)} /> }
-    });
-    html! {
-        <div class="given-sharing">
-            <label><input type="checkbox" checked={state.hides_answers} onclick={on_click(Message::ToggleHiding)} />{tr!("given.hide")}</label>
-            <div class="given-actions">
-                {button("btn", tr!("given.copy-link"), Message::Copy(CopyFormat::Link))}
-                {button("btn", tr!("given.copy-embed"), Message::Copy(CopyFormat::Iframe))}
-            </div>
-            {copied}
-            <p role="status">{copy_status_text(state.copy.and_then(|it| it.1))}</p>
-        </div>
-    }
+pub fn view_hide_checkbox(state: &State, label: &'static str) -> Html {
+    html! { <label><input type="checkbox" checked={state.hides_answers} onclick={on_click(Message::ToggleHiding)} />{label}</label> }
 }

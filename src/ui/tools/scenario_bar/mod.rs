@@ -9,6 +9,7 @@ pub use view::{view_bar, view_problems};
 use crate::timeline::Session;
 use crate::ui::browser::unix_time_us;
 use crate::ui::player::{Chunk, Effect, Player, ScriptPlayback, Tool};
+use crate::view::image_export::animation::{Caption, CaptionedScript};
 use crate::view::scenarios::{
     CaptionedRun, Outline, ScriptLoader, ScriptProblem, position_on_branch,
 };
@@ -105,6 +106,28 @@ impl Tool for State {
 impl State {
     pub fn is_opening(&self) -> bool {
         self.loader.is_some()
+    }
+
+    pub fn script(&self) -> Option<CaptionedScript> {
+        let OpenScenario {
+            outline, playback, ..
+        } = self.open.as_ref()?;
+        let steps = outline.timeline.steps.iter().zip(&outline.captions);
+        let captions = steps.map(|(step, text)| {
+            Caption::new(
+                step.from,
+                if text.is_empty() {
+                    &outline.title
+                } else {
+                    text
+                },
+            )
+        });
+        Some(CaptionedScript::new(
+            captions.collect(),
+            playback.branch,
+            outline.timeline.end,
+        ))
     }
 
     pub fn cancel_opening(&mut self) {

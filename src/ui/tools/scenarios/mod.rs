@@ -10,6 +10,7 @@ use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
 use crate::ui::browser::media_matches;
 use crate::ui::player::{Effect, Navigation, Player, ScriptPlayback, Tool, ViewId};
+use crate::view::image_export::animation::{Caption, CaptionedScript};
 use crate::view::scenarios::{
     PaperOpening, ScriptTimeline, find_panel, follows_script, load_recording, opening_position,
     script_timeline,
@@ -157,6 +158,28 @@ impl State {
         active
             .script_steps()
             .caption(active.scenario, active.playback.progress.done)
+    }
+
+    /// Returns the open scenario's captions, from its opening position on.
+    pub fn script(&self) -> Option<CaptionedScript> {
+        let ActiveScenario {
+            scenario, playback, ..
+        } = self.active.as_ref()?;
+        let timeline = script_timeline(scenario).grouped_by_comment(scenario);
+        let opening = opening_position(scenario);
+        let steps = timeline
+            .steps
+            .iter()
+            .enumerate()
+            .filter(|(_, step)| step.from >= opening);
+        let captions = steps.filter_map(|(index, step)| {
+            Some(Caption::new(step.from, timeline.caption(scenario, index)?))
+        });
+        Some(CaptionedScript::new(
+            captions.collect(),
+            playback.branch,
+            timeline.end,
+        ))
     }
 
     fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {

@@ -1,10 +1,13 @@
-//! The share tool, which shares and opens simulation runs as links and files, and shares the open lesson.
+//! The share tool: the *Share* dialog, and its tabs that share and open runs and lessons as links and files. The other two
+//! tabs are the tools `image_export` and `embed`.
 //!
 //! Opening a run replays it, in slices to keep the UI responsive. The current run stays until the replay is complete,
 //! so cancelling loses nothing.
 
-mod dialogs;
-mod panel;
+mod alerts;
+mod dialog;
+mod file_tab;
+mod link_tab;
 #[cfg(test)]
 mod tests;
 
@@ -12,12 +15,14 @@ use crate::timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
 };
 use crate::ui::browser::read_text_file;
-use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
+use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
 use crate::view::Wording;
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::words::tr;
-pub use dialogs::view_dialogs;
-pub use panel::{view_panel, view_panel_toggle};
+pub use alerts::view_dialogs;
+pub use dialog::{view_button, view_dialog, view_subject_switch};
+pub use file_tab::view as view_file_tab;
+pub use link_tab::{view as view_link_tab, view_for_logs as view_logs_link_tab};
 use std::rc::Rc;
 use web_sys::File;
 
@@ -30,8 +35,8 @@ pub enum Message {
     CopyLink,
     /// Shares the current simulation run (`true`) or the open lesson (`false`).
     SetPreferRun(bool),
-    /// Reports whether the link was copied to the clipboard.
-    LinkCopied(bool),
+    /// Reports whether this link was copied to the clipboard.
+    LinkCopied(String, bool),
     /// Downloads the shared run or lesson as a file.
     SaveFile,
     /// Opens the simulation run encoded in this text, which is a link or the contents of a file.
@@ -63,8 +68,8 @@ enum RunSource {
 pub struct State {
     /// The simulation run or lesson that the share link opens, or the error from creating the link.
     link_target: Option<Result<EmbedContent, String>>,
-    /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
-    copy_succeeded: Option<bool>,
+    /// The link that was last copied to the clipboard, and whether that succeeded.
+    copy_result: Option<(String, bool)>,
     lesson: Option<ShareableLesson>,
     /// Whether to share the simulation run even if a lesson is open.
     prefers_run: bool,
@@ -88,7 +93,7 @@ impl Tool for State {
                 self.prefers_run = shares_run;
                 self.make_link(player);
             }
-            Message::LinkCopied(copied) => self.copy_succeeded = Some(copied),
+            Message::LinkCopied(link, succeeded) => self.copy_result = Some((link, succeeded)),
             Message::SaveFile => match self.lesson_to_share() {
                 Some(lesson) => {
                     for (name, text) in lesson.files.iter().cloned() {
@@ -121,7 +126,13 @@ impl Tool for State {
                     player.emit(download_run_effect("kept", text.to_string()));
                 }
             }
-            Message::OpenFiles(files) => player.emit(Effect::OpenFiles(files)),
+            Message::OpenFiles(files) => {
+                // The dialog would cover whatever the files open.
+                if player.open_views.iter().any(|view| view.is_share_tab()) {
+                    player.emit(Navigation::CloseView(ViewId::Share));
+                }
+                player.emit(Effect::OpenFiles(files));
+            }
             Message::ReportFailure(reason) => self.report_failure(reason),
         }
     }
@@ -177,9 +188,9 @@ impl State {
         self.error = Some(error);
     }
 
-    /// Creates the share link when the panel opens. The link points to `lesson`, unless that is `None` or the student
+    /// Creates the share link when the dialog opens. The link points to `lesson`, unless that is `None` or the student
     /// has left the lesson's script (`is_exploring`). In those cases it points to the simulation run.
-    pub fn on_panel_open(
+    pub fn on_dialog_open(
         &mut self,
         player: &Player,
         lesson: Option<ShareableLesson>,
@@ -195,12 +206,12 @@ impl State {
     }
 
     /// Returns the open lesson, unless the user has chosen to share the simulation run instead.
-    fn lesson_to_share(&self) -> Option<&ShareableLesson> {
+    pub fn lesson_to_share(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.prefers_run)
     }
 
     fn make_link(&mut self, player: &Player) {
-        self.copy_succeeded = None;
+        self.copy_result = None;
         self.link_target = Some(match self.lesson_to_share() {
             Some(lesson) => lesson.content_at_step(1),
             None => player.share_fragment().map(EmbedContent::Run),

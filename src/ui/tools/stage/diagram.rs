@@ -73,9 +73,13 @@ impl Component for StageDiagram {
     type Properties = StageProps;
 
     fn create(ctx: &Context<Self>) -> Self {
+        // An image is the same for every user.
+        let is_image = ctx.props().fixed_size.is_some();
         let mut stage = StageDiagram {
             size: ctx.props().fixed_size.unwrap_or_else(initial_element_size),
-            messages: MessageLayer::new(media_matches("(prefers-reduced-motion: reduce)")),
+            messages: MessageLayer::new(
+                !is_image && media_matches("(prefers-reduced-motion: reduce)"),
+            ),
             ..StageDiagram::default()
         };
         stage.update_layout(ctx.props());
@@ -100,6 +104,7 @@ impl Component for StageDiagram {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &StageProps) -> bool {
+        self.size = ctx.props().fixed_size.unwrap_or(self.size);
         self.update_layout(ctx.props());
         true
     }
@@ -447,6 +452,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
                         .map(|it| short_values.get(it).to_owned()),
                 }),
             hides_spoilers: props.hides_spoilers,
+            is_in_image: props.fixed_size.is_some(),
             has_fast_heartbeats: props.has_fast_heartbeats
                 && heartbeats.any(|(_, to)| *to == member.id),
         };

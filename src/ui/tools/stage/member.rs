@@ -26,6 +26,10 @@ const MIN_POWER_RADIUS_PX: f64 = 13.0;
 /// The maximum width of a member's name on the playground's stage, where labels must not overlap, in columns.
 const MAX_NAME_WIDTH: usize = 16;
 
+/// The average widths of a character in a member's name and in the line below it.
+const NAME_CHAR_WIDTH_EM: f64 = 0.56;
+const NOTE_CHAR_WIDTH_PX: f64 = 6.15;
+
 #[derive(PartialEq)]
 pub struct MemberProps {
     pub member: Shared<MemberView>,
@@ -47,6 +51,8 @@ pub struct MemberProps {
     /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
     pub key_value: Option<KeyValueProps>,
     pub hides_spoilers: bool,
+    /// Whether the stage is in an image, where a label at the edge moves inwards instead of being cut off.
+    pub is_in_image: bool,
     /// Whether heartbeats reset the member's election timer too often to animate it.
     pub has_fast_heartbeats: bool,
 }
@@ -234,15 +240,24 @@ impl MemberProps {
             .key_value
             .as_ref()
             .is_some_and(|v| v.value.is_stale_leader);
-        let role = match member.role {
-            _ if member.machine.paused => html! { {member.note} },
-            RoleView::Leader if self.is_stale_leader() => html! {
-                <tspan><title>{tr!("word.stale-leader")}</title>{tr!("value.stale-leader")}</tspan>
-            },
-            RoleView::Leader if is_stale_leader => html! { {tr!("role.leader")} },
-            RoleView::PreCandidate => html! { {tr!("value.pre-candidate")} },
-            _ => html! { {member.note} },
+        let (role, tooltip) = match member.role {
+            _ if member.machine.paused => (member.note, None),
+            RoleView::Leader if self.is_stale_leader() => {
+                (tr!("value.stale-leader"), Some(tr!("word.stale-leader")))
+            }
+            RoleView::Leader if is_stale_leader => (tr!("role.leader"), None),
+            RoleView::PreCandidate => (tr!("value.pre-candidate"), None),
+            _ => (member.note, None),
         };
+        let has_term = member.role != RoleView::Crashed && member.knows_term();
+        let term = has_term.then(|| tr!("value.term", term = member.term));
+        let note_chars = display_width(role) + term.as_ref().map_or(0, |it| display_width(it) + 3);
+        let shift = |width: f64| {
+            let half = (width / 2.0 + 3.0).min(layout.width / 2.0);
+            let x = pos.at.x.clamp(half, layout.width - half) - pos.at.x;
+            (self.is_in_image && x != 0.0).then(|| format_coord(x))
+        };
+        let name_x = shift(display_width(&name) as f64 * NAME_CHAR_WIDTH_EM * sizes.name_font_size);
         // Leave space for the frame around a highlighted name.
         let lower = if self.is_highlighted { 3.0 } else { 0.0 };
         // A layout with hidden labels leaves no space below the lowest members.
@@ -256,13 +271,13 @@ impl MemberProps {
         html! {
             <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font_size)}>
                 if self.is_highlighted { {view_name_highlight(&name, baseline, sizes.name_font_size)} }
-                <text class="name" y={format_coord(baseline)}>{name}</text>
+                <text class="name" x={name_x} y={format_coord(baseline)}>{name}</text>
                 if pos.label == LabelPlace::Below {
-                    <text class="note" y={format_coord(sizes.role_baseline + lower)}>
-                        {role}
-                        if member.role != RoleView::Crashed && member.knows_term() {
+                    <text class="note" x={shift(note_chars as f64 * NOTE_CHAR_WIDTH_PX)} y={format_coord(sizes.role_baseline + lower)}>
+                        if let Some(tooltip) = tooltip { <tspan><title>{tooltip}</title>{role}</tspan> } else { {role} }
+                        if let Some(term) = term {
                             {" · "}
-                            <tspan><title>{tr!("word.term")}</title>{tr!("value.term", term = member.term)}</tspan>
+                            <tspan><title>{tr!("word.term")}</title>{term}</tspan>
                         }
                     </text>
                 }

@@ -52,7 +52,7 @@ impl MessageLayer {
         // Messages that moved aside for a brief automatic pause would seem to jitter.
         let resting_at = props
             .paused_at
-            .filter(|_| props.is_paused || props.fixed_size.is_some());
+            .filter(|_| props.is_paused || props.fixed_size.is_some() && !props.is_auto_paused);
         let flights = props
             .frame
             .messages_in_flight

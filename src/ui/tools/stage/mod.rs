@@ -32,8 +32,11 @@ use crate::ui::player::{
 };
 use crate::ui::scheduler::{FrozenAt, Shared};
 use crate::view::commands::{CommandTarget, move_member_action};
+use crate::view::image_export::animation::MessageMotion;
 use crate::view::kubernetes::KubernetesView;
+use crate::view::playground::ClientSettings;
 use crate::view::replication::ReplicationView;
+use crate::view::stage::geometry::format_coord;
 use crate::view::stage::partition_lines::groups_after_drag;
 pub(crate) use base_layout::layout_members;
 use diagram::StageDiagram;
@@ -128,7 +131,8 @@ pub struct StageProps {
     pub(crate) has_fast_heartbeats: bool,
     /// The time of the playhead while playback is paused, or `None` while it advances.
     pub(crate) paused_at: Option<SimTime>,
-    /// Whether playback has paused itself briefly to show a commit or an election win (in automatic speed mode).
+    /// Whether playback has paused itself briefly to show a commit or an election win (in automatic speed mode), or this is
+    /// a frame of an animation.
     pub(crate) is_auto_paused: bool,
     /// The lines from the clients in the corners to their endpoints, or `None` if the diagram draws the clients.
     pub(crate) client_links: Option<Vec<ClientLink>>,
@@ -214,8 +218,40 @@ pub fn view_static(player: &Player, size: (f64, f64)) -> Html {
 /// Renders a still image of the stage for a lesson step. `has_question` hides details that would give away a quiz
 /// answer.
 pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: bool) -> Html {
-    let props = StageProps {
+    view_frozen(StageProps {
         hides_spoilers: has_question,
+        ..frozen_props(player, StageStyle::FIGURE, size)
+    })
+}
+
+/// Renders the stage for an exported image or a frame of an animation. The playground's clients become tags.
+pub(crate) fn view_for_image(player: &Player, size: (f64, f64), motion: MessageMotion) -> Html {
+    let frame = player.frame();
+    let link = |client: &ClientId| {
+        let view = frame.clients.iter().find(|it| it.id == *client);
+        let default = ClientSettings::new(frame.member_ids.len()).endpoint(*client);
+        ClientLink {
+            client: *client,
+            member: view.map_or(default, |it| it.member),
+            is_waiting: view.is_some_and(|it| it.pending > 0),
+        }
+    };
+    let has_tags = player.policy.names_clients;
+    let style = if has_tags {
+        StageStyle::WITH_CLIENT_TAGS
+    } else {
+        StageStyle::FIGURE
+    };
+    view_frozen(StageProps {
+        client_links: has_tags.then(|| player.policy.clients.iter().map(link).collect()),
+        has_fast_heartbeats: motion == MessageMotion::Fast,
+        is_auto_paused: motion != MessageMotion::Resting,
+        ..frozen_props(player, style, size)
+    })
+}
+
+fn frozen_props(player: &Player, style: StageStyle, size: (f64, f64)) -> StageProps {
+    StageProps {
         has_fast_heartbeats: false,
         paused_at: Some(player.frame().time),
         last_selected_member: NodeId(0),
@@ -223,14 +259,21 @@ pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: 
         has_power_buttons: false,
         is_paused: false,
         fixed_size: Some(size),
-        ..base_props(player, StageStyle::FIGURE)
-    };
-    let time = player.frame().time;
-    let style = format!("width:{}px;height:{}px", size.0, size.1);
+        ..base_props(player, style)
+    }
+}
+
+fn view_frozen(props: StageProps) -> Html {
+    let style = props.fixed_size.map(|(width, height)| {
+        format!(
+            "width:{}px;height:{}px",
+            format_coord(width),
+            format_coord(height)
+        )
+    });
     html! {
         <div class="still" {style} inert=true>
-            // Animated elements read the context only once, so the key recreates them when the time changes.
-            <ContextProvider<FrozenAt> key={time.0} context={FrozenAt(time)}><StageDiagram ..props /></ContextProvider<FrozenAt>>
+            <ContextProvider<FrozenAt> context={FrozenAt(props.frame.time)}><StageDiagram ..props /></ContextProvider<FrozenAt>>
         </div>
     }
 }

@@ -38,10 +38,6 @@ pub struct TimelineChartProps {
     /// The slider's `(aria-valuenow, aria-valuemax)`. While paused, these are the playhead's time and the run's end
     /// time. During playback, they are zero and the end of the visible range.
     pub aria_now_and_max: (SimTime, SimTime),
-    /// Extra content drawn on top of the lanes.
-    pub overlay: Html,
-    /// Extra content between the lanes and the time axis.
-    pub footer: Html,
 }
 
 #[function_component]
@@ -97,12 +93,10 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                 {view_animated("div", "tl-rest", MotionKind::BranchEnd(window, width), Html::default())}
                 {view_animated("div", "tl-future", MotionKind::Playhead(window, width), Html::default())}
                 {view_animated("div", "tl-playhead", MotionKind::Playhead(window, width), Html::default())}
-                {props.overlay.clone()}
                 if let Some((x, text)) = &props.tooltip {
                     <div class="tl-tip" data-testid="time-tip" style={tooltip_style(*x, width)}>{text.clone()}</div>
                 }
             </div>
-            {props.footer.clone()}
             <div class="tl-axis" aria-hidden="true">{for timeline.axis.iter().map(label)}</div>
             if !timeline.branches.is_empty() {
                 <div class="tl-branches">

@@ -26,11 +26,6 @@ use yew::prelude::*;
 
 /// Renders the timeline chart: write outages, requests, a lane per member, event markers and branches.
 pub fn view(state: &State, player: &Player) -> Html {
-    view_with_slots(state, player, Default::default())
-}
-
-/// Renders the timeline chart with extra content: `overlay` on top of the lanes, and `below` directly under them.
-pub fn view_with_slots(state: &State, player: &Player, [overlay, below]: [Html; 2]) -> Html {
     // During playback, keep the ARIA values steady, or a screen reader would never stop announcing them.
     let aria_times = if player.playback.is_playing {
         (SimTime::ZERO, state.timeline.window.to())
@@ -40,6 +35,6 @@ pub fn view_with_slots(state: &State, player: &Player, [overlay, below]: [Html; 
     html! {
         <TimelineChart timeline={state.timeline.clone()} retried_marks={state.retried_marks.clone()} height={state.height} tooltip={state.tooltip.clone()}
             is_over_request={state.hovered_request.is_some()} selected_mark={state.selected_mark} status_message={player.status.clone()} outage_summary={state.outage_summary.clone()}
-            playhead_description={state.playhead_description.clone()} aria_now_and_max={aria_times} {overlay} footer={below} />
+            playhead_description={state.playhead_description.clone()} aria_now_and_max={aria_times} />
     }
 }

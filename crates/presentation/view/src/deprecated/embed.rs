@@ -1,6 +1,7 @@
 //! Deprecated items of [`crate::embed`].
 
-use crate::embed::{EmbedOptions, POSTER_FILE_NAME, ShareableLesson, poster_svg, roles_url_value};
+pub use super::poster::poster_svg;
+use crate::embed::{EmbedOptions, POSTER_FILE_NAME, ShareableLesson, roles_url_value};
 
 quorum_base::deprecated_aliases! {
     "EmbedContent" => pub use crate::embed::EmbedContent as Subject;

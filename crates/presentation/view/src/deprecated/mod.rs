@@ -36,5 +36,6 @@ pub(crate) mod worker_tasks;
 
 mod keyword_search;
 mod methods;
+mod poster;
 mod replication;
 mod slowest;

@@ -1,9 +1,12 @@
 //! Embed snippets: the HTML or Markdown that shows a cluster in a host page. See `docs/embedding.md` for parameters.
 
+mod markdown;
 mod poster;
 
 pub use crate::deprecated::embed::*;
-pub use poster::{cut_links_url_value, poster_svg, roles_url_value};
+#[doc(hidden)]
+pub use markdown::markdown_image;
+pub use poster::{cut_links_url_value, roles_url_value};
 
 use crate::wording::Wording;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -155,7 +158,9 @@ impl EmbedOptions {
                     // Writing to a string cannot fail.
                     let _ = write!(text, " {name}=\"{}\"", escape_markup(value));
                 }
-                if let EmbedContent::Run(link) = &self.subject {
+                if let EmbedContent::Run(link) = &self.subject
+                    && !link.is_empty()
+                {
                     let _ = write!(text, " recording=\"{}\"", escape_markup(link));
                 }
                 let width = match width {
@@ -165,9 +170,7 @@ impl EmbedOptions {
                 text + &format!(" style=\"{width}height: {height}px\"></quorum-cluster>")
             }
             EmbedFormat::Markdown => {
-                let title = self.title.replace(['[', ']'], "");
-                let url = self.url(home).replace(')', "%29");
-                format!("[![{title}]({POSTER_FILE_NAME})]({url})")
+                markdown_image(&self.title, POSTER_FILE_NAME, Some(&self.url(home)))
             }
         }
     }
@@ -186,7 +189,7 @@ pub fn iframe_snippet(url: &str, title: &str, width: u32, height: u32) -> String
     )
 }
 
-/// The file name of the poster image that the Markdown snippet refers to.
+/// The file name of the image that an [`EmbedFormat::Markdown`] snippet refers to.
 pub const POSTER_FILE_NAME: &str = "quorum.svg";
 
 /// The characters that are percent-encoded in a query parameter's value.

@@ -1,11 +1,22 @@
-//! Exports the cluster diagram as SVG: one image, or a storyboard of four images taken at different times. The app
-//! supplies the SVG of the diagram; this module chooses the times and assembles the files.
+//! Exports a run as images: a still, a storyboard of four stills, or an animated GIF. The app draws the cluster. This
+//! module chooses the times, lays out the text and assembles the files.
 
-mod storyboard;
+mod alt_text;
+#[doc(hidden)]
+pub mod animation;
+mod gif_writer;
+mod palette;
+pub(crate) mod storyboard;
 mod svg;
+#[doc(hidden)]
+pub mod text_layout;
 
 pub use crate::deprecated::image_export::*;
-pub use storyboard::{
-    TimeRange, caption, default_time_range, notable_event_positions, storyboard_times,
-};
+pub use storyboard::{TimeRange, caption, notable_event_positions, storyboard_times};
 pub use svg::{BoundingBox, StoryboardPanel, SvgFragment, single_image_svg, storyboard_svg};
+#[doc(hidden)]
+pub use {
+    alt_text::{animation_alt_text, still_alt_text},
+    gif_writer::GifWriter,
+    svg::scaled_image_svg,
+};

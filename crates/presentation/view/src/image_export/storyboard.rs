@@ -1,15 +1,12 @@
 //! Chooses the times and captions of a storyboard: four images that summarize a time range of a simulation run.
 
 use crate::frame_builder::frame;
-use crate::timeline::Window;
 use crate::wording::describe::HEADLINE_VISIBLE_US;
 use quorum_base::SharedSort;
 use quorum_cluster::Action;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 
-/// By default, a storyboard starts this many microseconds before the user's first action.
-const LEAD_IN_US: u64 = 20_000;
 /// The maximum number of recent user actions that one caption mentions.
 const MAX_CAPTION_ACTIONS: usize = 3;
 
@@ -22,35 +19,19 @@ pub struct TimeRange {
 
 /// The kinds of event that a storyboard can show, most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum NotableEventKind {
+pub(crate) enum NotableEventKind {
     Violation,
     Election,
     Action,
     Commit,
 }
 
-/// Returns the default time range of a storyboard, within the timeline's visible `window`. The range starts just before
-/// the first user action in that window and ends at the playhead.
-pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
-    let [now, end] = [session.now(), session.end().time].map(|at| at.min(window.to()));
-    let to = if now > window.from { now } else { end };
-    let visible = TimeRange {
-        from: window.from.min(to),
-        to,
-    };
-    let acted = notable_events(session, visible)
-        .into_iter()
-        .find(|(_, kind)| *kind == NotableEventKind::Action);
-    let before = acted.map(|(at, _)| SimTime(at.0.saturating_sub(LEAD_IN_US)));
-    TimeRange {
-        from: before.unwrap_or_default().max(visible.from),
-        to,
-    }
-}
-
 /// Returns the user actions, crashes, restarts, elections, commits and safety violations strictly inside `range`, in
 /// time order. Of simultaneous events, only the most important is kept.
-fn notable_events(session: &Session, range: TimeRange) -> Vec<(SimTime, NotableEventKind)> {
+pub(crate) fn notable_events(
+    session: &Session,
+    range: TimeRange,
+) -> Vec<(SimTime, NotableEventKind)> {
     let actions = action_positions(session).map(|at| (at.time, NotableEventKind::Action));
     let marks = session.summary().markers().iter().map(|mark| {
         let kind = match mark.what {
@@ -194,6 +175,15 @@ mod tests {
     use quorum_cluster::{Action, WorldOptions};
     use quorum_kv::Request;
 
+    /// Returns the range from just before the first action to the playhead.
+    fn range_of_actions(session: &Session) -> TimeRange {
+        let first = action_positions(session).next().unwrap();
+        TimeRange {
+            from: SimTime(first.time.0 - 1),
+            to: session.now(),
+        }
+    }
+
     fn captions_at(session: &Session, moments: &[SimTime]) -> Vec<String> {
         let caption_at = |at: &SimTime| {
             let mut then = session.clone();
@@ -224,8 +214,7 @@ mod tests {
     fn crash_storyboard_shows_before_crash_election_after() {
         let (session, old) = session_with_leader_crash();
         let new = format!("infra{}", session.world().leader().unwrap().id());
-        let range = default_time_range(&session, Window::whole(session.now()));
-        assert_eq!((range.from, range.to), (SimTime(980_000), session.now()));
+        let range = range_of_actions(&session);
         let moments = storyboard_times(&session, range);
         let text = captions_at(&session, &moments);
         for (text, (name, phrase)) in text.iter().zip([
@@ -248,7 +237,7 @@ mod tests {
         let member = session.world().leader().unwrap().id();
         session.act(Action::Crash { member }).unwrap();
         session.advance(2_000_000);
-        let range = default_time_range(&session, Window::whole(session.now()));
+        let range = range_of_actions(&session);
         let text = captions_at(&session, &storyboard_times(&session, range));
         let expected = format!("infra{member} crashes");
         assert!(text[1].contains(&expected), "{text:#?}");
@@ -282,7 +271,7 @@ mod tests {
             session.act(Action::Crash { member }).unwrap();
             session.advance(900_000);
         }
-        let range = default_time_range(&session, Window::whole(session.now()));
+        let range = range_of_actions(&session);
         assert_eq!(storyboard_times(&session, range)[1], SimTime(1_900_000));
     }
 

@@ -57,6 +57,21 @@ pub fn single_image_svg(drawing: &SvgFragment, title: &str) -> String {
     svg_document((width, height), drawing, title, &content)
 }
 
+/// Returns an SVG file of the whole `drawing`, scaled to `width`.
+pub fn scaled_image_svg(drawing: &SvgFragment, width: f64, title: &str) -> String {
+    let scale = width / drawing.size.0;
+    let content = format!(
+        r#"<g transform="scale({scale:.5})">{}</g>"#,
+        drawing.content
+    );
+    svg_document(
+        (width, (drawing.size.1 * scale).round()),
+        drawing,
+        title,
+        &content,
+    )
+}
+
 /// Returns an SVG file with two panels per row, or `None` if there are no panels. All drawings must have the same size.
 pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
     let first = &panels.first()?.drawing;
@@ -123,7 +138,10 @@ fn wrap_in_translate_group(x: f64, y: f64, content: &str) -> String {
 
 fn svg_document(size: (f64, f64), style: &SvgFragment, title: &str, content: &str) -> String {
     let (width, height) = (size.0.ceil(), size.1.ceil());
-    let title = escape_markup(&title.replace(char::is_control, " "));
+    // These characters would make the whole file invalid XML.
+    let is_forbidden = |it: char| it.is_control() || matches!(it, '\u{FFFE}' | '\u{FFFF}');
+    let [title, content] =
+        [&escape_markup(title)[..], content].map(|it| it.replace(is_forbidden, " "));
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img"><title>{title}</title><rect width="{width}" height="{height}" fill="{}"/>{content}</svg>"#,
         style.ground
@@ -158,6 +176,18 @@ mod tests {
         assert_eq!(svg_size(&file), [248, 148]);
         assert!(file.contains("translate(-76 -26)"), "{file}");
         assert!(file.contains("<title>a &lt; b</title>"), "{file}");
+    }
+
+    #[test]
+    fn scaled_image_keeps_its_margins_and_is_valid_xml() {
+        let mut drawing = sample_fragment();
+        drawing.content = "<text>a\u{1}b\u{FFFF}</text>".to_owned();
+        let file = scaled_image_svg(&drawing, 800.0, "");
+        assert_eq!(svg_size(&file), [800, 600]);
+        assert!(
+            file.contains("scale(2.00000)\"><text>a b </text>"),
+            "{file}"
+        );
     }
 
     #[test]

@@ -7,6 +7,8 @@ pub const HEADER_HEIGHT: f64 = 18.0;
 pub const SIDE_LABEL_HEIGHT: f64 = 15.0;
 const NOTE_WIDTH: f64 = 262.0;
 const NOTE_HEIGHT: f64 = 13.0;
+/// The narrowest column whose cells show a value in a row of any height.
+const VALUE_COLUMN_WIDTH: f64 = 58.0;
 /// The number of columns that take precedence over notes beside them. Figure 7 has as many.
 const USUAL_COLUMNS: f64 = 12.0;
 
@@ -16,6 +18,8 @@ pub(super) struct Content {
     pub last_index: u64,
     pub last_term: u64,
     pub has_short_names: bool,
+    pub is_beside_ring: bool,
+    pub keeps_values: bool,
 }
 
 /// The place of a row's note, relative to its cells.
@@ -72,6 +76,7 @@ impl Layout {
         };
         let beside_notes = (width - cells_left - NOTE_WIDTH) / usual;
         let note_place = match (beside_notes, row_height >= 43.0) {
+            _ if content.is_beside_ring => NotePlace::Hidden,
             (30.0.., _) | (26.0.., false) => NotePlace::Beside,
             (_, true) => NotePlace::Below,
             (_, false) => NotePlace::Hidden,
@@ -82,6 +87,11 @@ impl Layout {
         let narrowest = (cells_width / USUAL_COLUMNS)
             .floor()
             .clamp(18.0, 30.0)
+            .max(if content.keeps_values {
+                VALUE_COLUMN_WIDTH
+            } else {
+                0.0
+            })
             .max(7.5 * digits(content.last_index) + 3.0)
             .max(8.0 * digits(content.last_term) + 7.0);
         let max_columns = (cells_width / narrowest).floor().max(3.0);

@@ -48,6 +48,9 @@ pub struct Viewport {
     pub hides_notes: bool,
     /// The time past the playhead for which to include the messages that will be sent.
     pub look_ahead_us: u64,
+    /// Whether the logs are beside the ring, without notes. Columns then collapse before they get too narrow for values.
+    #[doc(hidden)]
+    pub is_beside_ring: bool,
 }
 
 /// The logs at the playhead.
@@ -97,6 +100,9 @@ impl LogsView {
                 .copied()
         });
         let mut rows = annotated_rows(&members, &notes, replication, &names, viewport.hides_notes);
+        for row in rows.iter_mut().filter(|_| viewport.is_beside_ring) {
+            (row.progress, row.previous_next) = (None, None);
+        }
         let last = members.iter().map(|it| last_index(it).0).max().unwrap_or(0);
         let deleted = replication.overwritten.iter().map(|it| it.index.0);
         let end = rows
@@ -113,6 +119,8 @@ impl LogsView {
                 .map(|it| term_of(world, it.id()).0)
                 .max()
                 .unwrap_or(0),
+            is_beside_ring: viewport.is_beside_ring,
+            keeps_values: viewport.is_beside_ring && !world.uses_paper_preset(),
             has_short_names: members.iter().all(|it| names.member(it.id()).len() <= 3),
         };
         let layout = Layout::new(viewport.width, viewport.height, &content);

@@ -11,6 +11,7 @@
 //! | `claim`, `choose`, `decisions` | a claim about any subject, and the choice of the most important one |
 //! | `answer` | assembles the answer to *Why?* |
 //! | `reading` | the time that automatic speed leaves for reading a sentence |
+//! | `scanner` | follows the sentences through a run, one event at a time |
 //! | `stepping`, `outlook` | moves the playhead by one sentence, or says why there is no next one |
 
 pub(crate) mod answer;
@@ -21,6 +22,7 @@ mod decisions;
 mod outlook;
 mod placeholders;
 mod reading;
+mod scanner;
 mod statement;
 mod stepping;
 mod subjects;
@@ -30,7 +32,9 @@ mod tests;
 pub use crate::course::LessonLink;
 pub use crate::deprecated::narrator::*;
 pub use answer::{Answer, QuorumOverlap, answer};
+pub(crate) use reading::READING_US;
 pub use reading::ReadingTimer;
+pub(crate) use scanner::{Scanner, SentenceId};
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 #[doc(hidden)]
 pub use {
@@ -68,7 +72,7 @@ pub struct Narration {
     /// Whether the sentence describes an idle cluster.
     pub(crate) is_steady: bool,
     /// Whether the sentence quotes an event, whose text may contain a user's `**`.
-    is_verbatim: bool,
+    pub(crate) is_verbatim: bool,
     shown_until: Option<SimTime>,
 }
 

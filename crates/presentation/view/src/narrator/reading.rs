@@ -8,7 +8,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Session};
 
 /// The wall-clock time for reading a sentence, in microseconds.
-const READING_US: u64 = 1_500_000;
+pub(crate) const READING_US: u64 = 1_500_000;
 /// The number of sentences that need no reading time when they return after an interruption.
 const REMEMBERED_SENTENCES: usize = 4;
 /// With more pending writes than this, playback doesn't wait for each one's sentences.

@@ -2,11 +2,9 @@
 //!
 //! Whether a moment is a stop depends only on that moment and the one before, so both directions find the same stops.
 
-use super::choose::choose_claim;
-use super::claim::Claim;
-use super::statement::{Gist, Stop};
+use super::scanner::{Scanner, Shown, advance_to};
+use super::statement::Stop;
 use crate::auto_speed::has_workload;
-use crate::member_names::Names;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 
@@ -80,50 +78,7 @@ fn land(session: &mut Session, start: Position) {
     }
 }
 
-/// Advances to a later time. Advancing a rewound session by no time would run the other events of the same moment.
-fn advance_to(session: &mut Session, time: SimTime) {
-    if time > session.now() {
-        session.advance(time.since(session.now()));
-    }
-}
-
-/// The status line at one moment.
-struct Shown {
-    claim: Claim,
-    text: String,
-    gist: Gist,
-    stop: Stop,
-}
-
-impl Shown {
-    fn new(claim: Claim, session: &Session) -> Shown {
-        let (statement, args) = claim.describe(session);
-        Shown {
-            claim,
-            text: Names::default().plain_text(&statement.text(&args)),
-            gist: statement.gist,
-            stop: statement.stop,
-        }
-    }
-}
-
-/// A copy of a session that advances one event at a time, since several acknowledgements can arrive at one moment.
-struct Scanner {
-    session: Session,
-    shown: Shown,
-    shown_until: Option<SimTime>,
-}
-
 impl Scanner {
-    fn new(session: Session) -> Scanner {
-        let (claim, shown_until) = choose_claim(&session);
-        Scanner {
-            shown: Shown::new(claim, &session),
-            session,
-            shown_until,
-        }
-    }
-
     /// Returns the start of the next sentence at which a step stops, up to the time `limit`.
     fn next_stop(&mut self, limit: SimTime) -> Option<Position> {
         let mut horizon = self.session.now().after(SEARCH_US);
@@ -152,24 +107,8 @@ impl Scanner {
 
     /// Advances to the next action or the next claim, up to the time `limit`. Returns what was shown before it.
     fn next_change(&mut self, limit: SimTime) -> Option<Shown> {
-        let action = self.session.next_action();
         loop {
-            let session = &mut self.session;
-            let due_action = action.as_ref().filter(|it| it.step == session.steps() + 1);
-            let event = due_action.map(|it| it.time).or(session.world().next_time());
-            let expiry = self.shown_until.map(|at| at.max(session.now()).after(1));
-            let next = event
-                .into_iter()
-                .chain(expiry)
-                .min()
-                .filter(|at| *at <= limit)?;
-            let is_event = event == Some(next);
-            if is_event {
-                session.step().then_some(())?;
-            } else {
-                advance_to(session, next);
-            }
-            if let Some(before) = self.observe(is_event && due_action.is_some()) {
+            if let Some(before) = self.advance_observing(limit)? {
                 return Some(before);
             }
         }
@@ -199,13 +138,5 @@ impl Scanner {
             advance_to(session, SimTime(next.0.saturating_sub(SEARCH_US / 2)));
         }
         self.observe(true)
-    }
-
-    /// Updates the status line, and returns the old one if it may differ. An action can renumber a write's attempts.
-    fn observe(&mut self, is_action: bool) -> Option<Shown> {
-        let (claim, shown_until) = choose_claim(&self.session);
-        self.shown_until = shown_until;
-        (is_action || claim != self.shown.claim)
-            .then(|| std::mem::replace(&mut self.shown, Shown::new(claim, &self.session)))
     }
 }

@@ -13,9 +13,10 @@ use crate::raft::NodeId;
 use crate::ui::browser::initial_element_size;
 use crate::ui::components::{button, error_alert};
 use crate::ui::player::{Permission, Player, ViewId};
-use crate::ui::scheduler::keyed_memo;
+use crate::ui::scheduler::{FrozenAt, keyed_memo};
+use crate::view::image_export::animation::MessageMotion;
 use crate::view::log_columns::Column;
-use crate::view::logs_view::{HEADER_HEIGHT, LogsView, Viewport};
+use crate::view::logs_view::{HEADER_HEIGHT, LogsView, SIDE_LABEL_HEIGHT, Viewport};
 use crate::view::stage::geometry::format_coord;
 use crate::words::tr;
 use legend::Legend;
@@ -26,6 +27,9 @@ use yew::prelude::*;
 
 /// The size above which the whole drawing is scaled up, as for a projector.
 const UNSCALED_SIZE: (f64, f64) = (1_000.0, 600.0);
+
+/// The largest row height beside the ring.
+const SIDE_ROW_HEIGHT: f64 = 60.0;
 
 /// The measured size of the view, and the part of the logs that the user has moved to.
 #[derive(Default)]
@@ -41,6 +45,8 @@ struct Drawing<'a> {
     player: &'a Player,
     scale: f64,
     is_still: bool,
+    /// Whether messages travel between the rows.
+    is_moving: bool,
     /// The member whose card is open.
     open_member: Option<NodeId>,
 }
@@ -80,6 +86,7 @@ pub fn view(
         player,
         scale,
         is_still: false,
+        is_moving: player.playback.appears_playing(),
         open_member,
     };
     html! {
@@ -112,11 +119,60 @@ pub fn view_still(
         player,
         scale: 1.0,
         is_still: true,
+        is_moving: false,
         open_member: None,
     };
     html! {
         <div class="logs-view logs-still" style={format!("width:{}px", format_coord(width))} inert=true>
             {drawing.view(&Legend::new(player, width, f64::INFINITY))}
+        </div>
+    }
+}
+
+/// Renders all rows within `size`, for an exported image or a frame of an animation. Beside the ring, which shows the
+/// messages, there are only the entries.
+pub fn view_for_image(
+    player: &Player,
+    size: (f64, f64),
+    motion: MessageMotion,
+    is_beside_ring: bool,
+) -> Html {
+    /// The height that each member needs, with the heading of a partition's side.
+    const MIN_ROW_HEIGHT: f64 = 28.0;
+    let rows = player.frame().members.len() as f64;
+    let sides = player.key_replication().partition_sides.len() as f64;
+    let scale = (size.1
+        / (rows * MIN_ROW_HEIGHT + sides * SIDE_LABEL_HEIGHT + 2.0 * HEADER_HEIGHT))
+        .min(1.0);
+    let (width, height) = (size.0 / scale, size.1 / scale);
+    let legend = Legend::new(player, width, if is_beside_ring { 0.0 } else { height });
+    let mut viewport = viewport(
+        &State::default(),
+        player,
+        (width, height - legend.height()),
+        is_beside_ring,
+    );
+    if is_beside_ring {
+        viewport.is_beside_ring = true;
+        viewport.height = viewport
+            .height
+            .min(HEADER_HEIGHT + sides * SIDE_LABEL_HEIGHT + rows * SIDE_ROW_HEIGHT);
+    }
+    let mut logs = LogsView::new(&player.session, player.key_replication(), &viewport);
+    logs.messages.retain(|it| {
+        !is_beside_ring && (motion == MessageMotion::Moving || !it.entries.is_empty())
+    });
+    let drawing = Drawing {
+        logs,
+        player,
+        scale,
+        is_still: true,
+        is_moving: motion != MessageMotion::Resting && !is_beside_ring,
+        open_member: None,
+    };
+    html! {
+        <div class="logs-view" inert=true>
+            <ContextProvider<FrozenAt> context={FrozenAt(player.frame().time)}>{drawing.view(&legend)}</ContextProvider<FrozenAt>>
         </div>
     }
 }
@@ -146,7 +202,7 @@ fn page_anchor(range: &Column, current: Option<u64>, max_columns: u32) -> u64 {
 
 impl Drawing<'_> {
     fn view(&self, legend: &Legend) -> Html {
-        let is_moving = !self.is_still && self.player.playback.appears_playing();
+        let is_moving = self.is_moving;
         let rows = html! {
             <>
                 <g role="grid" aria-label={tr!("log.title")}>{self.view_rows()}</g>
@@ -216,7 +272,9 @@ impl Drawing<'_> {
                 role_name: member.note,
                 is_learner: member.learner,
                 term: member.term,
-                timer: member.timer.filter(|_| !hears_leader && !self.is_still),
+                timer: member
+                    .timer
+                    .filter(|_| !hears_leader && (self.is_moving || !self.is_still)),
                 has_power_button: !self.is_still && player.permits(Permission::Crash),
                 is_open: self.open_member == Some(member.id),
                 is_last_selected: player.selected_member() == member.id,

@@ -1,0 +1,40 @@
+//! The Markdown for an image that links to a run.
+
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+
+/// The characters that would end a link's destination, or a table's cell.
+const URL_ESCAPE_SET: &AsciiSet = &CONTROLS
+    .add(b' ')
+    .add(b'(')
+    .add(b')')
+    .add(b'<')
+    .add(b'>')
+    .add(b'\\')
+    .add(b'|');
+
+/// Returns the Markdown for the image `file`, as a link to `url` if there is one. `alt` can be any text.
+pub fn markdown_image(alt: &str, file: &str, url: Option<&str>) -> String {
+    let encode = |url| utf8_percent_encode(url, URL_ESCAPE_SET);
+    let image = format!("![{}]({})", escape_text(alt), encode(file));
+    match url {
+        Some(url) => format!("[{image}]({})", encode(url)),
+        None => image,
+    }
+}
+
+fn escape_text(text: &str) -> String {
+    let mut escaped = String::new();
+    let mut characters = text.chars().peekable();
+    while let Some(character) = characters.next() {
+        let starts_entity = character == '&' && characters.peek() != Some(&' ');
+        if starts_entity || r"\[]<>*_`~^|$".contains(character) {
+            escaped.push('\\');
+        }
+        escaped.push(if character.is_control() {
+            ' '
+        } else {
+            character
+        });
+    }
+    escaped
+}

@@ -1,0 +1,466 @@
+//! Tests of the *Share* dialog. The browser tests cover the saved files.
+
+use super::*;
+use crate::ui::player::Chunk;
+use crate::ui::tools::image_export::{ImageKind, ImageView, Message as Image, StillFormat};
+use crate::ui::tools::{log_editor, share};
+use crate::view::image_export::animation::RangeHandle;
+use pulldown_cmark::{Event, Options, Parser, Tag};
+
+impl Tab {
+    fn finish_planning(&mut self) {
+        while let Some((message @ Message::ImageExport(_), _)) = self.next_tool_work_message() {
+            self.send(message);
+        }
+    }
+
+    fn open_image_tab(&mut self) {
+        self.press("share");
+        self.send(Navigation::OpenView(ViewId::Image));
+        self.finish_planning();
+    }
+
+    fn pressed_options(&self) -> Vec<String> {
+        self.dom().texts(".image-options [aria-pressed=true]")
+    }
+
+    /// Presses *Copy Markdown*, and returns the alt text, the file and the link as a Markdown parser reads them.
+    fn copy_markdown(&mut self) -> (String, String, String) {
+        self.send(Image::CopyMarkdown);
+        let markdown = self.dom().attribute("#image-markdown", "value").to_owned();
+        let (mut alt, mut file, mut link) = (String::new(), String::new(), String::new());
+        for event in Parser::new_ext(
+            &markdown,
+            Options::all() - Options::ENABLE_SMART_PUNCTUATION,
+        ) {
+            match event {
+                Event::Start(Tag::Image { dest_url, .. }) => file += &dest_url,
+                Event::Start(Tag::Link { dest_url, .. }) => link += &dest_url,
+                Event::Text(text) => alt += &text,
+                Event::Start(Tag::Paragraph) | Event::End(_) => {}
+                other => panic!("{other:?} in {markdown}"),
+            }
+        }
+        (alt, file, link)
+    }
+}
+
+fn home_with_write(value: &str) -> Tab {
+    let mut tab = Tab::open("");
+    tab.advance(500_000);
+    tab.write(value);
+    tab
+}
+
+#[test]
+fn every_screen_with_share_has_the_same_four_tabs() {
+    for url in [
+        "",
+        "?playground",
+        "?playground&scenario=leader-crash",
+        "?workbench",
+        "?lesson=keys",
+        "?logs",
+    ] {
+        let mut tab = Tab::open(url);
+        let route = tab.route.id();
+        tab.press("share");
+        assert_eq!(
+            tab.dom().texts(".share [role=tab]"),
+            ["Link", "Image", "Embed", "File"]
+        );
+        let controls = [
+            "#share-link",
+            ".image-preview",
+            "#embed-code",
+            ".share [type=file]",
+        ];
+        for (view, control) in ViewId::SHARE_TABS.into_iter().zip(controls) {
+            tab.send(Navigation::OpenView(view));
+            assert!(
+                tab.dom().has(control) && tab.route.id() == route,
+                "{url} {control}"
+            );
+        }
+    }
+}
+
+#[test]
+fn run_stands_still_while_the_dialog_is_open_and_is_left_as_it_was() {
+    let mut tab = Tab::open("");
+    tab.press("crash");
+    let before = (
+        tab.position(),
+        tab.player.session.end(),
+        tab.player.session.trace_hash(),
+    );
+    tab.open_image_tab();
+    tab.frame_after(500_000);
+    tab.send(Image::SetKind(ImageKind::Storyboard));
+    assert_eq!(
+        (
+            tab.position(),
+            tab.player.session.end(),
+            tab.player.session.trace_hash()
+        ),
+        before
+    );
+    tab.send(Navigation::CloseView(ViewId::Image));
+    tab.frame_after(500_000);
+    assert!(tab.position() > before.0 && !tab.tools.image_export.is_prepared());
+}
+
+#[test]
+fn link_is_copied_once_and_not_again_on_a_return_to_its_tab() {
+    let mut tab = Tab::open("");
+    tab.press("share");
+    let link = tab.dom().attribute("#share-link", "value").to_owned();
+    tab.send(share::Message::LinkCopied(link, true));
+    tab.send(Navigation::OpenView(ViewId::Image));
+    tab.send(Navigation::OpenView(ViewId::Share));
+    assert_eq!(tab.text(".share [role=status]"), "Copied.");
+}
+
+#[test]
+fn image_tab_opens_on_an_animation_with_the_ring_the_log_and_the_status_line() {
+    let mut tab = home_with_write("ann");
+    tab.open_image_tab();
+    assert_eq!(tab.pressed_options(), ["Animation", "Ring", "Light"]);
+    let dom = tab.dom();
+    assert!(dom.has("#save-gif:not([disabled])") && !dom.has(".frame-caption"));
+    assert_eq!(
+        (
+            dom.count(".image-frame .stage .disc"),
+            dom.count(".image-frame .logrow")
+        ),
+        (5, 5)
+    );
+    assert!(dom.has_text(".image-frame .cell-value", "joe") && !dom.has(".image-frame .power"));
+    assert_contains(&dom.text(".frame-status"), "is the leader");
+    assert_contains(&dom.text(".image-note"), " seconds. A GIF plays");
+    assert_eq!(dom.texts(".range-marks span"), ["write ann"]);
+    tab.send(Image::SetView(ImageView::Logs));
+    assert!(
+        !tab.dom().has(".image-frame .stage") && tab.dom().has(".image-frame .logs-legend text")
+    );
+}
+
+#[test]
+fn log_beside_the_ring_keeps_its_values_and_the_logs_view_names_entries_by_index() {
+    let mut tab = Tab::open("");
+    for value in ["a", "b", "c", "d", "e", "f"] {
+        tab.write(value);
+    }
+    tab.send(Client::SetValue(A, "last".into()));
+    tab.press("write-a");
+    tab.advance(25_000);
+    tab.open_image_tab();
+    tab.send(Image::SetKind(ImageKind::Still));
+    assert!(
+        tab.dom().has_text(".image-frame .cell-value", "last")
+            && !tab.dom().has(".image-frame .row-border")
+    );
+    assert!(!tab.text(".frame-status").contains("entry 9"));
+    tab.send(Image::SetView(ImageView::Logs));
+    assert_contains(&tab.text(".frame-status"), "entry 9");
+}
+
+#[test]
+fn sequence_diagram_on_screen_is_offered_as_a_still() {
+    let mut tab = Tab::open("?workbench&view=sequence&at=3");
+    tab.write("ann");
+    tab.open_image_tab();
+    assert_eq!(tab.pressed_options(), ["Still", "Sequence"]);
+    tab.send(Image::SetKind(ImageKind::Animation));
+    assert_eq!(tab.pressed_options(), ["Animation", "Ring", "Light"]);
+}
+
+#[test]
+fn run_without_actions_offers_a_still() {
+    let mut tab = Tab::open("?view=logs");
+    tab.open_image_tab();
+    assert_eq!(tab.pressed_options(), ["Still", "Logs", "Light"]);
+    assert_eq!(tab.dom().texts(".image-options [disabled]"), ["Animation"]);
+    assert_contains(&tab.text(".image-options"), "nothing to animate");
+}
+
+#[test]
+fn long_run_says_that_the_handles_have_its_last_sixty_seconds() {
+    let mut tab = Tab::open("");
+    for value in 0..12 {
+        tab.write(&format!("v{value}"));
+    }
+    tab.open_image_tab();
+    let handle = |tab: &Tab, id| tab.dom().attribute(id, "value").parse::<u32>().unwrap();
+    let (from, to) = (handle(&tab, "#range-from"), handle(&tab, "#range-to"));
+    assert_contains(
+        &tab.text(".image-note"),
+        "at most 60 seconds, so the handles cover the last 60",
+    );
+    assert!(from > 60 && to > 180, "{from} {to}");
+    tab.send(Image::DragHandle(RangeHandle::Start, 90.0));
+    assert!(tab.dom().has("#save-gif[disabled]"));
+    tab.send(Image::ReleaseHandle);
+    tab.finish_planning();
+    assert_eq!(
+        (handle(&tab, "#range-from"), handle(&tab, "#range-to")),
+        (180, to)
+    );
+    assert_contains(&tab.text(".image-note"), "A GIF plays");
+    tab.send(Image::DragHandle(RangeHandle::Start, 0.0));
+    tab.send(Image::ReleaseHandle);
+    tab.finish_planning();
+    assert!(handle(&tab, "#range-from") == 0 && handle(&tab, "#range-to") < 150);
+    assert_contains(&tab.text(".image-note"), "the other handle has moved");
+}
+
+#[test]
+fn animation_has_the_captions_of_a_scenario_on_every_screen() {
+    let mut block = Tab::open("?playground&scenario=figure-8");
+    let mut workbench = Tab::open("?workbench");
+    let scenario = crate::script::SCENARIOS
+        .iter()
+        .find(|it| it.name == "figure-8");
+    workbench.send(tools::scenarios::Message::Open(scenario.unwrap()));
+    let mut editor = Tab::open("?logs");
+    editor.send(log_editor::Message::Run(log_editor::RunKind::History));
+    for (tab, first) in [
+        (&mut block, "(a)"),
+        (&mut workbench, "(a)"),
+        (&mut editor, "Term 1"),
+    ] {
+        tab.open_image_tab();
+        tab.send(Image::DragHandle(RangeHandle::Start, 0.0));
+        tab.send(Image::ReleaseHandle);
+        tab.finish_planning();
+        assert_eq!(tab.pressed_options(), ["Animation", "Logs", "Light"]);
+        assert_contains(&tab.text(".frame-caption"), first);
+    }
+    block.send(Navigation::CloseView(ViewId::Image));
+    block.send(PlayerMessage::TogglePower(NodeId(2)));
+    block.open_image_tab();
+    assert!(
+        !block.dom().has(".frame-caption"),
+        "the captions don't describe the reader's run"
+    );
+}
+
+#[test]
+fn markdown_keeps_a_value_as_text_and_links_to_the_start_of_the_animation() {
+    for value in ["](x)", "</text>", "*a*_b_`", "&amp;\\|$", "![~~^"] {
+        let mut tab = Tab::open("");
+        tab.advance(500_000);
+        let start = tab.position();
+        tab.write(value);
+        tab.press("play");
+        tab.open_image_tab();
+        let (alt, file, link) = tab.copy_markdown();
+        assert_eq!(alt, tab.dom().attribute(".image-preview", "aria-label"));
+        assert!(
+            alt.contains(value.trim_end_matches("\\|$"))
+                && file.starts_with("quorum-")
+                && file.ends_with(".gif"),
+            "{alt} {file}"
+        );
+        let reader = Tab::open(&link);
+        assert_eq!(
+            (reader.route.id(), reader.position()),
+            (RouteId::Home, start)
+        );
+        assert!(reader.player.playback.is_playing && reader.player.session.next_action().is_some());
+    }
+}
+
+#[test]
+fn markdown_of_a_still_names_the_saved_file_and_links_to_its_moment_and_view() {
+    let mut tab = home_with_write("ann");
+    tab.open_image_tab();
+    tab.send(Image::SetKind(ImageKind::Still));
+    tab.send(Image::SetView(ImageView::Logs));
+    assert!(tab.copy_markdown().1.ends_with(".png"));
+    tab.send(Image::Saved(StillFormat::Svg));
+    assert!(!tab.dom().has("#image-markdown"));
+    let (_, file, link) = tab.copy_markdown();
+    let reader = Tab::open(&link);
+    assert!(
+        file.ends_with(".svg")
+            && reader.position() == tab.position()
+            && reader.dom().has(".logs-view")
+    );
+}
+
+#[test]
+fn open_quiz_offers_only_a_still_without_the_status_line() {
+    let mut tab = Tab::open("?lesson=split-network&step=2");
+    tab.open_image_tab();
+    assert_eq!(
+        tab.dom().texts(".image-options [disabled]"),
+        ["Animation", "Storyboard"]
+    );
+    assert!(tab.dom().has(".image-drawing .stage") && !tab.dom().has(".frame-status"));
+    let has_count = !tab.player.key_replication().quorum_meters.is_empty();
+    assert!(has_count && !tab.dom().has(".image-drawing .meter"));
+    let (alt, _, link) = tab.copy_markdown();
+    assert!(
+        alt == "An etcd cluster" && link.ends_with("?lesson=split-network&step=2"),
+        "{alt} {link}"
+    );
+}
+
+#[test]
+fn still_has_the_highlights_of_a_lesson_and_an_animation_has_none() {
+    let mut tab = Tab::open("?lesson=leader-crashes&step=3");
+    let count = |tab: &Tab, within: &str| {
+        tab.dom()
+            .count(&format!("{within} .stage .member-label .tag"))
+    };
+    let highlighted = count(&tab, ".page");
+    tab.open_image_tab();
+    assert_eq!(count(&tab, ".image-frame"), 0);
+    tab.send(Image::SetKind(ImageKind::Still));
+    assert!(highlighted > 0 && count(&tab, ".image-frame") == highlighted);
+}
+
+#[test]
+fn printout_follows_the_image_tab() {
+    let mut tab = home_with_write("ann");
+    tab.open_image_tab();
+    tab.send(Image::SetKind(ImageKind::Storyboard));
+    tab.send(Image::SetPanelCaption(3, "Mine".into()));
+    tab.send(layout::Message::Print);
+    assert_eq!(tab.dom().count(".printout .figures figure"), 4);
+    assert!(tab.dom().has_text(".printout figcaption", "Mine"));
+    assert_contains(&tab.dom().texts(".printout figcaption")[1], "ann");
+    tab.send(Image::SetKind(ImageKind::Still));
+    tab.send(Image::SetView(ImageView::Logs));
+    tab.send(layout::Message::Print);
+    assert!(tab.dom().has(".printout .across .logs-view") && !tab.dom().has(".printout .stage"));
+}
+
+#[test]
+fn export_chunk_loads_with_the_dialog_and_the_link_does_not_wait_for_it() {
+    let mut tab = home_with_write("ann");
+    Chunk::unload_all();
+    futures::executor::block_on(Chunk::Workbench.load());
+    assert!(!tab.chunks_to_load().contains(&Chunk::Export));
+    tab.press("share");
+    assert!(tab.dom().has("#share-link") && tab.chunks_to_load() == [Chunk::Export]);
+    tab.send(Navigation::OpenView(ViewId::Image));
+    assert_contains(&tab.text(".share .chunk-place"), "Loading");
+    futures::executor::block_on(Chunk::Export.load());
+    tab.on_chunk_settled(Chunk::Export);
+    tab.finish_planning();
+    assert!(tab.dom().has("#save-gif:not([disabled])"));
+}
+
+#[test]
+fn every_image_of_every_built_in_scenario_renders() {
+    for scenario in crate::script::SCENARIOS.iter() {
+        let mut tab = Tab::open("?workbench");
+        tab.send(tools::scenarios::Message::Open(scenario));
+        tab.open_image_tab();
+        for (kind, drawings) in [(ImageKind::Still, 1), (ImageKind::Storyboard, 4)] {
+            for view in [ImageView::Logs, ImageView::Ring] {
+                tab.send(Image::SetView(view));
+                assert!(tab.dom().has(".image-drawing svg"), "{}", scenario.name);
+            }
+            tab.send(Image::SetKind(kind));
+            assert_eq!(
+                tab.dom().count(".image-drawing .stage"),
+                drawings,
+                "{}",
+                scenario.name
+            );
+        }
+    }
+}
+
+fn printed_sheet(url: &str) -> dom::Dom {
+    let mut tab = Tab::open(url);
+    tab.set_printing(true);
+    tab.dom()
+}
+
+#[test]
+fn logs_with_hidden_answers_print_as_an_exam_question() {
+    for logs in ["1,2,4/1,2/1,2/1/1,3", "1,2/2,2/1"] {
+        let dom = printed_sheet(&format!("?logs={logs}&answers=hidden"));
+        let terms: String = logs.matches(char::is_numeric).collect();
+        assert_eq!(dom.texts(".printout .sheet-entry text").concat(), terms);
+        assert_eq!(dom.count(".printout .sheet-question"), 3);
+        assert_eq!(
+            dom.count(".printout .sheet-box text"),
+            terms.len(),
+            "all other boxes are empty"
+        );
+        let text = dom.text(".printout");
+        assert!(
+            !dom.has(".printout .offending")
+                && !["Show answer", "Term 1", "Log Matching"]
+                    .iter()
+                    .any(|it| text.contains(it)),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn logs_with_answers_print_as_the_answer_key() {
+    let dom = printed_sheet("?logs=1,2,4/1,2/1,2/1/1,3");
+    let boxes = |section: usize| {
+        dom.texts(&format!(
+            ".printout section:nth-child({section}) .sheet-box text"
+        ))
+    };
+    assert_contains(&dom.texts(".printout section")[1], "✓YesNoTerm 1: ");
+    assert_eq!(boxes(3), ["durable", "undecided", "undecided", "undecided"]);
+    let votes = "✓✓✓✓✓Yes: 5 of 5✕✓✓✓✕Yes: 3 of 5✕✓✓✓✕Yes: 3 of 5✕✕✕✓✕No: 1 of 5✕✓✓✓✓Yes: 4 of 5";
+    assert_eq!(boxes(4).concat(), votes);
+
+    let dom = printed_sheet("?logs=1,2/2,2/1");
+    assert_contains(&dom.text(".printout"), "Yes✓NoLog Matching");
+    assert!(dom.has(".printout .offending") && dom.count(".printout .sheet-question") == 1);
+}
+
+#[test]
+fn logs_are_linked_and_embedded_with_the_choice_to_hide_the_answers() {
+    let mut tab = Tab::open("?logs=1,2/1/1,3");
+    tab.press("share");
+    let with_answers = tab.dom().attribute("#share-link", "value").to_owned();
+    tab.send(share::Message::LinkCopied(with_answers, true));
+    tab.send(log_editor::Message::ToggleHiding);
+    assert_eq!(
+        tab.text(".share [role=status]"),
+        "",
+        "the clipboard has the old link"
+    );
+    let link = tab.dom().attribute("#share-link", "value").to_owned();
+    tab.send(Navigation::OpenView(ViewId::Embed));
+    let embedded = tab.dom().attribute(".share iframe", "src").to_owned();
+    tab.send(tools::embed::Message::SetFormat(
+        crate::view::embed::EmbedFormat::Element,
+    ));
+    let element = tab.text("#embed-code");
+    assert!(
+        element.contains(r#"answers="hidden""#) && !element.contains("recording"),
+        "{element}"
+    );
+    tab.send(Navigation::OpenView(ViewId::Image));
+    let (alt, file, linked) = tab.copy_markdown();
+    assert!(
+        alt.ends_with("S1: 1 2; S2: 1; S3: 1 3") && file == "quorum-logs.png",
+        "{alt} {file}"
+    );
+    let markdown = tab.dom().attribute("#image-markdown", "value").to_owned();
+    tab.send(Image::MarkdownCopied(markdown, true));
+    assert_eq!(tab.text(".image-markdown b"), "Copied.");
+    tab.send(log_editor::Message::ToggleHiding);
+    assert_eq!(tab.text(".image-markdown b"), "");
+    for url in [link, embedded, linked] {
+        let reader = Tab::open(&url);
+        assert_eq!(reader.text("#given-text"), tab.text("#given-text"));
+        assert_contains(&reader.text("#given-verdict"), "Show answer");
+    }
+    tab.send(log_editor::Message::SetText("1 two".into()));
+    assert_contains(&tab.text(".share [role=alert]"), "correct them first");
+}

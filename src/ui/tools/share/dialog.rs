@@ -1,0 +1,48 @@
+//! Renders the *Share* dialog around the content of a tab, and the button that opens it.
+
+use super::{Message, State};
+use crate::ui::browser::is_sandboxed;
+use crate::ui::components::{Dialog, close_button, segment_button, tab_button};
+use crate::ui::layout::view_share_button;
+use crate::ui::player::{Navigation, ViewId, dispatcher};
+use crate::words::tr;
+use yew::prelude::*;
+
+const CLOSE: Navigation = Navigation::CloseView(ViewId::Share);
+
+pub fn view_button(is_open: bool) -> Html {
+    view_share_button(Some(is_open), tr!("recording.share").into())
+}
+
+/// Renders the dialog with the tab `open`. `options` apply to more than one tab.
+pub fn view_dialog(open: ViewId, options: Html, content: Html) -> Html {
+    let (title, id) = (tr!("recording.share"), open.info().tab_id);
+    let tabs = ViewId::SHARE_TABS.map(|tab| tab_button(tab, tab == open, tr(tab.info().title)));
+    let is_wide = [ViewId::Image, ViewId::Embed].contains(&open);
+    html! {
+        <Dialog label={title} class="share" on_close={dispatcher().reform(|()| CLOSE)}>
+            <div class="share-head">
+                <h2>{title}</h2>
+                <div class="tabs" role="tablist" aria-label={title}>{for tabs}</div>
+                {close_button("close-share", CLOSE)}
+            </div>
+            <div class={classes!("share-body", is_wide.then_some("wide"))} key={id} role="tabpanel" aria-labelledby={id}>
+                <div class="share-options">{options}</div>
+                if is_sandboxed() { <p class="dim">{tr!("share.sandboxed")}</p> }
+                {content}
+            </div>
+        </Dialog>
+    }
+}
+
+/// Renders the choice between the open lesson and its run, if there is a lesson.
+pub fn view_subject_switch(state: &State) -> Html {
+    html! {
+        if let Some(lesson) = &state.lesson {
+            <div class="segments" role="group" aria-label={tr!("share.what")}>
+                {segment_button(lesson.title.clone(), !state.prefers_run, Message::SetPreferRun(false))}
+                {segment_button(tr!("embed.moment"), state.prefers_run, Message::SetPreferRun(true))}
+            </div>
+        }
+    }
+}
