@@ -14,7 +14,7 @@ const phone = { width: 390, height: 664 };
 const address = '?poster';
 const visit = (page, query) => page.goto(new URL(query, page.url()).href, { waitUntil: 'commit' });
 const cluster = (page) => page.locator('body:not(:has(> #loading)) .stage .member').first().waitFor();
-const later = /\/(workbench|console|shared|incident|translations)-\w+\.wasm$/;
+const later = /\/(workbench|console|export|shared|incident|translations)-\w+\.wasm$/;
 
 /** Holds back the files with such names until the function that it returns is called. */
 async function withhold(page, names) {
@@ -58,12 +58,12 @@ pageTest('a lesson can be used with its first chunks, and what needs more says s
   await page.keyboard.press('Escape');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0);
-  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console'], 'each once, and neither the log analysis nor translations');
+  assert.deepEqual(chunks.toSorted(), ['console', 'export', 'lesson', 'program', 'workbench'], 'each once, and neither the log analysis nor translations');
 
   await page.locator('.topbar-toggle').click();
   await page.locator('#language').click();
   await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
-  assert.deepEqual(chunks.slice(4), ['translations']);
+  assert.deepEqual(chunks.slice(5), ['translations']);
 });
 
 test('the first chunk has no Markdown, script parser or jq', async () => {

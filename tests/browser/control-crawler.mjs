@@ -5,7 +5,7 @@ import { tools } from '../../scripts/tools.mjs';
 const { expect } = tools('@playwright/test');
 
 const ROLES = ['button', 'link', 'checkbox', 'radio', 'switch', 'tab', 'menuitem', 'combobox', 'slider'];
-/** The greatest number of presses before a control, as in Share, Embed, Markdown. */
+/** The greatest number of presses before a control, as in Share, Image, Still. */
 const MAX_DEPTH = 3;
 const polling = { intervals: [0, 20, 50, 100], timeout: 30_000 };
 

@@ -41,8 +41,8 @@ function forgetVisits() {
 
 // The last column has a control that the test must find, preferably inside a dialog.
 for (const [host, query, expected] of [
-  ['site', '', 'Save image as PNG'],
-  ['site', '?playground&paper&view=logs', 'Save image as PNG'],
+  ['site', '', 'Save PNG'],
+  ['site', '?playground&paper&view=logs', 'Save PNG'],
   ['site', '?workbench&at=2', 'Markdown'],
   ['site', '?workbench&member=2&at=2', 'know-leave'],
   ['site', '?lesson=keys&step=4', 'Export SCORM package'],
@@ -50,10 +50,10 @@ for (const [host, query, expected] of [
   ['site', '?notes', 'Copy iframe'],
   ['site', '?incident', 'Workbench'],
   ['site', '?proofs', 'Workbench'],
-  ['a cross-origin iframe', '?playground&experiment=race', 'Save image as SVG'],
+  ['a cross-origin iframe', '?playground&experiment=race', 'Save SVG'],
   ['a cross-origin iframe', '?playground&scenario=leader-crash', 'scenario-next'],
   ['a cross-origin iframe', '?show=log,write,timeline&at=2', 'Serializable read'],
-  ['the single file', '', 'Save image as PNG'],
+  ['the single file', '', 'Save PNG'],
   ['the single file', '?lesson=keys&step=4', 'Markdown'],
 ]) {
   const options = { address: '?poster', width: 1280, height: 720, soak: host !== 'site' || query !== '', look: () => {} };

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 
 import { pasted, saved, viewed } from './consumer.mjs';
 import { crashUnderLoad, until } from './quorum.mjs';
+import { openImage, openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -38,11 +39,10 @@ function difference(page, png, svg) {
 /**
  * Saves an image in both formats, checks that they agree and that no text is clipped, and returns its texts.
  * @param {import('@playwright/test').Page} page
- * @param {string} name The button's name, without the format.
  * @returns {Promise<string>}
  */
-async function savedTexts(page, name) {
-  const [svg, png] = [await saved(page, `${name} as SVG`), await saved(page, `${name} as PNG`)];
+async function savedTexts(page) {
+  const [svg, png] = [await saved(page, 'Save SVG'), await saved(page, 'Save PNG')];
   const { texts, clipped } = await viewed(page, svg);
   assert.deepEqual(clipped, []);
   const share = await difference(page, png, svg);
@@ -54,16 +54,15 @@ pageTest('a saved picture and a saved strip contain no tooltip', { address: `?wo
   await until(page, () => document.querySelector('.stagewrap text title'));
   const tooltip = /Pending requests/;
   assert.match(await page.locator('.stagewrap text title').first().textContent(), tooltip);
-  await button(page, 'Share').click();
-  const picture = await savedTexts(page, 'Save image');
+  await openImage(page, 'Still');
+  const picture = await savedTexts(page);
   assert.match(picture, /^\w+ \+\d+ … \d+ ms$/m);
   assert.doesNotMatch(picture, tooltip);
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('End');
-  await button(page, 'Share').click();
-  await button(page, 'Save as a storyboard…').click();
-  const strip = await savedTexts(page, 'Save storyboard');
+  await openImage(page, 'Storyboard');
+  const strip = await savedTexts(page);
   assert.doesNotMatch(strip, tooltip);
   assert.match(strip, /^infra3 crashes/m);
 });
@@ -74,21 +73,17 @@ pageTest('a saved sequence diagram has the members and their messages', { addres
   const { texts, clipped } = await viewed(page, await saved(page, 'Save as SVG'));
   assert.ok(texts.includes('infra1') && texts.includes('infra5'), texts.join('|'));
   assert.deepEqual(clipped, []);
-  await button(page, 'Share').click();
-  assert.match(await savedTexts(page, 'Save image'), /^infra5$/m);
+  await openShare(page, 'Image');
+  assert.match(await savedTexts(page), /^infra5$/m);
 });
 
-pageTest('each form of the embed code is pasted as it is shown, and its poster is an image', { paused: true }, async (page) => {
-  await button(page, 'Share').click();
-  await button(page, 'Embed in your page…').click();
-  for (const form of ['HTML', '<quorum-cluster>', 'Markdown']) {
+pageTest('each form of the embed code is pasted as it is shown', { paused: true }, async (page) => {
+  await openShare(page, 'Embed');
+  for (const form of ['HTML', '<quorum-cluster>']) {
     await button(page, form).click();
     await button(page, 'Copy').click();
     assert.equal(await pasted(page), await page.locator('#embed-code').inputValue(), form);
   }
-  const { texts, clipped } = await viewed(page, await saved(page, 'Save preview image'));
-  assert.ok(texts.length > 0);
-  assert.deepEqual(clipped, []);
 });
 
 pageTest('a command of a lesson is pasted with its spaces, tabs and line breaks', { address: '?lesson=' }, async (page) => {

@@ -7,6 +7,7 @@ import { tools } from '../../scripts/tools.mjs';
 import { routeOf } from '../../start/route.js';
 import { advance, installClock } from './clock.mjs';
 import { newCluster } from './quorum.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest, test } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
@@ -123,7 +124,7 @@ for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
       const tab = await page.context().newPage();
       await tab.goto(`${site}?workbench`);
       await isThere(tab);
-      await tab.getByRole('button', { name: 'Share' }).click();
+      await openShare(tab, 'File');
       const rows = tab.getByRole('region', { name: 'Recent runs' }).getByRole('button');
       await expect(rows).toHaveCount(5);
       await rows.nth(index).click();

@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { advanceUntil, installClock } from './clock.mjs';
+import { openImage } from './share-dialog.mjs';
 import { stepTo } from './steps.mjs';
 import { pageTest } from './support.mjs';
 
@@ -93,9 +94,9 @@ clockTest('messages are drawn below the names and the meter, also in a saved ima
     });
     expect(layers.slice(0, 3)).toEqual(['foreground', 'flights', 'backdrop']);
   }
-  await page.locator('#share').click();
+  await openImage(page, 'Still');
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save image as SVG' }).click();
+  await page.getByRole('button', { name: 'Save SVG' }).click();
   expect(await readFile(await (await download).path(), 'utf8')).toMatch(/>ann<\/text>.*needs 3<\/text>/s);
 });
 

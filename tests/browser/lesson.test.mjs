@@ -10,6 +10,7 @@ import { isThere } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { outOfView } from './look.mjs';
+import { openShare } from './share-dialog.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const address = '?lesson=leader-crashes';
@@ -299,7 +300,7 @@ async function takes(place) {
   await place.locator('.known').waitFor();
 }
 
-/** Opens the panel that shares a lesson, and returns the link. */
+/** Opens the dialog that shares a lesson, and returns the link. */
 async function shares(page) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   return page.getByLabel('Link to this lesson').inputValue();
@@ -344,7 +345,7 @@ pageTest('a link to a lesson opens in the page that is one file', { soak: true, 
 
 pageTest('a lesson is saved as a page that opens it, without a server', { address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
-  await shares(page);
+  await openShare(page, 'File');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a web page' }).click()]);
   const file = path.join(await mkdtemp(path.join(os.tmpdir(), 'quorum-lesson-')), download.suggestedFilename());
   await download.saveAs(file);
@@ -356,8 +357,7 @@ pageTest('a lesson is saved as a page that opens it, without a server', { addres
 
 pageTest('a lesson of one\'s own stands in the page of somebody else', { soak: true, address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
-  await shares(page);
-  await page.getByRole('button', { name: 'Embed in your page…' }).click();
+  await openShare(page, 'Embed');
   const codes = [];
   for (const form of ['HTML', '<quorum-cluster>']) {
     await page.getByRole('button', { name: form, exact: true }).click();
@@ -380,7 +380,7 @@ pageTest('a lesson of one\'s own stands in the page of somebody else', { soak: t
 
 pageTest('a lesson of one\'s own is saved as a file, which opens where it is dropped', { address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
-  await shares(page);
+  await openShare(page, 'File');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a file' }).click()]);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'quorum-lesson-'));
   const file = path.join(folder, download.suggestedFilename());

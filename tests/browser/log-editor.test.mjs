@@ -3,6 +3,7 @@
 import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { advanceUntil, installClock } from './clock.mjs';
+import { openShare } from './share-dialog.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
@@ -81,9 +82,9 @@ pageTest('an invalid URL shows its text and what to change', { address: '?logs=1
 
 pageTest('the copied embed code hides the answers, and plays inside its iframe', { address: FIGURE_8, ...laptop, look: () => {} }, async (page) => {
   await page.getByLabel('Hide the answers').check();
-  await press(page, 'Copy embed code');
-  await expect(all(page, '#given-copy')).toHaveValue(/answers=hidden/);
-  const iframe = await all(page, '#given-copy').inputValue();
+  await openShare(page, 'Embed');
+  await expect(all(page, '#embed-code')).toHaveValue(/answers=hidden/);
+  const iframe = await all(page, '#embed-code').inputValue();
   const element = '<script type="module" src="quorum-cluster.js"></script><quorum-cluster logs="1,2,4/1,2/1,2/1/1,3" answers="hidden"></quorum-cluster>';
   for (const body of [iframe, element]) {
     await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body }));

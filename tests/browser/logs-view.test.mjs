@@ -6,6 +6,7 @@ import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { advance, advanceUntil, installClock } from './clock.mjs';
 import { crashUnderLoad, newCluster } from './quorum.mjs';
+import { openImage } from './share-dialog.mjs';
 import { stepTo } from './steps.mjs';
 import { pageTest } from './support.mjs';
 
@@ -66,13 +67,14 @@ pageTest('the arrow keys reach a rejection, whose note opens its checks, and a t
   await expect(row.locator('.deleted .cell-term')).toHaveText([...'22233333']);
 });
 
-pageTest('Save image gives all logs on white, even from a dark phone', { ...scenarios, ...phone, theme: 'dark' }, async (page) => {
+pageTest('a light still has all logs on white, even from a dark phone', { ...scenarios, ...phone, theme: 'dark' }, async (page) => {
   await openFigure7(page);
-  await find(page, '#share').click();
+  await openImage(page, 'Still', { isBare: true });
+  await page.getByRole('button', { name: 'Light', exact: true }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save image as SVG' }).click();
+  await page.getByRole('button', { name: 'Save SVG' }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  expect(svg).toMatch(/<\/title><rect [^>]*fill="white"/);
+  expect(svg).toMatch(/<\/title><rect [^>]*fill="rgb\(255, 255, 255\)"/);
   expect([...svg.matchAll(/font-size="24"[^>]*>(\d)</g)].map((match) => match[1])).toEqual(FIGURE_7);
   expect(svg).toMatch(/fill="rgb\(29, 33, 40\)">S7</);
 });

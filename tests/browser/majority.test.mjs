@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { advanceUntil, installClock } from './clock.mjs';
 import { cut, member, newCluster, pause, send } from './quorum.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 
 const touch = { hasTouch: true, isMobile: true };
@@ -77,8 +78,7 @@ pageTest('the speed menu follows the shortcuts, and returns to automatic speed',
 
 /** Pastes the code of the embed dialog into a host page of this size, presses the poster, and returns the iframe. */
 async function paste(page, size, choice) {
-  await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Embed in your page' }).click();
+  await openShare(page, 'Embed');
   if (choice) await page.getByRole('button', { name: choice }).click();
   const code = await page.locator('#embed-code').inputValue();
   const context = await page.context().browser().newContext({ viewport: { width: size.width, height: 667 }, hasTouch: size.hasTouch, isMobile: size.isMobile });
@@ -198,7 +198,6 @@ pageTest('the playback controls and the embed preview are whole at 360×830', { 
     return Math.max(0, Math.round(part.x + part.width - whole.x - whole.width) - 2);
   };
   const menu = await clipped('.history-controls select', '.transport');
-  await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Embed in your page' }).click();
+  await openShare(page, 'Embed');
   assert.deepEqual({ menu, preview: await clipped('.embed-view iframe', '.embed-view') }, { menu: 0, preview: 0 });
 });

@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { pause } from './quorum.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 import { console_, enter, openTab } from './tabs.mjs';
 
@@ -43,7 +44,7 @@ pageTest('one file has the whole workbench', {}, async (page) => {
   await page.getByTestId('sequence').waitFor();
   await page.locator('#share').click();
   await page.locator('#share-link').waitFor();
-  await page.getByRole('button', { name: 'Embed in your page…' }).click();
+  await openShare(page, 'Embed');
   await page.getByRole('dialog').waitFor();
   await page.frameLocator('.embed iframe, dialog iframe').first().locator('#poster').waitFor();
   // The dialog shows how it looks in a frame: that is the same file.

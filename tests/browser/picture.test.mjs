@@ -1,12 +1,13 @@
 // Pictures for slides, strips, and handouts.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { saved } from './consumer.mjs';
 import { cut, member, send, step, stepUntil, until } from './quorum.mjs';
+import { openImage, openShare } from './share-dialog.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -16,41 +17,21 @@ const arrived = (page) => page.getByTestId('clock').getByText('3.000 s').waitFor
 
 const asAddress = (bytes, type) => `data:image/${type};base64,${bytes.toString('base64')}`;
 
-/**
- * Adds the page's fonts to a saved SVG, which only names them. The result looks as on a computer that has them installed.
- * @param {Buffer} svg
- * @returns {Buffer}
- */
-function withFonts(svg) {
-  const faces = [['Inter', 'inter'], ['JetBrains Mono', 'jetbrains-mono']].map(([family, name]) => {
-    const data = readFileSync(`${root}/styles/fonts/${name}.woff2`).toString('base64');
-    return `@font-face{font-family:"${family}";font-weight:400 700;src:url(data:font/woff2;base64,${data})}`;
-  });
-  return Buffer.from(svg.toString().replace('</title>', `</title><style>${faces.join('')}text{text-rendering:geometricPrecision}</style>`));
-}
-
-/** The share of the marks on the stage that a saved SVG does not have at the same place, or has in addition. */
-async function unlike(page, svg) {
-  await page.evaluate(() => {
-    for (const one of document.querySelectorAll('.stagewrap :is(button, .power, .brackets), .share')) one.style.visibility = 'hidden';
-  });
-  const stage = await page.locator('.stagewrap').screenshot();
-  const [x, y] = svg.toString().match(/translate\((\S+) (\S+)\)/).slice(1).map(Number);
-  return page.evaluate(async ([stage, file, x, y]) => {
+/** The share of the marks on a screenshot that a saved SVG does not have at the same place, or has in addition. */
+async function unlike(page, stage, svg) {
+  return page.evaluate(async ([stage, file]) => {
     const load = async (src) => {
       const image = Object.assign(new Image(), { src });
       await image.decode();
       return image;
     };
     const [seen, copy] = [await load(stage), await load(file)];
-    const pixels = (image, left, top) => {
+    const pixels = (image) => {
       const pen = Object.assign(document.createElement('canvas'), { width: seen.width, height: seen.height }).getContext('2d');
-      pen.fillStyle = getComputedStyle(document.body).backgroundColor;
-      pen.fillRect(0, 0, seen.width, seen.height);
-      pen.drawImage(image, left, top);
+      pen.drawImage(image, 0, 0, seen.width, seen.height);
       return pen.getImageData(0, 0, seen.width, seen.height).data;
     };
-    const [one, other] = [pixels(seen, 0, 0), pixels(copy, -x, -y)];
+    const [one, other] = [pixels(seen), pixels(copy)];
     const differs = (a, at, b, there) => [0, 1, 2].some((colour) => Math.abs(a[at + colour] - b[there + colour]) > 70);
     // Edges are smoothed in another way, so a pixel may be that beside it.
     const near = [-1, 0, 1].flatMap((row) => [-1, 0, 1].map((column) => 4 * (row * seen.width + column)));
@@ -61,11 +42,11 @@ async function unlike(page, svg) {
       if (lacks(one, at, other) || lacks(other, at, one)) wrong++;
     }
     return wrong / marks;
-  }, [asAddress(stage, 'png'), asAddress(svg, 'svg+xml'), x, y]);
+  }, [asAddress(stage, 'png'), asAddress(svg, 'svg+xml')]);
 }
 
 for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 1500, 'dark', true]]) {
-  pageTest(`a saved picture is the stage without its buttons, at ${width}`, { address, width, height, theme, soak }, async (page) => {
+  pageTest(`a saved picture is the drawing that the page has rendered, without buttons, at ${width}`, { address, width, height, theme, soak }, async (page) => {
     await arrived(page);
     await cut(page, [1]);
     await member(page, 5).click();
@@ -73,15 +54,21 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
     await page.keyboard.press('Escape');
     await send(page, 'put', 'name', 'joe', 3);
     await stepUntil(page, async () => await page.getByTestId('loss').count() > 0 && await page.locator('.flight').count() > 0);
-    await button(page, 'Share').click();
+    await openShare(page, 'Image');
+    // The app removes a drawing once it has copied it.
+    await button(page, 'Still').waitFor();
+    await page.evaluate(() => new MutationObserver((changes) => {
+      for (const { addedNodes } of changes) for (const node of addedNodes) window.drawing = node.closest?.('.image-drawing') ?? node.querySelector?.('.image-drawing') ?? window.drawing;
+    }).observe(document.querySelector('.share'), { childList: true, subtree: true }));
+    await openImage(page, 'Still');
     await accessible(page);
-    const [svg, png] = [await saved(page, 'Save image as SVG'), await saved(page, 'Save image as PNG')];
-    assert.doesNotMatch(svg.toString(), /var\(|class=|style|foreignObject|paint-order|drag to move/);
-    const size = svg.toString().match(/width="(\d+)" height="(\d+)"/).slice(1).map(Number);
-    const [wide, high] = [png.readUInt32BE(16), png.readUInt32BE(20)];
-    assert.ok(wide >= 1920 && Math.abs(wide / high - size[0] / size[1]) < 0.01, `${wide}×${high} for ${size}`);
-    assert.ok(size[0] < width - 200, 'the empty room is left out');
-    const share = await unlike(page, withFonts(svg));
+    const [svg, png] = [await saved(page, 'Save SVG'), await saved(page, 'Save PNG')];
+    assert.doesNotMatch(svg.toString().replace(/<style>.*<\/style>/, ''), /var\(|class=|style|foreignObject|paint-order|drag to move/);
+    assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [2560, 1440]);
+    await page.keyboard.press('Escape');
+    await page.evaluate(() => document.body.prepend(window.drawing));
+    const share = await unlike(page, await page.locator('.image-frame').screenshot(), svg);
+    await page.evaluate(() => window.drawing.remove());
     assert.ok(share < 0.005, `${share} of the picture differs`);
   });
 }
@@ -89,52 +76,51 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
 pageTest('messages over time are saved as they are seen, too', { soak: true, address }, async (page) => {
   await arrived(page);
   await button(page, 'Sequence').click();
-  await button(page, 'Share').click();
-  assert.match((await saved(page, 'Save image as SVG')).toString(), /Messages between members[^]*>infra5</);
-  assert.ok((await saved(page, 'Save image as PNG')).readUInt32BE(16) >= 1920);
+  await openShare(page, 'Image');
+  assert.match((await saved(page, 'Save SVG')).toString(), /Messages between members[^]*>infra5</);
+  assert.ok((await saved(page, 'Save PNG')).readUInt32BE(16) >= 1920);
 });
 
-pageTest('a strip tells the stretch that is marked on the timeline, in the words that one gives it', { address }, async (page) => {
+pageTest('a storyboard shows the range between the handles, with the captions that the user gives it', { address }, async (page) => {
   await arrived(page);
   await member(page, 3).click();
   await page.locator('.detail-card').getByRole('button', { name: 'Crash' }).click();
   await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() > 0);
   await step(page, 0.2);
-  await button(page, 'Share').click();
-  await button(page, 'Save as a storyboard…').click();
-  const sentences = () => page.locator('.strip textarea').evaluateAll((all) => all.map((one) => one.value));
+  await openImage(page, 'Storyboard');
+  const sentences = () => page.locator('.storyboard-captions textarea').evaluateAll((all) => all.map((one) => one.value));
   const told = await sentences();
-  [/^infra3 is the leader/, /^infra3 crash/, /votes/, /^infra2 is the leader/].forEach((says, place) => assert.match(told[place], says));
-  const crowns = await page.locator('.strip .still').evaluateAll((all) => all.map((one) => one.querySelectorAll('.crown').length));
-  assert.deepEqual(crowns, [1, 0, 0, 1]);
+  [/^infra3 is the leader/, /^infra3 crash/, /votes/, /^infra2 won .* the leader of term 2/].forEach((says, place) => assert.match(told[place], says));
+  const previewed = async () => decodeURIComponent(await page.locator('.image-preview img').getAttribute('src'));
+  const panels = (await previewed()).split(/font-weight="700">\d<\/text><text [^>]*text-anchor="end"/).slice(0, 4);
+  assert.deepEqual(panels.map((panel) => panel.split('d="M-11 0l4 -11').length - 1), [1, 0, 0, 1], 'crowns');
   await accessible(page);
 
-  const area = await page.locator('.tl-area').boundingBox();
-  const band = await page.locator('.stretch i').boundingBox();
-  assert.deepEqual([band.y, band.height].map(Math.round), [area.y, area.height].map(Math.round));
+  const track = await page.locator('.range-track > i').boundingBox();
+  const from = Number(await page.locator('#range-from').inputValue()) / 200;
   // The handle stands to the left of its moment.
-  await page.mouse.move(band.x - 9, area.y + area.height + 12);
+  await page.mouse.move(track.x + from * track.width - 6, track.y);
   await page.mouse.down();
-  await page.mouse.move(area.x - 40, area.y + area.height + 12, { steps: 3 });
+  await page.mouse.move(track.x - 40, track.y, { steps: 3 });
   await page.mouse.up();
-  await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor();
-  await page.mouse.click(area.x + 60, area.y + area.height + 12);
-  await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor({ state: 'detached' });
+  assert.match(await previewed(), />0\.000 s</);
+  await page.mouse.click(track.x + 60, track.y);
+  assert.doesNotMatch(await previewed(), />0\.000 s</);
   await page.getByLabel('Start of the time range').press('Home');
   await page.getByLabel('Caption for panel 4').fill('A new <leader> & peace.');
-  const timer = () => page.locator('.strip .timer .arc').first().getAttribute('d');
-  const before = await timer();
+  const firstDrawing = async () => (await previewed()).split('</title>')[1].split('font-weight="700">1<')[0];
+  const before = await firstDrawing();
   await page.getByLabel('Start of the time range').press('ArrowRight');
-  assert.notEqual(await timer(), before, 'the picture is of the new moment');
-  assert.equal(await page.locator('.strip figcaption').first().getByText('0.000 s').count(), 0);
+  assert.notEqual(await firstDrawing(), before, 'the picture is of the new moment');
+  assert.doesNotMatch(await previewed(), />0\.000 s</);
 
-  const svg = (await saved(page, 'Save storyboard as SVG')).toString();
+  const svg = (await saved(page, 'Save SVG')).toString();
   const texts = await page.evaluate((svg) => [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text:not([stroke])')]
     .map((text) => text.textContent), svg);
   assert.equal(texts.filter((text) => text === 'infra1').length, 4);
   assert.ok(texts.includes('A new <leader> & peace.') && texts.some((text) => text.startsWith('infra3 crash')), texts.join('|'));
   await page.setViewportSize({ width: 320, height: 633 });
-  assert.equal(await page.locator('.strip').evaluate((strip) => strip.scrollWidth - strip.clientWidth), 0);
+  assert.equal(await page.locator('.share-body').evaluate((strip) => strip.scrollWidth - strip.clientWidth), 0);
   await page.keyboard.press('Escape');
   await page.locator('.stagewrap .stage').waitFor();
 });
@@ -180,7 +166,7 @@ pageTest('the workbench is printed with what has happened, and the button waits 
   await arrived(page);
   await cut(page, [3]);
   await page.evaluate(() => { window.print = () => { window.had = document.querySelectorAll('.printout .disc').length; }; });
-  await button(page, 'Share').click();
+  await openImage(page, 'Still');
   await button(page, 'Print…').click();
   await until(page, () => window.had === 5);
   const { text, cutOff } = await printed(page);

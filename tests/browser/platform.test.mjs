@@ -9,6 +9,7 @@ import { inflateRawSync } from 'node:zlib';
 import { serve } from '../../scripts/static-server.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { until } from './quorum.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 
 /** The files of an archive, by their names. */
@@ -73,8 +74,7 @@ async function answer(frame, lesson, step, isRight) {
 
 /** Saves the lesson that the page shows, and returns the files of its package. */
 async function saved(page) {
-  await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Embed in your page…' }).click();
+  await openShare(page, 'Embed');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export SCORM package' }).click()]);
   return unpacked(await readFile(await download.path()));
 }

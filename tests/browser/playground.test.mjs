@@ -13,6 +13,7 @@ import { advance, advanceUntil, installClock } from './clock.mjs';
 import { swipe, tabTo } from './input-devices.mjs';
 import { clock, frames, middle, roles, until } from './quorum.mjs';
 import { serveSimply } from './simple-server.mjs';
+import { openShare } from './share-dialog.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 import { TOUR } from './tour.mjs';
 
@@ -334,13 +335,13 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   await workbenchLink(page).click();
   await page.getByTestId('clock').waitFor();
   assert.equal((await roles(page))[3], 'crashed');
-  await page.locator('#share').click();
+  await openShare(page, 'File');
   await page.getByRole('region', { name: 'Recent runs' }).getByRole('button', { name: /^Workbench.*Reopen/ }).click();
   await advanceUntil(page, '.member[data-member="2"][data-role=crashed]');
   assert.deepEqual(await roles(page), savedRoles);
 });
 
-playgroundTest('the #r= fragment of a shared run alone opens the workbench, and Escape closes the Share panel', {}, async (page) => {
+playgroundTest('the #r= fragment of a shared run alone opens the workbench, and Escape closes the Share dialog', {}, async (page) => {
   await button(page, 'crash').click();
   await page.locator('#share').click();
   const link = await page.locator('#share-link').inputValue();

@@ -10,6 +10,7 @@ import {
   clock, frames, leftOpen, member, newCluster, pause, play, roles, setSpeed, speeds, steps, untilLeader,
 } from './quorum.mjs';
 import { pasted } from './consumer.mjs';
+import { openShare } from './share-dialog.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 leftOpen('left');
@@ -49,7 +50,7 @@ async function trouble(page) {
 
 /** Chooses a file with this text. */
 async function openFile(page, text) {
-  if (await page.getByRole('region', { name: 'Share' }).count() === 0) await share(page);
+  await openShare(page, 'File');
   await page.locator('.share input[type=file]').setInputFiles({ name: 'run.quorum', mimeType: 'text/plain', buffer: Buffer.from(text) });
 }
 
@@ -62,10 +63,10 @@ for (const size of sizes) {
       assert.equal(await page.getByTestId('link-length').textContent(), `${link.length} characters`);
       await page.getByText('Copied.').waitFor();
       assert.equal(await pasted(page), link);
-      const panel = await page.getByRole('region', { name: 'Share' }).boundingBox();
+      const panel = await page.getByRole('dialog', { name: 'Share' }).boundingBox();
       assert.ok(panel.x >= 0 && panel.x + panel.width <= size.width, 'the panel is in the window');
       await page.keyboard.press('Escape');
-      assert.equal(await page.getByRole('region', { name: 'Share' }).count(), 0);
+      assert.equal(await page.getByRole('dialog', { name: 'Share' }).count(), 0);
     });
 }
 
@@ -105,6 +106,7 @@ pageTest('a reload of a page that shows a moment of somebody else shows it again
 pageTest('a link that is typed into the address of the open page opens too', {}, async (page) => {
   await something(page);
   const [link, before] = [await share(page), await seen(page)];
+  await page.keyboard.press('Escape');
   await newCluster(page, 3, 99);
   await page.evaluate((hash) => { location.hash = hash; }, new URL(link).hash);
   await page.getByText('Run opened (duration:').waitFor();
@@ -133,7 +135,7 @@ pageTest('a file is saved, and opens again with all branches', {}, async (page) 
   await page.keyboard.press('1');
   await page.keyboard.press('c');
   const before = await seen(page);
-  await share(page);
+  await openShare(page, 'File');
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   const download = await saving;

@@ -11,6 +11,7 @@ import { root, tools } from '../../scripts/tools.mjs';
 import { advanceUntil, installClock } from './clock.mjs';
 import { emptyFolder, run } from './project.mjs';
 import { serveSimply } from './simple-server.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest, test } from './support.mjs';
 import { TOUR } from './tour.mjs';
 
@@ -128,9 +129,9 @@ for (const name of NAMES.slice(0, 2)) {
     const { folder, url } = await install(name);
     await page.goto(`${url}?lesson=leader-crashes`);
     await isThere(page);
-    await page.locator('#share').click();
+    await openShare(page, 'File');
     const webPage = await download(page, 'Save as a web page');
-    await page.getByRole('button', { name: 'Embed in your page…' }).click();
+    await openShare(page, 'Embed');
     await unzip(await download(page, 'Export SCORM package'), `${folder}/../scorm`);
 
     await installClock(page);

@@ -4,6 +4,7 @@ import { embed, isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
 import { advanceUntil, installClock } from './clock.mjs';
 import { saved, viewed } from './consumer.mjs';
+import { openImage, openShare } from './share-dialog.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
@@ -36,7 +37,7 @@ pageTest('Reset shows a notice that reopens the run', { address: '?utm_source=x'
   await accessibleInBothThemes(page);
   await button(page, 'Reopen').click();
   await expect(page.locator('.member[data-role=crashed]')).toHaveCount(1);
-  await button(page, 'Share').click();
+  await openShare(page, 'File');
   await expect(page.getByRole('region', { name: 'Recent runs' }).getByRole('button')).toBeDisabled();
 });
 
@@ -52,7 +53,7 @@ for (const address of ['', '?workbench']) {
       await control.press('Enter');
       await expect(play).toBeFocused();
     }
-    await button(page, 'Share').click();
+    await openShare(page, 'File');
     await page.getByRole('button', { name: 'Reopen' }).press('Enter');
     await expect(button(page, 'Share')).toBeFocused();
   });
@@ -177,8 +178,8 @@ pageTest('an embedded lesson says when storage is full', { address: '' }, async 
 });
 
 pageTest('the home page saves an image of its ring, and prints without the course', { address: '' }, async (page) => {
-  await button(page, 'Share').click();
-  const { texts, clipped } = await viewed(page, await saved(page, 'Save image as SVG'));
+  await openImage(page, 'Still', { isBare: true });
+  const { texts, clipped } = await viewed(page, await saved(page, 'Save SVG'));
   expect([texts.filter((text) => text === 'joe').length, clipped]).toEqual([5, []]);
   await page.evaluate(() => { window.print = () => {}; });
   await page.getByRole('button', { name: 'Print' }).click();
@@ -187,7 +188,7 @@ pageTest('the home page saves an image of its ring, and prints without the cours
 });
 
 pageTest('an embed without any ticked permission allows nothing', { address: '' }, async (page) => {
-  for (const name of ['Share', 'Embed in your page…']) await button(page, name).click();
+  await openShare(page, 'Embed');
   const boxes = page.locator('fieldset', { hasText: 'inject other faults' }).getByRole('checkbox');
   await expect(boxes).toHaveCount(5);
   for (const box of await boxes.all()) await box.uncheck();
@@ -204,10 +205,11 @@ pageTest('a key with a trailing space solves the first task', { address: '?lesso
 });
 
 pageTest('Share opens the lesson file that it has saved', { address: '?lesson=keys' }, async (page) => {
-  await button(page, 'Share').click();
+  await openShare(page, 'File');
   const buffer = await saved(page, 'Save as a file');
   await page.locator('.share [type=file][accept*=".md"]').setInputFiles({ name: 'lesson.md', mimeType: 'text/markdown', buffer });
   await expect(page).toHaveURL(/\?lesson$/);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByTestId('lesson-step')).toContainText('1');
 });
 

@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { listen } from '../../scripts/server/files.mjs';
 import { root, tools } from '../../scripts/tools.mjs';
 import { advance, advanceUntil, installClock } from './clock.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
@@ -183,12 +184,11 @@ pageTest('a run loads while its slide is hidden', DECK, async (page) => {
 
 pageTest('a prepared partition is on the poster, starts paused, and is paused again after Reset', { address: '?playground' }, async (page) => {
   await page.locator('[data-press=network]').click();
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Embed in your page' }).click();
+  await openShare(page, 'Embed');
   await page.getByLabel('Start paused').check();
   await expect(page.locator('#embed-code')).toHaveValue(/play=no/);
-  await page.frameLocator('.embed iframe').locator('#poster').waitFor();
-  await page.goto(await page.locator('.embed iframe').getAttribute('src'));
+  await page.frameLocator('.embed-view iframe').locator('#poster').waitFor();
+  await page.goto(await page.locator('.embed-view iframe').getAttribute('src'));
   await expect(page.locator('#poster span')).toHaveText('Open the prepared cluster');
   // Two members are cut off from three.
   await expect(page.locator('#poster .links[style*=dasharray]')).toHaveAttribute('d', /^(M[^M]+){6}$/);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { underWrites } from '../../scripts/browser.mjs';
 import { clock, member, newCluster, pause, pressAtOnce, setSpeed, speeds, steps, until, untilLeader } from './quorum.mjs';
+import { openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 import { console_, excess } from './tabs.mjs';
 
@@ -155,7 +156,7 @@ pageTest('whoever cancels the opening of a run finds it again, even after having
   await page.keyboard.press('c');
   await page.reload();
   await page.locator('.member[data-role=crashed]').waitFor();
-  await page.locator('#share').click();
+  await openShare(page, 'File');
   await page.getByRole('region', { name: 'Recent runs' }).getByRole('button', { name: /^Workbench.*Reopen/ }).click();
   await page.locator('.member').nth(24).waitFor();
   assert.deepEqual([await steps(page), await clock(page)], before);

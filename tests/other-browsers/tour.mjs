@@ -1,9 +1,11 @@
 // What people do first, as expressions that any browser can evaluate: the first page, a whole lesson, a crash, a cut, a
-// write, a shared link and a saved picture.
+// write, a shared link, a saved picture and a GIF.
+
+import { decodeGif, previewedStatusWidth, statusWidth } from '../browser/gif.mjs';
 
 /** Evaluates an expression in the page until it is true. */
-async function until(browser, expression, what) {
-  for (const end = Date.now() + 30_000; Date.now() < end;) {
+async function until(browser, expression, what, ms = 30_000) {
+  for (const end = Date.now() + ms; Date.now() < end;) {
     if (await browser.evaluate(`!!(${expression})`).catch(() => false)) return;
     await new Promise((done) => setTimeout(done, 100));
   }
@@ -15,6 +17,29 @@ const one = (selector) => `document.querySelector(${JSON.stringify(selector)})`;
 /** The button with this name in the page, or within an element. */
 const button = (name, within = 'body') =>
   `[...document.querySelectorAll(${JSON.stringify(`${within} button`)})].find((one) => one.textContent.trim() === ${JSON.stringify(name)} && one.offsetParent)`;
+
+/** Keeps each saved file in `window.files`, as a binary string. No driver takes downloads. */
+const keepFiles = (browser) => browser.evaluate(`window.files = [], HTMLAnchorElement.prototype.click = () => {}, URL.createObjectURL = (blob) => {
+  const reader = new FileReader();
+  reader.onload = () => files.push(reader.result);
+  reader.readAsBinaryString(blob);
+  return '';
+}, 0`);
+
+/** Saves the GIF of the open run, and checks that every frame has its status line, and the first one in our font. */
+async function saveGif(browser, press) {
+  await keepFiles(browser);
+  await press(one('#share'), 'the button that shares');
+  await press(one('#share-tab-image'), 'the tab for images');
+  await until(browser, one('#save-gif:enabled'), 'the animation');
+  // A preview that is paused shows the last frame after the export.
+  await press(one('.image-range button'), 'the button that pauses the preview');
+  await press(one('#save-gif'), 'the button that saves a GIF');
+  await until(browser, 'files[0]', 'the GIF', 300_000);
+  const gif = decodeGif(Buffer.from(await browser.evaluate('btoa(files[0])'), 'base64'));
+  const [widths, previewed] = [Array.from(gif.pictures(), statusWidth), await browser.evaluate(`(${previewedStatusWidth})()`)];
+  if (Math.min(...widths) < 200 || Math.abs(widths.at(-1) - previewed) > 8) throw new Error(`the status line is ${previewed} px wide, but in the GIF: ${widths}`);
+}
 
 /** Takes the tour. `browser` opens addresses and evaluates expressions; `home` is the address of the page. */
 export async function tour(browser, home) {
@@ -33,6 +58,11 @@ export async function tour(browser, home) {
   // In a browser that lacks a colour function, everything is black.
   const colours = await browser.evaluate(`[getComputedStyle(${one('.begin .btn')}).backgroundColor, getComputedStyle(document.body).color].join()`);
   if (/rgba\(0, 0, 0, 0\)/.test(colours)) throw new Error(`the page has no colours: ${colours}`);
+
+  await browser.open('about:blank');
+  await browser.open(`${home}?playground`);
+  await press(one('#app [data-press=write-a]'), 'the standalone playground');
+  await saveGif(browser, press);
 
   await browser.open(`${home}?lesson=keys`);
   await until(browser, one('#lesson-next'), 'the lesson');
@@ -63,12 +93,14 @@ export async function tour(browser, home) {
   await press(one('#share'), 'the button that shares');
   await until(browser, `${one('#share-link')}?.value`, 'the link');
   const link = await browser.evaluate(`${one('#share-link')}.value`);
-  // The files stay in the page: no driver takes downloads.
-  await browser.evaluate(`window.files = [], HTMLAnchorElement.prototype.click = () => {}, URL.createObjectURL = (blob) => (blob.text().then((text) => files.push(text)), ''), 0`);
-  await press(button('Save image as PNG'), 'the button that saves a picture');
+  await keepFiles(browser);
+  await press(one('#share-tab-image'), 'the tab for images');
+  await press(button('Still'), 'the choice of a still');
+  await until(browser, `${one('.image-preview img')}?.naturalWidth`, 'the preview');
+  await press(button('Save PNG'), 'the button that saves a picture');
   await until(browser, `files[0]?.includes('PNG')`, 'the PNG');
-  await press(button('as SVG'), 'the button that saves an SVG');
-  await until(browser, `files[1]?.includes('>infra5<') && !/NaN|var\\(/.test(files[1])`, 'the SVG');
+  await press(button('Save SVG'), 'the button that saves an SVG');
+  await until(browser, `files[1]?.includes('>infra5<') && !/NaN|var\\(/.test(files[1].split('<style>')[0])`, 'the SVG');
   await browser.open('about:blank');
   await browser.open(link);
   await until(browser, one('.member[data-role=crashed]'), 'the shared run');
