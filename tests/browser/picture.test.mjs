@@ -115,8 +115,9 @@ pageTest('a storyboard shows the range between the handles, with the captions th
   assert.doesNotMatch(await previewed(), />0\.000 s</);
 
   const svg = (await saved(page, 'Save SVG')).toString();
+  // The page's policy applies to the parsed document, and refuses the style sheet with the fonts.
   const texts = await page.evaluate((svg) => [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text:not([stroke])')]
-    .map((text) => text.textContent), svg);
+    .map((text) => text.textContent), svg.replace(/<style>.*<\/style>/, ''));
   assert.equal(texts.filter((text) => text === 'infra1').length, 4);
   assert.ok(texts.includes('A new <leader> & peace.') && texts.some((text) => text.startsWith('infra3 crash')), texts.join('|'));
   await page.setViewportSize({ width: 320, height: 633 });
