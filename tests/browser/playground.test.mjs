@@ -604,8 +604,7 @@ loadTest('<quorum-cluster playground> shows the playground, and act() changes it
   await assert.rejects(act('crush leader'), /crash/);
 });
 
-// A shared profile keeps the storage of file: URLs, and with it the language that another test has chosen.
-loadTest('quorum.html, alone on a disk, runs the playground and opens the workbench without another request', { alone: true, soak: true }, async (page) => {
+loadTest('quorum.html, alone on a disk, runs the playground and opens the workbench without another request', { soak: true }, async (page) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'quorum-file-'));
   const url = pathToFileURL(path.join(folder, 'quorum.html'));
   await copyFile(path.join(root, 'dist/quorum.html'), url);

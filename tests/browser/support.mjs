@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 
 import { axeSource, launch, open, show } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
@@ -19,6 +20,8 @@ const sharesProcess = '--process-per-site';
  */
 class Profiles {
   #known = new Map();
+  /** The contexts in which a test has opened the single file. */
+  #withFileStorage = new Set();
 
   constructor(site, browser) {
     Object.assign(this, { site, browser });
@@ -32,12 +35,16 @@ class Profiles {
     for (const page of context.pages()) if (page !== keeper) await page.close();
     await context.clearCookies();
     await keeper.evaluate(() => localStorage.clear());
+    if (this.#withFileStorage.delete(context)) await clearFileStorage(context);
     return context;
   }
 
   async #make(options) {
     const context = await this.browser.newContext(options);
     await context.addInitScript(first);
+    context.on('page', (page) => page.on('framenavigated', (frame) => {
+      if (/^file:.*\.html/.test(frame.url())) this.#withFileStorage.add(context);
+    }));
     // A service worker would outlive the test.
     await context.addInitScript(() => {
       Object.defineProperty(navigator, 'serviceWorker', { value: undefined });
@@ -51,6 +58,14 @@ class Profiles {
     }, program);
     return { context, keeper };
   }
+}
+
+/** Clears the storage that all `file:` URLs share. */
+async function clearFileStorage(context) {
+  const page = await context.newPage();
+  await page.goto(pathToFileURL(`${root}tests/routes.txt`).href);
+  await page.evaluate(() => localStorage.clear());
+  await page.close();
 }
 
 export const test = tools('@playwright/test').test.extend({
