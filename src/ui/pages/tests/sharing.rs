@@ -338,6 +338,24 @@ fn printout_follows_the_image_tab() {
 }
 
 #[test]
+fn edited_caption_is_kept_while_its_panel_shows_the_same_moment() {
+    let mut tab = home_with_write("ann");
+    tab.open_image_tab();
+    tab.send(Image::SetKind(ImageKind::Storyboard));
+    for panel in [0, 3] {
+        tab.send(Image::SetPanelCaption(panel, "Mine".into()));
+    }
+    tab.send(Image::DragHandle(RangeHandle::End, 30.0));
+    tab.send(Image::ReleaseHandle);
+    tab.send(layout::Message::Print);
+    let captions = tab.dom().texts(".printout figcaption");
+    assert!(
+        captions[0].ends_with("Mine") && !captions[3].ends_with("Mine"),
+        "{captions:?}"
+    );
+}
+
+#[test]
 fn export_chunk_loads_with_the_dialog_and_the_link_does_not_wait_for_it() {
     let mut tab = home_with_write("ann");
     Chunk::unload_all();

@@ -38,3 +38,16 @@ fn escape_text(text: &str) -> String {
     }
     escaped
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn line_break_or_parenthesis_does_not_end_the_image() {
+        assert_eq!(
+            markdown_image("a\n\n# b", "my run.gif", Some("https://example.org/(x)")),
+            "[![a  # b](my%20run.gif)](https://example.org/%28x%29)"
+        );
+    }
+}

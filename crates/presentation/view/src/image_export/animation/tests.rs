@@ -4,6 +4,7 @@ use super::pacer::{FRAME_MS, LAST_FRAME_MS, READING_MS};
 use super::*;
 use crate::frame::TextSpan;
 use crate::image_export::{TimeRange, animation_alt_text};
+use crate::members::running_nodes;
 use crate::narrator::narrate;
 use crate::playground::{self, ClientSettings, KEY, new_cluster, new_paper_cluster};
 use crate::replication::{Cache, MeterState, ReplicationView};
@@ -380,6 +381,85 @@ fn handle_that_makes_the_range_too_long_pulls_the_other_one_along() {
             ..moved
         }
     );
+    assert_eq!(clip.moved(moved, RangeHandle::Start, 100.0).from, moved.to);
+}
+
+#[test]
+fn shortened_animation_does_not_start_with_the_end_of_a_sentence() {
+    let mut clip = clip_of(&long_run());
+    let whole = clip.range().unwrap();
+    for early_ms in (0..30).step_by(3) {
+        let last_write = clip.session().branch_operations().iter().last().unwrap();
+        let to = last_write.called.after(1_000 * early_ms);
+        clip.set_range(TimeRange { to, ..whole }, RangeHandle::End);
+        clip = planned(clip);
+        assert_playable(&clip);
+    }
+}
+
+#[test]
+fn every_failover_shows_its_wait_for_the_election_timeout() {
+    let mut session = new_cluster(7);
+    for _ in 0..3 {
+        let member = leader(&session);
+        session.act(Action::Crash { member }).unwrap();
+        session.advance(5_000_000);
+    }
+    let clip = clip_of(&session);
+    let running = map_frames(&clip, |it| running_nodes(it.world()).count());
+    for count in [6, 5, 4] {
+        let frames = clip.frames().iter().zip(&running);
+        let waiting = frames.filter(|it| it.0.motion == MessageMotion::Fast && *it.1 == count);
+        assert!(waiting.count() > 10, "{count} running members");
+    }
+}
+
+#[test]
+fn repeated_partition_is_shown_each_time() {
+    let mut session = new_cluster(3);
+    let member = NodeId(leader(&session).0 % 3 + 1);
+    let groups = vec![vec![member]];
+    for _ in 0..2 {
+        let groups = groups.clone();
+        for action in [Action::Partition { groups }, Action::Heal] {
+            session.act(action).unwrap();
+            session.advance(1_000);
+        }
+    }
+    let all = sentences(&clip_of(&session));
+    assert!(all.len() >= 5 && all[1].0 == all[3].0, "{all:#?}");
+}
+
+#[test]
+fn result_of_a_write_is_shown_before_the_next_action() {
+    for mut session in [new_cluster(3), new_paper_cluster(3)] {
+        session.advance(3_000_000);
+        write(&mut session, "ann");
+        session.advance(5_000_000);
+        let next_action = session.now();
+        write(&mut session, "bob");
+        let is_result = map_frames(&clip_of(&session), |it| {
+            let values = ReplicationView::new(it, KEY, &mut Cache::default()).values;
+            let mut applied = values.iter().map(|it| it.applied.as_deref());
+            it.now() < next_action && applied.all(|it| it == Some("ann"))
+        });
+        assert!(is_result.contains(&true));
+    }
+}
+
+#[test]
+fn longer_caption_stays_longer_up_to_four_seconds() {
+    let session = new_cluster(3);
+    let start = session.position();
+    let held_ms = [10, 100, 1_000].map(|length| {
+        let mut session = session.clone();
+        write(&mut session, "ann");
+        session.advance(1_000_000);
+        let captions = vec![Caption::new(start, "x".repeat(length))];
+        let script = CaptionedScript::new(captions, session.current_branch(), session.end());
+        planned(Clip::new(&session, Some(script))).frames()[0].duration_ms - FRAME_MS
+    });
+    assert_eq!(held_ms, [1_500, 3_000, 4_000]);
 }
 
 #[test]
