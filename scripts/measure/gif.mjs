@@ -4,8 +4,8 @@
 //   node scripts/measure/gif.mjs [FOLDER]
 //
 // FOLDER is a built site (dist/). Prints one JSON object per animation, each from a new browser. Under load, nearly every frame moves, which is
-// the most expensive case. Memory is the proportional set size of the renderer processes, which only Linux reports: at its peak, and after a
-// garbage collection. Playwright disconnects during the export, because DevTools would keep a copy of every frame's image.
+// the most expensive case. Memory is the proportional set size of the renderer processes, which only Linux reports: its peak in each quarter
+// of the export, and after a garbage collection. Playwright disconnects during the export, because DevTools would keep every frame's image.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -26,6 +26,7 @@ const { chromium } = tools('playwright-core');
 const site = await serve(process.argv[2] ?? `${root}dist`);
 /** The index of 1× in the speed menu. */
 const REAL_TIME = 9;
+const EXPORT_TIMEOUT_MS = 300_000;
 
 /** @type {(page: Page) => Promise<number>} Returns the length of the planned animation in seconds. */
 async function plannedSeconds(page) {
@@ -54,15 +55,31 @@ const underLoad = (seconds) => async (page) => {
   while (await plannedSeconds(page) < seconds) await page.locator('#range-to').press('ArrowRight');
 };
 
-/** Runs in the page. Presses Save GIF a second later, keeps the file and the timings in `window.result`, and then requests `?saved`. */
+/** Runs in the page. Keeps the app's Wasm memory in `window.wasmMemory`. */
+function exposeWasmMemory() {
+  for (const name of ['instantiate', 'instantiateStreaming']) {
+    const original = Reflect.get(WebAssembly, name);
+    Reflect.set(WebAssembly, name, async (/** @type {unknown[]} */ ...args) => {
+      const result = await original(...args);
+      const { memory } = (result.instance ?? result).exports;
+      if (memory) Object.assign(window, { wasmMemory: memory });
+      return result;
+    });
+  }
+}
+
+/** Runs in the page. Presses Save GIF a second later, keeps the file and the timings in `window.result`, and then posts to `saved`. */
 function exportUnobserved() {
   const tasks = [0];
+  const wasmBytes = () => Reflect.get(window, 'wasmMemory').buffer.byteLength;
+  const bytesBefore = wasmBytes();
   let start = 0;
   new PerformanceObserver((list) => tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' });
   HTMLAnchorElement.prototype.click = () => {};
   URL.createObjectURL = (file) => {
-    Object.assign(window, { result: { file, exportMs: performance.now() - start, longestTaskMs: Math.max(...tasks) } });
-    setTimeout(() => /** @type {Function} */ (Reflect.get(window, 'gc'))({ type: 'major', execution: 'async' }).then(() => fetch('?saved')));
+    const wasmGrowthMb = Math.round((wasmBytes() - bytesBefore) / 1e6);
+    Object.assign(window, { result: { file, exportMs: performance.now() - start, longestTaskMs: Math.max(...tasks), wasmGrowthMb } });
+    setTimeout(() => /** @type {Function} */ (Reflect.get(window, 'gc'))({ type: 'major', execution: 'async' }).then(() => fetch('saved', { method: 'POST' })));
     return '';
   };
   setTimeout(() => {
@@ -81,30 +98,34 @@ async function memoryMb(pids) {
 async function measureIn(endpoint, query, prepare) {
   let browser = await chromium.connectOverCDP(endpoint);
   const page = browser.contexts()[0].pages()[0];
+  await page.addInitScript(exposeWasmMemory);
   await page.goto(site.url + query);
   await isThere(page);
   await prepare(page);
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
   const pids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
-  const saved = new Promise((done) => { site.server.on('request', (/** @type {{ url: string }} */ { url }) => url.endsWith('?saved') && done(undefined)); });
+  const saved = new Promise((done, fail) => {
+    site.server.on('request', (/** @type {{ method: string }} */ { method }) => method === 'POST' && done(undefined));
+    setTimeout(() => fail(new Error('The export did not finish.')), EXPORT_TIMEOUT_MS).unref();
+  });
   await page.evaluate(exportUnobserved);
   await browser.close();
 
   const samples = [await memoryMb(pids)];
   const sampler = setInterval(() => memoryMb(pids).then((mb) => samples.push(mb)), 1_000);
-  await saved;
-  clearInterval(sampler);
+  await saved.finally(() => clearInterval(sampler));
   await sleep(2_000);
-  const memory = { memoryBeforeMb: samples[0], peakMemoryMb: Math.max(...samples), memoryAfterMb: await memoryMb(pids) };
+  const peaksMb = [0, 1, 2, 3].map((quarter) => Math.max(...samples.filter((_, index) => Math.floor(4 * index / samples.length) === quarter)));
+  const memory = { memoryBeforeMb: samples[0], peaksMb, memoryAfterMb: await memoryMb(pids) };
 
   browser = await chromium.connectOverCDP(endpoint);
-  const { file, exportMs, longestTaskMs } = await browser.contexts()[0].pages()[0].evaluate(async () => {
+  const { file, exportMs, ...inPage } = await browser.contexts()[0].pages()[0].evaluate(async () => {
     const result = Reflect.get(window, 'result');
     return { ...result, file: new Uint8Array(await result.file.arrayBuffer()) };
   });
   const gif = new GifReader(file);
   const ms = Array.from({ length: gif.numFrames() }, (_, index) => 10 * gif.frameInfo(index).delay).reduce((sum, delay) => sum + delay);
-  return { seconds: ms / 1_000, frames: gif.numFrames(), kb: Math.round(file.length / 1_000), exportRatio: Math.round(100 * exportMs / ms) / 100, longestTaskMs, ...memory };
+  return { seconds: ms / 1_000, frames: gif.numFrames(), kb: Math.round(file.length / 1_000), exportRatio: Math.round(100 * exportMs / ms) / 100, ...inPage, ...memory };
 }
 
 /** @type {(name: string, query: string, prepare: (page: Page) => Promise<void>) => Promise<object>} */
