@@ -388,9 +388,9 @@ fn handle_that_makes_the_range_too_long_pulls_the_other_one_along() {
 fn shortened_animation_does_not_start_with_the_end_of_a_sentence() {
     let mut clip = clip_of(&long_run());
     let whole = clip.range().unwrap();
-    for early_ms in (0..30).step_by(3) {
-        let last_write = clip.session().branch_operations().iter().last().unwrap();
-        let to = last_write.called.after(1_000 * early_ms);
+    for ms in (0..30).step_by(3) {
+        let last_write = clip.session().recording().actions.pop().unwrap();
+        let to = last_write.time.after(1_000 * ms);
         clip.set_range(TimeRange { to, ..whole }, RangeHandle::End);
         clip = planned(clip);
         assert_playable(&clip);
