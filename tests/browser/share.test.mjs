@@ -174,6 +174,19 @@ for (const size of [laptop, phone, { ...laptop, width: 640, height: 360 }]) {
   });
 }
 
+for (const lang of ['en', 'pt']) {
+  pageTest(`a narrow phone has the tabs in one row, and no choice is cut off (${lang})`, { ...phone, width: 333, height: 771 }, async (page) => {
+    await visit(page, `./?lang=${lang}`);
+    await page.locator('#share').click();
+    await page.locator('#share-tab-embed').click();
+    await expect(page.locator('#embed-code')).toBeVisible();
+    const tops = () => page.locator('.share [role=tab]').evaluateAll((tabs) => new Set(tabs.map((tab) => tab.offsetTop)).size);
+    const cutOff = () => page.locator('.share .segments button').evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
+    await expect.poll(tops).toBe(1);
+    await expect.poll(cutOff).toBe(0);
+  });
+}
+
 pageTest('hiding the answers copies the link to the logs again', laptop, async (page) => {
   await visit(page, '?logs=1,2/1/1,3');
   await page.locator('#share').click();
