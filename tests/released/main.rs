@@ -5,6 +5,7 @@
 #[allow(unused_imports, reason = "that they can be imported is the test")]
 mod facade;
 mod forms;
+mod homework;
 mod message_keys;
 #[rustfmt::skip]
 #[allow(unused_imports, reason = "that they can be imported is the test")]
