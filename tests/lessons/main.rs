@@ -96,6 +96,11 @@ fn faq_keyframes_are_written_only_for_valid_steps() {
             [&list, TEXT_STEP].concat(),
             "must have one paragraph",
         ),
+        (
+            "step-link",
+            format!("{SCRIPTED_STEP}{TEXT_STEP}- [More](../good/en.md#step-1)\n"),
+            "not to one of its steps",
+        ),
     ] {
         let (stderr, written) = build_faq_page(name, &steps);
         assert!(stderr.contains(expected), "{name}: {stderr}");
@@ -110,6 +115,33 @@ fn lesson_in_the_faq_folder_is_checked_as_a_question() {
     std::fs::write(faq.join("questions.json"), "[]").unwrap();
     let stderr = utf8(&run_lesson_command(&faq, "unplayed").stderr);
     assert!(stderr.contains("needs at least one step with a script"));
+}
+
+#[test]
+fn link_to_a_missing_step_is_an_error() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("step-links");
+    let start = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n";
+    let write = |name: &str, steps: &str| {
+        std::fs::create_dir_all(folder.join(name)).unwrap();
+        std::fs::write(folder.join(name).join("en.md"), format!("{start}{steps}")).unwrap();
+    };
+    write("target", "## One\nText.\n## Two\nText.\n");
+    let quiz = "```ask\nWhy?\n- No. | No.\n+ Yes. | LINK\n```\n```quorum\nwait until leader\n```\n";
+    for text in ["LINK\n", quiz] {
+        for (step, exists) in [(0, false), (1, true), (2, true), (3, false)] {
+            let link = format!("[a *b*](../target/en.md#step-{step})");
+            write(
+                "source",
+                &format!("## Step\n{}", text.replace("LINK", &link)),
+            );
+            let output = run_lesson_command(&folder, "source");
+            let error = format!(
+                "source/en.md:9: the linked lesson `target` has no step {step}: its steps are numbered from 1 to 2\n"
+            );
+            assert_eq!(utf8(&output.stderr), if exists { "" } else { &error });
+            assert_eq!(output.status.success(), exists);
+        }
+    }
 }
 
 /// The lesson "When is a write durable?" claims that the write survives losing any of the ten pairs; students try one.

@@ -1,7 +1,7 @@
-//! Renders lesson text for the static pages. Links to lessons lead to their static pages, and links that would
-//! highlight part of the simulation become bold text.
+//! Renders lesson text for the static pages. Links to lessons lead to their static pages, and links to steps open the
+//! app. Links that would highlight part of the simulation become bold text.
 
-use super::urls::page_url_suffix;
+use super::urls::{app_url, page_url_suffix};
 use crate::lessons::{Block, Link, StyledSpan, Text};
 use crate::ui::tools::lesson::parse_code_spans;
 use crate::words::{Key, TemplatePart, language, template_parts};
@@ -75,8 +75,12 @@ fn view_same_link_spans(run: &[StyledSpan]) -> Html {
     match &run[0].link {
         None => html.collect(),
         Some(Link::Mark(_)) => html! { <b>{for html}</b> },
-        Some(Link::Lesson(name)) => {
-            html! { <a href={format!("../{name}/{}", page_url_suffix(language()))}>{for html}</a> }
+        Some(Link::Lesson(target)) => {
+            let href = match Link::split_lesson_target(target) {
+                (name, Some(step)) => app_url(&format!("lesson={name}&step={step}")),
+                (name, None) => format!("../{name}/{}", page_url_suffix(language())),
+            };
+            html! { <a {href}>{for html}</a> }
         }
         Some(Link::Web(url)) => html! { <a href={url.clone()}>{for html}</a> },
     }

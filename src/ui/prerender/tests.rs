@@ -95,6 +95,18 @@ fn home_page_has_texts_course_and_first_frame_in_each_language() {
 }
 
 #[test]
+fn link_to_a_step_opens_that_step_in_the_app() {
+    let mut files = site_files(faq_config());
+    let lesson = LESSON_SOURCE.replace("en.md)", "en.md#step-2)");
+    files.insert("lessons/keys/en.md".into(), lesson);
+    let site = build_site(files).unwrap();
+    assert_eq!(
+        select(page_body(&site, "lessons/keys/"), ".all section a", "href"),
+        ["../../?lesson=keys&step=2&lang=en"]
+    );
+}
+
+#[test]
 fn lesson_page_escapes_text_and_falls_back_to_english() {
     let site = default_site();
     let page = page_body(&site, "lessons/keys/pt.html");

@@ -3,7 +3,7 @@
 use super::{EXIT_BAD_INPUT, ExitResult, display_name, faq_lint, glossary_order, read_text};
 use quorum_base::pasted;
 use quorum_cluster::EDITION;
-use quorum_lessons::{self as lessons, Lesson, Lint, MAX_LESSON_BYTES};
+use quorum_lessons::{self as lessons, Lesson, Link, Lint, MAX_LESSON_BYTES};
 use quorum_script::edition_advice;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -146,6 +146,7 @@ fn check_translations(
         }
         lints.extend(lessons::check_with_source(&lesson, &text));
         lints.extend(check_lesson_links(&lesson, path));
+        lints.extend(check_step_links(&text, path));
         match &first {
             // These checks don't depend on the language, so only the first file needs them.
             None => {
@@ -211,4 +212,38 @@ fn check_lesson_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
         message: format!("the linked lesson `{name}` is not in the same folder as this lesson"),
     };
     broken.map(lint).collect()
+}
+
+/// Reports links to steps that the linked lesson doesn't have. `source` is the text of the lesson file at `path`.
+fn check_step_links(source: &str, path: &Path) -> Vec<Lint> {
+    let mut lints = Vec::new();
+    for prose in lessons::extract_prose(source) {
+        for span in prose.always_seen.iter().chain(&prose.skippable) {
+            if let Some(Link::Lesson(target)) = &span.link
+                && let (name, Some(step)) = Link::split_lesson_target(target)
+                && let Some(steps) = linked_step_count(path, name)
+                && !(1..=steps).contains(&step)
+            {
+                let message = format!(
+                    "the linked lesson `{name}` has no step {step}: its steps are numbered from 1 to {steps}"
+                );
+                let line = prose.line;
+                lints.push(Lint { line, message });
+            }
+        }
+    }
+    // A link with formatted text consists of several spans.
+    lints.dedup();
+    lints
+}
+
+/// Returns the number of steps in the lesson `name`, which the lesson file at `path` links to. Returns `None` if that
+/// lesson is missing or invalid, which other checks report.
+fn linked_step_count(path: &Path, name: &str) -> Option<usize> {
+    let folder = path.parent()?.parent()?.join(name);
+    // All translations have the same steps.
+    let files = find_lesson_files(&folder).ok()?;
+    let source = read_text(files.first()?.first()?, &mut io::empty(), MAX_LESSON_BYTES).ok()?;
+    let (_, lesson) = pasted::parse_with_cleanup(&source, Lesson::parse);
+    Some(lesson.ok()?.steps.len())
 }

@@ -1,6 +1,6 @@
 //! Lints for FAQ entries, which are lessons that a static page plays as an animation, without the app.
 
-use quorum_lessons::{Block, Lesson, Lint, Step};
+use quorum_lessons::{Block, Lesson, Link, Lint, Step, StyledSpan};
 
 /// The number of thumbnails, one per scripted step, that fit on an FAQ page.
 const MAX_THUMBNAILS: usize = 5;
@@ -33,10 +33,20 @@ pub fn lint_faq(lesson: &Lesson) -> Vec<Lint> {
             report(step, message);
         }
     }
+    for step in steps {
+        if step.text.spans().any(links_to_step) {
+            let message = "an FAQ page can link to another FAQ page, but not to one of its steps";
+            report(step, message);
+        }
+    }
     if !lesson.has_one_cluster() {
         let line = lesson.script.start.line;
         let message = "an FAQ page plays one cluster: later steps can't start another".to_owned();
         lints.push(Lint { line, message });
     }
     lints
+}
+
+fn links_to_step(span: &StyledSpan) -> bool {
+    matches!(&span.link, Some(Link::Lesson(target)) if Link::split_lesson_target(target).1.is_some())
 }

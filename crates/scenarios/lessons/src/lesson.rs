@@ -69,7 +69,7 @@ impl Lesson {
             texts.flat_map(|text| text.spans().map(|span| (step.line, span)))
         });
         let links = spans.filter_map(|(line, span)| match &span.link {
-            Some(Link::Lesson(name)) => Some((line, name.as_str())),
+            Some(Link::Lesson(target)) => Some((line, Link::split_lesson_target(target).0)),
             _ => None,
         });
         links.collect()

@@ -65,8 +65,30 @@ pub enum Link {
     /// A highlight target, as an index into [`Text::marks`]. The link is rendered as a button that selects the target.
     #[doc(alias = "Highlight")]
     Mark(usize),
-    /// Another lesson, identified by its folder name.
+    /// Another lesson, identified by its folder name. A link to a step has the one-based step number after the name, as
+    /// in the app's URLs: `keys&step=2`.
     Lesson(String),
     /// An external `http://` or `https://` URL.
     Web(String),
+}
+
+/// Separates the lesson's name from the step number in a [`Link::Lesson`].
+const STEP_SEPARATOR: &str = "&step=";
+
+impl Link {
+    pub(crate) fn to_lesson(name: &str, step: Option<usize>) -> Link {
+        Link::Lesson(match step {
+            Some(step) => format!("{name}{STEP_SEPARATOR}{step}"),
+            None => name.to_owned(),
+        })
+    }
+
+    /// Splits the target of a [`Link::Lesson`] into the lesson's name and the one-based step number, if it has one.
+    #[doc(hidden)]
+    pub fn split_lesson_target(target: &str) -> (&str, Option<usize>) {
+        match target.split_once(STEP_SEPARATOR) {
+            Some((name, step)) => (name, step.parse().ok()),
+            None => (target, None),
+        }
+    }
 }

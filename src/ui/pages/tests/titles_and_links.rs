@@ -67,6 +67,13 @@ fn relative_links_stay_within_the_faq_or_the_course() {
 }
 
 #[test]
+fn link_with_a_step_anchor_opens_that_step() {
+    let dom = open_lesson("keys", &SOURCE.replace("en.md", "en.md#step-3")).dom();
+    let link = dom.find(".lesson-text p a");
+    assert_eq!(link.attr("href"), Some("?lesson=other&step=3"));
+}
+
+#[test]
 fn share_link_uses_the_lessons_static_page_if_it_has_one() {
     for (name, expected) in [
         ("keys", "lessons/keys/"),

@@ -86,8 +86,12 @@ pub fn view_spans(line: &[StyledSpan], rich: &Passage, from: &str) -> Html {
 
 fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
     match link {
-        Link::Lesson(name) => {
-            let lesson = Location::of_lesson(&linked_lesson_name(from, name));
+        Link::Lesson(target) => {
+            let (name, step) = Link::split_lesson_target(target);
+            let mut lesson = Location::of_lesson(&linked_lesson_name(from, name));
+            if let Some(step) = step {
+                lesson = lesson.with("step", &step.to_string());
+            }
             html! { <a href={lesson.to_url()}>{text}</a> }
         }
         Link::Web(url) => html! { <a href={url.clone()} target="_blank" rel="noopener">{text}</a> },

@@ -175,13 +175,15 @@ impl Parser<'_> {
             let (name, file) = path.split_once('/').unwrap_or((path, ""));
             let letters = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
             let is_name = !name.is_empty() && name.chars().all(letters);
-            (is_name && !file.contains('/')).then(|| name.to_owned())
+            let step = file.split_once("#step-");
+            let step = step.and_then(|(_, number)| number.parse().ok());
+            (is_name && !file.contains('/')).then(|| Link::to_lesson(name, step))
         });
         if lesson.is_none() {
             let help = "use https://…, #leader for a highlight, or ../keys/en.md for a lesson";
             self.report(at, "invalid link target", help);
         }
-        lesson.map(Link::Lesson)
+        lesson
     }
 
     /// Checks that a step's text and quiz question together have at most [`MAX_HIGHLIGHTS`] highlights.

@@ -92,6 +92,30 @@ fn links_target_urls_lessons_and_highlights() {
 }
 
 #[test]
+fn lesson_link_keeps_a_step_anchor_and_ignores_other_anchors() {
+    for (url, target, step) in [
+        ("../keys/en.md#step-12", "keys&step=12", Some(12)),
+        ("../keys/#step-1", "keys&step=1", Some(1)),
+        ("../keys/en.md#step-by-step", "keys", None),
+        ("../keys/en.md#your-turn", "keys", None),
+    ] {
+        let found = parse_blocks(&format!("[a]({url})"));
+        let [Block::Paragraph(spans)] = &found[..] else {
+            panic!("{found:?}");
+        };
+        assert_eq!(spans[0].link, Some(Link::Lesson(target.to_owned())));
+        assert_eq!(Link::split_lesson_target(target), ("keys", step));
+    }
+}
+
+#[test]
+fn linked_lessons_are_names_without_steps() {
+    let start = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n";
+    let lesson = Lesson::parse(&format!("{start}## Step\n[a](../keys/en.md#step-2)\n"));
+    assert_eq!(lesson.unwrap().linked_lessons(), [(9, "keys")]);
+}
+
+#[test]
 fn crlf_and_byte_order_mark_are_accepted() {
     let other = format!("\u{feff}{}", LESSON.replace('\n', "\r\n"));
     assert_eq!(parse(&other), parse(LESSON));
