@@ -4,8 +4,10 @@
 //! To update the expected messages after a change that you can explain:
 //! `UPDATE_GOLDEN=1 cargo test --test lessons`.
 
+mod course;
 mod near_misses;
 mod package;
+mod quizzes;
 mod terms;
 
 #[path = "../support"]

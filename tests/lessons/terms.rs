@@ -1,26 +1,12 @@
 //! Checks the course's lessons against the glossary and the syllabus.
 
+use super::course::course_sources;
 use super::support::files;
 use super::{run_lesson_command, utf8};
 use quorum::lessons::Lesson;
 use quorum::view::lesson::{introduced_terms, introductions};
 use quorum::words::{Language, glossary, set_language};
 use std::path::Path;
-
-/// Returns the name and Markdown source of each lesson in the course, in order.
-fn course_sources(language: Language) -> Vec<(String, String)> {
-    let index = files::read(files::path("../lessons/course.json"));
-    let groups: Vec<serde_json::Value> = serde_json::from_str(&index).unwrap();
-    let names = groups
-        .iter()
-        .flat_map(|group| group["lessons"].as_array().unwrap());
-    let read = |name: &serde_json::Value| {
-        let (name, code) = (name.as_str().unwrap(), language.code());
-        let source = files::read(files::path(&format!("../lessons/{name}/{code}.md")));
-        (name.to_owned(), source)
-    };
-    names.map(read).collect()
-}
 
 /// Returns each glossary term's key with the indices of the lesson and step that introduce it, sorted by key.
 fn term_introductions(language: Language) -> Vec<(&'static str, usize, usize)> {
