@@ -56,7 +56,7 @@ pageTest('an open goal does not look like a radio button', { address: '?lesson=c
 });
 
 pageTest('the first election lesson says why the home page has pre-vote', { address: '?lesson=choosing-a-leader&step=5' }, async (page) => {
-  await expect(page.locator('.lesson-hint')).toContainText(/home page.*trial round.*Lesson 22/);
+  await expect(page.locator('.lesson-hint')).toContainText(/home page.*trial round.*Raft in depth/);
   await expect(page.locator('option', { hasText: 'pre-vote' })).toContainText('22');
 });
 

@@ -103,6 +103,46 @@ fn checker_notes_a_term_used_before_its_lesson_only_in_a_course() {
 }
 
 #[test]
+fn part_may_rely_only_on_the_first_part_and_its_own_earlier_lessons() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("term-from-another-part");
+    let start = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n";
+    for (name, text) in [
+        ("basics", "A **heartbeat**."),
+        ("theory", "A heartbeat, a **quota** and an **alarm**."),
+        ("practice", "A heartbeat and an **alarm**."),
+        ("more-practice", "An alarm and a quota."),
+    ] {
+        std::fs::create_dir_all(folder.join(name)).unwrap();
+        let source = format!("{start}## Step\n{text}\n");
+        std::fs::write(folder.join(name).join("en.md"), source).unwrap();
+    }
+    let parts = r#"[{ "lessons": ["basics"] }, { "lessons": ["theory"] }, { "lessons": ["practice", "more-practice"] }]"#;
+    std::fs::write(folder.join("course.json"), parts).unwrap();
+    assert_eq!(
+        utf8(&run_lesson_command(&folder, ".").stderr),
+        "./more-practice/en.md:9: note: this step uses the glossary term “quota” before `theory` introduces it in step 1. \
+         Explain it in bold in this step's text, or reword the step. \
+         A part of the course may rely only on the first part and on its own earlier lessons\n"
+    );
+}
+
+/// Lessons have no numbers, because the parts can be taken in any order after the first.
+#[test]
+fn no_text_refers_to_a_lesson_by_number() {
+    let folders = ["../lessons", "../questions"].map(files::path);
+    let folders = folders.iter().flat_map(|it| std::fs::read_dir(it).unwrap());
+    let folders = folders.map(|entry| entry.unwrap().path());
+    for folder in folders.filter(|path| path.is_dir()) {
+        for (file, word) in [("en.md", "lesson "), ("pt.md", "lição ")] {
+            let text = files::read(folder.join(file)).to_lowercase();
+            let mut after = text.split(word).skip(1);
+            let has_number = after.any(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+            assert!(!has_number, "{}", folder.join(file).display());
+        }
+    }
+}
+
+#[test]
 fn syllabus_matches_the_lessons() {
     let syllabus = files::read(files::path("../docs/syllabus.md"));
     let rows = syllabus.lines().filter(|line| line.contains("../lessons/"));

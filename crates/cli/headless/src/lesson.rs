@@ -33,6 +33,7 @@ what the deciding member does.
 
 A puzzle's solution is also tried at 60 different start times. You get a note if it depends on timing.
 In a folder with course.json, you get a note if a glossary term is used before it is introduced.
+Each part of the course may rely only on the first part and on its own earlier lessons.
 
 A lesson folder has one file per language, such as en.md and pt.md. Only their text may differ.
 See docs/lessons.md for the format.
