@@ -126,6 +126,25 @@ fn part_may_rely_only_on_the_first_part_and_its_own_earlier_lessons() {
     );
 }
 
+#[test]
+fn glossary_has_the_terms_that_students_look_up() {
+    for term in [
+        "Raft",
+        "term",
+        "pre-vote",
+        "no-op",
+        "watch",
+        "nextIndex",
+        "matchIndex",
+        "persistent state",
+        "volatile state",
+    ] {
+        assert!(glossary::lookup(term).is_some(), "{term}");
+    }
+    let transfer = glossary::lookup("leadership transfer").unwrap();
+    assert!(transfer.definition.contains("etcdctl move-leader"));
+}
+
 /// Lessons have no numbers, because the parts can be taken in any order after the first.
 #[test]
 fn no_text_refers_to_a_lesson_by_number() {
