@@ -9,7 +9,7 @@ import { accessible, pageTest } from './support.mjs';
 const address = '?lesson=you-are-infra3';
 const phone = { width: 390, height: 664, hasTouch: true, isMobile: true };
 /** For each decision, the place of its wrong answer. */
-const wrong = [0, 0, 1, 0, 1, 0, 0, 1];
+const wrong = [0, 0, 1, 0, 1, 1, 0, 1];
 
 /** Whether all of an element is in that part of the one around it which is in sight. */
 const isInSight = (one, around) => {

@@ -33,7 +33,7 @@ pageTest('the answer about the lost write shows its key, and the directory that 
   const files = page.locator('.files tbody tr');
   await expect(page.getByTestId('stored')).toBeVisible();
   await expect(files.first()).toBeHidden();
-  await page.locator('.choice').first().click();
+  await page.locator('.choice', { hasText: 'In the log' }).click();
   await advanceUntil(page, '.choice-reply');
   await expect(files).toHaveText([/backup.db backup file\s*name$/, /etcd not in use\s*city$/, /restored in use\s*name$/]);
   await expect(page.locator('.stored [data-spoken=true]')).toContainText('/var/lib/etcd');

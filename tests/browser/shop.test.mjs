@@ -39,7 +39,7 @@ for (const [name, size, locale] of [['a phone', phone, 'pt-BR'], ['a laptop', { 
     await page.locator('.api-server[data-tone=waits]').waitFor();
     await shows(page, 6, 0);
     await goOn(page, 3);
-    await answer(page, 0);
+    await answer(page, 1);
     await page.locator('.shop-card[data-of=kubectl][data-tone=failed]').waitFor();
     await goOn(page, 4);
     await answer(page, 2);

@@ -1,6 +1,6 @@
 //! Checks the course's quiz questions, and the lesson "True or false?".
 
-use super::course::course_parts;
+use super::course::{course_parts, course_sources};
 use super::support::files;
 use quorum::lessons::{Choice, Lesson, Link, Question};
 use quorum::words::Language;
@@ -8,6 +8,34 @@ use quorum::words::Language;
 fn right_position(question: &Question) -> usize {
     let mut choices = question.choices.iter();
     choices.position(|choice| choice.is_right).unwrap()
+}
+
+/// Asserts that always choosing the same position scores at most `percent` on the course's questions that have
+/// `answers` answers. The linter checks that translations have the same order.
+fn assert_guessing_scores_at_most(percent: usize, answers: std::ops::RangeInclusive<usize>) {
+    let course = course_sources(Language::English).into_iter();
+    let steps = course.flat_map(|(_, source)| Lesson::parse(&source).unwrap().steps);
+    let questions = steps.filter_map(|step| step.question);
+    let mut counts = [0; 4];
+    for question in questions.filter(|question| answers.contains(&question.choices.len())) {
+        counts[right_position(&question)] += 1;
+    }
+    let total: usize = counts.iter().sum();
+    let is_fair = counts.iter().all(|count| count * 100 <= total * percent);
+    assert!(
+        total > 0 && is_fair,
+        "right answers by position: {counts:?}"
+    );
+}
+
+#[test]
+fn no_position_is_right_in_over_45_percent_of_questions_with_three_or_more_answers() {
+    assert_guessing_scores_at_most(45, 3..=4);
+}
+
+#[test]
+fn no_position_is_right_in_over_60_percent_of_questions_with_two_answers() {
+    assert_guessing_scores_at_most(60, 2..=2);
 }
 
 fn true_or_false_source(language: Language) -> String {
