@@ -399,17 +399,9 @@ fn matches_template(template: &str, name: &str) -> bool {
     before.len() + after.len() > 1 && name.starts_with(before) && name.ends_with(after)
 }
 
-/// The playground links to lessons without loading the course, so the catalogues repeat their numbers and titles.
+/// The playground links to lessons without loading the course, so the catalogues repeat their titles.
 #[test]
 fn lesson_links_in_answers_match_the_course() {
-    let groups: serde_json::Value =
-        serde_json::from_str(&sources::read("lessons/course.json")).unwrap();
-    let course: Vec<_> = groups
-        .as_array()
-        .unwrap()
-        .iter()
-        .flat_map(|it| it["lessons"].as_array().unwrap())
-        .collect();
     for language in Language::ALL {
         let links = catalogue(language).into_iter();
         let links: Vec<_> = links
@@ -417,16 +409,13 @@ fn lesson_links_in_answers_match_the_course() {
             .collect();
         assert!(links.len() > 10);
         for (name, text) in links {
-            let number = 1 + course.iter().position(|it| *it == name).unwrap();
             let lesson = sources::read(format!("lessons/{name}/{}.md", language.code()));
             let title = lesson
                 .lines()
                 .find_map(|it| it.strip_prefix("title: "))
                 .unwrap();
-            assert!(
-                text.ends_with(&format!(" {number}: {}", title.trim_matches('"'))),
-                "{text}"
-            );
+            let link = catalogue(language)["glossary.lesson"];
+            assert_eq!(text, link.replace("{title}", title.trim_matches('"')));
         }
     }
 }

@@ -8,11 +8,11 @@ use quorum_words::{Key, key, tr};
 pub struct LessonLink {
     /// The value for `?lesson=`.
     pub name: &'static str,
-    /// The lesson's number and title.
+    /// The text of the link, which has the lesson's title.
     pub title: &'static str,
 }
 
-/// A lesson's folder, and the message with its number and title.
+/// A lesson's folder, and the message with its title.
 pub(crate) type CourseLesson = (&'static str, Key);
 
 pub(crate) const ONE_MEMBER: CourseLesson = ("one-member", key!("answer.lesson.one-member"));
