@@ -81,7 +81,11 @@ let own;
 let isOwn = false;
 addEventListener('message', ({ source, data }) => {
   if (source !== frame.contentWindow || data?.quorum !== 1) return;
-  if (data.event === 'ready') frame.contentWindow.postMessage({ quorum: 1, id: 0, method: 'connect' }, '*');
+  if (data.event === 'ready') {
+    // This also connects. The result at the end of the lesson must agree with the grade.
+    const argument = Object.entries(kept.points).map((entry) => entry.join(':')).join(' ');
+    frame.contentWindow.postMessage({ quorum: 1, id: 0, method: 'restore-answers', argument }, '*');
+  }
   if (data.event === 'step') isOwn = data.lesson === (own ??= data.lesson);
   if (!isOwn || !['step', 'answer', 'goal', 'end'].includes(data.event)) return;
   if (data.event === 'step') {

@@ -12,6 +12,8 @@ import { until } from './quorum.mjs';
 import { openShare } from './share-dialog.mjs';
 import { pageTest } from './support.mjs';
 
+const { expect } = tools('@playwright/test');
+
 /** The files of an archive, by their names. */
 function unpacked(archive) {
   const files = new Map();
@@ -110,6 +112,16 @@ pageTest('a lesson begins, is left, goes on and ends, and its score is the share
   await until(page, () => API.cmi.core.lesson_status === 'completed');
   // Behind its end there is no other lesson, and no course.
   await frame.locator('#lesson-next').waitFor({ state: 'detached' });
+  assert.equal((await known(page)).core.score.raw, '33');
+  // The result includes the first visit's answer, and Try again changes neither it nor the grade.
+  const result = frame.getByRole('heading', { name: '1 of 2 right on the first try' });
+  await expect(result).toBeVisible();
+  await frame.getByRole('button', { name: 'Try again' }).click();
+  await answer(frame, lesson, 3, true);
+  await frame.getByRole('button', { name: /^Step 4/ }).click();
+  await frame.locator('#lesson-next').click();
+  await expect(frame.getByText('Right on a later try.')).toBeVisible();
+  await expect(result).toBeVisible();
   assert.equal((await known(page)).core.score.raw, '33');
 });
 

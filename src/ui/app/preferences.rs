@@ -1,4 +1,4 @@
-//! User preferences in local storage: theme, language, open panels and lesson progress.
+//! User preferences in local storage: theme, language, open panels, lesson progress and quiz scores.
 
 use crate::ui::browser::{
     Listener, is_in_iframe, load_local, media_matches, query_selector, save_local,
@@ -7,6 +7,7 @@ use crate::ui::browser::{
 use crate::ui::layout;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Dispatch, ViewId};
+use crate::ui::storage::EntryList;
 use crate::ui::tools::Message;
 use crate::ui::tools::lesson::{CourseProgress, KnownSymbols};
 use crate::words::{Key, Language, key, language, tr};
@@ -21,6 +22,7 @@ const SIDEBAR_KEY: &str = "quorum.left";
 const LOG_OPEN_KEY: &str = "quorum.log";
 const INSPECTOR_KEY: &str = "quorum.inspector";
 const PROGRESS_KEY: &str = "quorum.lessons";
+const SCORES_KEY: &str = "quorum.scores";
 const SEEN_SYMBOLS_KEY: &str = "quorum.marks";
 const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
@@ -82,6 +84,7 @@ pub fn restore(page: &mut Page) {
     page.tools.experiments.finished = load_local(EXPERIMENTS_KEY).unwrap_or_default();
     let lesson = &mut page.tools.lesson;
     lesson.progress = CourseProgress::from_text(&load_local(PROGRESS_KEY).unwrap_or_default());
+    lesson.scores = EntryList(load_local(SCORES_KEY).unwrap_or_default());
     lesson.known_symbols =
         KnownSymbols::from_text(&load_local(SEEN_SYMBOLS_KEY).unwrap_or_default());
     lesson.draft = load_local(CUSTOM_LESSON_KEY).map(Into::into);
@@ -123,7 +126,7 @@ fn set_document_language() {
 }
 
 /// The preferences as local storage key-value pairs.
-type StorageEntries = [(&'static str, Cow<'static, str>); 10];
+type StorageEntries = [(&'static str, Cow<'static, str>); 11];
 
 fn storage_entries(page: &Page) -> StorageEntries {
     let (layout, lesson) = (&page.layout, &page.tools.lesson);
@@ -139,6 +142,7 @@ fn storage_entries(page: &Page) -> StorageEntries {
         (LOG_OPEN_KEY, open(layout.log_open)),
         (INSPECTOR_KEY, open(layout.inspector_open)),
         (PROGRESS_KEY, lesson.progress.to_string().into()),
+        (SCORES_KEY, lesson.scores.0.clone().into()),
         (TOUR_KEY, if has_finished_tour { "done" } else { "" }.into()),
         (
             EXPERIMENTS_KEY,
@@ -182,12 +186,18 @@ impl PreferenceWriter {
         let changes = self.entries.iter().zip(before);
         let changes = changes.filter(|(now, before)| *now != before && should_save_key(now.0));
         let mut is_new_language = false;
-        for ((name, text), _) in changes {
+        for ((name, text), (_, previous)) in changes {
             // If the document already has this theme, the app only followed it. Don't save that as the user's choice.
             if *name == THEME_KEY && page.is_dark == is_dark_theme() {
                 continue;
             }
-            save_local(name, text);
+            if [PROGRESS_KEY, SCORES_KEY].contains(name) {
+                let mut stored = EntryList(load_local(name).unwrap_or_default());
+                stored.apply_changes(&previous, text);
+                save_local(name, &stored.0);
+            } else {
+                save_local(name, text);
+            }
             match *name {
                 THEME_KEY => set_root_attribute("data-theme", text),
                 LANGUAGE_KEY => {

@@ -100,6 +100,11 @@ impl Page {
                 .map_or(Ok(Value::Null), Err),
             "load" => return self.load_lesson_or_run(id, argument),
             "connect" => Ok(Value::Null),
+            // Only `embed/scorm.js` calls this, so it is not in `METHODS`.
+            "restore-answers" => {
+                self.update(lesson::Message::RestoreGradedAnswers(argument.to_owned()).into());
+                Ok(Value::Null)
+            }
             "play" | "pause" => {
                 let playback = &mut self.player.playback;
                 if playback.appears_playing() != (method == "play") {

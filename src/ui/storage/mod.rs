@@ -4,6 +4,7 @@
 
 mod actions;
 mod area;
+mod entry_list;
 mod iframe;
 mod recent;
 mod slot;
@@ -11,6 +12,7 @@ mod slot;
 pub use actions::RunActions;
 pub(crate) use area::MemoryArea;
 pub use area::StorageArea;
+pub use entry_list::EntryList;
 pub use slot::{RunSlot, StoredRun, run_checksum};
 
 use super::browser::window;

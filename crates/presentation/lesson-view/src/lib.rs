@@ -9,6 +9,7 @@ mod faq_lints;
 mod file_table;
 mod key_table;
 mod page;
+mod quiz_score;
 mod rule_impact;
 mod terms;
 mod timeline;
@@ -20,6 +21,8 @@ pub use faq_lints::lint_faq;
 pub use file_table::{FileRow, file_rows};
 pub use key_table::{KeyTable, MentionedRows, build_key_table, mentioned_rows, newest_revision};
 pub use page::{LessonPage, Passage, spoiler_free_script, step_page, step_script};
+#[doc(hidden)]
+pub use quiz_score::{AnswerState, MissedQuestion, QuizScore, TaughtIn};
 pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
 pub use terms::{TermIntroduction, introduced_terms, introductions, premature_terms};
 pub use timeline::{LeaderBar, LeaderChange, LessonTimeline, leader_changes, timeline};

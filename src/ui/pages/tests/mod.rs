@@ -27,6 +27,7 @@ mod new_cluster;
 mod notes;
 mod playground;
 mod puzzle;
+mod quiz_result;
 mod recent_runs;
 mod reload;
 mod rendering;

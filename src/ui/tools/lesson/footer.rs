@@ -59,15 +59,18 @@ fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
     let label = match page.forward {
         ForwardLabel::Next if is_retry => tr!("lesson.again").to_owned(),
         ForwardLabel::Next => tr!("lesson.next").to_owned(),
+        ForwardLabel::Skip if page.phase == StepPhase::Playing && page.answer.is_some() => {
+            tr!("lesson.skip-to-result").to_owned()
+        }
         ForwardLabel::Skip => tr!("lesson.skip").to_owned(),
         ForwardLabel::GoOn => tr!("lesson.go-on").to_owned(),
         ForwardLabel::NextLesson => match state.next_in_course() {
-            Some(next) => next.number_and_title(),
+            Some(next) => next.title().to_owned(),
             // A standalone lesson has no next lesson and no course page.
             None if state.course.is_empty() => return Html::default(),
             None => {
                 return html! {
-                    <a class="btn big primary forward" id="lesson-next" href={base_url()}>{tr!("lesson.course")}</a>
+                    <a class="btn big primary forward" id="lesson-next" href={base_url() + "#course"}>{tr!("lesson.course")}</a>
                 };
             }
         },

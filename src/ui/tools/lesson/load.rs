@@ -11,7 +11,7 @@ use crate::lessons::{
 use crate::script::Failure;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::view::Wording;
-use crate::view::lesson::{self as view, source_urls};
+use crate::view::lesson::{self as view, QuizScore, source_urls};
 use crate::view::submissions::Assignment;
 use crate::words::{language, tr};
 use std::collections::BTreeSet;
@@ -140,6 +140,8 @@ impl State {
             && open.guide.switch_translation(lesson.clone())
         {
             let restarts = open.guide.load_extras(&text, &mut player.session);
+            // An edit of the draft may have added or removed a question.
+            open.score = QuizScore::from_text(&open.score.to_string(), &lesson);
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::introduced_terms(&text);
             (open.step_epilogues, open.markdown) = (step_epilogues(&text), text);
@@ -174,6 +176,8 @@ impl State {
             homework.by.clone_from(&before.student_work.by);
         }
         self.lesson_to_activate = Some(OpenLesson {
+            score: self.stored_score(&name, guide.lesson()),
+            retry_steps: Vec::new(),
             student_work: homework,
             assignment,
             name,

@@ -19,7 +19,9 @@ mod playback;
 mod print;
 mod progress;
 mod puzzle;
+mod quiz_result;
 mod rich_text;
+mod score;
 mod share;
 mod submission;
 mod text_pane;
@@ -51,7 +53,10 @@ use crate::timeline::{OpenError, Position, RecordedAction, Saved, Session};
 use crate::ui::browser::ListedLesson;
 use crate::ui::player::{Chunk, Highlights, Player, RefreshFrequency, Tool};
 use crate::ui::scheduler::Shared;
-use crate::view::lesson::{self as view, LeaderChange, LessonPage, LessonTimeline, RuleImpact};
+use crate::ui::storage::EntryList;
+use crate::view::lesson::{
+    self as view, LeaderChange, LessonPage, LessonTimeline, QuizScore, RuleImpact,
+};
 use crate::view::submissions::Assignment;
 use crate::words::glossary::Term;
 use pacing::Pacer;
@@ -80,6 +85,10 @@ pub enum Message {
     GoToStep(usize),
     /// Answers the quiz question with the choice at the given index.
     Answer(usize),
+    /// Repeats the given zero-based steps in ascending order, and then returns to the end of the lesson.
+    Retry(Vec<usize>),
+    /// Delivers the first answers that a learning management system has recorded: see `embed/scorm.js`.
+    RestoreGradedAnswers(String),
     /// Plays the lesson's own solution to the task (*Show me*).
     ShowSolution,
     /// Reveals the next hint of a puzzle.
@@ -132,12 +141,17 @@ struct OpenLesson {
     rule_violation: Option<RuleImpact>,
     /// The indexes of the steps in which the student's decision broke a Raft rule.
     wrong_decision_steps: BTreeSet<usize>,
+    score: QuizScore,
+    /// The steps that *Try again* has yet to repeat, starting with the current one. Empty at other times.
+    retry_steps: Vec<usize>,
 }
 
 #[derive(Default)]
 pub struct State {
     pub course: Shared<Vec<ListedLesson>>,
     pub progress: CourseProgress,
+    /// The stored [`QuizScore`] of each lesson.
+    pub scores: EntryList,
     pub known_symbols: KnownSymbols,
     /// Whether a learning management system (LMS) grades the student's answers.
     pub is_lms_graded: bool,
@@ -206,6 +220,7 @@ impl Tool for State {
                     player.playback.is_playing = false;
                 }
             }
+            Message::RestoreGradedAnswers(answers) => self.restore_graded_answers(&answers),
             Message::Hint => self.give_hint(player),
             _ => self.handle_navigation(&message, player),
         }
@@ -259,6 +274,7 @@ impl Tool for State {
         *self = State {
             course: self.course.clone(),
             progress: std::mem::take(&mut self.progress),
+            scores: std::mem::take(&mut self.scores),
             known_symbols: std::mem::take(&mut self.known_symbols),
             is_lms_graded: self.is_lms_graded,
             needs_lint: self.needs_lint,
@@ -437,11 +453,11 @@ impl State {
 
     /// Handles the lesson's navigation messages, such as `Next`, `Back`, `GoToStep` and `Answer`.
     fn handle_navigation(&mut self, message: &Message, player: &mut Player) {
-        let Some(OpenLesson { guide, .. }) = &mut self.open_lesson else {
+        let Some(open) = &mut self.open_lesson else {
             return;
         };
         self.error = None;
-        let session = &mut player.session;
+        let (guide, session) = (&mut open.guide, &mut player.session);
         match message {
             Message::Next if guide.forward_label() == ForwardLabel::NextLesson => {
                 if let Some(next) = self.next_in_course() {
@@ -451,8 +467,20 @@ impl State {
             }
             Message::SkipPlayback if !guide.phase().is_playing() => return,
             Message::Next | Message::SkipPlayback => guide.next(session),
-            Message::Back => guide.back(session),
-            Message::GoToStep(step) => guide.open_step(*step, session),
+            Message::Back => {
+                guide.back(session);
+                if open.retry_steps.first() != Some(&guide.step_index()) {
+                    open.retry_steps.clear();
+                }
+            }
+            Message::GoToStep(step) => {
+                open.retry_steps.clear();
+                guide.open_step(*step, session);
+            }
+            Message::Retry(steps) => {
+                open.retry_steps.clone_from(steps);
+                open.open_retry_step(session);
+            }
             Message::Answer(choice) => guide.choose_answer(*choice, session),
             Message::ShowSolution => self.pacer.start_solution(),
             Message::RestartPuzzle => guide.start_again(session),
@@ -461,10 +489,17 @@ impl State {
         self.enter_phase_and_focus(player);
     }
 
-    fn next_in_course(&self) -> Option<&ListedLesson> {
+    /// Returns the position of the open lesson in the course, if it is part of one.
+    fn index_in_course(&self) -> Option<usize> {
         let name = &self.open_lesson.as_ref()?.name;
-        let index = self.course.iter().position(|lesson| lesson.slug == *name)?;
-        self.course.get(index + 1)
+        self.course.iter().position(|lesson| lesson.slug == *name)
+    }
+
+    /// Returns the next lesson of the same part. After a part, the student chooses how to continue.
+    fn next_in_course(&self) -> Option<&ListedLesson> {
+        let index = self.index_in_course()?;
+        let next = self.course.get(index + 1)?;
+        (next.part_titles == self.course[index].part_titles).then_some(next)
     }
 }
 

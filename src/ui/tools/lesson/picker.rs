@@ -5,16 +5,8 @@ use super::{Message, State};
 use crate::ui::browser::ListedLesson;
 use crate::ui::components::selected_index;
 use crate::ui::player::dispatcher;
-use crate::words::{language, tr};
+use crate::words::tr;
 use yew::prelude::*;
-
-impl ListedLesson {
-    /// Returns the lesson's number and title in the current language, such as `11 · The leader crashes`.
-    pub(super) fn number_and_title(&self) -> String {
-        let title = self.titles.get(language() as usize).or(self.titles.first());
-        format!("{} · {}", self.number, title.map_or("", String::as_str))
-    }
-}
 
 /// Renders the lesson dropdown with the open lesson selected, or nothing if the lesson is not part of a course.
 pub fn view_picker(state: &State) -> Html {
@@ -34,9 +26,13 @@ pub fn view_picker(state: &State) -> Html {
         let name = lesson.map_or_else(String::new, |lesson| lesson.slug.clone());
         dispatcher().emit(Message::Open(name));
     };
-    let options = state.course.iter().map(|lesson| {
-        let selected = open == Some(&lesson.slug);
-        html! { <option {selected}>{lesson.number_and_title()}</option> }
+    let view_option = |lesson: &ListedLesson| {
+        html! { <option selected={open == Some(&lesson.slug)}>{lesson.title()}</option> }
+    };
+    let parts = state.course.chunk_by(|a, b| a.part_titles == b.part_titles);
+    let options = parts.map(|lessons| {
+        let label = lessons[0].part_title().to_owned();
+        html! { <optgroup {label}>{for lessons.iter().map(view_option)}</optgroup> }
     });
     html! {
         <select id="lesson" aria-label={tr!("lesson.face")} {onchange}>

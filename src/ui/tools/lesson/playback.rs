@@ -1,5 +1,6 @@
 //! Pauses and resumes the simulation as the student moves through a lesson, and updates the screen reader announcement.
 
+use super::quiz_result::score_text;
 use super::submission::SubmissionForm;
 use super::{CERTAINTY_UI_PARTS, OpenLesson, State, client_requests, decision, rich_text};
 use crate::kv::Request;
@@ -101,6 +102,7 @@ impl State {
         let Some(open) = &mut self.open_lesson else {
             return;
         };
+        open.continue_retry(&mut player.session);
         let generation = open.guide.session_generation();
         if std::mem::replace(&mut open.run_generation, generation) != generation {
             // The page has saved the old run.
@@ -145,6 +147,7 @@ impl State {
             player.reset_endpoint();
         }
         self.pacer.update_speed(guide, player);
+        self.update_score();
         self.update_announcement(player);
     }
 
@@ -160,6 +163,9 @@ impl State {
             .flatten();
         self.announcement = rich_text::announcement(&view::step_page(guide, &player.session))
             + &decision::outcome_announcement(open);
+        if let Some(score) = score_text(open).filter(|_| guide.phase() == StepPhase::Finished) {
+            self.announcement.insert_str(0, &format!("{score}. "));
+        }
     }
 }
 

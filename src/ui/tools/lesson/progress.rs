@@ -1,7 +1,7 @@
 //! The student's progress through the course, persisted in the browser.
 //!
 //! The format is a space-separated list with one entry per lesson: `leader-crashes:done`, or `leader-crashes:3` for a
-//! lesson left at its third step. `start/welcome.js` reads the same format.
+//! lesson left at its third step. `start/course/progress.js` reads the same format.
 
 use std::fmt::{self, Display};
 

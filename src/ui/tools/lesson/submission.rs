@@ -194,19 +194,24 @@ fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLe
 
 /// Renders the homework progress, the button that opens the submission dialog, and the dialog. The button appears once
 /// there is something to submit, or at the end of a lesson that asks for an explanation.
+///
+/// A lesson that is opened within the course is rarely homework, so it has only a small link, at its end.
 pub fn view_submission(open: &OpenLesson, state: &State) -> Html {
     let show = |is_open: bool| Message::Submission(FormMessage::SetOpen(is_open));
     let is_over = open.guide.phase() == StepPhase::Finished;
-    let (wrapper, class) = if is_over {
+    let is_assigned = state.index_in_course().is_none();
+    let is_prominent = is_over && is_assigned;
+    let (wrapper, class) = if is_prominent {
         ("lesson-hint my-proof", "btn")
     } else {
         ("my-proof", "quiet")
     };
+    let has_work = !open.student_work.is_empty() || is_over && requires_explanation(open);
     html! {
         <>
-            if !open.student_work.is_empty() || is_over && requires_explanation(open) {
+            if has_work && (is_over || is_assigned) {
                 <div class={wrapper}>
-                    <p class={(!is_over).then_some("small")}>
+                    <p class={(!is_prominent).then_some("small")}>
                         {open.progress_text()}{" "}
                         <button type="button" {class} id="my-proof" onclick={on_click(show(true))}>{tr!("proofs.prove")}{"…"}</button>
                     </p>

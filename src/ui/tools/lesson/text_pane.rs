@@ -6,6 +6,7 @@ use super::feedback::Feedback;
 use super::footer::view_student_run_link;
 use super::glossary_terms::view_key_terms;
 use super::puzzle::{view_puzzle_controls, view_puzzle_feedback};
+use super::quiz_result::view_quiz_result;
 use super::rich_text::{
     plain_text, view_spans, view_text, view_unhighlighted, view_unlinked_span, view_with_code,
 };
@@ -44,7 +45,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     // A new key makes Yew recreate the element, so each step starts scrolled to the top.
     let step_id = format!("{number} {}", page.phase == StepPhase::Finished);
     if page.phase == StepPhase::Finished {
-        return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, view_submission(open, state))}</div></div> };
+        return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, state)}</div></div> };
     }
     let name = if state.shows_step_script {
         tr!("lesson.hide-script")
@@ -242,14 +243,15 @@ fn view_hints(page: &LessonPage, open: &OpenLesson, offers: bool) -> Html {
     }
 }
 
-fn view_end_screen(page: &LessonPage, open: &OpenLesson, submission: Html) -> Html {
+fn view_end_screen(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
     let (learn, more) = &page.end;
     html! {
         <>
             <div class="lesson-at of-all"><span>{page.title.clone()}</span></div>
             <h1 id="lesson-words" tabindex="-1">{tr!("lesson.known")}</h1>
             <p class="known">{view_with_code(learn)}</p>
-            {submission}
+            {view_quiz_result(open, state)}
+            {view_submission(open, state)}
             if let Some(more) = more {
                 <div class="lesson-hint">
                     <h2>{tr!("lesson.more")}</h2>
