@@ -29,7 +29,7 @@ function previewName() {
   const route = document.documentElement.dataset.opens;
   if (!release || location.hash || parameters.has('show') || parameters.has('view')) return undefined;
   if (route === 'lesson' && courseLink(lesson)) return `lessons/${lesson}`;
-  if (route === 'lesson') return lesson && /^questions\/./.test(lesson) && document.querySelector(`a[href="${CSS.escape(lesson)}/"]`) ? lesson : undefined;
+  if (route === 'lesson') return /^questions\/[\w-]+$/.exec(lesson ?? '')?.[0];
   if (route === 'workbench') return stored('run') || parameters.get('workbench') || parameters.has('compare') ? undefined : route;
   return route === 'proofs' || route === 'incident' ? route : undefined;
 }
@@ -63,7 +63,7 @@ async function showStep({ title, html, placeholder, layout }, parts) {
   document.documentElement.dataset.previewed = '';
   preview.innerHTML = html.map((i) => parts[i]).join('');
   for (const one of preview.querySelectorAll('[data-style]')) /** @type {HTMLElement} */ (one).style.cssText = one.getAttribute('data-style') ?? '';
-  const absent = [stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
+  const absent = ['.quiz-result', stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
   if (parameters.get('alone') !== 'marked') absent.push('.lesson-question > .small');
   for (const selector of absent) if (selector) preview.querySelector(selector)?.remove();
   fitAnswers();

@@ -1,10 +1,10 @@
 // The static parts of the home page: the top bar, the first frame, the course and the FAQ. Their HTML is in index.html.
 
+import { showCourse } from './course/overview.js';
 import { element } from './dom.js';
 import { opensElsewhere, press } from './early-press.js';
 import { changesTheme, remember } from './theme.js';
 import { withVisitSettings } from './visit.js';
-import { say } from './words.js';
 
 const root = document.documentElement;
 const at = (id) => document.getElementById(`welcome-${id}`);
@@ -22,18 +22,8 @@ export function show() {
     if (element('#app').firstChild) press('language');
   };
   leadToPages();
-  showProgress();
-  at('save').onclick = ({ currentTarget: link }) => { link.href = URL.createObjectURL(new Blob([progress()])); };
-  at('open').onchange = async ({ currentTarget: field }) => {
-    const text = (await field.files[0]?.text() ?? '').trim();
-    field.value = '';
-    const isProgress = /^[\w./-]+:(done|\d+)( [\w./-]+:(done|\d+))*$/.test(text);
-    if (isProgress) remember('quorum.lessons', text);
-    at('said').textContent = say(isProgress ? 'opened' : 'no-progress');
-    showProgress();
-  };
-  for (const list of document.querySelectorAll('.course')) list.hidden = false;
-  // The browser has scrolled to the fragment while the lists were hidden, and the page was too short for that.
+  showCourse();
+  // The browser has scrolled to the fragment while the course was hidden, and the page was too short for that.
   const isNewVisit = performance.getEntriesByType('navigation')[0]?.type === 'navigate';
   if (location.hash === '#course' && isNewVisit) document.getElementById('course').scrollIntoView();
 
@@ -46,8 +36,6 @@ export function show() {
       location.href = withVisitSettings(`?lesson=${lesson}`);
     });
   }
-  // Back from a lesson.
-  addEventListener('pageshow', ({ persisted }) => persisted && at('page') && showProgress());
 }
 
 /** Has the links to lessons and questions lead to their pages in the language of the reader. */
@@ -56,44 +44,4 @@ function leadToPages() {
   for (const link of document.querySelectorAll('a:is([href^="lessons/"], [href^="questions/"], [href^="glossary/"])')) {
     link.setAttribute('href', link.getAttribute('href').replace(/[^/]*$/, code === 'en' ? '' : `${code}.html`));
   }
-}
-
-/** How far somebody is in the lessons, as the program writes it: see `src/ui/tools/lesson/progress.rs`. */
-function progress() {
-  try {
-    return localStorage.getItem('quorum.lessons') ?? '';
-  } catch {
-    return '';
-  }
-}
-
-/** Ticks the lessons that were done, and makes the button lead to the next one. */
-function showProgress() {
-  const done = new Set(progress().split(' ').filter((one) => one.endsWith(':done')).map((one) => one.slice(0, -5)));
-  const links = [...document.querySelectorAll('.course a[data-lesson]')];
-  for (const link of links) {
-    link.toggleAttribute('data-done', done.has(link.dataset.lesson));
-    link.removeAttribute('data-next');
-  }
-  const next = links.find((link) => !link.hasAttribute('data-done')) ?? links[0];
-  if (!next) return;
-  next.toggleAttribute('data-next', true);
-  next.closest('details').open = true;
-  if (next === links[0]) return;
-  const begin = document.querySelector('.begin a');
-  begin.href = next.getAttribute('href');
-  const { number } = next.dataset;
-  for (const words of begin.querySelectorAll('[lang]')) words.textContent = say('next', words.lang).replace('{n}', number);
-  document.querySelector('.begin small').textContent = '';
-  // The top bar has the same link, so that a returning student need not scroll.
-  const link = at('continue');
-  link.href = next.getAttribute('href');
-  link.replaceChildren(...['next', 'next-short'].map((key) => {
-    const words = document.createElement('span');
-    words.append(...[...begin.children].map(({ lang }) => (
-      Object.assign(document.createElement('span'), { lang, textContent: say(key, lang).replace('{n}', number) })
-    )));
-    return words;
-  }));
-  link.classList.add('resumes');
 }

@@ -12,5 +12,7 @@ export const languages = readdirSync(`${root}/crates/foundation/words/src`)
   .map((name) => ({ tag: name.slice(0, -'.txt'.length), code: name.split(/[-.]/)[0] }))
   .toSorted((a, b) => Number(b.tag === 'en') - Number(a.tag === 'en'));
 
-export const lessonNames = json('lessons/course.json').flatMap(({ lessons }) => lessons);
+/** The names of the lessons in each part. The puzzles come last. */
+export const courseParts = json('lessons/course.json').map(({ lessons }) => lessons);
+export const lessonNames = courseParts.flat();
 export const questionNames = json('questions/questions.json').flatMap(({ questions }) => questions.map(({ name }) => name));

@@ -13,7 +13,7 @@ pageTest('the home page links to the glossary, and an entry to the step that int
   await page.getByRole('heading', { name: 'Glossary' }).waitFor();
   await accessibleInBothThemes(page);
   await page.getByRole('link', { name: 'S', exact: true }).click();
-  await page.locator('#split-vote').getByRole('link', { name: 'Lesson 16: Split votes' }).click();
+  await page.locator('#split-vote').getByRole('link', { name: 'Lesson: Split votes' }).click();
   await page.getByRole('heading', { name: 'No winner' }).waitFor();
   await page.locator('#app b').getByText('split vote').waitFor();
 });

@@ -23,8 +23,8 @@ pageTest('on a host that has no page for a folder, links and elements lead to fi
     await page.waitForURL(url + to);
   };
   await page.goto(`${url}index.html`);
-  await page.locator('.faq:not([hidden])').waitFor();
-  await follow('.faq > p a', 'questions/index.html');
+  await page.locator('.course:not([hidden])').waitFor();
+  await follow('.faq > div a', 'questions/index.html');
   await follow('a[href="why-odd/"]', 'questions/why-odd/index.html');
   await follow('#language', 'questions/why-odd/pt.html');
   await follow('#language', 'questions/why-odd/index.html');

@@ -18,7 +18,7 @@ async function openLesson(page, query) {
 
 for (const [width, height] of [[1440, 900], [390, 664]]) {
   pageTest(`the backup command is visible in full, and solves one task of four, at ${width} px`, { ...BLANK, width, height }, async (page) => {
-    await openLesson(page, 'backup-and-restore');
+    await openLesson(page, 'backup-and-restore&alone');
     const field = page.locator('#console-line');
     await field.fill(await page.locator('.command-text pre').textContent());
     await expect.poll(() => field.evaluate((one) => Math.max(one.scrollWidth - one.clientWidth, one.scrollHeight - one.clientHeight))).toBeLessThan(2);
@@ -57,7 +57,7 @@ pageTest('an open goal does not look like a radio button', { address: '?lesson=c
 
 pageTest('the first election lesson says why the home page has pre-vote', { address: '?lesson=choosing-a-leader&step=5' }, async (page) => {
   await expect(page.locator('.lesson-hint')).toContainText(/home page.*trial round.*Raft in depth/);
-  await expect(page.locator('option', { hasText: 'pre-vote' })).toContainText('22');
+  await expect(page.locator('optgroup[label="Raft in depth"]')).toContainText('pre-vote');
 });
 
 for (const language of ['en', 'pt']) {

@@ -37,7 +37,7 @@ for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, has
     await page.locator('.goal[data-reached=true]').nth(1).waitFor();
     await forward(page).click();
     await page.getByText('Failover is automatic').first().waitFor();
-    await page.getByRole('button', { name: '12 · Quorum and fault tolerance' }).click();
+    await page.getByRole('button', { name: 'Quorum and fault tolerance' }).click();
     await page.waitForURL(/\?lesson=how-many-may-fail$/);
     await page.getByTestId('lesson-step').getByText('Step 1').waitFor();
     await page.goBack();

@@ -48,7 +48,7 @@ for (const size of [laptop, phone]) {
 
 pageTest('the URL follows the text, and Back returns from a watched run', { address: '', ...laptop }, async (page) => {
   await installClock(page);
-  await page.getByRole('link', { name: 'Type in any Raft logs' }).click();
+  await page.getByRole('link', { name: 'Check Raft logs' }).click();
   await expectQuery(page, FIGURE_8);
   await all(page, '#given-text').fill('1, 2\n1\n1, 3');
   await expectQuery(page, '?logs=1,2/1/1,3');

@@ -65,7 +65,7 @@ pageTest('Course opens the home page from a link that has only a fragment', { pa
   await page.goto(new URL(`./${new URL(await page.locator('#share-link').inputValue()).hash}`, page.url()).href);
   await isThere(page);
   await page.getByRole('link', { name: 'Course', exact: true }).click();
-  await expect(page.getByRole('link', { name: 'Start the first lesson' })).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'Start etcd in high availability' })).toBeInViewport();
   await isThere(page);
 });
 

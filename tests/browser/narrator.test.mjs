@@ -30,7 +30,7 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
     // A phone has room for the cluster or the log, but not for both.
     if (page.viewportSize().width >= 640) await expect(app.locator('.logrow[data-member="5"] .cell').last()).toBeInViewport({ ratio: 0.9 });
     await expect(app.locator('.why-overlap .in-both')).toHaveCount(1);
-    await expect(app.getByRole('link', { name: 'Lesson 6' })).toHaveAttribute('href', '?lesson=majority-commit&lang=en');
+    await expect(app.getByRole('link', { name: 'Lesson: Log replication and commit' })).toHaveAttribute('href', '?lesson=majority-commit&lang=en');
     await expect(app.getByTestId('certainty')).toHaveCount(0);
     await app.getByRole('button', { name: 'Details' }).click();
     await expect(app.getByTestId('certainty')).toBeVisible();

@@ -77,7 +77,7 @@ pageTest('one file leads to no page that is not there', {}, async (page) => {
   assert.deepEqual(hrefs.filter((href) => !/^(\?|https:|#course$)/.test(href)), []);
   assert.equal(await page.locator('#course').count(), 1);
   assert.equal(await page.locator('[data-page]').count(), 0);
-  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await page.getByRole('link', { name: 'Start etcd in high availability' }).click();
   await page.locator('#lesson-next').waitFor();
   await page.locator('#share').click();
   assert.match(await page.locator('#share-link').inputValue(), /quorum\.html\?lesson=keys$/);

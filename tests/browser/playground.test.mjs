@@ -158,7 +158,7 @@ playgroundTest('the tour can be finished with the keyboard alone, and buttons ke
   await tabTo(page, page.getByRole('link', { name: 'Start the course' }));
   await page.keyboard.press('Enter');
   await page.waitForURL(/#course$/);
-  await assertInViewport(page.getByRole('link', { name: 'Start the first lesson' }));
+  await assertInViewport(page.getByRole('link', { name: 'Start etcd in high availability' }));
 });
 
 const tapWithoutScrolling = async (target) => {
@@ -303,7 +303,7 @@ playgroundTest('Workbench opens the same run at the same moment, and Back return
   await page.locator('#app .pg').waitFor();
   await isThere(page);
   assert.equal(page.url(), home);
-  await page.getByRole('link', { name: 'Start the first lesson' }).waitFor();
+  await page.getByRole('link', { name: 'Start etcd in high availability' }).waitFor();
 });
 
 loadTest('Workbench is a plain link before the module has loaded', { soak: true }, async (page) => {
@@ -651,11 +651,11 @@ for (const size of [laptop, phone]) {
   playgroundTest(`#course opens the home page at the course at ${size.width}×${size.height}`, { ...size, address: '#course', soak: size === phone }, async (page) => {
     assert.equal(await page.locator('#app .pg').count(), 1);
     await frames(page, 2);
-    await assertInViewport(page.getByRole('link', { name: 'Start the first lesson' }));
+    await assertInViewport(page.getByRole('link', { name: 'Start etcd in high availability' }));
   });
 }
 
-for (const [size, name] of [[laptop, 'Continue with lesson 2'], [phone, 'Lesson 2']]) {
+for (const [size, name] of [[laptop, 'Continue the course'], [phone, 'Continue']]) {
   loadTest(`a returning student sees "${name}" without scrolling at ${size.width}×${size.height}`, { ...size, soak: size === phone }, async (page) => {
     await page.evaluate(() => localStorage.setItem('quorum.lessons', 'keys:done'));
     await visit(page);

@@ -65,7 +65,7 @@ pageTest('lang and theme last for the visit, follow the buttons, and are not sto
   await page.reload();
   await isThere(page);
   await expectSettings('pt-BR', 'dark');
-  await page.locator('.begin a').click();
+  await page.locator('.part[data-current] .btn').click();
   await expect(page).toHaveURL(/\?lesson=keys&lang=pt&theme=dark$/);
   await isThere(page);
   await page.getByRole('link', { name: 'Glossário' }).click();

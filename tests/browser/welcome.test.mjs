@@ -2,7 +2,6 @@
 // The playground has its own file: playground.test.mjs.
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { lessonNames } from './content.mjs';
@@ -17,7 +16,7 @@ pageTest('without the program there are the first words, a cluster and the cours
   await visitor.goto(page.url());
   await visitor.getByRole('heading', { name: 'Learn it step by step' }).waitFor();
   assert.equal(await visitor.locator('.disc:visible').count(), 5);
-  await visitor.getByRole('link', { name: 'Start the first lesson' }).waitFor();
+  await visitor.getByRole('link', { name: 'Start etcd in high availability' }).waitFor();
   assert.equal(await visitor.locator('[data-lesson]').count(), lessonNames.length);
 });
 
@@ -29,11 +28,11 @@ for (const [width, height] of [[1440, 900], [1024, 768], [390, 844]]) {
 }
 
 pageTest('the button starts the first lesson, and Back leads to the welcome page', { address }, async (page) => {
-  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await page.getByRole('link', { name: 'Start etcd in high availability' }).click();
   await page.getByRole('heading', { name: 'Where Kubernetes keeps its state' }).waitFor();
   assert.match(page.url(), /\?lesson=keys$/);
   await page.goBack();
-  await page.getByRole('link', { name: /Start the first lesson|Continue with/ }).waitFor();
+  await page.getByRole('link', { name: 'Start etcd in high availability' }).waitFor();
   await isThere(page);
 });
 
@@ -44,8 +43,8 @@ pageTest('a click opens a lesson at once, and in a new tab its page opens, in th
   await tab.waitForURL(`${home}lessons/one-member/pt.html`);
   await tab.close();
   await page.locator('#language').click();
-  const hrefs = await page.locator('[data-lesson=one-member], .begin a').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
-  assert.deepEqual(hrefs, ['lessons/keys/', 'lessons/one-member/']);
+  const hrefs = await page.locator('[data-lesson=one-member], .part[data-current] .btn').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
+  assert.deepEqual(hrefs, ['lessons/one-member/', 'lessons/keys/']);
   await lesson.click();
   await isThere(page);
   assert.equal(page.url(), `${home}?lesson=one-member`);
@@ -92,43 +91,9 @@ pageTest('theme and language are those of the program, too', { address }, async 
   assert.deepEqual(root, ['dark', 'pt-BR']);
 });
 
-pageTest('whoever has done lessons goes on with the next one', { address }, async (page) => {
-  await page.evaluate(() => localStorage.setItem('quorum.lessons', 'keys:done one-member:2'));
-  await page.reload();
-  await page.locator('#course').getByRole('link', { name: 'Continue with lesson 2' }).waitFor();
-  assert.equal(await page.locator('[data-done][data-lesson]').count(), 1);
-  await isThere(page);
-});
-
-pageTest('whoever has done lessons keeps them when a new one comes between them, and is led to that', { address }, async (page) => {
-  const known = lessonNames.slice(0, 8).filter((name) => name !== 'talk-to-etcd');
-  await page.evaluate((done) => localStorage.setItem('quorum.lessons', done), known.map((name) => `${name}:done`).join(' '));
-  await page.reload();
-  await page.locator('#course').getByRole('link', { name: 'Continue with lesson 5' }).waitFor();
-  const done = await page.locator('[data-done][data-lesson]').evaluateAll((all) => all.map((one) => one.dataset.lesson));
-  assert.deepEqual(done, known);
-  await isThere(page);
-});
-
-pageTest('saved progress can be opened in another browser, and any other file is rejected', { address }, async (page) => {
-  await page.evaluate(() => localStorage.setItem('quorum.lessons', 'keys:done one-member:2'));
-  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('#welcome-save').click()]);
-  const buffer = await readFile(await download.path());
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
-  await isThere(page);
-  const open = (buffer) => page.locator('#welcome-open').setInputFiles({ name: 'progress.txt', mimeType: 'text/plain', buffer });
-  await open(Buffer.from('A shopping list'));
-  await page.locator('#welcome-said:not(:empty)').waitFor();
-  assert.equal(await page.evaluate(() => localStorage.getItem('quorum.lessons')), null);
-  await open(buffer);
-  await page.locator('#welcome-bar').getByRole('link', { name: 'Continue with lesson 2' }).waitFor();
-  assert.equal(await page.locator('[data-done][data-lesson]').count(), 1);
-});
-
 pageTest('without JavaScript the home page lists the course and shows no playground', { address: 'questions/', javaScriptEnabled: false, alone: true, look: () => {} }, async (page) => {
   await page.goto(new URL('../', page.url()).href);
-  assert.equal(await page.getByRole('link', { name: 'Start the first lesson' }).getAttribute('href'), 'lessons/keys/');
+  assert.equal(await page.getByRole('link', { name: 'Start etcd in high availability' }).getAttribute('href'), 'lessons/keys/');
   assert.equal(await page.locator('.pg:visible').count(), 0);
 });
 

@@ -56,7 +56,7 @@ export async function tour(browser, home) {
   await press(one('#app [data-press=network]'), 'the button that partitions');
   await until(browser, one('#app .side-tint'), 'the partition in the playground');
   // In a browser that lacks a colour function, everything is black.
-  const colours = await browser.evaluate(`[getComputedStyle(${one('.begin .btn')}).backgroundColor, getComputedStyle(document.body).color].join()`);
+  const colours = await browser.evaluate(`[getComputedStyle(${one('.part .primary')}).backgroundColor, getComputedStyle(document.body).color].join()`);
   if (/rgba\(0, 0, 0, 0\)/.test(colours)) throw new Error(`the page has no colours: ${colours}`);
 
   await browser.open('about:blank');

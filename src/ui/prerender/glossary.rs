@@ -65,11 +65,7 @@ fn view_entry(term: &Term, link: Option<Html>) -> Html {
 fn lesson_link(introduction: &TermIntroduction, lessons: &[&LessonDocument]) -> Html {
     let lesson = lessons[introduction.lesson];
     let (name, step, code) = (&lesson.name, introduction.step + 1, language().code());
-    let text = tr!(
-        "glossary.lesson",
-        n = introduction.lesson + 1,
-        title = lesson.title()
-    );
+    let text = tr!("glossary.lesson", title = lesson.title());
     html! { <a href={format!("../?lesson={name}&step={step}&lang={code}")}>{text}</a> }
 }
 

@@ -1,6 +1,9 @@
 //! Fills in the `index.html` template. The result contains all translations, and CSS shows one language at a time.
 
-use super::content::{Group, LessonDocument, SiteContent};
+use super::content::SiteContent;
+use super::course_overview::{
+    view_common_questions, view_content_counts, view_parts, view_puzzles,
+};
 use super::first_frame::render_first_frame;
 use super::markup::{map_tags, raw_html, remove_attributes};
 use super::{set_language, stage_placeholder};
@@ -30,9 +33,9 @@ pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Resu
             raw_html(super::first_frame::phone_layouts_json()),
         ),
         ("contents", view_content_counts(content)),
-        ("first lesson", first_lesson_link(content.first_lesson())),
-        ("course", view_course(content)),
-        ("FAQ", view_faq(content)),
+        ("course", view_parts(content)),
+        ("puzzles", view_puzzles(content)),
+        ("FAQ", view_common_questions(content)),
         ("posters", stage_placeholder::draw_posters()),
     ] {
         let comment = format!("<!-- The {name} -->");
@@ -64,7 +67,7 @@ async fn fill_translations(template: &str) -> Result<String, String> {
 }
 
 /// Renders `content` once per language, each in a `<span>` with a `lang` attribute.
-fn per_language<T: Into<Html>>(content: impl Fn() -> T) -> Html {
+pub(super) fn per_language<T: Into<Html>>(content: impl Fn() -> T) -> Html {
     let spans = Language::ALL.map(|language| {
         set_language(language);
         html! { <span lang={language.tag()}>{content().into()}</span> }
@@ -88,7 +91,7 @@ async fn render_top_bar() -> String {
             <p class="tagline">{label(key!("welcome.tagline"))}</p>
             // On a phone, the playground's own button is below the first screen.
             <button type="button" class="topbar-item" id="welcome-experiments" data-press="experiments">{label(key!("experiment.title"))}</button>
-            // `start/welcome.js` points this link at a returning student's next lesson.
+            // `start/course/overview.js` points this link at a returning student's next lesson.
             <a class="topbar-item" id="welcome-continue" href="#course">{label(key!("welcome.nav-course"))}</a>
             {view_share_button(None, label(key!("recording.share")))}
         </>
@@ -102,88 +105,4 @@ async fn render_top_bar() -> String {
             tag.starts_with("<button").then_some("title").as_slice(),
         )
     })
-}
-
-/// Splits the course into `(lessons, puzzles)`. The course is divided into groups, and the last group holds the
-/// puzzles.
-fn lessons_and_puzzles(content: &SiteContent) -> (Vec<&LessonDocument>, Vec<&LessonDocument>) {
-    let mut lessons: Vec<_> = content.lessons().collect();
-    let count = content.course.last().map_or(0, |group| group.items.len());
-    let puzzles = lessons.split_off(lessons.len() - count);
-    (lessons, puzzles)
-}
-
-fn total_minutes<'a>(lessons: impl IntoIterator<Item = &'a LessonDocument>) -> u32 {
-    lessons
-        .into_iter()
-        .map(|document| document.lesson().minutes)
-        .sum()
-}
-
-fn view_content_counts(content: &SiteContent) -> Html {
-    let (lessons, puzzles) = lessons_and_puzzles(content);
-    html! {
-        <>
-            {per_language(|| tr!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
-            // The single-file build has no FAQ pages, and omits every element with `data-page`.
-            <i data-page="">{per_language(|| tr!("welcome.contents-faq", questions = content.questions().count()))}</i>
-        </>
-    }
-}
-
-fn first_lesson_link(first: &LessonDocument) -> Html {
-    html! {
-        <>
-            <a class="btn primary" href={format!("{}/", first.source_path)}>{per_language(|| tr!("welcome.first"))}</a>
-            <small>{per_language(|| tr!("welcome.minutes", n = first.lesson().minutes))}</small>
-        </>
-    }
-}
-
-/// Renders each group of lessons or FAQ entries as a collapsible list of links. Only the first list starts expanded.
-/// `note` returns the text beside a group's title.
-fn view_groups<T>(
-    groups: &[Group<T>],
-    note: impl Fn(&[T]) -> String,
-    mut link: impl FnMut(&T) -> Html,
-) -> Html {
-    let groups = groups.iter().enumerate().map(|(i, group)| html! {
-        <details open={i == 0}>
-            <summary>{per_language(|| group.title.get())}<small>{note(&group.items)}</small></summary>
-            <ol>{for group.items.iter().map(|item| html! { <li>{link(item)}</li> })}</ol>
-        </details>
-    });
-    groups.collect()
-}
-
-fn view_course(content: &SiteContent) -> Html {
-    let (lessons, _) = lessons_and_puzzles(content);
-    // A translation has its own front matter, so the total is computed per language.
-    let minutes = || total_minutes(lessons.iter().copied());
-    let sum = per_language(|| tr!("welcome.sum", lessons = lessons.len(), minutes = minutes()));
-    let mut number = 0;
-    let link = |lesson: &LessonDocument| {
-        number += 1;
-        html! {
-            <a href={format!("{}/", lesson.source_path)} data-lesson={lesson.name.clone()} data-number={number.to_string()}
-                data-members={lesson.member_count().to_string()}>{per_language(|| lesson.title())}</a>
-        }
-    };
-    html! {
-        <>
-            <p><b>{per_language(|| tr!("welcome.course"))}</b><span>{sum}</span></p>
-            {view_groups(&content.course, |lessons| format!("{} min", total_minutes(lessons)), link)}
-        </>
-    }
-}
-
-fn view_faq(content: &SiteContent) -> Html {
-    html! {
-        <>
-            <p><b>{per_language(|| tr!("welcome.faq"))}</b><a href="questions/">{per_language(|| tr!("welcome.search"))}</a></p>
-            {view_groups(&content.faq, |questions| questions.len().to_string(), |question| html! {
-                <a href={format!("{}/", question.document.source_path)}>{per_language(|| question.document.title())}</a>
-            })}
-        </>
-    }
 }

@@ -15,8 +15,8 @@ use yew::prelude::*;
 pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
     let mut pages = Vec::new();
     for group in &content.course {
-        for document in &group.items {
-            let next = content.lessons().nth(pages.len() + 1);
+        for (index, document) in group.items.iter().enumerate() {
+            let next = group.items.get(index + 1);
             let draft = PageDraft {
                 kind: "lesson",
                 folder: document.source_path.clone(),
@@ -56,7 +56,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
     html! {
         <main class="page long" lang={document.fallback_lang_tag()}>
             <section class="intro">
-                <p class="at"><a href="../../">{group}</a></p>
+                <p class="at"><a href="../../#course">{group}</a></p>
                 <h1>{document.title()}</h1>
                 <p class="answer">{tr!("lesson-page.about")}</p>
                 <p class="try">

@@ -42,16 +42,18 @@ pub(super) async fn render_preview_files(content: &SiteContent) -> Result<Files,
 }
 
 fn listed_lessons(content: &SiteContent) -> Vec<ListedLesson> {
-    let lessons = content.lessons().zip(1..).map(|(lesson, number)| {
-        let titles = Language::ALL.map(|language| {
+    let in_all_languages = |text: &dyn Fn() -> String| {
+        Vec::from(Language::ALL.map(|language| {
             set_language(language);
-            lesson.title()
-        });
-        ListedLesson {
+            text()
+        }))
+    };
+    let lessons = content.course.iter().flat_map(|part| {
+        part.items.iter().map(|lesson| ListedLesson {
             slug: lesson.name.clone(),
-            number,
-            titles: titles.into(),
-        }
+            titles: in_all_languages(&|| lesson.title()),
+            part_titles: in_all_languages(&|| part.title.get()),
+        })
     });
     lessons.collect()
 }

@@ -5,6 +5,7 @@
 //! is not published.
 
 mod content;
+mod course_overview;
 mod faq;
 mod first_frame;
 mod glossary;

@@ -107,6 +107,32 @@ fn link_to_a_step_opens_that_step_in_the_app() {
 }
 
 #[test]
+fn home_page_lists_parts_puzzles_and_only_the_marked_questions() {
+    let mut config = faq_config();
+    assert!(select(&default_site().home, ".faq li, #puzzles", "").is_empty());
+    config["home"] = true.into();
+    let mut files = site_files(config);
+    let course = json!([
+        { "title": { "en": "Part" }, "description": { "en": "About" }, "lessons": ["keys", "b"] },
+        { "title": { "en": "Puzzles" }, "lessons": ["c"] },
+    ]);
+    files.insert("lessons/course.json".into(), course.to_string());
+    for name in ["b", "c"] {
+        files.insert(format!("lessons/{name}/en.md"), LESSON_SOURCE.into());
+    }
+    let site = build_site(files).unwrap();
+    let home = |selector, attribute| select(&site.home, selector, attribute);
+    assert_eq!(home(".part summary [lang=en]", ""), ["Part", "About"]);
+    assert_eq!(home(".part-action small", ""), ["4 min"]);
+    assert_eq!(home(".part li a", "data-lesson"), ["keys", "b"]);
+    assert_eq!(home("#puzzles li a", "data-lesson"), ["c"]);
+    assert_eq!(home(".faq li a", "href"), ["questions/two-leaders/"]);
+    let next = |path| select(page_body(&site, path), ".next a", "href");
+    assert_eq!(next("lessons/keys/"), ["../b/"]);
+    assert!(next("lessons/b/").is_empty());
+}
+
+#[test]
 fn lesson_page_escapes_text_and_falls_back_to_english() {
     let site = default_site();
     let page = page_body(&site, "lessons/keys/pt.html");
@@ -324,7 +350,7 @@ fn glossary_is_sorted_and_links_terms_to_their_lesson_steps() {
     );
     assert_eq!(
         select(page, "#failover a", ""),
-        ["Lesson 1: <b>Who</b> & why"]
+        ["Lesson: <b>Who</b> & why"]
     );
     assert_eq!(
         select(page_body(&site, "lessons/keys/"), ".key-terms dt", ""),

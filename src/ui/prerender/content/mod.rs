@@ -123,6 +123,9 @@ pub(super) struct QuestionConfig {
     /// Whether to show a static diagram of the Kubernetes demo instead of an animation.
     #[serde(default)]
     pub shop: bool,
+    /// Whether the home page lists the question.
+    #[serde(default)]
+    pub home: bool,
 }
 
 pub(super) struct FaqQuestion {
@@ -191,12 +194,14 @@ impl FaqQuestion {
 #[derive(Deserialize)]
 pub(super) struct Group<T> {
     pub title: LocalizedText,
+    /// The line below the title of a course part.
+    pub description: Option<LocalizedText>,
     #[serde(alias = "lessons", alias = "questions")]
     pub items: Vec<T>,
 }
 
 pub(super) struct SiteContent {
-    /// The lesson groups. The last one holds the puzzles.
+    /// The parts of the course. If there are several groups, the last one holds the puzzles.
     pub course: Vec<Group<LessonDocument>>,
     pub faq: Vec<Group<FaqQuestion>>,
 }
@@ -244,6 +249,15 @@ impl SiteContent {
         self.course.iter().flat_map(|group| &group.items)
     }
 
+    /// Returns the parts of the course, without the puzzles.
+    pub fn parts(&self) -> &[Group<LessonDocument>] {
+        &self.course[..self.course.len() - usize::from(self.puzzles().is_some())]
+    }
+
+    pub fn puzzles(&self) -> Option<&Group<LessonDocument>> {
+        self.course[1..].last()
+    }
+
     pub fn questions(&self) -> impl Iterator<Item = &FaqQuestion> {
         self.faq.iter().flat_map(|group| &group.items)
     }
@@ -280,9 +294,13 @@ fn read_groups<E: DeserializeOwned, T>(
             "{path} needs at least one group, and at least one item in each."
         ));
     }
-    let groups = groups.into_iter().map(|Group { title, items }| {
-        let items = items.into_iter().map(&read).collect::<Result<_, _>>()?;
-        Ok(Group { title, items })
+    let groups = groups.into_iter().map(|group| {
+        let items = group.items.into_iter().map(&read);
+        Ok(Group {
+            title: group.title,
+            description: group.description,
+            items: items.collect::<Result<_, _>>()?,
+        })
     });
     groups.collect()
 }
