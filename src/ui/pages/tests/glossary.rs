@@ -54,7 +54,8 @@ fn lesson_without_bold_terms_has_no_empty_list() {
 fn handout_lists_the_key_terms() {
     let mut page = lesson_page("leader-crashes");
     page.set_printing(true);
-    assert_eq!(page.dom().texts(".printout .key-terms dt"), ["failover"]);
+    let terms = page.dom().texts(".printout .key-terms dt");
+    assert_eq!(terms, ["failover", "catch up"]);
 }
 
 #[test]
