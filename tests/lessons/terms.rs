@@ -1,6 +1,6 @@
 //! Checks the course's lessons against the glossary and the syllabus.
 
-use super::course::course_sources;
+use super::course::{course_parts, course_sources};
 use super::support::files;
 use super::{run_lesson_command, utf8};
 use quorum::lessons::Lesson;
@@ -164,30 +164,38 @@ fn no_text_refers_to_a_lesson_by_number() {
 #[test]
 fn syllabus_matches_the_lessons() {
     let syllabus = files::read(files::path("../docs/syllabus.md"));
-    let rows = syllabus.lines().filter(|line| line.contains("../lessons/"));
-    let rows = rows.filter(|line| line.starts_with('|')).map(|row| {
-        let mut cells: Vec<String> = row.split('|').map(|cell| cell.trim().to_owned()).collect();
-        // The column "Students learn" is free text.
-        cells.remove(4);
-        cells[1..6].to_vec()
-    });
-    let rows: Vec<Vec<String>> = rows.collect();
-    let course = course_sources(Language::English);
-    assert_eq!(rows.len(), course.len());
-    for (index, (row, (name, source))) in rows.iter().zip(&course).enumerate() {
-        let lesson = Lesson::parse(source).unwrap();
-        let terms: Vec<&str> = introduced_terms(source)
-            .iter()
-            .map(|term| term.name)
-            .collect();
-        let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
-        let expected = [
-            (index + 1).to_string(),
-            format!("[{}](../lessons/{name}/en.md)", lesson.title),
-            lesson.minutes.to_string(),
-            terms.join(", "),
-            tasks.count().to_string(),
-        ];
-        assert_eq!(row[..], expected);
+    let sections: Vec<&str> = syllabus.split("\n## ").skip(1).collect();
+    let parts = course_parts(Language::English);
+    assert_eq!(sections.len(), parts.len());
+    for (section, part) in sections.iter().zip(&parts) {
+        assert_eq!(section.lines().next(), Some(&part.title[..]));
+        let rows = section.lines().filter(|line| line.starts_with("| ["));
+        let rows = rows.map(|row| {
+            let mut cells: Vec<&str> = row.split('|').map(str::trim).collect();
+            // The column "Students learn" is free text.
+            cells.remove(3);
+            cells[1..5].to_vec()
+        });
+        let rows: Vec<Vec<&str>> = rows.collect();
+        assert_eq!(rows.len(), part.lessons.len(), "{}", part.title);
+        let mut minutes = 0;
+        for (row, (name, source)) in rows.iter().zip(&part.lessons) {
+            let lesson = Lesson::parse(source).unwrap();
+            let terms: Vec<&str> = introduced_terms(source)
+                .iter()
+                .map(|term| term.name)
+                .collect();
+            let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
+            let expected = [
+                format!("[{}](../lessons/{name}/en.md)", lesson.title),
+                lesson.minutes.to_string(),
+                terms.join(", "),
+                tasks.count().to_string(),
+            ];
+            assert_eq!(row[..], expected);
+            minutes += lesson.minutes;
+        }
+        let total = format!(" {minutes} minutes");
+        assert!(section.contains(&total), "{}:{total}", part.title);
     }
 }
