@@ -2,7 +2,7 @@
 //! new student's state, and `start/course/overview.js` adds the stored progress.
 
 use super::content::{Group, LessonDocument, SiteContent};
-use super::home::per_language;
+use super::translated::per_language;
 use crate::words::tr;
 use yew::prelude::*;
 

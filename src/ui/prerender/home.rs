@@ -6,6 +6,7 @@ use super::course_overview::{
 };
 use super::first_frame::render_first_frame;
 use super::markup::{map_tags, raw_html, remove_attributes};
+use super::translated::per_language;
 use super::{set_language, stage_placeholder};
 use crate::ui::components::render_to_string;
 use crate::ui::layout::{Section, TopBar, next_language, view_share_button};
@@ -64,15 +65,6 @@ async fn fill_translations(template: &str) -> Result<String, String> {
         rest = after;
     }
     Ok(page + rest)
-}
-
-/// Renders `content` once per language, each in a `<span>` with a `lang` attribute.
-pub(super) fn per_language<T: Into<Html>>(content: impl Fn() -> T) -> Html {
-    let spans = Language::ALL.map(|language| {
-        set_language(language);
-        html! { <span lang={language.tag()}>{content().into()}</span> }
-    });
-    spans.into_iter().collect()
 }
 
 async fn render_top_bar() -> String {

@@ -19,6 +19,7 @@ mod stage_placeholder;
 mod static_page;
 #[cfg(test)]
 mod tests;
+mod translated;
 mod urls;
 
 use crate::ui::components::render_to_string;

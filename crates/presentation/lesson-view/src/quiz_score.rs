@@ -58,7 +58,7 @@ pub struct TaughtIn<'a> {
     /// The name of the lesson's folder.
     pub lesson: &'a str,
     /// The one-based step number.
-    pub step: &'a str,
+    pub step: usize,
 }
 
 impl QuizScore {
@@ -143,8 +143,8 @@ fn find_taught_in(question: &Question) -> Option<TaughtIn<'_>> {
         let Some(Link::Lesson(target)) = &span.link else {
             return None;
         };
-        let (lesson, step) = target.split_once("&step=")?;
-        Some(TaughtIn { lesson, step })
+        let (lesson, step) = Link::split_lesson_target(target);
+        step.map(|step| TaughtIn { lesson, step })
     })
 }
 
@@ -216,6 +216,6 @@ mod tests {
         let missed = QuizScore::from_text("", &lesson).missed_questions(&lesson);
         assert_eq!(missed[0].taught_in, None);
         let taught = missed[1].taught_in.as_ref().unwrap();
-        assert_eq!((taught.lesson, taught.step), ("keys", "2"));
+        assert_eq!((taught.lesson, taught.step), ("keys", 2));
     }
 }

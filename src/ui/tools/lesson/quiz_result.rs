@@ -63,7 +63,7 @@ fn view_taught_in(missed: &MissedQuestion, open: &OpenLesson, state: &State) -> 
         Some(lesson) => tr!("lesson.taught-in", title = lesson.title(), n = taught.step),
         None => tr!("lesson.taught-elsewhere").to_owned(),
     };
-    let location = Location::of_lesson(&name).with("step", taught.step);
+    let location = Location::of_lesson(&name).with("step", &taught.step.to_string());
     let href = location.with("lang", language().code()).to_url();
     html! { <a {href} target="_blank" rel="noopener">{label}</a> }
 }
