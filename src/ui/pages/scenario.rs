@@ -1,9 +1,10 @@
-//! Opens the script or the built-in scenario of a URL, in the playground or with the embed's panels.
+//! Opens the script or the built-in scenario of a URL, in the playground, with the embed's panels, or in the
+//! workbench.
 
 use super::{EmbedRoute, Page, PlaygroundRoute, Route, chunks};
-use crate::ui::player::{Lifecycle, ViewId};
-use crate::ui::router::ScenarioSource;
-use crate::ui::tools::scenario_bar;
+use crate::ui::player::{Effect, Lifecycle, ViewId};
+use crate::ui::router::{RouteId, ScenarioSource};
+use crate::ui::tools::{scenario_bar, scenarios};
 use crate::view::scenarios::CaptionedRun;
 use crate::words::tr;
 use yew::prelude::*;
@@ -16,6 +17,22 @@ impl Page {
             ScenarioSource::BuiltIn(name) => scenario_bar::Message::OpenBuiltIn(name),
         };
         self.update(message.into());
+    }
+
+    /// Opens the scenario of `?workbench=scenarios&scenario=NAME`, as its button in the list does. The name leaves the
+    /// URL, so that a reload resumes the run instead of replacing it.
+    pub(super) fn open_scenario_in_workbench(&mut self) {
+        if self.location.route != RouteId::Workbench || self.location.run().is_some() {
+            return;
+        }
+        let name = self.location.get("scenario");
+        let Some(scenario) = name.and_then(chunks::workbench::find_scenario) else {
+            return;
+        };
+        self.update(scenarios::Message::Open(scenario).into());
+        self.location.set("scenario", None);
+        self.effects
+            .push(Effect::ReplaceUrl(self.location.to_url()));
     }
 
     /// Switches to the scenario's run, which is paused.

@@ -89,6 +89,7 @@ impl Page {
         }
         if parameters.opens_scenarios {
             self.layout.open(ViewId::Scenarios);
+            self.open_scenario_in_workbench();
         }
         if let Some(name) = parameters.experiment {
             self.open_experiment(name);
