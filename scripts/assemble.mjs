@@ -12,16 +12,17 @@ import { publish, published } from './publish.mjs';
 import { writeAssets } from './site/document.mjs';
 import { address } from './site/head.mjs';
 import { describePage, writePages } from './site/pages.mjs';
+import { searchTag, searchUrls, writeSearch } from './site/search.mjs';
 
 const LOCAL_BROTLI_QUALITY = 5;
 
 /**
  * Inlines the style sheets and the scripts of index.html.
  * @param {string} source
- * @param {{ program: Manifest, languages: string[] }} options
+ * @param {{ program: Manifest, languages: string[], search: SearchConfig }} options
  * @returns {Promise<string>}
  */
-async function inlineAssets(source, { program, languages }) {
+async function inlineAssets(source, { program, languages, search }) {
   let page = source;
   const sheets = [...page.matchAll(/<link rel="stylesheet" href="([^"]+)" \/>/g)];
   const styles = await Promise.all(sheets.map(([, sheet]) => readFile(sheet, 'utf8')));
@@ -36,6 +37,7 @@ async function inlineAssets(source, { program, languages }) {
   return page
     .replace(/<!-- Trunk [^]*?-->\s*(<link data-trunk[^>]*>)?/, '')
     .replace('<!-- The worker -->', `<link rel="worker" href="${program.worker}" />`)
+    .replace('<!-- The search -->', () => searchTag(search))
     .replace(/\n\s+/g, '\n');
 }
 
@@ -69,25 +71,26 @@ export async function assemble(folder, isRelease, isPublished = isRelease) {
   /** @type {(paths: string[], quality?: number) => Promise<unknown>} */
   const compress = (paths, quality) => Promise.all(isRelease ? paths.map((path) => pack(`${folder}/${path}`, isPublished ? quality : LOCAL_BROTLI_QUALITY)) : []);
   // Other threads compress while this one prerenders.
-  const [, { home, homePicture, pages, previews, preloads }] = await Promise.all([compress(hashed), prerender(template, content)]);
+  const [, { home, homePicture, pages, previews, preloads, search: searchSources }] = await Promise.all([compress(hashed), prerender(template, content)]);
   program.preloads = preloads;
   const lessons = Object.keys(content).filter((path) => path.endsWith('.md'));
   for (const file of lessons) await publish(file, folder);
   for (const [path, text] of Object.entries(previews)) await writeInto(folder, path, text);
   await copyFiles(folder);
+  const search = await writeSearch(searchSources, folder);
 
   const languages = pages[0].translations.map(([tag]) => tag);
   const tags = await describePage({
     path: '', language: languages[0], translations: [[languages[0], '']], picture: homePicture,
     title: title[1], description: description[1], summary: description[1].split(/(?<=\.) /)[0],
   }, { into: folder, site, titlePrefix: 'Quorum: ' });
-  const page = await inlineAssets(home.replace(description[0], '').replace(title[0], () => tags), { program, languages });
-  if (isRelease) await writeFile(`${folder}/quorum.html`, await inOneFile(page, program, lessons, folder));
+  const page = await inlineAssets(home.replace(description[0], '').replace(title[0], () => tags), { program, languages, search });
+  if (isRelease) await writeFile(`${folder}/quorum.html`, await inOneFile(page, program, lessons, folder, searchUrls(search)));
 
   const release = hash(page, JSON.stringify([content, assets, pages, previews])).slice(0, 16);
   const releaseTag = `<meta name="release" content="${release}" />`;
-  await writePages(pages, { into: folder, site, tags: icon[0] + releaseTag, assets, program });
-  const offline = [...hashed, ...fontUrls(), ...lessons.map((file) => `./${published(file)}?release=${release}`)];
+  await writePages(pages, { into: folder, site, tags: icon[0] + releaseTag, assets, program, search });
+  const offline = [...hashed, ...searchUrls(search), ...fontUrls(), ...lessons.map((file) => `./${published(file)}?release=${release}`)];
   const define = { RELEASE: JSON.stringify(release), FILES: JSON.stringify(offline) };
   await writeFile(`${folder}/offline.js`, await bundled({ entryPoints: ['start/service-worker.js'], define }));
   // `trunk serve` adds a script that reloads the page after a change, and a policy would block it.
@@ -96,5 +99,5 @@ export async function assemble(folder, isRelease, isPublished = isRelease) {
 
   const html = pages.map(({ path }) => path.replace(/\/$/, '/index.html'));
   // Brotli's best quality would take seconds for the previews, and save 400 bytes of each.
-  await Promise.all([compress(['index.html', ...html]), compress(Object.keys(previews), 9)]);
+  await Promise.all([compress(['index.html', ...html, ...searchUrls(search)]), compress(Object.keys(previews), 9)]);
 }

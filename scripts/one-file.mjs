@@ -6,8 +6,11 @@ import { fontUrls, fonts } from './fonts.mjs';
 
 const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/gzip', woff2: 'font/woff2' };
 
-/** The page with all that it loads inside: it works from a disk, too. `folder` has the files of the program, and their .gz copies. */
-export async function inOneFile(page, program, lessons, folder) {
+/**
+ * The page with all that it loads inside: it works from a disk, too. `folder` has the files of the program, and their .gz copies.
+ * `scripts` are the URLs of the other scripts that the page loads.
+ */
+export async function inOneFile(page, program, lessons, folder, scripts) {
   const within = (text, contents) => Object.entries(contents).reduce((all, [address, content]) => all.replaceAll(address, () => content), text);
   const asData = (address, content) => `data:${kinds[address.split('.').pop()]};base64,${Buffer.from(content).toString('base64')}`;
   const inline = async (address) => [address, asData(address, await readFile(`${folder}/${address}`))];
@@ -17,6 +20,7 @@ export async function inOneFile(page, program, lessons, folder) {
   const text = async (file) => `<script type="text/plain" data-src="${file}">${await readFile(file, 'utf8')}</script>`;
   const texts = await Promise.all(lessons.map(text));
   const fontData = Object.fromEntries(await Promise.all(fontUrls().map(inline)));
+  const scriptData = Object.fromEntries(await Promise.all(scripts.map(inline)));
   // The OFL requires its text in every copy of a font, and this file is passed on without the rest of the site.
   for (const { name, license } of fonts) texts.push(`<script type="text/plain" data-license="${name}">${await readFile(license, 'utf8')}</script>`);
   // No other page is there to lead to. A lesson opens in this one.
@@ -25,5 +29,5 @@ export async function inOneFile(page, program, lessons, folder) {
   const whole = alone.replace(/<link rel="(worker|program|apple-touch-icon)"[^>]*>/g, '').replace('</head>', () => `${texts.join('')}</head>`);
   // Without a name, every frame of a stack trace has a copy of the script's data URL.
   const named = `${script}\n//# sourceURL=quorum.js`;
-  return within(whole, { [program.script]: asData(program.script, named), [program.style]: style, ...fontData, ...Object.fromEntries(wasm) });
+  return within(whole, { [program.script]: asData(program.script, named), [program.style]: style, ...fontData, ...scriptData, ...Object.fromEntries(wasm) });
 }

@@ -29,6 +29,7 @@ const CACHE = 'target/prerendered.txt';
  * @property {StaticPage[]} pages
  * @property {Record<string, string>} previews File contents by their paths in the site.
  * @property {Manifest['preloads']} preloads
+ * @property {import('./site/search.mjs').SearchSource[]} search
  */
 
 /**

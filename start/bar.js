@@ -1,7 +1,8 @@
-// The top bar of the pages that need no program: theme, language, and the way to other pages.
+// The top bar of the pages that need no program: search, theme, language, and the way to other pages.
 
 import { nameFiles } from './links.js';
 import { handleMenu } from './menu.js';
+import { handleSearch } from './search/open.js';
 import { changesTheme, remember } from './theme.js';
 import { keepVisitSettings } from './visit.js';
 
@@ -9,6 +10,7 @@ const site = document.querySelector('.brand').href;
 nameFiles(site);
 keepVisitSettings(site);
 handleMenu();
+handleSearch(site, site);
 changesTheme(document.getElementById('theme'));
 // Whoever reads in a language gets the other pages in it, too.
 for (const link of document.querySelectorAll('.topbar a')) {

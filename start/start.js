@@ -12,6 +12,7 @@ import { handleMenu } from './menu.js';
 import { showPoster } from './poster.js';
 import { showPreview } from './preview.js';
 import { hasRun, hasScenario } from './route.js';
+import { handleSearch } from './search/open.js';
 import { keepVisitSettings } from './visit.js';
 import { show } from './welcome.js';
 import { say } from './words.js';
@@ -105,6 +106,7 @@ const open = async () => {
 };
 handleStaticButtons();
 handleMenu();
+handleSearch(site, location.href.split(/[?#]/)[0]);
 // The app renders its own top bar, with the same ids.
 if (playground !== 'home') document.getElementById('welcome-bar').remove();
 // From `./#r=…`, a link to `./#course` would only change the fragment. An empty query makes it load the home page.

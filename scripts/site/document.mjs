@@ -13,7 +13,7 @@ export const QUESTION_STYLES = ['page', '../styles/stage/members', '../styles/st
 const KINDS = {
   'question': { script: 'faq-player', styles: QUESTION_STYLES },
   'still-question': { script: 'bar', styles: QUESTION_STYLES },
-  'list': { script: 'list', styles: ['page', 'list'] },
+  'list': { script: 'bar', styles: ['page', 'list'] },
   'lesson': { script: 'reader', styles: ['page', 'lesson-page'] },
   'glossary': { script: 'bar', styles: ['page', 'glossary'] },
 };
@@ -28,7 +28,7 @@ const bundleScript = (name) => bundled({ entryPoints: [`start/${name}.js`], form
  */
 export async function writeAssets(into) {
   const kinds = await Promise.all(Object.entries(KINDS).map(async ([kind, { script, styles }]) => {
-    const sheets = await Promise.all(['styles/tokens.css', 'styles/topbar.css', ...styles.map((name) => `start/${name}.css`)].map((file) => readFile(file, 'utf8')));
+    const sheets = await Promise.all(['styles/tokens.css', 'styles/topbar.css', 'styles/site-search.css', ...styles.map((name) => `start/${name}.css`)].map((file) => readFile(file, 'utf8')));
     return [kind, { script: await writeHashed(into, script, 'js', await bundleScript(script)), style: styled(sheets.join('\n')) }];
   }));
   return { earlyScript: await bundleScript('early'), kinds: Object.fromEntries(kinds) };

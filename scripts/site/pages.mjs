@@ -6,6 +6,7 @@ import { writeInto } from '../bundle.mjs';
 import { ofLesson } from '../program.mjs';
 import { htmlDocument } from './document.mjs';
 import { head, sitemap } from './head.mjs';
+import { searchTag } from './search.mjs';
 
 /** @import { StaticPage } from '../prerender.mjs' */
 
@@ -39,11 +40,12 @@ export async function describePage({ path, language, translations, title, descri
  * @param {string} options.tags More tags for the head of every page.
  * @param {import('./document.mjs').Assets} options.assets
  * @param {Manifest} options.program The files of the app.
+ * @param {SearchConfig} options.search
  */
-export async function writePages(pages, { into, site, tags, assets, program }) {
+export async function writePages(pages, { into, site, tags, assets, program, search }) {
   for (const page of pages) {
     const printed = site && page.body.includes('<!-- URL -->') ? await printedUrl(new URL(page.path, site).href) : '';
-    const body = page.body.replace('<!-- URL -->', () => printed);
+    const body = page.body.replace('<!-- URL -->', () => printed) + searchTag(search, page.language);
     const prefetched = page.kind === 'lesson' ? ofLesson(program, page.language) : [];
     const html = htmlDocument({ ...page, body }, assets, `${await describePage(page, { into, site })}\n${tags}`, prefetched);
     await writeInto(into, page.path.replace(/\/$/, '/index.html'), html);

@@ -46,7 +46,7 @@ export async function typeCheckJavaScript(stage) {
     target: 'es2023', module: 'preserve', moduleDetection: 'force',
     typeRoots: [path.dirname(folderOf('@types/node'))], types: ['node'],
     // The tools are not in a node_modules folder above the scripts. tsc accepts this option only from a file.
-    paths: { 'playwright-core': [folderOf('playwright-core')] },
+    paths: { 'playwright-core': [folderOf('playwright-core')], minisearch: [path.join(tools.resolve('minisearch'), '../../es/index.d.ts')] },
   };
   const files = checkedFiles().filter((file) => !file.startsWith('tests/')).map((file) => path.resolve(file));
   const config = `${stage.log}.tsconfig.json`;

@@ -27,7 +27,8 @@ export function observeEffects() {
 /** Runs in the page. Names the controls that a user can press, and keeps them in `window.controls`. */
 function nameControls(elements) {
   const modal = document.querySelector(':modal');
-  const exempt = ':disabled, [aria-disabled=true], [aria-pressed=true], [aria-selected=true], [aria-current]:not([href]), [aria-current] *, [type=radio]:checked';
+  // A combobox with a text field needs typing, like any other text field.
+  const exempt = 'input[role=combobox], :disabled, [aria-disabled=true], [aria-pressed=true], [aria-selected=true], [aria-current]:not([href]), [aria-current] *, [type=radio]:checked';
   window.controls = new Map();
   for (const one of elements) {
     if (one.matches(exempt) || one.closest('[inert]') || !one.checkVisibility() || (modal && !modal.contains(one)) || one.options?.length < 2) continue;

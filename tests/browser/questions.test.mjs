@@ -135,24 +135,26 @@ pageTest('a scene opens as a lesson', { address: 'questions/two-of-three-down/' 
   await lesson.close();
 });
 
-pageTest('a pasted error finds its question, and other words say that there is none', { address: 'questions/' }, async (page) => {
-  const field = page.getByRole('searchbox');
+pageTest('the list opens the site search, which finds a pasted error, or starts with an example', { address: 'questions/' }, async (page) => {
+  const [field, results] = [page.getByRole('combobox'), page.getByRole('option')];
+  await page.getByRole('button', { name: 'paste an error' }).click();
   await field.fill('Error from server: etcdserver: mvcc: database space exceeded');
-  await page.locator('#found li').first().getByText('What does "database space exceeded" mean?').waitFor();
+  await results.first().getByText('What does "database space exceeded" mean?').waitFor();
   await field.fill('etcdserver: request timed out');
-  const slowDisk = page.locator('#found li', { hasText: 'change its leader all the time' });
-  assert.equal(await slowDisk.locator('.matches').innerText(), 'etcdserver: request timed out');
+  await results.filter({ hasText: 'change its leader all the time' }).getByText('Matches: etcdserver: request timed out').waitFor();
   await field.fill('pizza');
-  await page.getByText('No matching questions.').waitFor();
+  await page.getByText('Nothing was found.').waitFor();
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'unhealthy cluster' }).click();
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: /Do I remove it first/ }).waitFor();
 });
 
-pageTest('on a phone, what is found stands right below the field in which somebody types', { address: 'questions/', width: 390, height: 664 }, async (page) => {
-  await page.getByRole('searchbox').click();
+pageTest('on a phone, the first result is right below the field, and is there again after Back', { address: 'questions/', width: 390, height: 664 }, async (page) => {
+  const open = page.getByRole('button', { name: 'paste an error' });
+  await open.click();
   await page.keyboard.type('space exceeded');
-  const first = page.locator('#found li').first();
+  const first = page.getByRole('option').first();
   await first.getByText('What does "database space exceeded" mean?').waitFor();
   // The keyboard covers the lower half.
   const { y, height } = await first.boundingBox();
@@ -160,6 +162,7 @@ pageTest('on a phone, what is found stands right below the field in which somebo
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Watch' }).waitFor();
   await page.goBack();
+  await open.click();
   await first.getByText('What does "database space exceeded" mean?').waitFor();
 });
 

@@ -1,5 +1,5 @@
 //! The top bar of every page, live or prerendered. In narrow windows, the navigation, language and theme move into a
-//! menu, which `start/menu.js` operates.
+//! menu, which `start/menu.js` operates. `start/search/` operates the search button.
 
 use super::Message;
 use crate::ui::browser::{base_url, static_pages_url, with_view_transition};
@@ -32,6 +32,8 @@ pub struct TopBar {
     pub has_lesson: bool,
     /// Whether the current section is a link too. A link to the open simulator would only interrupt its run.
     pub links_current: bool,
+    /// Empty on a page that has nothing to share.
+    pub share_button: Html,
     pub language_switch: Html,
     pub theme_label: Key,
     /// Renders a label. The home page contains each one in all languages.
@@ -49,6 +51,7 @@ impl TopBar {
             pages_url: static_pages_url(),
             has_lesson,
             links_current: !matches!(current, Some(Section::Playground | Section::Workbench)),
+            share_button: Html::default(),
             language_switch: html! {
                 <button type="button" id="language" class="topbar-item" lang={next.tag()} data-press={format!("speak:{}", next.tag())}
                     aria-label={format!("{code}: {}", next.name())} title={next.name()}
@@ -59,9 +62,15 @@ impl TopBar {
         }
     }
 
+    #[must_use]
+    pub fn with_share_button(mut self, button: Html) -> TopBar {
+        self.share_button = button;
+        self
+    }
+
     /// Renders the bar, with the page's own `items` after the navigation.
     pub fn view(self, items: Html) -> Html {
-        let navigation = self.view_navigation();
+        let (navigation, search) = (self.view_navigation(), self.view_search_button());
         let brand = view_brand(self.home_url);
         html! {
             <header class="topbar">
@@ -69,11 +78,14 @@ impl TopBar {
                 if matches!(self.current, Some(Section::Playground | Section::Workbench)) { <h1>{brand}</h1> } else { {brand} }
                 {navigation.clone()}
                 {items}
+                {search.clone()}
+                {self.share_button}
                 <button type="button" class="topbar-item topbar-toggle" aria-expanded="false">
                     {view_icon("M1 3h12M1 7h12M1 11h12")}<span class="visually-hidden">{(self.label)(key!("top.menu"))}</span>
                 </button>
                 <div class="topbar-menu">
-                    // CSS shows one of the two copies, so that the tab order matches the layout at every width.
+                    // CSS shows one of the two copies of each, so that the tab order matches the layout at every width.
+                    {search}
                     {navigation}
                     {self.language_switch}
                     <button type="button" id="theme" class="topbar-item" title={tr(self.theme_label)} data-press="theme" onclick={on_click(Message::ToggleTheme)}>
@@ -81,6 +93,14 @@ impl TopBar {
                     </button>
                 </div>
             </header>
+        }
+    }
+
+    fn view_search_button(&self) -> Html {
+        html! {
+            <button type="button" class="topbar-item topbar-search" data-site-search="" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">
+                {view_icon("M10.5 6a4.5 4.5 0 1 1-9 0 4.5 4.5 0 0 1 9 0zM9.2 9.2 13 13")}<span>{(self.label)(key!("site-search.title"))}</span>
+            </button>
         }
     }
 

@@ -27,9 +27,9 @@ impl LessonRoute {
         // The DOM order is the reading order and the tab order.
         html! {
             <>
-                {TopBar::new(Some(Section::Course), page.is_dark, true).view(html! {
-                    <>{lesson::view_picker(state)}{share::view_button(page.layout.is_sharing())}</>
-                })}
+                {TopBar::new(Some(Section::Course), page.is_dark, true)
+                    .with_share_button(share::view_button(page.layout.is_sharing()))
+                    .view(lesson::view_picker(state))}
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
                         {lesson::view_text_pane(state, page.view_input_panel(UiPart::Write, Page::view_lesson_client))}

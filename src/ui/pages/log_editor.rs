@@ -16,11 +16,12 @@ impl LogEditorRoute {
         let (state, is_whole_page) = (&page.tools.log_editor, !page.is_embedded);
         let bar = TopBar {
             links_current: true,
+            share_button: share::view_button(page.layout.is_sharing()),
             ..TopBar::new(Some(Section::Workbench), page.is_dark, false)
         };
         html! {
             <>
-                if is_whole_page { {bar.view(share::view_button(page.layout.is_sharing()))} }
+                if is_whole_page { {bar.view(Html::default())} }
                 <main class="given">
                     if !is_whole_page { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                     {log_editor::view_panel(state, is_whole_page)}

@@ -173,7 +173,8 @@ impl Page {
         };
         let settings_open = layout.is_open(ViewId::Settings);
         let has_lesson = self.tools.lesson.is_active();
-        TopBar::new(Some(Section::Workbench), self.is_dark, has_lesson).view(html! {
+        let bar = TopBar::new(Some(Section::Workbench), self.is_dark, has_lesson);
+        bar.with_share_button(share::view_button(layout.is_sharing())).view(html! {
             <>
                 <div class="parts" role="group" aria-label={tr!("top.parts")}>
                     {view_scenarios_toggle("open-left", "btn part open-left", layout.sidebar_open)}
@@ -187,7 +188,6 @@ impl Page {
                 </div>
                 {vitals::view(&self.player)}
                 {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::ToggleView(ViewId::Help))}
-                {share::view_button(layout.is_sharing())}
             </>
         })
     }

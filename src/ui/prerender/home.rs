@@ -74,6 +74,7 @@ async fn render_top_bar() -> String {
         home_url: String::new(),
         pages_url: Some(String::new()),
         language_switch: html! { <button type="button" id="language" class="topbar-item">{per_language(next)}</button> },
+        share_button: view_share_button(None, label(key!("recording.share"))),
         theme_label: key!("welcome.theme"),
         label,
         ..TopBar::new(Some(Section::Playground), false, false)
@@ -85,7 +86,6 @@ async fn render_top_bar() -> String {
             <button type="button" class="topbar-item" id="welcome-experiments" data-press="experiments">{label(key!("experiment.title"))}</button>
             // `start/course/overview.js` points this link at a returning student's next lesson.
             <a class="topbar-item" id="welcome-continue" href="#course">{label(key!("welcome.nav-course"))}</a>
-            {view_share_button(None, label(key!("recording.share")))}
         </>
     };
     set_language(Language::English);

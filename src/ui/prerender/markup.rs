@@ -49,13 +49,15 @@ fn split_at_first_quoted(tag: &str) -> Option<(&str, &str, &str)> {
 }
 
 /// Disables the buttons and form fields in `html`, since they can't work until the app has loaded. Buttons with a
-/// `data-press` attribute stay enabled: a script records the click for the app to handle later.
+/// `data-press` attribute stay enabled: a script records the click for the app to handle later. So does the search
+/// button, which needs no app.
 pub(super) fn disable_controls(html: &str) -> String {
     map_tags(html, |tag| {
         let is_field = ["<input ", "<select ", "<textarea "]
             .iter()
             .any(|start| tag.starts_with(start));
-        if tag.contains(" disabled") || tag.contains(" data-press=") {
+        let is_kept = [" disabled", " data-press=", " data-site-search="];
+        if is_kept.iter().any(|attribute| tag.contains(attribute)) {
             tag.to_owned()
         } else if is_field {
             // Hide the field from screen readers, since removing its id may have detached its label.

@@ -15,6 +15,7 @@ mod loading_previews;
 mod markup;
 mod preloads;
 mod rich_text;
+mod search;
 mod stage_placeholder;
 mod static_page;
 #[cfg(test)]
@@ -49,6 +50,8 @@ struct Output {
     /// The JSON files with previews of the app, which are shown while the Wasm module loads. Keyed by site path.
     previews: Files,
     preloads: preloads::Preloads,
+    /// The content for the site search, in each language.
+    search: Vec<search::SearchSource>,
 }
 
 /// Renders the static parts of the site. Takes and returns JSON, whose types `scripts/prerender.mjs` declares.
@@ -77,12 +80,13 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
     // FAQ animations are generated once, in English, and shared by all languages.
     set_language(Language::English);
     let content = SiteContent::read(&files)?;
-    let mut pages = Vec::new();
+    let (mut pages, mut search) = (Vec::new(), Vec::new());
     for language in Language::ALL {
         set_language(language);
         pages.extend(faq::render_pages(&content).await);
         pages.extend(lesson_page::render_pages(&content).await);
         pages.push(glossary::glossary_page(&content).render().await);
+        search.push(search::search_source(&content));
     }
     Ok(Output {
         home: home::fill_template(&template, &content).await?,
@@ -90,6 +94,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
         pages,
         previews: loading_previews::render_preview_files(&content).await?,
         preloads: preloads::preloads(),
+        search,
     })
 }
 

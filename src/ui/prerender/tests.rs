@@ -210,7 +210,11 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
         select(html(1), ".choice", "data-press"),
         ["answer:0", "answer:1"]
     );
-    for name in select(html(1), "button:not([disabled])", "data-press") {
+    for name in select(
+        html(1),
+        "button:not([disabled], [data-site-search])",
+        "data-press",
+    ) {
         assert!(crate::ui::pages::button_message(&name).is_some(), "{name}");
     }
     let placeholder = join_parts(&preview, &preview["steps"][0]["placeholder"]);

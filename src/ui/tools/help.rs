@@ -11,6 +11,7 @@ use yew::prelude::*;
 /// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
 pub type Shortcut = (Vec<&'static str>, Key);
 
+const SEARCH_KEYS: [&str; 2] = ["Ctrl+K", "⌘K"];
 const SHORTCUTS_KEY: &str = "quorum.shortcuts";
 /// The preference for this visit, in case the browser blocks local storage.
 static HAS_SHORTCUTS: AtomicBool = AtomicBool::new(true);
@@ -49,7 +50,11 @@ pub fn view_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Ht
             </div>
             <label><input type="checkbox" checked={has_single_key_shortcuts()} onchange={on_shortcuts_change} />{" "}{tr!("key.single")}</label>
             <p class="dim if-framed">{tr!("key.embedded")}</p>
-            <dl>{for rows}</dl>
+            <dl>
+                {for rows}
+                // `start/search/` handles this key.
+                <div class="search-key"><dt><kbd>{SEARCH_KEYS[0]}</kbd><kbd>{SEARCH_KEYS[1]}</kbd></dt><dd>{tr!("key.search")}</dd></div>
+            </dl>
             if can_act { <p class="dim">{tr!("key.pointer")}</p> }
             <h2>{tr!("marks.title")}</h2>
             {view_legend(has_kubernetes)}

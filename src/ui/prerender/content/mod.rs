@@ -113,9 +113,12 @@ pub(super) struct QuestionConfig {
     moment: usize,
     #[serde(default)]
     pub related: Vec<String>,
-    /// Extra search keywords.
+    /// Search keywords for all languages: English terms and error messages.
     #[serde(default)]
     pub words: Vec<String>,
+    /// More search keywords, by language code.
+    #[serde(default, rename = "translatedWords")]
+    pub translated_words: BTreeMap<String, Vec<String>>,
     pub lesson: Option<String>,
     pub client: Option<LocalizedText>,
     #[serde(default)]

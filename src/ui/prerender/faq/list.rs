@@ -1,4 +1,4 @@
-//! The FAQ index page, which lists all questions. `start/list.js` implements its search.
+//! The FAQ index page, which lists all questions. Its search field and examples open the site search.
 
 use super::diagram::{draw_initial_state, draw_thumbnail};
 use crate::ui::prerender::content::{FaqQuestion, SiteContent};
@@ -12,7 +12,7 @@ pub(super) fn list_page(content: &SiteContent) -> PageDraft {
     let description = tr!("question.about", n = content.questions().count());
     let examples = tr!("question.examples").split("; ").enumerate();
     let examples = examples.map(|(i, example)| {
-        html! { <>{if i == 0 { " " } else { ", " }}<button type="button">{example}</button></> }
+        html! { <>{if i == 0 { " " } else { ", " }}<button type="button" data-site-search={example} aria-haspopup="dialog">{example}</button></> }
     });
     let first = content.first_lesson();
     let href = format!("../{}/{}", first.source_path, page_url_suffix(language()));
@@ -31,15 +31,12 @@ pub(super) fn list_page(content: &SiteContent) -> PageDraft {
                 <h1>{tr!("question.title")}</h1>
                 <p class="answer">{description.clone()}</p>
                 <div id="find">
-                    <label for="words">{tr!("question.find")}</label>
-                    <input id="words" type="search" spellcheck="false" />
+                    <button type="button" data-site-search="" aria-haspopup="dialog">{tr!("question.find")}</button>
                     <p>{tr!("question.such-as")}{for examples}</p>
                 </div>
                 <p class="new">{tr_html(key!("question.new"), &invitation)}</p>
             </section>
             <section class="all">
-                <p id="result" role="status" data-found={tr!("question.found")} data-none={tr!("question.none")}></p>
-                <ul id="found" hidden=true></ul>
                 <div id="groups">{for groups}</div>
             </section>
         </main>
@@ -58,10 +55,9 @@ fn view_list_item(question: &FaqQuestion) -> Html {
     let document = &question.document;
     let (answer, _) = split_first_sentence(&document.lesson().learn);
     html! {
-        <li data-words={question.config.words.join("; ")}>
+        <li>
             <a href={format!("{}/{}", document.name, page_url_suffix(language()))}>
                 {draw_thumbnail(question.initial_state())}<b>{document.title()}</b><span>{view_backticked(answer)}</span>
-                <small class="matches" data-label={tr!("question.matches")}></small>
             </a>
         </li>
     }

@@ -1,4 +1,4 @@
-//! The FAQ: a static page for each question, and their searchable list.
+//! The FAQ: a static page for each question, and their list.
 
 mod animation;
 mod diagram;

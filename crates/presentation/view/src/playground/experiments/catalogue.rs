@@ -20,6 +20,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "minority-read",
         title: key!("experiment.minority-read"),
+        keywords: key!("experiment.minority-read.words"),
         members: 5,
         setup: || vec![split(&[3, 2]), Action::Request { client: CLIENT_IDS[1], member: NodeId(2), request: Request::put(KEY, "bob") }],
         steps: &[
@@ -34,6 +35,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "race",
         title: key!("experiment.race"),
+        keywords: key!("experiment.race.words"),
         members: 5,
         setup: Vec::new,
         steps: &[
@@ -49,6 +51,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "mid-write",
         title: key!("experiment.mid-write"),
+        keywords: key!("experiment.mid-write.words"),
         members: 5,
         setup: Vec::new,
         steps: &[
@@ -64,6 +67,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "fault-tolerance",
         title: key!("experiment.fault-tolerance"),
+        keywords: key!("experiment.fault-tolerance.words"),
         members: 5,
         setup: Vec::new,
         steps: &[
@@ -79,6 +83,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "four-members",
         title: key!("experiment.four-members"),
+        keywords: key!("experiment.four-members.words"),
         members: 4,
         setup: Vec::new,
         steps: &[
@@ -94,6 +99,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "even-split",
         title: key!("experiment.even-split"),
+        keywords: key!("experiment.even-split.words"),
         members: 6,
         setup: Vec::new,
         steps: &[
@@ -109,6 +115,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "power-loss",
         title: key!("experiment.power-loss"),
+        keywords: key!("experiment.power-loss.words"),
         members: 5,
         setup: Vec::new,
         steps: &[
@@ -124,6 +131,7 @@ pub static EXPERIMENTS: &[Experiment] = &[
     Experiment {
         name: "odd-split",
         title: key!("experiment.odd-split"),
+        keywords: key!("experiment.odd-split.words"),
         members: 5,
         setup: Vec::new,
         steps: &[

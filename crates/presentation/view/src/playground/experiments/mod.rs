@@ -30,6 +30,7 @@ pub struct Experiment {
     /// The value for `?experiment=`.
     pub name: &'static str,
     title: Key,
+    keywords: Key,
     members: usize,
     setup: fn() -> Vec<Action>,
     steps: &'static [Step],
@@ -62,6 +63,12 @@ impl Experiment {
 
     pub fn title(&self) -> &'static str {
         tr(self.title)
+    }
+
+    /// Returns the keywords for the site search, separated by commas.
+    #[doc(hidden)]
+    pub fn keywords(&self) -> &'static str {
+        tr(self.keywords)
     }
 
     pub fn lesson(&self) -> LessonLink {

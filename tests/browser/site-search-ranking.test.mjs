@@ -1,0 +1,150 @@
+// The ranking of the site search, with the built engine and indexes. It needs no browser.
+//
+// site-search-queries.json has paraphrased public questions, each with its source and the pages that answer it. Those answers are
+// model-labelled. site-search-held-out.json has more of them, written after the tuning: don't tune on those.
+// errors.json has errors that were pasted into public threads, with other names, times and addresses.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
+import { gzipSync } from 'node:zlib';
+
+import { root, tools } from '../../scripts/tools.mjs';
+import { test } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
+
+const read = (file) => readFileSync(root + file, 'utf8');
+const readBuilt = (name) => read(`dist/${readdirSync(`${root}dist`).find((file) => RegExp(`^${name}-[\\da-f]{16}\\.js$`).test(file))}`);
+
+/** Runs a built script, and returns what it leaves on its element. */
+function contentsOf(name) {
+  const currentScript = {};
+  runInNewContext(readBuilt(name), { document: { currentScript } });
+  return currentScript.contents;
+}
+
+const LANGUAGES = ['en', 'pt-BR'];
+const indexes = Object.fromEntries(LANGUAGES.map((language) => [language, contentsOf(`search-${language}`)]));
+const searches = Object.fromEntries(LANGUAGES.map((language) => [language, contentsOf('search')(indexes[language])]));
+const pageOf = ({ document: { kind, name } }) => `${kind}/${name}`;
+const found = (query, language = 'en') => Array.from(searches[language](query), pageOf);
+const resultFor = (query, page) => searches.en(query).find((result) => pageOf(result) === page);
+
+for (const [file, least, count] of [['queries', 34, 40], ['held-out', 12, 16]]) {
+  test(`at least ${least} of the ${count} real questions in site-search-${file}.json have an answer in the top three`, () => {
+    const queries = JSON.parse(read(`tests/browser/site-search-${file}.json`));
+    expect(queries).toHaveLength(count);
+    const pages = Array.from(indexes.en.documents, (document) => pageOf({ document }));
+    expect(queries.flatMap(({ answers }) => answers).filter((page) => !pages.includes(page)), 'unknown pages').toEqual([]);
+    const missed = queries.filter(({ query, answers }) => !found(query).slice(0, 3).some((page) => answers.includes(page)));
+    console.log(`${count - missed.length} of ${count} queries are answered`);
+    expect(count - missed.length, missed.map(({ query }) => query).join('\n')).toBeGreaterThanOrEqual(least);
+  });
+}
+
+test('a term finds its definition first', () => {
+  for (const [query, term] of Object.entries({
+    'what is a term': 'term', 'what is raft': 'raft', 'What is a stale read?': 'stale-read', 'pre-vote': 'pre-vote', 'prevote': 'pre-vote',
+    'no-op': 'no-op-entry', 'split brain': 'split-brain', 'watch': 'watch', 'matchIndex': 'matchindex', 'append entries': 'appendentries',
+    'move-leader': 'leadership-transfer', 'quorom': 'quorum', 'qourum': 'quorum', 'replicati': 'replication',
+  })) expect.soft(found(query)[0], query).toBe(`glossary/${term}`);
+});
+
+test('a topic finds its lesson, question, experiment or scenario', () => {
+  for (const [query, page, places] of [
+    ['what is etcd', 'lesson/keys', 1], ['quorum formula', 'faq/quorum-formula', 1], ['2379', 'faq/ports', 1],
+    ['figure 8', 'lesson/stored-is-not-committed', 4], ['figure 8', 'scenario/figure-8', 2], ['watch', 'lesson/leases-and-watches', 2],
+    ['pre-vote', 'lesson/pre-vote', 2], ['backup', 'lesson/backup-and-restore', 3], ['how to force election', 'glossary/leadership-transfer', 3],
+    ['stale read', 'experiment/minority-read', 5], ['stale read', 'puzzle/old-answer', 5],
+  ]) expect.soft(found(query).slice(0, places), query).toContain(page);
+});
+
+test('Portuguese queries find their page, with or without accents', () => {
+  for (const [query, page] of Object.entries({
+    'o que é um termo': 'glossary/term', 'o que é quórum': 'glossary/quorum', 'eleicao de lider': 'glossary/leader-election',
+    'stale read': 'glossary/stale-read', 'o líder caiu': 'faq/new-leader-how-long', 'por que número ímpar de nós': 'faq/why-odd',
+    'fórmula do quórum': 'faq/quorum-formula', 'dois líderes ao mesmo tempo': 'faq/two-leaders', 'partição de rede': 'lesson/split-network',
+  })) expect.soft(found(query, 'pt-BR')[0], query).toBe(page);
+});
+
+test('a pasted error message finds its question first', () => {
+  for (const { question, thread, error } of JSON.parse(read('tests/browser/errors.json'))) {
+    for (const language of LANGUAGES) expect.soft(found(error, language)[0], `${thread}: ${error}`).toBe(`faq/${question}`);
+  }
+});
+
+test('a few words find their question, in both languages, with a typo, and while they are typed', () => {
+  for (const [question, queries] of Object.entries({
+    'certificates-expired': ['expired certificates', 'certifcate', 'certif', 'certificado vencido'],
+    'two-data-centres': ['two datacenters', 'dois data centers'],
+    'database-space-exceeded': ['disk full', 'Sem espaço', 'sem espaco'],
+    'ports': ['2380', 'porta 2379'],
+  })) for (const query of queries) expect.soft(found(query, 'pt-BR')[0], query).toBe(`faq/${question}`);
+  expect(found('IS LEARNER', 'pt-BR').slice(0, 2)).toEqual(['glossary/learner', 'faq/learner']);
+});
+
+test('questions that list the same error are ordered by their titles, and include the slow disk', () => {
+  const timedOut = found('etcdserver: request timed out');
+  expect(timedOut[0]).toBe('faq/timed-out');
+  expect(timedOut).toContain('faq/leader-changes');
+  expect(found('kubectl hangs').slice(0, 4)).toEqual(['two-of-three-down', 'do-pods-keep-running', 'one-of-two-down', 'leader-changes'].map((name) => `faq/${name}`));
+});
+
+test('a result names the keyword that matches, unless its text shows the match', () => {
+  for (const name of ['two-of-three-down', 'one-of-two-down', 'leader-changes']) {
+    expect(resultFor('etcdserver: request timed out', `faq/${name}`).keyword, name).toMatch(/request timed out/);
+  }
+  expect(resultFor('disk full', 'faq/database-space-exceeded').keyword).toBe('disk full');
+  expect(resultFor('2379', 'faq/ports').keyword).toBeUndefined();
+});
+
+test('a lesson is listed once, with the step and the sentence that match', () => {
+  const results = searches.en('resourceVersion').filter(({ document }) => document.name === 'old-reads');
+  expect(results).toHaveLength(1);
+  expect(results[0].document.step).toBe(3);
+  expect(results[0].snippet.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('')).toMatch(/^A Kubernetes client .* \[resourceVersion\]=0\.$/);
+  expect(found('leader election').filter((page) => page === 'lesson/choosing-a-leader')).toHaveLength(1);
+});
+
+test('an unrelated query finds nothing', () => {
+  for (const query of [
+    '', 'what is the', '.*', 'pizza', 'banana bread recipe', 'receita de bolo de cenoura', 'kubernetes ingress 404',
+    'what is the weather today', 'git merge conflict', 'TypeError: Cannot read properties of undefined',
+    'Failed to pull image "example/web": rpc error: code = Unknown desc = manifest for example/web:latest not found',
+    '[error] 31#31: *4521 connect() failed (111: Connection refused) while connecting to upstream, client: 10.1.2.3, server: example.com',
+  ]) for (const language of LANGUAGES) expect.soft(found(query, language), `${language}: ${query}`).toEqual([]);
+  // A Portuguese page has both words: "data center" and "divisão".
+  expect(found('how do I center a div')).toEqual([]);
+});
+
+test('names of object properties and long pastes are ordinary queries', () => {
+  for (const query of ['__proto__', 'constructor', 'toString valueOf', 'a'.repeat(100_000), '1'.repeat(100_000)]) expect(() => found(query)).not.toThrow();
+  const line = '2023-02-14 08:21:40.118325 W | etcdserver: mvcc: database space exceeded\n';
+  expect(found(line.repeat(10_000))[0]).toBe('faq/database-space-exceeded');
+});
+
+test('no false statement or wrong answer of a quiz can appear in a result', () => {
+  for (const language of LANGUAGES) {
+    const shown = indexes[language].documents.flatMap(({ name, summary, text }) => (name === 'true-or-false' ? [summary, text] : [])).join('\n');
+    // A statement is false if its first answer, True, is wrong.
+    const statements = [...read(`lessons/true-or-false/${language.slice(0, 2)}.md`).matchAll(/^```ask\n“(.+)”\n- /gm)].map(([, statement]) => statement);
+    expect(statements.length).toBeGreaterThanOrEqual(7);
+    for (const statement of statements) expect(shown).not.toContain(statement.slice(0, -1));
+  }
+  expect(readBuilt('search-en')).not.toContain('the value that infra2 has');
+});
+
+test('the English index has no Portuguese keywords', () => {
+  const keywords = indexes.en.documents.flatMap((document) => document.keywords ?? []);
+  expect(keywords.filter((keyword) => /[à-ÿ]|\b(de|dois|sem)\b/.test(keyword))).toHaveLength(0);
+  expect(keywords).toContain('disk full');
+});
+
+test('each index takes at most 100 kB of gzip together with the engine, which has its licence', () => {
+  for (const language of LANGUAGES) {
+    const [index, engine] = [`search-${language}`, 'search'].map((name) => gzipSync(readBuilt(name)).length);
+    console.log(`${language}: an index of ${index} bytes of gzip, and an engine of ${engine}`);
+    expect(index + engine, language).toBeLessThanOrEqual(100_000);
+  }
+  expect(readBuilt('search')).toMatch(/MiniSearch[^]*Copyright[^]*Permission is hereby granted/);
+});
