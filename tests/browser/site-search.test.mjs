@@ -95,7 +95,7 @@ for (const locale of ['en', 'pt-BR']) {
       await page.evaluate((value) => localStorage.setItem('quorum.lessons', value), progress);
       await page.reload();
       await isThere(page);
-      for (const width of [1504, 1440, 1280, 1272, 1200, 800, 768]) {
+      for (const width of [1504, 1440, 1280, 1264, 1232, 1200, 800, 768]) {
         await page.setViewportSize({ width, height: 720 });
         expect(await overflow(), `at ${width}`).toBe(0);
         if (!progress && width >= 1280) await expect(page.locator('.tagline')).toBeVisible();
