@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
 pub type Shortcut = (Vec<&'static str>, Key);
 
-const SEARCH_KEYS: [&str; 2] = ["Ctrl+K", "⌘K"];
+const SEARCH_KEYS: [&str; 2] = ["ctrl K", "⌘ K"];
 const SHORTCUTS_KEY: &str = "quorum.shortcuts";
 /// The preference for this visit, in case the browser blocks local storage.
 static HAS_SHORTCUTS: AtomicBool = AtomicBool::new(true);
