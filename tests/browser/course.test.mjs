@@ -31,10 +31,8 @@ async function visit(page, query) {
 }
 
 async function returnWith(page, progress, scores) {
-  await page.evaluate(([progress, scores]) => {
-    localStorage.setItem('quorum.lessons', progress);
-    if (scores) localStorage.setItem('quorum.scores', scores);
-  }, [progress, scores]);
+  const items = { 'quorum.lessons': progress, ...scores && { 'quorum.scores': scores } };
+  await page.evaluate((all) => Object.entries(all).forEach(([key, value]) => localStorage.setItem(key, value)), items);
   await page.reload();
   await isThere(page);
 }
@@ -157,6 +155,17 @@ pageTest('True or false? on a phone: the score survives Try again and a review i
   await page.getByRole('link', { name: 'All lessons' }).tap();
   await expect(result(page, 'true-or-false')).toHaveText('10 of 12 right', SHOWN);
   await isThere(page);
+});
+
+pageTest('a lesson that another tab has worked on keeps its step and its first answers', { address: '?lesson=keys' }, async (page) => {
+  await page.evaluate(() => {
+    localStorage.setItem('quorum.lessons', 'true-or-false:2');
+    localStorage.setItem('quorum.scores', 'true-or-false:00??????????');
+  });
+  await page.locator('#lesson').selectOption('True or false?');
+  await expect(page.getByTestId('lesson-step')).toHaveText('Step 2 of 12');
+  await page.locator('button.choice').nth(1).click();
+  await expect.poll(async () => (await stored(page))[1]).toBe('true-or-false:0c??????????');
 });
 
 pageTest('True or false? works by keyboard, and a reload keeps a wrong first answer', { address: '?poster' }, async (page) => {

@@ -169,7 +169,7 @@ pageTest('on a phone, the first result is right below the field, and is there ag
 pageTest('the first page speaks the language that was chosen for a question', { address: 'questions/two-of-three-down/' }, async (page) => {
   await page.getByRole('link', { name: 'PT', exact: true }).click();
   await page.getByRole('link', { name: 'Curso' }).click();
-  await page.getByRole('link', { name: 'Buscar nas perguntas frequentes' }).waitFor();
+  await page.getByRole('link', { name: 'Todas as 32 perguntas' }).waitFor();
   await isThere(page);
 });
 

@@ -9,7 +9,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Dispatch, ViewId};
 use crate::ui::storage::EntryList;
 use crate::ui::tools::Message;
-use crate::ui::tools::lesson::{CourseProgress, KnownSymbols};
+use crate::ui::tools::lesson::{KnownSymbols, PROGRESS_KEY, SCORES_KEY};
 use crate::words::{Key, Language, key, language, tr};
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -21,8 +21,6 @@ const LANGUAGE_KEY: &str = "quorum.language";
 const SIDEBAR_KEY: &str = "quorum.left";
 const LOG_OPEN_KEY: &str = "quorum.log";
 const INSPECTOR_KEY: &str = "quorum.inspector";
-const PROGRESS_KEY: &str = "quorum.lessons";
-const SCORES_KEY: &str = "quorum.scores";
 const SEEN_SYMBOLS_KEY: &str = "quorum.marks";
 const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
@@ -83,8 +81,7 @@ pub fn restore(page: &mut Page) {
     page.layout.inspector_open = was_open(INSPECTOR_KEY);
     page.tools.experiments.finished = load_local(EXPERIMENTS_KEY).unwrap_or_default();
     let lesson = &mut page.tools.lesson;
-    lesson.progress = CourseProgress::from_text(&load_local(PROGRESS_KEY).unwrap_or_default());
-    lesson.scores = EntryList(load_local(SCORES_KEY).unwrap_or_default());
+    lesson.load_stored_progress();
     lesson.known_symbols =
         KnownSymbols::from_text(&load_local(SEEN_SYMBOLS_KEY).unwrap_or_default());
     lesson.draft = load_local(CUSTOM_LESSON_KEY).map(Into::into);

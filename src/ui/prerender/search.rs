@@ -49,14 +49,12 @@ pub(super) struct SearchSection {
 
 /// Collects the searchable content in the current language.
 pub(super) fn search_source(content: &SiteContent) -> SearchSource {
-    let course = content.course.iter().enumerate().flat_map(|(i, group)| {
-        let is_last = i > 0 && i + 1 == content.course.len();
-        let kind = if is_last { "puzzle" } else { "lesson" };
-        group.items.iter().map(move |it| lesson_page(kind, it))
-    });
+    let lessons = content.parts().iter().flat_map(|part| &part.items);
+    let puzzles = content.puzzles().into_iter().flat_map(|group| &group.items);
     let pages = glossary_pages()
         .chain(content.questions().map(faq_page))
-        .chain(course)
+        .chain(lessons.map(|it| lesson_page("lesson", it)))
+        .chain(puzzles.map(|it| lesson_page("puzzle", it)))
         .chain(experiment_pages())
         .chain(scenario_pages());
     SearchSource {

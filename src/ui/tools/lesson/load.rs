@@ -30,6 +30,7 @@ impl State {
             let text = self.draft.as_deref().unwrap_or(EXAMPLE_LESSON).to_owned();
             return self.set_draft(text, player);
         }
+        self.load_stored_progress();
         match SharedLesson::from_link(&name) {
             Some(Ok(shared)) => {
                 self.loading_name = None;

@@ -40,7 +40,7 @@ pub use next_button::scroll_lesson_text;
 pub use picker::view_picker;
 pub(crate) use print::view_printed_terms;
 pub use print::{PrintedStep, printed_steps};
-pub use progress::CourseProgress;
+pub use progress::{CourseProgress, PROGRESS_KEY, SCORES_KEY};
 pub use rich_text::{parse_code_spans, view_with_code};
 pub use submission::FormMessage;
 pub use text_pane::view_text_pane;

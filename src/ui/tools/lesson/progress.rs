@@ -3,7 +3,26 @@
 //! The format is a space-separated list with one entry per lesson: `leader-crashes:done`, or `leader-crashes:3` for a
 //! lesson left at its third step. `start/course/progress.js` reads the same format.
 
+use super::State;
+use crate::ui::browser::load_local;
+use crate::ui::storage::EntryList;
 use std::fmt::{self, Display};
+
+pub const PROGRESS_KEY: &str = "quorum.lessons";
+pub const SCORES_KEY: &str = "quorum.scores";
+
+impl State {
+    /// Reads the progress and the scores from local storage, which other tabs may have changed. Without storage, the
+    /// values in memory stay.
+    pub fn load_stored_progress(&mut self) {
+        if let Some(text) = load_local(PROGRESS_KEY) {
+            self.progress = CourseProgress::from_text(&text);
+        }
+        if let Some(text) = load_local(SCORES_KEY) {
+            self.scores = EntryList(text);
+        }
+    }
+}
 
 /// The student's progress in each lesson: its name, and the zero-based step reached or `None` if it is finished.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
