@@ -157,6 +157,13 @@ pageTest('True or false? on a phone: the score survives Try again and a review i
   await isThere(page);
 });
 
+pageTest('the twelve steps of True or false? do not overlap in a narrow window', { address: '?lesson=true-or-false&step=6', width: 887, height: 613 }, async (page) => {
+  const steps = page.locator('.lesson-line .step');
+  await expect(steps).toHaveCount(12);
+  const boxes = await steps.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+  expect(Math.min(...boxes.slice(1).map((box, i) => box.left - boxes[i].right))).toBeGreaterThan(-1);
+});
+
 pageTest('a lesson that another tab has worked on keeps its step and its first answers', { address: '?lesson=keys' }, async (page) => {
   await page.evaluate(() => {
     localStorage.setItem('quorum.lessons', 'true-or-false:2');
