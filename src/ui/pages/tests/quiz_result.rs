@@ -234,3 +234,28 @@ fn lesson_leads_to_the_next_of_its_part_and_a_part_ends_at_the_course() {
     let part = dom.texts("#lesson optgroup[label='Raft in depth'] option");
     assert_eq!((part.len(), &part[0][..]), (8, "catching-up"));
 }
+
+#[test]
+fn draft_has_no_stored_score_and_its_result_follows_an_edit() {
+    let text = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n## One\nText.\n\
+        ```quorum\nwait 1ms\n```\n";
+    let question = "```ask\nWhy?\n- No. | No.\n+ Yes. | Yes.\n```\n";
+    let mut page = new_page(1);
+    page.send(Lesson::SetDraft(text.to_owned()));
+    page.send(Lesson::Next);
+    assert_eq!(page.text("#lesson-next"), "Skip");
+    page.send(Lesson::SetDraft(text.replace("Text.\n", question)));
+    page.finish_with(&[(0, true)]);
+    assert!(page.text(".quiz-result h2").starts_with("1 of 1"));
+    assert_eq!(page.tools.lesson.scores.0, "");
+}
+
+#[test]
+fn score_is_stored_for_a_file_with_a_space_in_its_name() {
+    let text = fs::read_to_string(format!("lessons/{NAME}/en.md")).unwrap();
+    let mut page = new_page(5);
+    page.send(Lesson::Open("week 1.md".to_owned()));
+    page.respond_to_fetch("week 1.md", Ok(&text));
+    page.finish_with(&[(1, true)]);
+    assert_eq!(page.tools.lesson.scores.0, "week%201.md:.1-.-.");
+}
