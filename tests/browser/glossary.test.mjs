@@ -69,6 +69,6 @@ pageTest('the workbench shows the definition that the glossary page has', { paus
   await page.locator('button.define').getByText('revision', { exact: true }).first().hover();
   const tooltip = await page.locator('.definition:not([hidden])').textContent();
   await page.goto(new URL('glossary/', page.url()).href);
-  const [definition] = (await page.locator('#revision dd').textContent()).split(' Lesson ');
+  const [definition] = (await page.locator('#revision dd').textContent()).split(' Lesson: ');
   assert.equal(tooltip, `revision: ${definition}`);
 });
