@@ -20,7 +20,7 @@ const MIN_COVERAGE_WITH_TERM = 0.25;
 const CORRECTION_WEIGHT = 0.7;
 /** The number of consecutive terms that identify a longer message. */
 const MIN_EXCERPT_TERMS = 4;
-/** The share of the best score that a result needs, before titles are rewarded. */
+/** The share of the best score that a result needs, before titles and typed keywords are rewarded. */
 const MIN_RELATIVE_SCORE = 0.15;
 
 /** @typedef {{ score: number, coverage: number, terms: string[] }} WordMatch `terms` are those of the document that matched. */
@@ -129,9 +129,10 @@ export function createRanker(data) {
       const keyword = strength > 1 ? document.keywords?.[strengths.indexOf(strength)] : undefined;
       const owners = keyword ? data.documents.filter((other) => other.keywords?.includes(keyword)).length : Infinity;
       // Most of a pasted message is noise, so its phrases decide. A typed keyword counts less if several pages list it.
-      const fit = isTyped ? match.coverage ** 1.5 * (1 + 0.75 * strength / owners) : Math.sqrt(match.coverage) * (strength || 1) ** 2;
+      const fit = isTyped ? match.coverage ** 1.5 : Math.sqrt(match.coverage) * (strength || 1) ** 2;
+      const keywordBoost = isTyped ? 1 + 0.75 * strength / owners : 1;
       const base = match.score * fit * KIND_BOOSTS[document.kind];
-      return { ...match, document, keyword, isTerm, base, score: base * titleBoost(entries[id], query) };
+      return { ...match, document, keyword, isTerm, base, score: base * keywordBoost * titleBoost(entries[id], query) };
     }).toSorted((a, b) => b.score - a.score);
 
     const minCoverage = isTyped && hits.some((hit) => hit.isTerm) ? MIN_COVERAGE_WITH_TERM : MIN_COVERAGE;

@@ -55,8 +55,12 @@ test('a topic finds its lesson, question, experiment or scenario', () => {
     ['what is etcd', 'lesson/keys', 1], ['quorum formula', 'faq/quorum-formula', 1], ['2379', 'faq/ports', 1],
     ['figure 8', 'lesson/stored-is-not-committed', 4], ['figure 8', 'scenario/figure-8', 2], ['watch', 'lesson/leases-and-watches', 2],
     ['pre-vote', 'lesson/pre-vote', 2], ['backup', 'lesson/backup-and-restore', 3], ['how to force election', 'glossary/leadership-transfer', 3],
-    ['stale read', 'experiment/minority-read', 5], ['stale read', 'puzzle/old-answer', 5],
+    ['stale read', 'experiment/minority-read', 5], ['stale read', 'puzzle/old-answer', 5], ['how many nodes can fail', 'lesson/how-many-may-fail', 2],
   ]) expect.soft(found(query).slice(0, places), query).toContain(page);
+});
+
+test('a keyword moves its page up, but hides no other answer', () => {
+  expect(found('heartbeat interval')).toEqual(['faq/new-leader-how-long', 'faq/leader-changes', 'glossary/heartbeat']);
 });
 
 test('Portuguese queries find their page, with or without accents', () => {
