@@ -115,6 +115,18 @@ fn repeated_question_returns_to_the_result_after_its_playback() {
 }
 
 #[test]
+fn repeated_last_step_returns_to_the_result() {
+    let mut page = lesson_page("true-or-false");
+    page.send(Lesson::Retry(vec![11]));
+    page.choose(true);
+    page.continue_to_question();
+    assert!(page.text(".quiz-result h2").starts_with("1 of 12"));
+    page.send(Lesson::Back);
+    assert_eq!(page.phase(), Some(StepPhase::Asking));
+    assert_eq!(page.step_index(), 11);
+}
+
+#[test]
 fn going_to_another_step_ends_try_again() {
     for (message, step) in [(Lesson::GoToStep(3), 3), (Lesson::Back, 1)] {
         let mut page = lesson_page(NAME);
@@ -154,9 +166,9 @@ fn lesson_without_questions_has_no_score() {
 
 #[test]
 fn graded_lesson_uses_the_answers_of_the_lms_instead_of_the_stored_ones() {
-    for (is_graded, expected) in [(true, "1 of 3"), (false, "3 of 3")] {
+    for (is_graded, expected) in [(true, "1 of 3"), (false, "2 of 3")] {
         let mut page = new_page(5);
-        let stored = format!("{NAME}:.11.1.");
+        let stored = format!("{NAME}:.1-.1.");
         page.tools.lesson.is_lms_graded = is_graded;
         page.tools.lesson.scores = EntryList(stored.clone());
         page.send(Lesson::Open(NAME.to_owned()));

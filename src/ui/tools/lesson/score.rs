@@ -64,9 +64,8 @@ impl OpenLesson {
 
     /// Skips ahead to the next missed question if the student has just left a repeated one.
     pub(super) fn continue_retry(&mut self, session: &mut Session) {
-        if self.guide.phase() == StepPhase::Finished {
-            self.retry_steps.clear();
-        } else if { self.retry_steps.first() }.is_some_and(|it| *it < self.guide.step_index()) {
+        let repeated = self.retry_steps.first();
+        if repeated.is_some_and(|step| *step < self.guide.step_index()) {
             self.retry_steps.remove(0);
             self.open_retry_step(session);
         }
