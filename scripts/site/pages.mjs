@@ -6,7 +6,7 @@ import { writeInto } from '../bundle.mjs';
 import { ofLesson } from '../program.mjs';
 import { htmlDocument } from './document.mjs';
 import { head, sitemap } from './head.mjs';
-import { searchTag } from './search.mjs';
+import { pageSearchConfig, searchTag } from './search.mjs';
 
 /** @import { StaticPage } from '../prerender.mjs' */
 
@@ -45,7 +45,7 @@ export async function describePage({ path, language, translations, title, descri
 export async function writePages(pages, { into, site, tags, assets, program, search }) {
   for (const page of pages) {
     const printed = site && page.body.includes('<!-- URL -->') ? await printedUrl(new URL(page.path, site).href) : '';
-    const body = page.body.replace('<!-- URL -->', () => printed) + searchTag(search, page.language);
+    const body = page.body.replace('<!-- URL -->', () => printed) + searchTag(pageSearchConfig(search, page));
     const prefetched = page.kind === 'lesson' ? ofLesson(program, page.language) : [];
     const html = htmlDocument({ ...page, body }, assets, `${await describePage(page, { into, site })}\n${tags}`, prefetched);
     await writeInto(into, page.path.replace(/\/$/, '/index.html'), html);

@@ -106,9 +106,17 @@ export const searchUrls = ({ engine, languages }) => [engine, ...Object.values(l
 /**
  * Returns the element that tells a page where the search's files are.
  * @param {SearchConfig} config
- * @param {string} [language] The page's language, unless it can change.
  */
-export function searchTag({ engine, languages }, language) {
-  const json = JSON.stringify({ engine, languages: language ? { [language]: languages[language] } : languages });
-  return `<script type="application/json" id="site-search-config">${json.replaceAll('<', '\\u003c')}</script>`;
+export const searchTag = (config) => `<script type="application/json" id="site-search-config">${JSON.stringify(config).replaceAll('<', '\\u003c')}</script>`;
+
+/**
+ * Returns the configuration of a static page: only its language, with URLs relative to it.
+ * @param {SearchConfig} config The configuration of the app, which is in the site's folder.
+ * @param {{ path: string, language: string }} page
+ * @returns {SearchConfig}
+ */
+export function pageSearchConfig({ engine, languages }, page) {
+  const relative = (/** @type {string} */ url) => '../'.repeat(page.path.split('/').length - 1) + path.posix.normalize(url);
+  const { index, labels } = languages[page.language];
+  return { engine: relative(engine), languages: { [page.language]: { index: relative(index), labels } } };
 }

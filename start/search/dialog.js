@@ -80,11 +80,11 @@ export class SearchDialog {
   }
 
   async #load() {
-    const { labels, site, language } = this.#context;
+    const { labels, language } = this.#context;
     this.retry.hidden = true;
     this.#say(labels.loading);
     try {
-      this.#search = await loadSearch(this.#config, language, site.folder);
+      this.#search = await loadSearch(this.#config, language);
     } catch {
       this.#say(labels.failed);
       this.retry.hidden = false;

@@ -31,12 +31,10 @@ function loadScript(src) {
 /**
  * @param {SearchConfig} config
  * @param {string} language A tag of `config.languages`.
- * @param {string} site The URL of the site's folder.
  * @returns {Promise<Search>}
  */
-export async function loadSearch({ engine, languages }, language, site) {
-  const urls = [engine, languages[language].index].map((url) => (url.startsWith('data:') ? url : new URL(url, site).href));
-  const [createSearch, data] = await Promise.all(urls.map(loadScript));
+export async function loadSearch({ engine, languages }, language) {
+  const [createSearch, data] = await Promise.all([engine, languages[language].index].map(loadScript));
   const search = searches.get(language) ?? createSearch(data);
   searches.set(language, search);
   return search;

@@ -47,7 +47,7 @@ interface SearchResult {
 
 type Search = (query: string) => SearchResult[];
 
-/** The contents of a page's `#site-search-config`. URLs are relative to the site's folder. */
+/** The contents of a page's `#site-search-config`. URLs are relative to the page. */
 interface SearchConfig {
   engine: string;
   /** By language tag. */
