@@ -24,6 +24,12 @@ function stored(key) {
   }
 }
 
+/**
+ * Returns the lesson's value in a stored list of `name:value` entries.
+ * @param {string} key
+ */
+const storedForLesson = (key) => stored(key)?.split(' ').find((word) => word.startsWith(`${lesson}:`))?.split(':')[1];
+
 /** Returns the name of the preview for the URL. There is none if the page depends on a link, a stored run or a file. */
 function previewName() {
   const route = document.documentElement.dataset.opens;
@@ -63,7 +69,7 @@ async function showStep({ title, html, placeholder, layout }, parts) {
   document.documentElement.dataset.previewed = '';
   preview.innerHTML = html.map((i) => parts[i]).join('');
   for (const one of preview.querySelectorAll('[data-style]')) /** @type {HTMLElement} */ (one).style.cssText = one.getAttribute('data-style') ?? '';
-  const absent = ['.quiz-result', stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
+  const absent = [stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
   if (parameters.get('alone') !== 'marked') absent.push('.lesson-question > .small');
   for (const selector of absent) if (selector) preview.querySelector(selector)?.remove();
   fitAnswers();
@@ -99,9 +105,11 @@ export async function showPreview(styleSheet) {
   /** @type {[{ source?: string, steps: Step[], parts: string[] } | undefined, unknown]} */
   const [loaded] = await Promise.all([file, styleSheet]);
   if (!loaded || element('#app').firstChild) return preview.remove();
-  const progress = stored('lessons')?.split(' ').find((word) => word.startsWith(`${lesson}:`))?.split(':')[1];
-  const number = [parameters.get('step'), progress].map(Number).find((one) => Number.isInteger(one) && one > 0) ?? 1;
+  const number = [parameters.get('step'), storedForLesson('lessons')].map(Number).find((one) => Number.isInteger(one) && one > 0) ?? 1;
   const step = Math.min(number, loaded.steps.length) - 1;
+  // The prerendered end screen has the score of a student who has answered nothing. An LMS stores the answers itself.
+  const mayHaveAnswers = storedForLesson('scores') || parameters.get('alone') === 'marked';
+  if (loaded.source && step === loaded.steps.length - 1 && mayHaveAnswers) return preview.remove();
   preview.dataset.step = String(step);
   void Promise.allSettled([showStep(loaded.steps[step], loaded.parts), loaded.source && preloadSource(loaded.source)]);
 }

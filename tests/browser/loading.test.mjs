@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
-import { root } from '../../scripts/tools.mjs';
+import { root, tools } from '../../scripts/tools.mjs';
 import { lessonNames, questionNames } from './content.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
+
+const { expect } = tools('@playwright/test');
 
 /** The tests start on a page that loads no Wasm. */
 const start = { address: '?poster', previews: true };
@@ -174,7 +176,18 @@ pageTest('without a preview, the page says that it is loading, and the app start
   assert.equal(await heading(page), 'Where Kubernetes keeps its state');
 });
 
+for (const [owner, scores, query] of [['the browser', 'keys:.11.', ''], ['an LMS', '', '&alone=marked']]) {
+  pageTest(`the end of a lesson has no preview with a score of 0 if ${owner} stores the answers`, start, async (page) => {
+    await page.evaluate((text) => localStorage.setItem('quorum.scores', text), scores);
+    await preview(page, `lesson=keys&step=4${query}`);
+    await page.goto(new URL(`?lesson=keys&step=5${query}`, page.url()).href);
+    await expect(page.locator('#preview')).toHaveCount(0);
+    await expect.poll(() => showsLoading(page)).toBe(true);
+  });
+}
+
 for (const [query, size] of [
+  ['lesson=keys&step=5', { width: 1280, height: 720 }],
   ['lesson=leader-crashes', { width: 1366, height: 641 }],
   ['lesson=leader-crashes&step=2&lang=pt', phone],
   ['lesson=keys', phone],
