@@ -69,7 +69,7 @@ pageTest('progress of 551ebc13 keeps its ticks, and has no scores', HOME, async 
 });
 
 pageTest('a finished lesson shows its right first answers in both languages', { ...HOME, look: accessibleInBothThemes }, async (page) => {
-  await returnWith(page, 'keys:done one-member:done any-member:2', 'keys:.1c0-1 one-member:.1? any-member:11');
+  await returnWith(page, 'keys:done one-member:done any-member:2', 'keys-draft:00 keys:.1c0-1 one-member:.1? any-member:11');
   await expect(result(page, 'keys')).toHaveText('2 of 5 right', SHOWN);
   // The student has reopened a lesson that has no score, and stopped halfway.
   await expect(result(page, 'one-member')).toHaveText('done', SHOWN);
@@ -77,6 +77,16 @@ pageTest('a finished lesson shows its right first answers in both languages', { 
   await page.locator('#language').click();
   await expect(result(page, 'keys')).toHaveText('acertou 2 de 5', SHOWN);
   await expect(part(page, 0).locator('.btn')).toHaveAttribute('href', 'lessons/choosing-a-leader/pt.html');
+});
+
+pageTest('the home page shows the progress and the score that another tab stores', HOME, async (page) => {
+  await expect(result(page, 'keys')).toHaveText('4 min');
+  const other = await page.context().newPage();
+  await other.goto(new URL('glossary/', page.url()).href);
+  await other.evaluate(() => localStorage.setItem('quorum.lessons', 'keys:done'));
+  await expect(result(page, 'keys')).toHaveText('done', SHOWN);
+  await other.evaluate(() => localStorage.setItem('quorum.scores', 'keys:.10.'));
+  await expect(result(page, 'keys')).toHaveText('1 of 2 right', SHOWN);
 });
 
 pageTest('on a phone, only the part of the latest finished lesson is open', { ...HOME, ...PHONE }, async (page) => {
