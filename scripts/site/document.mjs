@@ -18,6 +18,12 @@ const KINDS = {
   'glossary': { script: 'bar', styles: ['page', 'glossary'] },
 };
 
+/**
+ * Returns the URL of the site's folder, relative to a static page.
+ * @param {string} path
+ */
+export const relativeRoot = (path) => '../'.repeat(path.split('/').length - 1);
+
 /** @param {string} name */
 const bundleScript = (name) => bundled({ entryPoints: [`start/${name}.js`], format: 'iife' });
 
@@ -42,7 +48,7 @@ export async function writeAssets(into) {
  * @returns {string}
  */
 export function htmlDocument({ kind, path, language, body }, { earlyScript, kinds }, head, prefetched) {
-  const root = '../'.repeat(path.split('/').length - 1);
+  const root = relativeRoot(path);
   const links = prefetched.map(([url, as]) => `<link rel="prefetch" href="${root}${url.slice(2)}" as="${as}" crossorigin />`).join('');
   const rest = `<meta name="viewport" content="width=device-width, initial-scale=1" />
 <meta name="color-scheme" content="light dark" />

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { indexOptions } from '../../start/search/index-options.js';
 import { bundled, writeHashed } from '../bundle.mjs';
 import { tools } from '../tools.mjs';
+import { relativeRoot } from './document.mjs';
 
 /**
  * @typedef {object} SearchSource The content in one language. src/ui/prerender/search.rs describes the fields.
@@ -116,7 +117,7 @@ export const searchTag = (config) => `<script type="application/json" id="site-s
  * @returns {SearchConfig}
  */
 export function pageSearchConfig({ engine, languages }, page) {
-  const relative = (/** @type {string} */ url) => '../'.repeat(page.path.split('/').length - 1) + path.posix.normalize(url);
+  const relative = (/** @type {string} */ url) => relativeRoot(page.path) + path.posix.normalize(url);
   const { index, labels } = languages[page.language];
   return { engine: relative(engine), languages: { [page.language]: { index: relative(index), labels } } };
 }
