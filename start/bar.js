@@ -1,4 +1,4 @@
-// The top bar of the pages that need no program: search, theme, language, and the way to other pages.
+// The top bar of the static pages: search, theme, language and navigation.
 
 import { nameFiles } from './links.js';
 import { handleMenu } from './menu.js';

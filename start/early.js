@@ -1,4 +1,4 @@
-// What the pages without a program do before anything is drawn: they take their theme. start/head.js does the same.
+// Sets the theme of a static page before its first paint. start/head.js does the same.
 
 import { followHost } from './follow.js';
 

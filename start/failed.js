@@ -1,6 +1,6 @@
 import { say } from './words.js';
 
-/** Says why the program could not be loaded. It may be gone, since there is a newer release. */
+/** Shows why the Wasm module could not be loaded. A newer release may have removed its file. */
 export function failed(error) {
   const line = document.querySelector('.loading');
   line.classList.add('error');

@@ -1,4 +1,4 @@
-// A page in a frame is as light or as dark as the page around it, unless its address names a theme.
+// Gives an iframe the colour scheme of its host page, unless its URL names a theme.
 //
 // Today's Chromium and Firefox pass the scheme of an `<iframe>` on as `prefers-color-scheme`. Safari does not, and some sites give
 // their frames none.
@@ -8,7 +8,7 @@ import { joinSlides } from './slides.js';
 
 const root = document.documentElement;
 
-/** Tells the program, whose button names the other theme: see `src/ui/app/preferences.rs`. */
+/** Notifies the app, whose button names the other theme: see `src/ui/app/preferences.rs`. */
 const announce = () => dispatchEvent(new Event('quorum-theme'));
 
 function take(scheme) {
@@ -28,7 +28,7 @@ export function followHost() {
   addEventListener('message', (event) => {
     const { source, origin, data } = event;
     if (source !== parent || data?.quorum !== 1 || !('scheme' in data)) return;
-    // It is no call for the program.
+    // The app must not treat this message as a call.
     event.stopImmediatePropagation();
     if (follows && (wishes.get('host') ?? origin) === origin) take(data.scheme);
   });

@@ -1,9 +1,9 @@
-// Some hosts, such as S3, have no page for a folder. There the address of each page names its file, and so must the links in it.
+// Some hosts, such as S3, have no directory index. There, each page's URL names its file, and so must its links.
 
 /** What leads to a page of Quorum from the folder of the site. */
 const folders = /^((questions|lessons|glossary)\/([\w-]+\/)?)?$/;
 
-/** Lets links to folders name their `index.html`, if the address of this page names a file. `site` is the folder of the site. */
+/** Adds `index.html` to links to folders, if this page's URL names a file. `site` is the site's base URL. */
 export function nameFiles(site) {
   if (!location.pathname.endsWith('.html')) return;
   const mend = ({ target }) => {

@@ -1,4 +1,4 @@
-// Loads the program, shows the progress, and starts it.
+// Loads the Wasm module, shows the progress, and starts the app.
 
 import start, { begin } from 'quorum-page';
 
@@ -31,6 +31,6 @@ export async function open(program, firstChunks) {
   // The language may have changed on the home page meanwhile.
   const isHome = document.documentElement.dataset.playground === 'home';
   if (!await begin(isHome ? firstChunks() : chunks)) throw new Error(firstChunks().join(', '));
-  // The program has read the course from the home page. Going back to that page loads it again.
+  // The app has read the course from the home page. Going back to that page loads it again.
   if (!isHome) document.getElementById('welcome-page')?.remove();
 }

@@ -2,6 +2,6 @@
 
 import './bar.js';
 
-// Whoever scrolls is reading, so there is time to load the program. Whoever starts the cluster at once would lose by that: the
-// browser drops a file that is half loaded, and the next page waits behind what the server has sent of it.
+// A user who scrolls is reading, so there is time to prefetch the Wasm module. Prefetching earlier would delay a user who starts the
+// cluster at once: the browser discards a partial download, and the next page waits behind the bytes already sent.
 addEventListener('scroll', () => document.head.append(document.getElementById('ahead').content), { once: true });

@@ -1,5 +1,5 @@
 // The script of index.html: makes the home page work, and loads the Wasm module. PROGRAM has the
-// addresses of its files: scripts/program.mjs fills it in.
+// URLs of its files: scripts/program.mjs fills it in.
 
 import { chunksFor, filesOf } from './chunks.js';
 import { handleStaticButtons } from './early-press.js';
@@ -29,8 +29,8 @@ const firstChunks = () => chunksFor(PROGRAM, { route, language: document.documen
 const files = (chunks) => filesOf(PROGRAM, chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
 
 /**
- * Tells the browser to load files of the program. `rel`: at once (`preload`), or when it is idle (`prefetch`). Returns the
- * elements that say so.
+ * Requests files of the app, at once (`rel` is `preload`) or when the browser is idle (`prefetch`). Returns the
+ * `<link>` elements.
  */
 function load(rel, ...wanted) {
   // A page that is a single file contains them.
@@ -73,9 +73,9 @@ const open = async () => {
   const chunks = firstChunks();
   try {
     if (!CSS.supports('width: 1cqw')) throw new Error(say('old'));
-    // The words are asked for first: on one connection, whatever follows the program waits for much of it.
+    // The preview is requested first: on one connection, a request after the Wasm module waits for much of that download.
     const preview = playground ? Promise.resolve() : showPreview(dress());
-    // They also appear first. But the line to a far server would be idle for half a second until then.
+    // The module also waits until the preview shows, unless the server is far: its connection would be idle for half a second.
     // A code block's iframe is hidden until it has started, so it may never paint.
     const shown = Promise.race([preview.then(hasScenario(location) ? undefined : painted), new Promise((done) => setTimeout(done, previewTimeout))]);
     if (!isFar()) await shown;
@@ -87,7 +87,7 @@ const open = async () => {
     const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(handOver()), { once: true }));
     await Promise.all([program.open(PROGRAM, firstChunks), takenOver]);
   } catch (error) {
-    // The program was loaded, but has crashed: start/crash.js says so.
+    // The Wasm module has loaded, but the app has crashed. start/crash.js reports that.
     if (error instanceof WebAssembly.RuntimeError) throw error;
     document.documentElement.dataset.failed = '';
     failed(error);
@@ -100,7 +100,7 @@ const open = async () => {
     delete document.documentElement.dataset.previewed;
   });
   if (playground === 'home' && !navigator.connection?.saveData) load('prefetch', ...files([...chunks, 'lesson']).slice(files(chunks).length));
-  // An embedding page decides for itself. Local files and addresses without a certificate have no service workers.
+  // An embedding page decides for itself. Local files and insecure origins have no service workers.
   if (self !== parent || !navigator.serviceWorker || navigator.connection?.saveData) return;
   setTimeout(() => navigator.serviceWorker.register('./offline.js').catch(() => {}), keepsAfter);
 };

@@ -1,4 +1,4 @@
-// A worker: the program without a page. It gets the files that the page has compiled. `serve` in
+// A Web Worker, which runs the Wasm module without a UI. It gets the files that the page has compiled. `serve` in
 // src/ui/browser/worker_pool.rs finds its work here, and answers.
 
 import start, { begin } from 'quorum-page';
@@ -17,5 +17,5 @@ onmessage = ({ data: [given, work] }) => {
   // An error has to reach the page, but the worker does not report rejected promises.
   run(['workbench']).catch((error) => setTimeout(() => { throw error; }));
 };
-// A browser that cannot hand over a compiled program has no workers for us.
+// A browser that cannot send a compiled Wasm module to a worker runs the tasks without workers.
 onmessageerror = () => { throw new Error('The worker could not receive the Wasm module.'); };
