@@ -21,7 +21,7 @@ for (const size of [laptop, phone]) {
     const electable = all(page, '.given-votes tr:has(.given-tally.yes) th b');
     const [field, examples] = [all(page, '#given-text'), page.getByLabel('Examples')];
     await examples.selectOption('Figure 7');
-    await expect(electable).toHaveText(['S1', 'S2', 'S4', 'S5']);
+    await expect(electable).toHaveText(['S1', '(a)', '(c)', '(d)']);
     for (const [text, members] of [
       ['3 4\n3 3\n3 5\n3 5 5\n3', ['S1', 'S3', 'S4']],
       ['1 1 2 2 2 2 4\n1 1 1 3\n1 1 2 2 2\n1\n1 1 2 2 2 2', ['S1', 'S2', 'S5']],
@@ -38,7 +38,7 @@ for (const size of [laptop, phone]) {
     await expect(examples).toHaveValue('Figure 7');
     await expect(all(page, '.given-logs thead th').nth(12)).toBeInViewport({ ratio: 0.95 });
     await all(page, '.given-vote').nth(3).click();
-    await expect(all(page, '.given-detail')).toContainText("S4 denies S1 its vote: both logs end in term 6, and S1's is shorter (10 < 11).");
+    await expect(all(page, '.given-detail')).toContainText("(c) denies S1 its vote: both logs end in term 6, and S1's is shorter (10 < 11).");
     await expect(all(page, '.given-detail')).toBeInViewport({ ratio: 0.95 });
     await accessibleInBothThemes(page);
     await examples.selectOption('Your logs');
@@ -65,6 +65,24 @@ pageTest('the URL follows the text, and Back returns from a watched run', { addr
   await page.reload();
   await expect(all(page, '#given-text')).toHaveValue('1 2\n1\n1 3');
 });
+
+for (const size of [laptop, phone]) {
+  pageTest(`a pasted question keeps its names and indexes in a link and a run at ${size.width}×${size.height}`, { address: '?logs', ...size }, async (page) => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    const table = '| server | 10 | 11 | 12 |\r\n|---|---|---|---|\r\n| Server 0 | 2 | | |\r\n| Server 1 | 2 | 2 | 3 |\r\n| old leader | 2 | 2 | 4 | crashed\r\n';
+    await page.evaluate((text) => navigator.clipboard.writeText(text), table);
+    await all(page, '#given-text').clear();
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect(all(page, '#given-hint')).toContainText('is read as a header row');
+    await expect(page).toHaveURL(/logs=index:10,11,12/);
+    await page.reload();
+    await expect(all(page, '.given-logs th')).toHaveText(['index', '10', '11', '12', 'Server 0', 'Server 1', 'old leader']);
+    await expect(all(page, '.given-votes tr:has(.given-tally.yes) th b')).toHaveText(['Server 1', 'old leader']);
+    await accessibleInBothThemes(page);
+    await press(page, 'Run from here');
+    await expect(all(page, '.logs-view')).toContainText('old leader');
+  });
+}
 
 pageTest('the playground opens the editor with its own logs', { address: '', ...phone }, async (page) => {
   await all(page, '[data-press=enlarge]').click();

@@ -83,3 +83,95 @@ fn errors_and_warnings_go_to_standard_error() {
     assert!(err.starts_with("standard input: Line 2: “1123”"), "{err}");
     assert!(run(&["--json"], "1 2 3\n1\n1").2.contains("header row"));
 }
+
+#[test]
+fn printed_questions_get_the_answers_of_their_keys() {
+    for (input, status, parts) in [
+        (
+            "leader: 1 3 3\nfollower: 1 2",
+            1,
+            &["These logs are impossible with 2 members, but possible in a cluster of 3."][..],
+        ),
+        (
+            "S1: 1 2 4\nS2: 1 1 4\nS3: 1 3 2\nS4: 2 2\nS5: 1",
+            1,
+            &[
+                "Decreasing terms: on S3",
+                "Log Matching: S1 and S2",
+                "Log Matching: S1 and S4",
+            ],
+        ),
+        (
+            "     7 8 9\nS1:  2\nS2:  2 2 3\nS3:  2 2 4",
+            0,
+            &[
+                "S1: 2\nS2: 2 2 3\nS3: 2 2 4\n“7 8 9” is read as a header row.\nAssumes that all members have the same entries before index 7, from term 2.\n",
+                "survive?\n  Entry 7 from term 2 is in 3 of 3 logs",
+            ],
+        ),
+        (
+            "S0: 1 1 2\nS1: 1\nS2: 1 1 2",
+            0,
+            &[
+                "S0 can be elected",
+                "S1 can't be elected",
+                "S2 can be elected",
+            ],
+        ),
+        (
+            "S1: 1.1 1.2\nS2: 1.1 2.1\nS3: 1.1",
+            0,
+            &["S1: 1 1\nS2: 1 2\nS3: 1\n“1.1” is read as an entry from term 1"],
+        ),
+        (
+            "- S1: 1 2\n- S2: 1 2\n- S3: 1",
+            0,
+            &["S3: 1\n\nThese logs are possible.\n"],
+        ),
+        (
+            "| server | 1 | 2 |\n|---|---|---|\n| S1 | 1 | 2 |\n| S2 | 1 | 2 |\n| S3 | 1 | |",
+            0,
+            &["S1: 1 2\nS2: 1 2\nS3: 1\n“server | 1 | 2” is read as a header row."],
+        ),
+        (
+            "server,1,2,3\nS1,1,2,4\nS2,1,2,\nS3,1,2,\nS4,1,,\nS5,1,3,",
+            0,
+            &["S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n"],
+        ),
+        (
+            "S1: 1 2\nS2: 1 2\nS3: 1 3",
+            0,
+            &["possible, but only after an election in term 4 or later."],
+        ),
+    ] {
+        let (actual, text, err) = run(&[], input);
+        assert_eq!((actual, err.as_str()), (status, ""), "{input}");
+        for part in parts {
+            assert!(text.contains(part), "{text}");
+        }
+    }
+}
+
+#[test]
+fn json_numbers_members_from_1_and_entries_as_printed() {
+    let input = "7 8\nS0: 1 2\nS1: 1 2\nS2: 1 3";
+    let entries = [(7, 1, "durable"), (8, 2, "undecided"), (8, 3, "undecided")];
+    let entries =
+        entries.map(|(index, term, fate)| json!({ "index": index, "term": term, "fate": fate }));
+    assert_eq!(
+        run_json(input).1,
+        json!({ "possible": true, "reason": null, "electable": [1, 2, 3], "entries": entries })
+    );
+    let (_, _, err) = run(&["--json"], input);
+    for part in ["header row", "before index 7", "term 4 or later"] {
+        assert!(err.contains(part), "{err}");
+    }
+    let (_, answer) = run_json("leader: 1 3 3\nfollower: 1 2");
+    assert!(
+        answer["reason"]
+            .as_str()
+            .unwrap()
+            .contains("possible in a cluster of 3"),
+        "{answer}"
+    );
+}

@@ -7,6 +7,7 @@
 //! Lessons and homework that use `start logs` depend on the exact run, which a test pins with trace hashes.
 
 use crate::analysis::{GivenLogs, LeaderTerm, LogHistory, WatchGoal};
+use crate::notation::Notation;
 use quorum_cluster::{Action, ClientId, EtcdVersion, Packet, World, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, Message, Node, NodeId, Role, Term};
@@ -72,19 +73,23 @@ impl LogHistory {
 
     /// Plays the history, followed by the terms that achieve `goal`. Returns `None` if no run achieves it.
     pub fn demonstrate(&self, goal: Option<WatchGoal>) -> Option<Demonstration> {
-        self.demonstrate_with_version(goal, EtcdVersion::default())
+        self.demonstrate_with(goal, EtcdVersion::default(), &Notation::default())
     }
 
-    /// Does the same as [`Self::demonstrate`], with the given version of etcd.
+    /// Does the same as [`Self::demonstrate`], with the given version of etcd and the names of `notation`.
     #[doc(hidden)]
-    pub fn demonstrate_with_version(
+    pub fn demonstrate_with(
         &self,
         goal: Option<WatchGoal>,
         version: EtcdVersion,
+        notation: &Notation,
     ) -> Option<Demonstration> {
         let history = goal.map_or_else(|| Some(self.clone()), |goal| self.continued(goal))?;
         let setup = Setup::new(version).with_paper_preset(true);
         let mut session = Session::with_setup(history.options(), 1, setup).ok()?;
+        if let Some(names) = notation.custom_names().map(<[String]>::to_vec) {
+            session.act(Action::NameMembers { names }).ok()?;
+        }
         let mut term_starts = self.replay(&mut session).ok()?;
         let given_at = session.position();
         if let [earlier @ .., last] = &history.terms[self.terms.len()..] {

@@ -1,7 +1,7 @@
 //! `quorum-headless raft-logs`: answers questions about given Raft logs.
 
 use super::{ExitResult, display_name, read_text};
-use quorum_raft_logs::{Feasibility, GivenLogs, LogInput, MAX_INPUT_BYTES, text};
+use quorum_raft_logs::{Feasibility, LogInput, MAX_INPUT_BYTES, Verdict};
 use quorum_words::tr;
 use serde_json::{Value, json};
 use std::io::{self, Read, Write};
@@ -23,6 +23,7 @@ Write one line per member, with the term of each entry, or - for an empty log:
   1 2
   -
 
+Labels, a header row of indexes, tables and remarks are accepted too.
 docs/raft-logs.md describes the input and the answers.
 
 Exit status:
@@ -43,73 +44,85 @@ pub(super) fn run(
     if let Some(warning) = &given.warning {
         writeln!(err, "{name}: {warning}")?;
     }
-    let feasibility = given.logs.feasibility();
-    let (is_possible, status) = match feasibility {
+    let verdict = given.verdict();
+    let (is_possible, status) = match verdict.feasibility {
         Feasibility::Possible(_) => (Some(true), 0),
         Feasibility::Impossible(_) => (Some(false), 1),
         _ => (None, 3),
     };
+    let earlier_entries = given.notation.earlier_entries_note(&given.logs);
+    let notes = given.notes.iter().chain(&earlier_entries);
     if options.json {
-        writeln!(out, "{:#}", to_json(&given.logs, &feasibility, is_possible))?;
+        // The JSON has no field for these.
+        let condition = verdict
+            .later_term
+            .map(|_| verdict.heading(&given.logs) + ".");
+        for note in notes.chain(&condition) {
+            writeln!(err, "{name}: {note}")?;
+        }
+        writeln!(out, "{:#}", to_json(&given, &verdict, is_possible))?;
     } else {
-        print_verdict(&given, &feasibility, out)?;
+        print_logs(&given, out)?;
+        for note in notes {
+            writeln!(out, "{note}")?;
+        }
+        print_verdict(&given, &verdict, out)?;
         if is_possible != Some(false) {
-            print_future(&given.logs, out)?;
+            print_future(&given, out)?;
         }
     }
     Ok(status)
 }
 
-fn to_json(logs: &GivenLogs, feasibility: &Feasibility, is_possible: Option<bool>) -> Value {
+fn to_json(given: &LogInput, verdict: &Verdict, is_possible: Option<bool>) -> Value {
+    let LogInput { logs, notation, .. } = given;
     let (electable, fates) = if is_possible == Some(false) {
         Default::default()
     } else {
         (logs.electable(), logs.fates())
     };
-    let entries = fates.into_iter().map(
-        |(entry, fate)| json!({ "index": entry.index, "term": entry.term, "fate": fate.id() }),
+    let shown = fates.into_iter().skip(notation.earlier_entries());
+    let entries = shown.map(
+        |(entry, fate)| json!({ "index": notation.index(entry.index), "term": entry.term, "fate": fate.id() }),
     );
     json!({
         "possible": is_possible,
-        "reason": text::reason(logs, feasibility),
+        "reason": (is_possible != Some(true)).then(|| notation.reason(logs, verdict)),
         "electable": electable.iter().map(|member| member + 1).collect::<Value>(),
         "entries": entries.collect::<Value>(),
     })
 }
 
-fn print_verdict(
-    given: &LogInput,
-    feasibility: &Feasibility,
-    out: &mut impl Write,
-) -> io::Result<()> {
-    for (member, (log, label)) in given.logs.to_text().lines().zip(&given.labels).enumerate() {
-        let label = if label.is_empty() {
-            String::new()
-        } else {
-            format!("  ({label})")
-        };
-        writeln!(out, "{}: {log}{label}", text::member_name(member))?;
+fn print_logs(given: &LogInput, out: &mut impl Write) -> io::Result<()> {
+    for member in given.logs.members() {
+        writeln!(out, "{}", given.notation.describe_row(&given.logs, member))?;
     }
-    writeln!(out, "\n{}.", text::verdict(feasibility))?;
-    if let Some(reason) = text::reason(&given.logs, feasibility) {
-        writeln!(out, "  {reason}")?;
+    Ok(())
+}
+
+fn print_verdict(given: &LogInput, verdict: &Verdict, out: &mut impl Write) -> io::Result<()> {
+    let LogInput { logs, notation, .. } = given;
+    writeln!(out, "\n{}.", verdict.heading(logs))?;
+    for paragraph in notation.explain(logs, verdict) {
+        writeln!(out, "  {paragraph}")?;
     }
-    if let Feasibility::Possible(history) = feasibility {
-        for line in text::history_lines(history) {
+    if let Feasibility::Possible(history) = &verdict.feasibility {
+        for line in notation.history_lines(history) {
             writeln!(out, "  {}: {}", line.heading, line.sentence)?;
         }
     }
     Ok(())
 }
 
-fn print_future(logs: &GivenLogs, out: &mut impl Write) -> io::Result<()> {
+fn print_future(given: &LogInput, out: &mut impl Write) -> io::Result<()> {
+    let LogInput { logs, notation, .. } = given;
     writeln!(out, "\n{}", tr!("given.who"))?;
     for member in logs.members() {
-        writeln!(out, "  {}", text::election(logs, member))?;
+        writeln!(out, "  {}", notation.election(logs, member))?;
     }
     writeln!(out, "\nWhich entries survive?")?;
-    for entry in logs.entries() {
-        writeln!(out, "  {}", text::fate(logs, entry))?;
+    for entry in notation.entries(logs) {
+        writeln!(out, "  {}", notation.fate(logs, entry))?;
     }
     writeln!(
         out,

@@ -64,7 +64,10 @@ impl Names {
 
 pub(crate) fn display_name(world: &World, member: &Member) -> String {
     let name = member.name();
-    if world.uses_paper_preset() && name == default_name(member.id()) {
+    if world.uses_paper_preset()
+        && world.initial_names().is_empty()
+        && name == default_name(member.id())
+    {
         format!("S{}", member.id())
     } else {
         name

@@ -218,3 +218,81 @@ fn editor_starts_from_the_cluster_and_keeps_typed_text() {
     page.send(Edit::Open);
     assert_eq!(query(&page), "?logs=7");
 }
+
+const PRINTED: &str = "    7 8 9 <- log entry #\nS0: 2\nS1: 2 2 3 (crashed)\n(a) 2 2 4";
+
+#[test]
+fn pasted_question_is_answered_in_its_own_names_and_indexes() {
+    let mut page = editor("", false);
+    page.send(Edit::SetText(PRINTED.to_owned()));
+    assert_eq!(
+        page.text("#given-hint"),
+        "“7 8 9” is read as a header row. Ignored as remarks: “crashed”."
+    );
+    assert_eq!(query(&page), "?logs=index:7,8,9/S0:2/S1:2,2,3/a:2,2,4");
+    let linked = editor("index:7,8,9/S0:2/S1:2,2,3/a:2,2,4", false);
+    for dom in [page.dom(), linked.dom()] {
+        assert_eq!(
+            dom.texts(".given-logs th"),
+            ["index", "7", "8", "9", "S0", "S1", "(a)"]
+        );
+        assert_eq!(dom.texts(".given-voter"), ["S0", "S1", "(a)"]);
+        assert_eq!(dom.texts(".given-cell > b").concat(), "2223224");
+        assert_contains(
+            &dom.text(".given-legend"),
+            "the same entries before index 7, from term 2",
+        );
+        assert_contains(
+            &dom.text(".given-history"),
+            "(a) is elected by S0, and appends entry 9",
+        );
+    }
+    page.send(Edit::Select(Question::Entry(EntryId::new(9, 3))));
+    assert_contains(
+        &page.text(".given-detail"),
+        "as leader, S1 can commit it and (a) can overwrite it",
+    );
+    page.send(Edit::Select(Question::Election(2)));
+    assert_eq!(page.dom().texts(".given-detail .btn"), ["Watch (a) win"]);
+}
+
+#[test]
+fn run_has_the_typed_names_and_returns_them_to_the_editor() {
+    for (text, names, outcome) in [
+        (PRINTED, "S0, S1, (a)", "Entry 9 from term 3 is gone"),
+        (
+            "index: 1000\ninfra1: 2\ninfra2: 2 2 3\ninfra3: 2 2 4",
+            "infra1, infra2, infra3",
+            "Entry 4 from term 3 is gone",
+        ),
+    ] {
+        let mut page = editor(text, false);
+        let index = if text == PRINTED { 9 } else { 4 };
+        assert_eq!(
+            page.text(".given-history")
+                .contains("your index 1000 is index 2"),
+            text != PRINTED
+        );
+        page.send(Edit::Run(RunKind::Future(WatchGoal::Overwrite(
+            EntryId::new(index, 3),
+        ))));
+        assert_contains(play_to_end(&mut page).last().unwrap(), outcome);
+        let mut page = reloaded(&page);
+        let frame = page.player.frame();
+        assert_eq!(frame.names.comma_separated(&frame.member_ids), names);
+        page.send(Edit::Open);
+        assert_eq!(page.dom().texts(".given-voter").join(", "), names);
+    }
+}
+
+#[test]
+fn all_defects_are_listed_and_marked() {
+    let page = editor("1,2,4/1,1,4/1,3,2/2,2/1", false);
+    assert_eq!(page.dom().count("#given-verdict p"), 3);
+    assert_eq!(page.dom().count(".given-logs tr:has(.offending)"), 4);
+    let page = editor("leader:1,3,3/follower:1,2", false);
+    assert_contains(
+        &page.text("#given-verdict h3"),
+        "possible in a cluster of 3",
+    );
+}

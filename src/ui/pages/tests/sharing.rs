@@ -441,6 +441,27 @@ fn logs_with_answers_print_as_the_answer_key() {
 }
 
 #[test]
+fn sheet_has_the_typed_names_and_indexes_and_the_verdicts_condition() {
+    let logs = "?logs=index:7,8/leader:1,2/a:1,2/S0:1,3";
+    let exam = printed_sheet(&format!("{logs}&answers=hidden"));
+    assert_eq!(
+        exam.texts(".printout .sheet-name"),
+        ["leader", "(a)", "S0"].repeat(2)
+    );
+    assert_eq!(exam.texts(".printout .sheet-entry text").concat(), "121213");
+    assert_eq!(
+        exam.texts(".printout .sheet-small"),
+        ["index 7, term 1", "index 8, term 2", "index 8, term 3"]
+    );
+    assert_contains(&exam.text(".printout"), "before index 7");
+    assert!(!exam.text(".printout").contains("term 4"));
+    assert_contains(
+        &printed_sheet(logs).text(".printout"),
+        "only after an election in term 4",
+    );
+}
+
+#[test]
 fn logs_are_linked_and_embedded_with_the_choice_to_hide_the_answers() {
     let mut tab = Tab::open("?logs=1,2/1/1,3");
     tab.press("share");

@@ -1,6 +1,6 @@
 //! The captions of a run that the editor has opened: one sentence per term, and the outcome.
 
-use crate::raft_logs::{Demonstration, LogHistory, WatchGoal, text};
+use crate::raft_logs::{Demonstration, LogHistory, Notation, WatchGoal};
 use crate::timeline::{BranchId, Position};
 use crate::ui::player::Player;
 use crate::view::image_export::animation::{Caption, CaptionedScript};
@@ -10,6 +10,7 @@ pub(super) struct Captions {
     pub run_generation: u64,
     branch: BranchId,
     history: LogHistory,
+    notation: Notation,
     term_starts: Vec<Position>,
     given_at: Position,
     goal: Option<WatchGoal>,
@@ -17,11 +18,17 @@ pub(super) struct Captions {
 }
 
 impl Captions {
-    pub fn new(run: &Demonstration, goal: Option<WatchGoal>, run_generation: u64) -> Captions {
+    pub fn new(
+        run: &Demonstration,
+        goal: Option<WatchGoal>,
+        notation: Notation,
+        run_generation: u64,
+    ) -> Captions {
         Captions {
             run_generation,
             branch: run.session.current_branch(),
             history: run.history.clone(),
+            notation,
             term_starts: run.term_starts.clone(),
             given_at: run.given_at,
             goal,
@@ -58,14 +65,14 @@ impl Captions {
 
     fn text_at(&self, now: Position) -> String {
         match self.goal {
-            Some(goal) if now.step == self.end.step => text::outcome(goal),
+            Some(goal) if now.step == self.end.step => self.notation.outcome(goal),
             _ if now.step == self.given_at.step => tr!("given.ready").to_owned(),
             _ => {
                 let position = self
                     .term_starts
                     .partition_point(|start| *start <= now)
                     .saturating_sub(1);
-                let line = text::history_line(&self.history, position);
+                let line = self.notation.history_line(&self.history, position);
                 format!("{}: {}", line.heading, line.sentence)
             }
         }

@@ -1,7 +1,7 @@
 //! Renders the explanation of the selected entry, vote or election, with the runs that demonstrate it.
 
 use super::{Answers, Message, Question, RunKind, State};
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, WatchGoal, text};
+use crate::raft_logs::{EntryFate, EntryId, Feasibility, LogInput, WatchGoal};
 use crate::ui::components::button;
 use crate::words::tr;
 use yew::prelude::*;
@@ -14,21 +14,21 @@ pub fn view(state: &State) -> Html {
     else {
         return Html::default();
     };
-    let logs = &answers.input.logs;
+    let LogInput { logs, notation, .. } = &answers.input;
     let watch = |label: &str, goal: WatchGoal| {
         html! {
-            if let Feasibility::Possible(_) = answers.feasibility { {button("btn", label.to_owned(), Message::Run(RunKind::Future(goal)))} }
+            if let Feasibility::Possible(_) = answers.verdict.feasibility { {button("btn", label.to_owned(), Message::Run(RunKind::Future(goal)))} }
         }
     };
     let watch_win = |member: usize| {
-        let label = tr!("given.watch-win", member = text::member_name(member));
+        let label = tr!("given.watch-win", member = notation.name(member));
         html! {
             if logs.is_electable(member) && state.shows(Question::Election(member)) { {watch(&label, WatchGoal::Win(member))} }
         }
     };
     let (sentence, actions) = match state.selected {
         Some(Question::Entry(entry)) => (
-            text::fate(logs, entry),
+            notation.fate(logs, entry),
             html! {
                 if answers.fate(entry) == Some(EntryFate::Undecided) {
                     {watch(tr!("given.watch-commit"), WatchGoal::Commit(entry))}
@@ -36,9 +36,9 @@ pub fn view(state: &State) -> Html {
                 }
             },
         ),
-        Some(Question::Election(member)) => (text::election(logs, member), watch_win(member)),
+        Some(Question::Election(member)) => (notation.election(logs, member), watch_win(member)),
         Some(Question::Vote { voter, candidate }) => {
-            (text::vote(logs, voter, candidate), watch_win(candidate))
+            (notation.vote(logs, voter, candidate), watch_win(candidate))
         }
         _ if state.hides_answers => (tr!("given.select-hidden").to_owned(), Html::default()),
         _ => (tr!("given.select").to_owned(), Html::default()),

@@ -2,7 +2,7 @@
 
 use super::{Answers, Message, Question, State};
 use crate::raft::Term;
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, Impossibility, text};
+use crate::raft_logs::{EntryFate, EntryId, GivenLogs, LogInput, Notation, text};
 use crate::ui::components::{on_click, term_style};
 use crate::words::tr;
 use yew::prelude::*;
@@ -11,24 +11,28 @@ pub fn view(state: &State) -> Html {
     let Some(answers) = &state.answers else {
         return html! { <div class="given-figure"><p class="given-waiting">{tr!("given.waiting")}</p></div> };
     };
-    let impossibility = match answers.feasibility {
-        Feasibility::Impossible(reason) if state.shows(Question::Verdict) => Some(reason),
-        _ => None,
-    };
-    let logs = &answers.input.logs;
-    let columns = logs.rows().iter().map(Vec::len).fold(1, usize::max);
+    let LogInput { logs, notation, .. } = &answers.input;
     let figure = Figure {
         state,
         answers,
         logs,
-        impossibility,
-        columns,
+        notation,
+        shows_defects: answers.is_impossible() && state.shows(Question::Verdict),
     };
+    let columns = notation.columns(logs);
+    let style = format!(
+        "--rows:{};--columns:{};--name-width:{};--index-width:{}",
+        logs.rows().len(),
+        columns.len(),
+        answers.name_width(),
+        (columns.end - 1).to_string().len()
+    );
     html! {
-        <div class="given-figure" style={format!("--rows:{};--columns:{columns}", logs.rows().len())}>
+        <div class={classes!("given-figure", answers.has_long_names().then_some("long-names"))} {style}>
             <div class="given-tables">
                 {figure.view_logs()}
-                if impossibility.is_none() { {figure.view_votes()}{view_legend()} }
+                if !figure.shows_defects { {figure.view_votes()} }
+                {figure.view_legend()}
             </div>
         </div>
     }
@@ -38,22 +42,19 @@ struct Figure<'a> {
     state: &'a State,
     answers: &'a Answers,
     logs: &'a GivenLogs,
-    /// `None` while the verdict is hidden, so that impossible logs look like any others.
-    impossibility: Option<Impossibility>,
-    columns: usize,
+    notation: &'a Notation,
+    /// False while the verdict is hidden, so that impossible logs look like any others.
+    shows_defects: bool,
 }
 
 impl Figure<'_> {
     fn view_logs(&self) -> Html {
         let row = |member: usize| {
-            let log = &self.logs.rows()[member];
-            let cells = (1..)
-                .zip(log)
-                .map(|(index, term)| self.view_cell(member, EntryId::new(index, *term)));
+            let cells = self.notation.cells(&self.logs.rows()[member]);
             html! {
                 <tr>
-                    {self.view_name(member)}{for cells}
-                    if log.is_empty() { <td class="given-empty">{"–"}</td> }
+                    {self.view_name(member)}{for cells.iter().map(|entry| self.view_cell(member, *entry))}
+                    if cells.is_empty() { <td class="given-empty">{"–"}</td> }
                 </tr>
             }
         };
@@ -62,7 +63,7 @@ impl Figure<'_> {
                 <caption>{tr!("logs.title")}</caption>
                 <thead><tr>
                     <th scope="col">{tr!("logs.index")}</th>
-                    {for (1..=self.columns).map(|index| html! { <th scope="col">{index}</th> })}
+                    {for self.notation.columns(self.logs).map(|index| html! { <th scope="col">{index}</th> })}
                 </tr></thead>
                 <tbody>{for self.logs.members().map(row)}</tbody>
             </table></div>
@@ -70,18 +71,17 @@ impl Figure<'_> {
     }
 
     fn view_name(&self, member: usize) -> Html {
-        let label = self.answers.input.labels[member].clone();
-        html! { <th scope="row"><b>{text::member_name(member)}</b>if !label.is_empty() { <small title={label.clone()}>{label}</small> }</th> }
+        html! { <th scope="row"><b>{self.notation.name(member)}</b></th> }
     }
 
     fn view_cell(&self, member: usize, entry: EntryId) -> Html {
         let question = Question::Entry(entry);
-        let is_offending = self.impossibility.is_some_and(|it| it.marks(member, entry));
+        let is_offending = self.shows_defects && self.answers.is_offending(member, entry);
         let is_compared = matches!(self.state.selected, Some(Question::Vote { voter, candidate }) if [voter, candidate].contains(&member))
             && entry == self.logs.last_entry(member);
         let content = html! {
             <>
-                <span class="visually-hidden">{tr!("given.cell", member = text::member_name(member), index = entry.index)}</span>
+                <span class="visually-hidden">{tr!("given.cell", member = self.notation.name(member), index = self.notation.index(entry.index))}</span>
                 <b style={term_style(Term(entry.term.into()))}>{entry.term}</b>
                 {self.answers.fate(entry).filter(|_| self.state.shows(question)).map(view_fate)}
                 if is_offending { {view_mark("offending", "!", tr!("given.offending"))} }
@@ -123,7 +123,7 @@ impl Figure<'_> {
                 <caption>{tr!("given.who")}</caption>
                 <thead><tr>
                     <th scope="col">{tr!("given.vote-of")}</th>
-                    {for self.logs.members().map(|voter| html! { <th scope="col">{text::member_name(voter)}</th> })}
+                    {for self.logs.members().map(|voter| html! { <th scope="col"><span class="given-voter">{self.notation.name(voter)}</span></th> })}
                     <th scope="col"><span class="visually-hidden">{tr!("given.result")}</span></th>
                 </tr></thead>
                 <tbody>{for self.logs.members().map(row)}</tbody>
@@ -140,14 +140,14 @@ impl Figure<'_> {
         let (symbol, name) = match result {
             Some(is_granted) => (
                 if is_granted { "✓" } else { "✕" },
-                text::vote(self.logs, voter, candidate),
+                self.notation.vote(self.logs, voter, candidate),
             ),
             None => (
                 "?",
                 tr!(
                     "given.show-vote",
-                    voter = text::member_name(voter),
-                    candidate = text::member_name(candidate)
+                    voter = self.notation.name(voter),
+                    candidate = self.notation.name(candidate)
                 ),
             ),
         };
@@ -160,6 +160,24 @@ impl Figure<'_> {
             !is_open,
             content,
         )
+    }
+
+    fn view_legend(&self) -> Html {
+        let meanings = [
+            (EntryFate::Durable, tr!("given.means.durable")),
+            (EntryFate::Undecided, tr!("given.means.undecided")),
+            (EntryFate::Lost, tr!("given.means.lost")),
+        ];
+        html! {
+            <div class="given-legend">
+                if !self.shows_defects {
+                    <ul>{for meanings.map(|(fate, meaning)| html! { <li>{view_fate(fate)}{": "}{meaning}</li> })}</ul>
+                    <p>{tr!("given.committed")}</p>
+                    <p>{tr!("given.assumption")}</p>
+                }
+                if let Some(note) = self.notation.earlier_entries_note(self.logs) { <p>{note}</p> }
+            </div>
+        }
     }
 
     fn view_button(
@@ -194,19 +212,4 @@ fn view_fate(fate: EntryFate) -> Html {
 /// Renders a symbol with its name. A narrow cell shows only the symbol.
 fn view_mark(kind: &'static str, symbol: &'static str, name: &'static str) -> Html {
     html! { <span class="given-mark" data-mark={kind}><i aria-hidden="true">{symbol}</i>{" "}<span>{name}</span></span> }
-}
-
-fn view_legend() -> Html {
-    let meanings = [
-        (EntryFate::Durable, tr!("given.means.durable")),
-        (EntryFate::Undecided, tr!("given.means.undecided")),
-        (EntryFate::Lost, tr!("given.means.lost")),
-    ];
-    html! {
-        <div class="given-legend">
-            <ul>{for meanings.map(|(fate, meaning)| html! { <li>{view_fate(fate)}{": "}{meaning}</li> })}</ul>
-            <p>{tr!("given.committed")}</p>
-            <p>{tr!("given.assumption")}</p>
-        </div>
-    }
 }

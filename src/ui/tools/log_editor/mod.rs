@@ -11,12 +11,13 @@ pub use figure::view as view_figure;
 pub use panel::{view as view_panel, view_hide_checkbox};
 pub use sheet::view as view_sheet;
 
-use crate::cluster::EtcdVersion;
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, WatchGoal, text};
+use crate::cluster::{EtcdVersion, World};
+use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, Verdict, WatchGoal};
 use crate::timeline::Position;
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::view::image_export::animation::CaptionedScript;
+use crate::view::replication::display_width;
 use crate::words::tr;
 use caption::Captions;
 
@@ -74,7 +75,7 @@ pub enum RunKind {
 
 struct Answers {
     input: LogInput,
-    feasibility: Feasibility,
+    verdict: Verdict,
     /// Empty if the logs are impossible.
     fates: Vec<(EntryId, EntryFate)>,
 }
@@ -82,7 +83,7 @@ struct Answers {
 impl Answers {
     fn new(input: LogInput) -> Answers {
         let mut answers = Answers {
-            feasibility: input.logs.feasibility(),
+            verdict: input.verdict(),
             fates: Vec::new(),
             input,
         };
@@ -93,7 +94,23 @@ impl Answers {
     }
 
     fn is_impossible(&self) -> bool {
-        matches!(self.feasibility, Feasibility::Impossible(_))
+        matches!(self.verdict.feasibility, Feasibility::Impossible(_))
+    }
+
+    /// Returns whether a cell of the member's log is part of a defect.
+    fn is_offending(&self, member: usize, cell: EntryId) -> bool {
+        self.verdict.defects.iter().any(|it| it.marks(member, cell))
+    }
+
+    /// Returns the width of the longest name, in columns.
+    fn name_width(&self) -> usize {
+        let names = self.input.notation.names().iter();
+        names.map(|it| display_width(it)).fold(0, usize::max)
+    }
+
+    /// Returns whether the names are too long to head the narrow columns of the votes, unless they are rotated.
+    fn has_long_names(&self) -> bool {
+        self.name_width() > 3
     }
 
     fn fate(&self, entry: EntryId) -> Option<EntryFate> {
@@ -184,16 +201,11 @@ impl State {
 
     /// Describes the logs for readers who can't see their image. Returns `None` while the text is invalid.
     pub(crate) fn alt_text(&self) -> Option<String> {
-        let logs = &self.answers.as_ref()?.input.logs;
-        let rows = logs.members().map(|member| {
-            let terms: Vec<String> = logs.rows()[member].iter().map(u8::to_string).collect();
-            let terms = if terms.is_empty() {
-                "–".to_owned()
-            } else {
-                terms.join(" ")
-            };
-            format!("{}: {terms}", text::member_name(member))
-        });
+        let LogInput { logs, notation, .. } = &self.answers.as_ref()?.input;
+        let rows = logs
+            .members()
+            .map(|member| notation.describe_row(logs, member));
+        let rows = rows.chain(notation.earlier_entries_note(logs));
         let rows = rows.collect::<Vec<_>>().join("; ");
         Some(if self.hides_answers {
             tr!("sheet.alt.exam", logs = rows)
@@ -203,10 +215,7 @@ impl State {
     }
 
     fn open_from_run(&mut self, player: &mut Player) {
-        let logs = GivenLogs::from_world(player.session.world())
-            .filter(|it| it.rows().iter().any(|log| !log.is_empty()));
-        let input = logs.and_then(|it| LogInput::parse(&it.to_text()).ok());
-        self.cluster_text = input.map(|it| it.to_text());
+        self.cluster_text = cluster_text(player.session.world());
         if !self.owns_run(player) {
             let text = self.own_text.as_ref().or(self.cluster_text.as_ref());
             self.set_text(text.map_or(DEFAULT_TEXT, String::as_str).to_owned());
@@ -273,8 +282,10 @@ impl State {
     }
 
     fn open_run(&mut self, kind: RunKind, player: &mut Player) {
-        let Some(Feasibility::Possible(history)) = self.answers.as_ref().map(|it| &it.feasibility)
-        else {
+        let Some(Answers { input, verdict, .. }) = &self.answers else {
+            return;
+        };
+        let Feasibility::Possible(history) = &verdict.feasibility else {
             return;
         };
         let goal = if let RunKind::Future(goal) = kind {
@@ -282,10 +293,15 @@ impl State {
         } else {
             None
         };
-        let Some(run) = history.demonstrate_with_version(goal, EtcdVersion::LATEST) else {
+        let Some(run) = history.demonstrate_with(goal, EtcdVersion::LATEST, &input.notation) else {
             return self.error = Some(tr!("given.replay-failed").to_owned());
         };
-        self.captions = Some(Captions::new(&run, goal, player.run_generation() + 1));
+        self.captions = Some(Captions::new(
+            &run,
+            goal,
+            input.notation.for_run(),
+            player.run_generation() + 1,
+        ));
         let mut session = run.session;
         session.seek_position(if kind == RunKind::History {
             Position::START
@@ -301,4 +317,19 @@ impl State {
         }
         player.emit(Effect::Focus("[data-press=play]"));
     }
+}
+
+/// Formats a cluster's logs with its members' names. Returns `None` if they are all empty, or exceed the limits.
+fn cluster_text(world: &World) -> Option<String> {
+    let logs =
+        GivenLogs::from_world(world).filter(|it| it.rows().iter().any(|log| !log.is_empty()))?;
+    let (terms, mut names) = (logs.to_text(), world.initial_names().iter());
+    let rows = terms.lines().map(|log| match names.next() {
+        Some(name) => format!("{name}: {log}"),
+        None => log.to_owned(),
+    });
+    // A member's name may not be a valid label.
+    let named = LogInput::parse(&rows.collect::<Vec<_>>().join("/")).ok();
+    let named = named.filter(|it| it.logs.rows().len() == logs.rows().len());
+    Some(named.or_else(|| LogInput::parse(&terms).ok())?.to_text())
 }

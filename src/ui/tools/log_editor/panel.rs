@@ -2,21 +2,24 @@
 
 use super::{Answers, FIGURES, Message, Question, RunKind, State};
 use crate::raft::Term;
-use crate::raft_logs::{Feasibility, LogHistory, text};
+use crate::raft_logs::{Feasibility, LogHistory, LogInput, Notation};
 use crate::ui::components::{button, dropdown, on_click, on_input, term_style};
 use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State, offers_hiding: bool) -> Html {
     let answers = state.answers.as_ref();
-    let feasibility = answers
-        .map(|it| &it.feasibility)
-        .filter(|_| state.shows(Question::Verdict));
+    let history = answers.and_then(|it| match &it.verdict.feasibility {
+        Feasibility::Possible(history) if state.shows(Question::Verdict) => {
+            Some(view_history(history, &it.input.notation))
+        }
+        _ => None,
+    });
     html! {
         <div class="given-panel">
             {view_field(state)}
             <div class="given-verdict" id="given-verdict" role="status" tabindex="-1">{answers.map(|it| view_verdict(state, it))}</div>
-            if let Some(Feasibility::Possible(history)) = feasibility { {view_history(history)} }
+            {history}
             if answers.is_some() && offers_hiding { <div class="given-sharing">{view_hide_checkbox(state, tr!("given.hide"))}</div> }
         </div>
     }
@@ -24,10 +27,11 @@ pub fn view(state: &State, offers_hiding: bool) -> Html {
 
 fn view_field(state: &State) -> Html {
     let rows = state.text.split('\n').count().clamp(3, 9);
-    let warning = state
-        .answers
-        .as_ref()
-        .and_then(|it| it.input.warning.clone());
+    let input = state.answers.as_ref().map(|it| &it.input);
+    let warning = input.and_then(|it| it.warning.clone());
+    let notes = input
+        .map(|it| it.notes.join(" "))
+        .filter(|it| !it.is_empty());
     html! {
         <div class="given-field">
             <h2 id="given-title" tabindex="-1">{tr!("given.title")}</h2>
@@ -35,7 +39,7 @@ fn view_field(state: &State) -> Html {
             <textarea id="given-text" rows={rows.to_string()} wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
                 aria-label={tr!("logs.title")} aria-invalid={state.answers.is_none().to_string()}
                 value={state.text.clone()} oninput={on_input(Message::SetText)} />
-            <p id="given-hint">{tr!("given.hint")}</p>
+            <p id="given-hint">{notes.unwrap_or_else(|| tr!("given.hint").to_owned())}</p>
             <p id="given-error" role="status" data-warning={state.error.is_none().to_string()}>{state.error.clone().or(warning)}</p>
         </div>
     }
@@ -72,27 +76,29 @@ fn view_verdict(state: &State, answers: &Answers) -> Html {
     if !state.shows(Question::Verdict) {
         return html! { <><h3>{tr!("given.question")}</h3>{button("btn", tr!("given.show"), Message::Select(Question::Verdict))}</> };
     }
-    let (kind, symbol) = match answers.feasibility {
+    let (LogInput { logs, notation, .. }, verdict) = (&answers.input, &answers.verdict);
+    let (kind, symbol) = match verdict.feasibility {
         Feasibility::Possible(_) => ("possible", "✓ "),
         Feasibility::Impossible(_) => ("impossible", "✕ "),
         _ => ("undecided", "? "),
     };
     html! {
         <>
-            <h3 data-mark={kind}><span aria-hidden="true">{symbol}</span>{text::verdict(&answers.feasibility)}</h3>
-            if let Some(reason) = text::reason(&answers.input.logs, &answers.feasibility) { <p>{reason}</p> }
+            <h3 data-mark={kind}><span aria-hidden="true">{symbol}</span>{verdict.heading(logs)}</h3>
+            {for notation.explain(logs, verdict).into_iter().map(|it| html! { <p>{it}</p> })}
         </>
     }
 }
 
-fn view_history(history: &LogHistory) -> Html {
+fn view_history(history: &LogHistory, notation: &Notation) -> Html {
     let is_empty = history.terms().is_empty();
-    let lines = text::history_lines(history).into_iter().map(|line| html! {
+    let lines = notation.history_lines(history).into_iter().map(|line| html! {
         <><dt style={term_style(Term(line.term.unwrap_or(0).into()))}>{line.heading}</dt><dd>{view_sentence(&line.sentence)}</dd></>
     });
     html! {
         <div class="given-history">
             if is_empty { <p>{tr!("given.new-cluster")}</p> } else { <p>{tr!("given.history")}</p><dl>{for lines}</dl> }
+            if let Some(note) = notation.run_indexes_note() { <p>{note}</p> }
             <div class="given-actions">
                 {button("btn primary", tr!("given.run"), Message::Run(RunKind::FromHere))}
                 if !is_empty { {button("btn", tr!("given.watch"), Message::Run(RunKind::History))} }

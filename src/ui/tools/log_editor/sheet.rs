@@ -3,12 +3,10 @@
 //! The sheet is a column of small SVG drawings, so that it can be exported and a page can break between them.
 
 use super::{Answers, State};
-use crate::base::SharedSort;
 use crate::raft::Term;
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, text};
+use crate::raft_logs::{EntryFate, Feasibility, GivenLogs, Notation, text};
 use crate::ui::components::{term_style, view_text_lines};
 use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
-use crate::view::replication::truncate;
 use crate::view::stage::geometry::format_coord;
 use crate::words::tr;
 use yew::prelude::*;
@@ -18,8 +16,11 @@ const WIDTH: f64 = 672.0;
 const FONT_SIZE: f64 = 14.0;
 const ROW_HEIGHT: f64 = 30.0;
 const BOX_SIZE: f64 = 22.0;
-/// The width of the members' names, left of a table.
-const NAME_WIDTH: f64 = 72.0;
+/// The least width of the members' names, left of a table.
+const MIN_NAME_WIDTH: f64 = 72.0;
+/// The width of one column of a name or an index.
+const CHAR_WIDTH: f64 = 8.5;
+const VOTE_WIDTH: f64 = 44.0;
 const ENTRIES_PER_ROW: usize = 3;
 /// The number of lines that a student gets for the reasoning.
 const ANSWER_LINES: usize = 5;
@@ -30,11 +31,17 @@ pub fn view(state: &State) -> Option<Html> {
     let sheet = Sheet {
         answers,
         logs: &answers.input.logs,
+        notation: &answers.input.notation,
+        name_width: MIN_NAME_WIDTH.max((answers.name_width() + 1) as f64 * CHAR_WIDTH),
         is_key: !state.hides_answers,
     };
+    let earlier_entries = sheet.notation.earlier_entries_note(sheet.logs);
     Some(html! {
         <div class="exam-sheet">
-            <section>{view_paragraph("", tr!("sheet.intro"))}{sheet.view_logs()}{view_paragraph("sheet-note", tr!("given.assumption"))}</section>
+            <section>
+                {view_paragraph("", tr!("sheet.intro"))}{sheet.view_logs()}{view_paragraph("sheet-note", tr!("given.assumption"))}
+                {earlier_entries.map(|note| view_paragraph("sheet-note", &note))}
+            </section>
             <section>{view_paragraph("sheet-question", tr!("sheet.possible"))}{sheet.view_verdict()}</section>
             if sheet.is_key && answers.is_impossible() {
                 {view_paragraph("sheet-note", tr!("sheet.no-other-answers"))}
@@ -49,37 +56,41 @@ pub fn view(state: &State) -> Option<Html> {
 struct Sheet<'a> {
     answers: &'a Answers,
     logs: &'a GivenLogs,
+    notation: &'a Notation,
+    name_width: f64,
     is_key: bool,
 }
 
 impl Sheet<'_> {
     fn view_logs(&self) -> Html {
-        let columns = self.logs.rows().iter().map(Vec::len).fold(1, usize::max);
-        let pitch = ((WIDTH - NAME_WIDTH) / columns as f64).floor().min(44.0);
-        let centre = |index: usize| NAME_WIDTH + (index as f64 - 0.5) * pitch;
-        let indexes = (1..=columns).map(|index| {
+        let columns = self.notation.columns(self.logs);
+        let widest = 44_f64.max((columns.end.to_string().len() + 1) as f64 * CHAR_WIDTH);
+        let pitch = ((WIDTH - self.name_width) / columns.len() as f64)
+            .floor()
+            .min(widest);
+        let centre = |column: usize| self.name_width + (column as f64 + 0.5) * pitch;
+        let indexes = columns.enumerate().map(|(column, index)| {
             view_label(
                 "sheet-centred sheet-note",
-                (centre(index), ROW_HEIGHT / 2.0),
+                (centre(column), ROW_HEIGHT / 2.0),
                 index.to_string(),
             )
         });
         let rows = self.logs.members().map(|member| {
-            let (log, y) = (&self.logs.rows()[member], (member as f64 + 1.5) * ROW_HEIGHT);
-            let cells = (1..).zip(log).map(|(index, term)| {
-                let is_offending = matches!(self.answers.feasibility, Feasibility::Impossible(it) if self.is_key && it.marks(member, EntryId::new(index, *term)));
+            let (entries, y) = (self.notation.cells(&self.logs.rows()[member]), (member as f64 + 1.5) * ROW_HEIGHT);
+            let cells = entries.iter().enumerate().map(|(column, entry)| {
+                let is_offending = self.is_key && self.answers.is_offending(member, *entry);
                 html! {
-                    <g class={classes!("sheet-entry", is_offending.then_some("offending"))} style={term_style(Term((*term).into()))}>
-                        {view_box((centre(index), y), (pitch - 3.0, ROW_HEIGHT - 5.0), term.to_string())}
+                    <g class={classes!("sheet-entry", is_offending.then_some("offending"))} style={term_style(Term(entry.term.into()))}>
+                        {view_box((centre(column), y), (pitch - 3.0, ROW_HEIGHT - 5.0), entry.term.to_string())}
                     </g>
                 }
             });
             html! {
                 <>
-                    {view_label("sheet-name", (0.0, y), text::member_name(member))}
-                    {view_label("sheet-note", (24.0, y), truncate(&self.answers.input.labels[member], 6))}
+                    {view_label("sheet-name", (0.0, y), self.notation.name(member))}
                     {for cells}
-                    if log.is_empty() { {view_label("sheet-centred sheet-note", (centre(1), y), "–".to_owned())} }
+                    if entries.is_empty() { {view_label("sheet-centred sheet-note", (centre(0), y), "–".to_owned())} }
                 </>
             }
         });
@@ -91,7 +102,7 @@ impl Sheet<'_> {
     }
 
     fn view_verdict(&self) -> Html {
-        let feasibility = &self.answers.feasibility;
+        let feasibility = &self.answers.verdict.feasibility;
         let choice = |x: f64, name: &str, is_right: bool| {
             html! {
                 <>
@@ -106,16 +117,10 @@ impl Sheet<'_> {
                 {choice(110.0, tr!("sheet.no"), self.answers.is_impossible())}
             </>
         };
-        let reasons = match feasibility {
-            _ if !self.is_key => Vec::new(),
-            Feasibility::Possible(history) if history.terms().is_empty() => {
-                vec![tr!("given.new-cluster").to_owned()]
-            }
-            Feasibility::Possible(history) => text::history_lines(history)
-                .iter()
-                .map(|it| format!("{}: {}", it.heading, it.sentence))
-                .collect(),
-            _ => Vec::from_iter(text::reason(self.logs, feasibility)),
+        let reasons = if self.is_key {
+            self.reasons()
+        } else {
+            Vec::new()
         };
         let lines: Vec<StyledText> = reasons
             .iter()
@@ -135,24 +140,38 @@ impl Sheet<'_> {
         html! { <>{view_block(ROW_HEIGHT, choices)}{view_block(height + 2.0, reasoning)}</> }
     }
 
+    /// Returns the paragraphs that justify the verdict.
+    fn reasons(&self) -> Vec<String> {
+        let verdict = &self.answers.verdict;
+        let is_conditional = verdict.later_term.is_some() || verdict.larger_cluster.is_some();
+        let mut reasons = Vec::from_iter(is_conditional.then(|| verdict.heading(self.logs) + "."));
+        match &verdict.feasibility {
+            Feasibility::Possible(history) if history.terms().is_empty() => {
+                reasons.push(tr!("given.new-cluster").to_owned())
+            }
+            Feasibility::Possible(history) => {
+                let lines = self.notation.history_lines(history).into_iter();
+                reasons.extend(lines.map(|it| format!("{}: {}", it.heading, it.sentence)));
+            }
+            Feasibility::Impossible(_) => {
+                reasons.extend(self.notation.describe_defects(self.logs, &verdict.defects))
+            }
+            _ => reasons.extend(self.notation.explain(self.logs, verdict)),
+        }
+        reasons
+    }
+
     fn view_fates(&self) -> Html {
-        let entries = self
-            .logs
-            .rows()
-            .iter()
-            .flat_map(|log| (1..).zip(log).map(|(index, term)| (index, *term)));
-        let mut entries: Vec<(usize, u8)> = entries.collect();
-        entries.shared_sort();
-        entries.dedup();
+        let entries = self.notation.entries(self.logs);
         let pitch = WIDTH / ENTRIES_PER_ROW as f64;
         let rows = entries.chunks(ENTRIES_PER_ROW).map(|row| {
-            let items = row.iter().enumerate().map(|(column, (index, term))| {
+            let items = row.iter().enumerate().map(|(column, entry)| {
                 let (x, y) = (column as f64 * pitch, ROW_HEIGHT / 2.0);
-                let fate = self.answers.fate(EntryId::new(*index, *term)).map_or("", text::fate_name);
+                let fate = self.answers.fate(*entry).map_or("", text::fate_name);
                 html! {
                     <>
                         {view_box((x + 43.0, y), (84.0, BOX_SIZE), self.answer(fate))}
-                        {view_label("sheet-small", (x + 91.0, y), tr!("sheet.entry", index = index, term = term))}
+                        {view_label("sheet-small", (x + 91.0, y), tr!("sheet.entry", index = self.notation.index(entry.index), term = entry.term))}
                     </>
                 }
             });
@@ -170,20 +189,46 @@ impl Sheet<'_> {
 
     fn view_votes(&self) -> Html {
         let logs = self.logs;
-        let centre = |voter: usize| NAME_WIDTH + (voter as f64 + 0.5) * 44.0;
-        let result_x = centre(logs.rows().len()) + 44.0;
+        // The result needs the width of three votes.
+        let pitch = VOTE_WIDTH
+            .min((WIDTH - self.name_width - 3.0 * VOTE_WIDTH - 4.0) / logs.rows().len() as f64);
+        let centre = |voter: usize| self.name_width + (voter as f64 + 0.5) * pitch;
+        let result_x = self.name_width + logs.rows().len() as f64 * pitch + 1.5 * VOTE_WIDTH;
+        let is_rotated = self.answers.has_long_names();
+        let top = if is_rotated {
+            self.answers.name_width() as f64 * CHAR_WIDTH + 4.0
+        } else {
+            0.0
+        }
+        .max(ROW_HEIGHT);
         let heading = |x: f64, name: String| {
-            view_label("sheet-centred sheet-note", (x, ROW_HEIGHT / 2.0), name)
+            view_label(
+                "sheet-centred sheet-note",
+                (x, top - ROW_HEIGHT / 2.0),
+                name,
+            )
+        };
+        let voter_heading = |voter: usize| {
+            let name = self.notation.name(voter);
+            if !is_rotated {
+                return heading(centre(voter), name);
+            }
+            let transform = format!(
+                "translate({} {}) rotate(-90)",
+                format_coord(centre(voter)),
+                format_coord(top - 4.0)
+            );
+            html! { <g {transform}>{view_label("sheet-note", (0.0, 0.0), name)}</g> }
         };
         let rows = logs.members().map(|candidate| {
-            let y = (candidate as f64 + 1.5) * ROW_HEIGHT;
+            let y = top + (candidate as f64 + 0.5) * ROW_HEIGHT;
             let votes = logs.members().map(|voter| {
                 let vote = if logs.grants_vote(voter, candidate) { "✓" } else { "✕" };
                 view_box((centre(voter), y), (BOX_SIZE, BOX_SIZE), self.answer(vote))
             });
             html! {
                 <>
-                    {view_label("sheet-name", (0.0, y), text::member_name(candidate))}
+                    {view_label("sheet-name", (0.0, y), self.notation.name(candidate))}
                     {for votes}
                     {view_box((result_x, y), (116.0, BOX_SIZE), self.answer(&text::tally(logs, candidate)))}
                 </>
@@ -191,13 +236,13 @@ impl Sheet<'_> {
         });
         let table = html! {
             <>
-                {view_label("sheet-note", (0.0, ROW_HEIGHT / 2.0), tr!("given.vote-of").to_owned())}
-                {for logs.members().map(|voter| heading(centre(voter), text::member_name(voter)))}
+                {view_label("sheet-note", (0.0, top - ROW_HEIGHT / 2.0), tr!("given.vote-of").to_owned())}
+                {for logs.members().map(voter_heading)}
                 {heading(result_x, tr!("sheet.elected").to_owned())}
                 {for rows}
             </>
         };
-        view_block((logs.rows().len() + 1) as f64 * ROW_HEIGHT, table)
+        view_block(top + logs.rows().len() as f64 * ROW_HEIGHT, table)
     }
 
     /// Returns the content of an answer's box.

@@ -48,17 +48,29 @@ impl Impossibility {
     }
 }
 
-/// Returns a reason that one or two logs give by themselves. If there is none, an [`EntryId`] identifies the whole log
-/// up to that entry.
-pub(super) fn find_contradiction(logs: &GivenLogs) -> Option<Impossibility> {
-    let decreasing = logs.members().find_map(|member| {
-        let index = 2 + logs.rows[member].windows(2).position(|it| it[0] > it[1])?;
-        Some(Impossibility::DecreasingTerms { member, index })
+/// Returns the reasons that one or two logs give by themselves, with at most one for each pair. If there is none, an
+/// [`EntryId`] identifies the whole log up to that entry.
+pub(super) fn find_contradictions(logs: &GivenLogs) -> Vec<Impossibility> {
+    let decreasing = logs.members().flat_map(|member| {
+        let steps = (2..).zip(logs.rows[member].windows(2));
+        steps
+            .filter(|(_, it)| it[0] > it[1])
+            .map(move |(index, _)| Impossibility::DecreasingTerms { member, index })
     });
     let pairs = || logs.members().flat_map(|b| (0..b).map(move |a| [a, b]));
+    // A term that is out of order starts at the wrong index too, which is not a second defect.
+    let is_unexplained = |members: &[usize; 2]| {
+        members.iter().all(|it| logs.rows[*it].is_sorted())
+            && log_matching(logs, *members).is_none()
+    };
     decreasing
-        .or_else(|| pairs().find_map(|members| log_matching(logs, members)))
-        .or_else(|| pairs().find_map(|members| two_leaders(logs, members)))
+        .chain(pairs().filter_map(|members| log_matching(logs, members)))
+        .chain(
+            pairs()
+                .filter(is_unexplained)
+                .filter_map(|members| two_leaders(logs, members)),
+        )
+        .collect()
 }
 
 fn log_matching(logs: &GivenLogs, members: [usize; 2]) -> Option<Impossibility> {

@@ -9,6 +9,7 @@ mod history;
 mod impossibility;
 mod logs;
 mod search;
+mod verdict;
 
 pub use fate::{EntryFate, WatchGoal};
 pub use history::{LeaderTerm, LogHistory};
@@ -16,3 +17,4 @@ pub use impossibility::Impossibility;
 pub(crate) use logs::common_length;
 pub use logs::{EntryId, GivenLogs};
 pub use search::Feasibility;
+pub use verdict::Verdict;

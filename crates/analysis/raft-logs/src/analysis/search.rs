@@ -10,7 +10,7 @@
 //! history, but has to check each one that it finds. The logs are impossible only if it finds none at all.
 
 use super::history::LogHistory;
-use super::impossibility::{Impossibility, find_contradiction};
+use super::impossibility::{Impossibility, find_contradictions};
 use super::logs::{EntryId, GivenLogs};
 use quorum_base::insertion_sort;
 use std::collections::BTreeSet;
@@ -34,12 +34,16 @@ impl GivenLogs {
     }
 
     pub(crate) fn feasibility_within(&self, steps: u32) -> Feasibility {
-        if let Some(reason) = find_contradiction(self) {
-            return Feasibility::Impossible(reason);
+        if let Some(reason) = find_contradictions(self).first() {
+            return Feasibility::Impossible(*reason);
         }
         let mut search = Search::new(self, steps);
+        // After the highest term, each log needs at most one term to gain a hidden entry and one to be replicated.
+        let last_term = (search.has_entries.len() + 2 * self.rows.len()) as u8;
         match (
-            search.run(false).or_else(|| search.run(true)),
+            search
+                .run(last_term, false)
+                .or_else(|| search.run(last_term, true)),
             search.earliest_lost_election,
         ) {
             (Some(mut history), _) => {
@@ -51,6 +55,18 @@ impl GivenLogs {
             }
             _ => Feasibility::NotDecided,
         }
+    }
+}
+
+impl LogHistory {
+    /// Returns a term before which the final logs are impossible, if there is one above all of their entries.
+    pub(super) fn required_later_term(&self) -> Option<u8> {
+        let (logs, last) = (self.final_logs(), self.terms.last()?.term);
+        let highest = logs.rows.iter().flatten().copied().max()?;
+        let mut search = Search::new(logs, STEP_LIMIT);
+        let is_ruled_out =
+            |term: &u8| search.run(*term, true).is_none() && search.inconclusive_branches == 0;
+        Some((highest..last).take_while(is_ruled_out).last()? + 1)
     }
 }
 
@@ -130,13 +146,12 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn run(&mut self, allows_hidden_entries: bool) -> Option<LogHistory> {
+    fn run(&mut self, last_term: u8, allows_hidden_entries: bool) -> Option<LogHistory> {
         self.allows_hidden_entries = allows_hidden_entries;
         self.unreachable.clear();
         let rows = &self.logs.rows;
         let required: Vec<Requirement> = rows.iter().map(|log| Requirement::exactly(log)).collect();
-        // After the highest term, each log needs at most one term to gain a hidden entry and one to be replicated.
-        self.undo((self.has_entries.len() + 2 * rows.len()) as u8, &required)
+        self.undo(last_term, &required)
     }
 
     fn appears(&self, term: u8) -> bool {

@@ -1,6 +1,6 @@
 //! Compares the analysis with an enumeration of all runs, which shares no code with it.
 
-use crate::{EntryFate, Feasibility, GivenLogs};
+use crate::{EntryFate, Feasibility, GivenLogs, Verdict};
 use std::collections::{BTreeSet, HashSet};
 
 /// A log with one hexadecimal digit per entry: `0x112` has the terms 1, 1 and 2.
@@ -95,14 +95,31 @@ fn inputs(members: usize, entries: u32, highest: u8) -> Vec<State> {
 /// The runs have three more terms than the inputs, and `extra` more entries per log.
 fn check_verdicts(members: usize, entries: u32, highest: u8, extra: u32) -> usize {
     let mut reachable = HashSet::from([vec![0; members]]);
+    let inputs = inputs(members, entries, highest);
+    let mut earliest_terms = vec![None; inputs.len()];
     for term in 1..=u32::from(highest) + 3 {
         play_term(&mut reachable, term, |log, count| {
             length(log) + count <= entries + extra
         });
+        for (state, earliest) in inputs.iter().zip(&mut earliest_terms) {
+            *earliest = earliest.or(reachable.contains(state).then_some(term));
+        }
     }
-    let inputs = inputs(members, entries, highest);
-    for state in &inputs {
-        let verdict = given(state).feasibility();
+    for (state, earliest) in inputs.iter().zip(earliest_terms) {
+        let Verdict {
+            feasibility: verdict,
+            later_term,
+            ..
+        } = Verdict::new(&given(state), &[], members);
+        let last_term = state.iter().map(|log| log & 15).fold(1, u32::max);
+        let earliest = earliest.filter(|it| *it > last_term);
+        assert_eq!(later_term.is_some(), earliest.is_some(), "{state:x?}");
+        // The term is a lower bound. It is exact unless the search is optimistic about a hidden entry.
+        assert!(later_term.map(u32::from) <= earliest, "{state:x?}");
+        assert!(
+            members > 5 || later_term.map(u32::from) == earliest,
+            "{state:x?}"
+        );
         assert_ne!(verdict, Feasibility::NotDecided, "{state:x?}");
         assert_eq!(
             matches!(verdict, Feasibility::Possible(_)),

@@ -1,5 +1,7 @@
+mod assumptions;
 mod exhaustive;
 mod input;
+mod notation;
 mod runs;
 mod verdicts;
 

@@ -8,7 +8,7 @@ use super::{duration_us_from_str, parse_duration};
 use quorum_cluster::{EDITION, EtcdVersion, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
-use quorum_raft_logs::{Feasibility, LogHistory, LogInput, text};
+use quorum_raft_logs::{Feasibility, LogHistory, LogInput};
 
 /// Parses the rest of `start (NUMBER members | logs LOGS) [seed NUMBER] [with OPTION { OPTION }]`, and validates the
 /// options. After `members`, a `named` clause may precede or follow each of the other clauses. Its names are stored in
@@ -124,15 +124,13 @@ fn parse_logs(cursor: &mut Cursor<'_>) -> ParseResult<LogHistory> {
 
 /// Parses logs, and finds a history that produces them.
 fn find_history(source: &str) -> Result<LogHistory, String> {
-    let logs = LogInput::parse(source)?.logs;
-    match logs.feasibility() {
-        Feasibility::Possible(history) => Ok(history),
-        other => Err(format!(
-            "{}. {}",
-            text::verdict(&other),
-            text::reason(&logs, &other).unwrap_or_default()
-        )),
+    let given = LogInput::parse(source)?;
+    let verdict = given.verdict();
+    if let Feasibility::Possible(history) = verdict.feasibility {
+        return Ok(history);
     }
+    let explanation = given.notation.explain(&given.logs, &verdict).join(" ");
+    Err(format!("{}. {explanation}", verdict.heading(&given.logs)))
 }
 
 /// Parses the version in the option `etcd 3.6`.
