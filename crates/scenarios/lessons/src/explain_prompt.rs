@@ -49,7 +49,7 @@ mod tests {
             (format!("Words.\n{SCRIPT}{EXPLAIN}"), "move this above"),
             (
                 "```explain\nWhy [it](#infra1)?\n```\n".to_owned(),
-                "links are not allowed",
+                "remove the link, or move it",
             ),
         ] {
             let errors = Lesson::parse(&format!("{START}## A\n{step}")).unwrap_err();

@@ -268,9 +268,14 @@ impl<'a> Parser<'a> {
     /// Rejects links in the text below a step's script, since the cluster keeps changing while that text is shown.
     fn check_epilogue(&mut self, section: &Section<'_>) {
         section.blocks(section.epilogue_range(), &mut |_, at| {
-            self.report(at, "links are not allowed here", "");
+            self.report_misplaced_link(at);
             None
         });
+    }
+
+    fn report_misplaced_link(&mut self, at: Range<usize>) {
+        let help = "remove the link, or move it into the step's text above its script";
+        self.report(at, "links are not allowed here", help);
     }
 
     /// Parses a `quorum` block and appends its statements to the lesson's script.

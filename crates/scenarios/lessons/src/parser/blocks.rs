@@ -209,7 +209,7 @@ impl Parser<'_> {
         let mut blocks = Vec::new();
         for section in parse_sections(self.source.text, bytes, &[]) {
             blocks.extend(section.blocks(0..usize::MAX, &mut |_, at| {
-                self.report(at, "links are not allowed here", "");
+                self.report_misplaced_link(at);
                 None
             }));
         }

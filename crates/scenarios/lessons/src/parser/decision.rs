@@ -114,7 +114,7 @@ impl Parser<'_> {
         let from = section.fences_tagged("quorum").next_back()?.byte_range.end;
         let at = section.first_text_range_after(from)?;
         let blocks = section.blocks(from..usize::MAX, &mut |_, at| {
-            self.report(at, "links are not allowed here", "");
+            self.report_misplaced_link(at);
             None
         });
         if let [Block::Paragraph(spans)] = &blocks[..] {
