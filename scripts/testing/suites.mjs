@@ -136,7 +136,7 @@ export const suites = [
     run: async (stage) => (isTestedRust ? ofCheck(await checkPublicApi(stage)) : skipped(`skipped: needs Rust ${testedRust}`)),
   },
   // Searches for a solution that is shorter than the puzzle's own.
-  { name: 'puzzles', lane: 'rust', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--quiet', '--search', '2000', 'lessons') },
+  { name: 'puzzles', lane: 'rust', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--strict', '--quiet', '--search', '2000', 'lessons') },
   { name: 'narrator-release', lane: 'rust', isForRelease: true, needs: 'compile', run: narratorRuns(2_000) },
 
   {

@@ -22,7 +22,9 @@ use support::files;
 
 fn run_lesson_command(folder: &Path, path: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
-    let command = command.args(["lesson", path]).current_dir(folder);
+    let command = command
+        .args(["lesson", "--strict", path])
+        .current_dir(folder);
     command.output().expect("quorum-headless can be started")
 }
 

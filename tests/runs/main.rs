@@ -4,6 +4,7 @@
 mod certain;
 mod chaos;
 mod determinism;
+mod editions;
 mod etcdctl;
 mod histories;
 mod kubernetes;
@@ -16,11 +17,13 @@ mod restore_drill;
 mod runbooks;
 mod script_language;
 mod scripts;
+mod step_downs;
 
 #[path = "../support"]
 #[allow(dead_code, reason = "each test binary uses some of the helpers")]
 mod support {
     pub mod chaos_hashes;
+    pub mod cli;
     pub mod files;
     pub mod scripts;
     pub mod sessions;

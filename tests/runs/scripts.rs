@@ -27,11 +27,11 @@ fn decode_utf8(bytes: &[u8]) -> String {
 #[test]
 fn every_script_passes_deterministically() {
     for path in files::list("scripts", &["quorum"]) {
-        let first = run_headless(&path, &[]);
+        let first = run_headless(&path, &["--strict"]);
         let (out, err) = (decode_utf8(&first.stdout), decode_utf8(&first.stderr));
         assert!(first.status.success(), "{}\n{out}\n{err}", path.display());
         assert!(out.contains("\ntrace hash "), "{out}");
-        let second = run_headless(&path, &[]);
+        let second = run_headless(&path, &["--strict"]);
         assert_eq!(out, decode_utf8(&second.stdout), "{}", path.display());
     }
 }

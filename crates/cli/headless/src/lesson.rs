@@ -2,15 +2,13 @@
 
 use super::{EXIT_BAD_INPUT, ExitResult, display_name, faq_lint, glossary_order, read_text};
 use quorum_base::pasted;
-use quorum_cluster::EDITION;
 use quorum_lessons::{self as lessons, Lesson, Link, Lint, MAX_LESSON_BYTES};
-use quorum_script::edition_advice;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 #[derive(clap::Args, Debug)]
 pub(super) struct LessonOptions {
-    /// Lesson files (`.md`), lesson folders with one file per language, or folders of lessons; `-` reads standard input
+    /// Lesson files (`.md`), folders with one file per language, or folders of those; `-` reads standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Print only errors and notes
@@ -22,26 +20,24 @@ pub(super) struct LessonOptions {
     /// Write an FAQ page's scenes to `story.txt` in its folder. Later checks fail if the scenes change
     #[arg(long)]
     story: bool,
+    /// Never fall back to an older edition of the simulated behaviour
+    #[arg(long)]
+    strict: bool,
 }
 
 pub(super) const HELP: &str = "\
-Plays each lesson to the end, and checks that a student can complete it: each task starts unsolved,
-its script solves it, and everything that the text refers to is visible.
+Checks that each lesson plays to its end, that its tasks start unsolved and can be solved, and that
+its translations differ only in their text. docs/lessons.md has the format and all the errors.
+A lesson that needs an older edition is an error until you pin that edition.
 
-Each wrong answer of a decision is played with its rule disabled. The two runs must first differ in
-what the deciding member does.
-
-A puzzle's solution is also tried at 60 different start times. You get a note if it depends on timing.
-In a folder with course.json, you get a note if a glossary term is used before it is introduced.
-Each part of the course may rely only on the first part and on its own earlier lessons.
-
-A lesson folder has one file per language, such as en.md and pt.md. Only their text may differ.
-See docs/lessons.md for the format.
+You get a note if a puzzle's solution depends on timing, judged from 60 different start times.
+In a folder with course.json, you also get one if a lesson uses a glossary term that neither the
+course's first part nor an earlier lesson of its own part introduces.
 
 Exit status:
   0  no errors; there may be notes
   1  a lesson has errors, which are printed with their line numbers
-  2  a lesson or the command line cannot be read";
+  2  a lesson has syntax errors or cannot be read";
 
 const EXIT_OK: u8 = 0;
 const EXIT_LINT_ERRORS: u8 = 1;
@@ -134,18 +130,15 @@ fn check_translations(
                 continue;
             }
         };
-        // A lesson that fails in the current edition may have been written for an older one.
-        let mut lints = Vec::new();
-        if lessons::play_with_edition_fallback(&mut lesson, &text).is_ok()
-            && let older @ 0..EDITION = lesson.script.start.options.edition
-            && lesson.script.older_editions(&text).next().is_some()
-        {
-            lints.push(Lint {
-                line: lesson.script.start.line,
-                message: edition_advice(older),
-            });
-        }
-        lints.extend(lessons::check_with_source(&lesson, &text));
+        let (mut lints, older_edition) = match in_older_edition(&lesson, &text) {
+            None => (lessons::check_with_source(&lesson, &text), None),
+            Some(older) if options.strict => (lessons::lint_edition_fallback(&older, &text), None),
+            Some(older) => {
+                lesson = older;
+                let edition = lesson.script.start.options.edition;
+                (lessons::check_with_source(&lesson, &text), Some(edition))
+            }
+        };
         lints.extend(check_lesson_links(&lesson, path));
         lints.extend(check_step_links(&text, path));
         match &first {
@@ -169,16 +162,28 @@ fn check_translations(
         }
         if !lints.is_empty() {
             worst = worst.max(EXIT_LINT_ERRORS);
-        } else if !options.quiet {
+        }
+        let result = match older_edition {
+            Some(edition) => Some(format!("plays only in the older edition {edition}")),
+            None => lints.is_empty().then(|| "no errors".to_owned()),
+        };
+        if let Some(result) = result.filter(|_| !options.quiet) {
             let steps = match lesson.steps.len() {
                 1 => "one step".to_owned(),
                 steps => format!("{steps} steps"),
             };
-            writeln!(out, "{name}: {}, {steps}, no errors", lesson.title)?;
+            writeln!(out, "{name}: {}, {steps}, {result}", lesson.title)?;
         }
         first.get_or_insert((lesson, text));
     }
     Ok(worst)
+}
+
+/// Returns `lesson` in the older edition that it needs, if it fails in the current one. `text` is its source.
+fn in_older_edition(lesson: &Lesson, text: &str) -> Option<Lesson> {
+    let mut older = lesson.clone();
+    lessons::play_with_edition_fallback(&mut older, text).ok()?;
+    (older.script.start.options.edition != lesson.script.start.options.edition).then_some(older)
 }
 
 /// Reports each puzzle in `lesson` that can be solved in fewer moves than the author's solution. `runs` is the number

@@ -22,6 +22,7 @@ mod package;
 mod raft_logs;
 mod rules;
 mod run;
+mod step_down;
 
 pub use etcdctl::transcript as run_etcdctl_session;
 
@@ -90,26 +91,16 @@ enum TraceLevel {
 }
 
 const RUN_HELP: &str = "\
-A script has one statement per line:
+See docs/script.md for the language and tests/scripts/ for examples. The same script and seed
+always give the same trace hash, here and in the web app.
 
-  start 5 members seed 7
-  wait until leader
-  put name joe via follower:1
-  wait until value name = joe at all
-  let old be leader
-  crash old
-  wait until leader within 2s
-  expect value name = joe at running
-
-See docs/script.md for the language reference and tests/scripts/ for examples.
-
-Runs are deterministic: the same script and seed give the same trace hash, both here and in
-the web app.
+A script that fails may fall back to an older edition in which it passes. The result line then
+names that edition. Use --strict for new scripts.
 
 Exit status:
   0  every expectation holds
   1  an expectation or statement failed; the actual state is printed
-  2  the script or the command line is invalid or unreadable";
+  2  the script is invalid or unreadable";
 
 /// A subcommand's exit status. An error is either a message for the user or an `io::Error` from writing the output.
 type ExitResult = Result<u8, Box<dyn Error>>;

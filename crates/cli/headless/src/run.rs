@@ -1,5 +1,6 @@
 //! `quorum-headless run`: runs a `.quorum` script and prints its trace and result.
 
+use super::step_down::StepDowns;
 use super::{ExitResult, TraceLevel, display_name, read_text};
 use quorum_cluster::TraceEventKind;
 use quorum_script::{MAX_SCRIPT_BYTES, Progress, Runner, Script, Verdict, edition_advice};
@@ -27,6 +28,9 @@ pub(super) struct RunOptions {
     /// Print every trace event as JSON, one object per line
     #[arg(long)]
     json: bool,
+    /// Never fall back to an older edition of the simulated behaviour
+    #[arg(long)]
+    strict: bool,
 }
 
 const EXIT_PASSED: u8 = 0;
@@ -41,12 +45,17 @@ pub(super) fn run(
     let name = display_name(&options.script);
     let text = read_text(&options.script, input, MAX_SCRIPT_BYTES)?;
     let mut script = Script::parse(&text).map_err(|errors| errors.render(&name))?;
-    let older = script.fall_back_to_passing_edition(&text);
+    let older = if options.strict {
+        None
+    } else {
+        script.fall_back_to_passing_edition(&text)
+    };
     let session = script.session(options.seed);
     let mut session = session.map_err(|error| format!("{name}: {error}"))?;
+    let start_line = script.start.line;
+    let advice = |edition| format!("{name}:{start_line}: {}", edition_advice(edition));
     if let Some(edition) = older {
-        let line = script.start.line;
-        writeln!(err, "{name}:{line}: {}", edition_advice(edition))?;
+        writeln!(err, "{}", advice(edition))?;
     }
     let mut printer = TracePrinter {
         out,
@@ -58,14 +67,22 @@ pub(super) fn run(
         is_json: options.json,
         printed_events: 0,
         printed_violations: BTreeSet::new(),
+        step_downs: StepDowns::default(),
     };
-    let verdict = printer.run_script(script, &mut session)?;
-    printer.print_result(&session, &verdict)?;
+    let verdict = printer.run_script(script.clone(), &mut session)?;
+    printer.print_result(&session, &verdict, older)?;
     printer.out.flush()?;
     match verdict {
         Verdict::Passed => Ok(EXIT_PASSED),
         Verdict::Failed(failure) => {
             writeln!(err, "{name}: {failure}")?;
+            // The advice must hold for the run that failed, whose seed may not be the script's.
+            script.start.seed = session.seed();
+            if options.strict
+                && let Some(edition) = script.fall_back_to_passing_edition(&text)
+            {
+                writeln!(err, "{}", advice(edition))?;
+            }
             Ok(EXIT_FAILED)
         }
     }
@@ -80,6 +97,7 @@ struct TracePrinter<'a, W> {
     printed_events: usize,
     /// The descriptions of the violations so far. The trace repeats a violation whenever it is checked again.
     printed_violations: BTreeSet<String>,
+    step_downs: StepDowns,
 }
 
 impl<W: Write> TracePrinter<'_, W> {
@@ -115,7 +133,8 @@ impl<W: Write> TracePrinter<'_, W> {
     fn print_new_events(&mut self, session: &Session) -> io::Result<()> {
         let names = Names::from_world(session.world());
         for event in session.trace().iter_from(self.printed_events) {
-            let described = names.describe_with_cause(session, event);
+            let step_down = self.step_downs.observe(&event.fact, &names);
+            let described = step_down.or_else(|| names.describe_with_cause(session, event));
             let is_major = described.as_ref().is_some_and(|described| described.major);
             let is_shown =
                 self.level == TraceLevel::All || is_major && self.level == TraceLevel::Story;
@@ -141,7 +160,13 @@ impl<W: Write> TracePrinter<'_, W> {
         Ok(())
     }
 
-    fn print_result(&mut self, session: &Session, verdict: &Verdict) -> io::Result<()> {
+    /// Prints the verdict and the trace hash. `older_edition` is the edition that the script fell back to, if any.
+    fn print_result(
+        &mut self,
+        session: &Session,
+        verdict: &Verdict,
+        older_edition: Option<u64>,
+    ) -> io::Result<()> {
         let (steps, time) = (session.steps(), session.now());
         let hash = format!("{:016x}", session.trace_hash());
         let (word, failed_line) = match verdict {
@@ -158,7 +183,11 @@ impl<W: Write> TracePrinter<'_, W> {
             });
             return writeln!(self.out, "{value}");
         }
-        writeln!(self.out, "{word} after {time} and {steps} steps")?;
+        write!(self.out, "{word} after {time} and {steps} steps")?;
+        if let Some(edition) = older_edition {
+            write!(self.out, " in the older edition {edition}")?;
+        }
+        writeln!(self.out)?;
         writeln!(self.out, "trace hash {hash}")
     }
 }

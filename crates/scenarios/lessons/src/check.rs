@@ -1,8 +1,10 @@
 //! The lesson linter: checks that a lesson plays without failing, its tasks are solvable and its translations match.
 
 mod decision;
+mod edition;
 
 pub use decision::compare_translated_decisions;
+pub use edition::lint_edition_fallback;
 
 use super::goal_tracker::GoalTracker;
 use super::highlight::UiPart;
@@ -17,7 +19,7 @@ use decision::check_decision;
 use quorum_base::SharedSort;
 use quorum_cluster::default_name;
 use quorum_raft::NodeId;
-use quorum_script::{Maintenance, StatementKind};
+use quorum_script::{Failure, Maintenance, StatementKind};
 use quorum_timeline::Session;
 use std::iter::zip;
 
@@ -26,24 +28,18 @@ pub fn check(lesson: &Lesson) -> Vec<Lint> {
     lint_lesson(lesson, &[])
 }
 
-/// Lints a lesson like [`check`]. Also plays every quiz answer that breaks a Raft rule, with that rule disabled. `text`
-/// is the Markdown source of `lesson`.
+/// Lints a lesson like [`check`]. Also plays every quiz answer that breaks a Raft rule, with that rule disabled, and
+/// reports a lesson that has fallen back to an older edition. `text` is the Markdown source of `lesson`.
 pub fn check_with_source(lesson: &Lesson, text: &str) -> Vec<Lint> {
-    lint_lesson(lesson, &Lesson::parse_step_extras(text))
+    let mut lints = lint_edition_fallback(lesson, text);
+    lints.extend(lint_lesson(lesson, &Lesson::parse_step_extras(text)));
+    lints
 }
 
 fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
     let (mut session, run) = match play(lesson) {
         Ok(played) => played,
-        Err(failure) => {
-            let text = failure.to_string();
-            // Strip the line number prefix; the lint has a field for it.
-            let text = text.split_once(": ").map_or(&*text, |(_, text)| text);
-            return vec![Lint {
-                line: failure.line,
-                message: text.to_owned(),
-            }];
-        }
+        Err(failure) => return vec![failure_lint(&failure)],
     };
     let mut lints = Vec::new();
     for (index, (step, played)) in lesson.steps.iter().zip(&run.steps).enumerate() {
@@ -61,6 +57,16 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
         lints.extend(check_required_tools(lesson, index));
     }
     lints
+}
+
+fn failure_lint(failure: &Failure) -> Lint {
+    let text = failure.to_string();
+    // Strip the line number prefix; the lint has a field for it.
+    let text = text.split_once(": ").map_or(&*text, |(_, text)| text);
+    Lint {
+        line: failure.line,
+        message: text.to_owned(),
+    }
 }
 
 /// Reports members and other elements that a step's text highlights, but that don't exist or aren't visible.

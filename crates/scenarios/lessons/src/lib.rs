@@ -52,7 +52,10 @@ mod step_epilogue;
 mod submission;
 mod text;
 
-pub use check::{check, check_with_source, compare_translated_decisions, compare_translation};
+pub use check::{
+    check, check_with_source, compare_translated_decisions, compare_translation,
+    lint_edition_fallback,
+};
 pub use decision::{PlayedDecision, step_takeaways};
 pub use deprecated::*;
 pub use explain_prompt::{compare_translated_prompts, explain_prompts};

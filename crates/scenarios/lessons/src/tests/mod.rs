@@ -1,6 +1,7 @@
 //! Tests of the lesson API as students and teachers use it, without a UI, and their shared helpers.
 
 mod decision;
+mod edition;
 mod guide;
 mod parser;
 mod puzzle;
