@@ -45,6 +45,12 @@ fn argument_row(argument: &Arg) -> Vec<String> {
     let mut description = help
         .unwrap_or_else(|| panic!("{argument} has no help"))
         .to_string();
+    if let [value] = argument.get_default_values()
+        && takes_value
+        && !value.is_empty()
+    {
+        description += &format!(" (default: `{}`)", value.display());
+    }
     let values = argument.get_possible_values();
     for value in values.iter().filter(|_| takes_value) {
         description += &format!("<br>`{}`", value.get_name());
@@ -52,12 +58,8 @@ fn argument_row(argument: &Arg) -> Vec<String> {
             description += &format!(": {help}");
         }
     }
-    let default = match argument.get_default_values() {
-        [value] if takes_value && !value.is_empty() => format!("`{}`", value.display()),
-        _ => String::new(),
-    };
     let name = format!("{}`{argument}`", short.unwrap_or_default());
-    vec![name, description, default]
+    vec![name, description]
 }
 
 fn command_section(command: &mut Command) -> String {
@@ -68,7 +70,7 @@ fn command_section(command: &mut Command) -> String {
     let arguments = command
         .get_arguments()
         .filter(|arg| !arg.is_hide_set() && arg.get_id() != "help");
-    let header = ["argument", "description", "default"];
+    let header = ["argument", "description"];
     text += &markdown_table(&header, arguments.map(argument_row));
     if let Some(details) = command.get_after_long_help() {
         text += &format!("\n```text\n{details}\n```\n");
@@ -80,11 +82,9 @@ fn command_section(command: &mut Command) -> String {
 fn cli_page_matches_the_argument_parser() {
     let mut cli = Arguments::command().disable_help_subcommand(true);
     cli.build();
-    let summaries = cli.get_subcommands().map(|command| {
-        let (name, about) = (command.get_name(), command.get_about().unwrap());
-        vec![format!("[`{name}`](#{name})"), about.to_string()]
-    });
-    let mut generated = markdown_table(&["command", "description"], summaries);
+    let names = cli.get_subcommands().map(Command::get_name);
+    let links: Vec<_> = names.map(|name| format!("[`{name}`](#{name})")).collect();
+    let mut generated = format!("\nCommands: {}.\n", links.join(", "));
     generated.extend(cli.get_subcommands_mut().map(command_section));
     assert_page_matches("cli.md", &generated);
 }
@@ -110,7 +110,7 @@ fn rules_page_matches_the_rule_and_property_tables() {
     let rules = Rule::ALL.map(|rule| {
         let info = rule.info();
         let mut row = vec![format!("`{}`", info.name)];
-        row.extend([info.sentence, info.property, info.without, info.section].map(String::from));
+        row.extend([info.sentence, info.property, info.section].map(String::from));
         row
     });
     let generated = format!(
@@ -118,10 +118,7 @@ fn rules_page_matches_the_rule_and_property_tables() {
         properties.len(),
         markdown_table(&["property", "statement", "source"], properties),
         rules.len(),
-        markdown_table(
-            &["name", "rule", "protects", "failure without it", "source"],
-            rules
-        ),
+        markdown_table(&["name", "rule", "protects", "source"], rules),
     );
     assert_page_matches("rules.md", &generated);
 }

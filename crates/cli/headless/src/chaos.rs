@@ -18,7 +18,7 @@ pub(super) struct ChaosOptions {
     /// Length of the fault injection phase of each run, in steps
     #[arg(long, value_name = "N", default_value_t = 2000)]
     events: u64,
-    /// Initial cluster size; give a comma-separated list to test several
+    /// Initial cluster size, or a comma-separated list of sizes
     #[arg(
         long,
         value_name = "M",
@@ -27,10 +27,10 @@ pub(super) struct ChaosOptions {
         value_parser = clap::value_parser!(u64).range(1..=quorum_cluster::MAX_MEMBERS as u64)
     )]
     members: Vec<u64>,
-    /// Fault profile: which kinds of fault to inject
+    /// Kinds of fault to inject
     #[arg(long, value_name = "P", default_value_t = Profile::Everything)]
     profile: Profile,
-    /// Disable a Raft rule (`quorum-headless rules` lists the names)
+    /// Disable a Raft rule (see docs/rules.md)
     #[arg(long, value_name = "RULE", value_parser = parse_rule)]
     without: Option<Rule>,
     /// Number of threads; one per core by default

@@ -27,7 +27,7 @@ pub(super) struct CheckHistoryOptions {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 enum HistoryFormat {
-    /// One JSON object per line (see docs/history.md)
+    /// One JSON object per line
     Json,
     /// EDN, as used by Jepsen and Knossos
     Edn,
@@ -36,7 +36,7 @@ enum HistoryFormat {
 }
 
 pub(super) const HELP: &str = "\
-A history is a file with one event per line: invocations and their completions.
+A history has one invocation or completion per line:
 
   {\"process\": 0, \"type\": \"invoke\", \"op\": \"put\", \"key\": \"x\", \"value\": 1}
   {\"process\": 0, \"type\": \"ok\"}

@@ -16,7 +16,7 @@ pub(super) struct PackageOptions {
     /// Output file
     #[arg(long, short, default_value = "lessons.zip", value_name = "FILE")]
     output: PathBuf,
-    /// Package title shown in the LMS; defaults to the first lesson's title
+    /// Title in the LMS; defaults to the first lesson's
     #[arg(long)]
     title: Option<String>,
     /// Language of the lesson titles
@@ -28,8 +28,8 @@ pub(super) struct PackageOptions {
 }
 
 pub(super) const HELP: &str = "\
-Writes a SCORM 1.2 package for Moodle or another LMS. The package includes the web app and needs
-no other server. It reports each student's progress and score, and resumes where they left off.
+The SCORM 1.2 package includes the web app and needs no other server. It reports each student's
+progress and score, and resumes where they left off.
 
 Exit status:
   0  the package was written

@@ -21,8 +21,8 @@ pub(super) struct RulesOptions {
 }
 
 pub(super) const HELP: &str = "\
-See docs/rules.md for the names of the rules. Random runs rarely or never need some of them. Unless
-you name such a rule, it is not searched, and its row says `test` and points to its unit test.
+docs/rules.md lists the rules. Those that random runs rarely or never need are searched only if
+you name them; otherwise their rows point to unit tests.
 
 Exit status:
   0  a counterexample was found for every rule that was searched
