@@ -130,3 +130,16 @@ fn a_pasted_lesson_or_script_is_read() {
         assert_eq!(page.player.frame().member_ids.len(), 2, "{text}");
     }
 }
+
+#[test]
+fn file_that_plays_only_in_an_older_edition_opens_in_the_editor() {
+    // Only edition 1 lets a member restart with a wiped disk.
+    let script = "start 3 members\nwait until leader\ncrash infra1\nwipe infra1\nrestart infra1\nexpect infra1 is";
+    let mut page = new_page(5);
+    page.send(lesson::Message::FileLoaded(Ok(format!("{script} crashed"))));
+    assert!(!page.tools.lesson.is_editing);
+    let mut page = new_page(5);
+    page.send(lesson::Message::FileLoaded(Ok(format!("{script} running"))));
+    page.send(lesson::Message::LintDraft);
+    assert!(page.text(".mistakes").contains("add `edition 1`"));
+}

@@ -5,8 +5,8 @@ use super::submission::load_homework;
 use super::{Message, OpenLesson, State};
 use crate::base::pasted;
 use crate::lessons::{
-    Guide, Lesson, SharedLesson, play_with_edition_fallback, script_to_lesson_markdown,
-    step_epilogues,
+    Guide, Lesson, SharedLesson, lint_edition_fallback, play_with_edition_fallback,
+    script_to_lesson_markdown, step_epilogues,
 };
 use crate::script::Failure;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
@@ -65,6 +65,11 @@ impl State {
         match file {
             Ok(text) => self.set_draft(script_to_lesson_markdown(&text).unwrap_or(text), player),
             Err(why) => self.error = Some(why),
+        }
+        // Only the editor shows that a statement fails in the current edition.
+        if let Some(open) = &self.lesson_to_activate {
+            self.is_editing |=
+                !lint_edition_fallback(open.guide.lesson(), &open.markdown).is_empty();
         }
         if self.error.is_some() {
             player.emit(Navigation::OpenView(ViewId::Lesson));
