@@ -1,6 +1,6 @@
 //! Tests of disaster recovery, and of how shutdowns and violations are reported.
 
-use quorum::cluster::Action;
+use quorum::cluster::{Action, DataChange, DataCopy, Launch, TraceEventKind, World, WorldOptions};
 use quorum::headless::run_etcdctl_session;
 use quorum::raft::NodeId;
 use quorum::script::{Runner, Script, Verdict};
@@ -187,4 +187,46 @@ fn only_a_complete_recovery_with_all_rules_accounts_for_lost_writes() {
             assert_eq!(text.contains("is violated"), !is_explained, "{text}");
         }
     }
+}
+
+/// The trace's hash is in submitted homework, so it keeps the released wording of an error that has been reworded.
+#[test]
+fn member_that_is_started_twice_is_traced_with_the_released_message() {
+    let mut world = World::new(WorldOptions::with_members(2), 1).unwrap();
+    let (first, second) = (NodeId(1), NodeId(2));
+    let from = world.member(first).unwrap().data_dir();
+    let launch = Box::new(Launch {
+        data_dir: "copy".to_owned(),
+        ..Launch::for_machine(second, world.options())
+    });
+    for action in [
+        Action::Crash { member: first },
+        Action::Crash { member: second },
+        Action::Data {
+            change: Box::new(DataChange::Copy(DataCopy {
+                from,
+                to: "copy".to_owned(),
+            })),
+        },
+        Action::Restart { member: first },
+        Action::Launch {
+            machine: second,
+            launch,
+        },
+    ] {
+        world.act(action).unwrap();
+    }
+    let errors = world
+        .take_trace()
+        .into_iter()
+        .filter_map(|event| match event.fact {
+            TraceEventKind::FailedToStart { error, .. } => Some(error),
+            _ => None,
+        });
+    assert_eq!(
+        errors.collect::<Vec<_>>(),
+        [
+            "the member of this data directory runs on the machine of infra1 already; here nobody can be twice"
+        ]
+    );
 }

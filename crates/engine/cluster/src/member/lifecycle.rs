@@ -88,6 +88,17 @@ impl Member {
         });
     }
 
+    /// Like [`Member::fail_startup`], for a `reason` that the trace must record in its earlier wording, `traced`.
+    pub(crate) fn fail_startup_with_traced_reason(
+        &mut self,
+        reason: &str,
+        traced: String,
+        out: &mut Effects,
+    ) {
+        self.fail_startup(traced, out);
+        self.failure = Some(reason.into());
+    }
+
     /// Terminates a running process as a panic does, with `reason` as its error message.
     pub(crate) fn exit_with_panic(&mut self, reason: String, out: &mut Effects) {
         if self.server.is_some() {

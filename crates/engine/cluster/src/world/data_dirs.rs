@@ -33,6 +33,38 @@ struct BootstrapCluster {
     members: Vec<(NodeId, MemberInfo)>,
 }
 
+/// The reason why a starting `etcd` process can't use its data directory.
+enum AttachError {
+    /// The directory doesn't exist, and the flags can't bootstrap it, for this reason.
+    Discovery(String),
+    /// The directory's member is already running on this machine.
+    AlreadyRunning(NodeId),
+}
+
+impl AttachError {
+    /// Returns the message for the user.
+    fn reason(&self) -> String {
+        match self {
+            AttachError::Discovery(_) => self.traced_reason(),
+            AttachError::AlreadyRunning(machine) => format!(
+                "the etcd on the machine of infra{machine} has the same member ID, and Quorum can't run a member twice. Real etcd would start. \
+                 After a restore with only --data-dir, each machine would lead a separate one-member cluster: \
+                 restore each with its own --name and --initial-advertise-peer-urls, and the same --initial-cluster"
+            ),
+        }
+    }
+
+    /// Returns the message for the trace. Rewording it would change the hashes of existing traces.
+    fn traced_reason(&self) -> String {
+        match self {
+            AttachError::Discovery(reason) => format!("discovery failed: {reason}"),
+            AttachError::AlreadyRunning(machine) => format!(
+                "the member of this data directory runs on the machine of infra{machine} already; here nobody can be twice"
+            ),
+        }
+    }
+}
+
 impl World {
     /// Returns all data directories, sorted by name, as `(name, whether a running member uses it, contents)`.
     pub fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
@@ -176,12 +208,18 @@ impl World {
                 });
                 self.start_member(id);
             }
-            Err(reason) => {
+            Err(error) => {
                 let id = match self.member_on_machine(machine) {
                     Some(member) => member.id(),
                     None => self.ensure_member(machine, machine),
                 };
-                self.with_member(id, |member, out| member.fail_startup(reason, out));
+                self.with_member(id, |member, out| {
+                    member.fail_startup_with_traced_reason(
+                        &error.reason(),
+                        error.traced_reason(),
+                        out,
+                    );
+                });
             }
         }
     }
@@ -189,14 +227,14 @@ impl World {
     /// Prepares the data directory for a starting `etcd` process, and returns the id of the member that owns the
     /// directory. The process will run as that member. If the directory doesn't exist, creates it from the flags in
     /// `launch`.
-    fn attach_data_dir(&mut self, machine: NodeId, launch: &Launch) -> Result<NodeId, String> {
+    fn attach_data_dir(&mut self, machine: NodeId, launch: &Launch) -> Result<NodeId, AttachError> {
         let data = match self.detached_data_dirs.remove(&launch.data_dir) {
             Some(data) => data,
             None => match self.data_dir_holder(&launch.data_dir) {
                 Some(id) => return Ok(id),
                 None => self
                     .bootstrap_data_dir(machine, launch)
-                    .map_err(|reason| format!("discovery failed: {reason}"))?,
+                    .map_err(AttachError::Discovery)?,
             },
         };
         let id = data.owner.node;
@@ -206,9 +244,7 @@ impl World {
             let other_machine = running.machine();
             self.detached_data_dirs
                 .insert(launch.data_dir.clone(), data);
-            return Err(format!(
-                "the member of this data directory runs on the machine of infra{other_machine} already; here nobody can be twice"
-            ));
+            return Err(AttachError::AlreadyRunning(other_machine));
         }
         let id = self.ensure_member(id, machine);
         let previous = &self.members[id];
