@@ -139,6 +139,49 @@ fn other_manifests_do_not_affect_etcd() {
     check(commands, Etcd::Unchanged, &[unaffected]);
 }
 
+/// The errors are those of a real Kubernetes 1.34 with the same process stopped.
+#[test]
+fn kubectl_on_one_node_needs_the_api_server_and_etcd() {
+    let refused = "! The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?
+! Quorum: the API server is down: /etc/kubernetes/manifests has no manifest for it.";
+    let no_etcd = "! Unable to connect to the server: stream error: stream ID 1; INTERNAL_ERROR; received from peer
+! Quorum: the API server needs etcd, and etcd is down";
+    for (command, output) in [
+        ("get pods", "etcd-controlplane   1/1"),
+        (
+            "exec etcd-controlplane -- etcdctl version",
+            "etcdctl version: ",
+        ),
+    ] {
+        let run = |changes: &str| {
+            format!("cd /etc/kubernetes/manifests; {changes}; kubectl -n kube-system {command}")
+        };
+        check(
+            &run("mv kube-apiserver.yaml /tmp"),
+            Etcd::Unchanged,
+            &[refused, "[exit 1]"],
+        );
+        check(
+            &run("mv kube-apiserver.yaml .hidden"),
+            Etcd::Unchanged,
+            &[refused],
+        );
+        check(&run("mv *.yaml /tmp"), Etcd::Down, &[refused]);
+        check(
+            &run("mv etcd.yaml /tmp"),
+            Etcd::Down,
+            &[no_etcd, "Real kubectl first waits"],
+        );
+        for changes in [
+            "mv kube-apiserver.yaml /tmp; mv /tmp/*.yaml .",
+            "mv kube-apiserver.yaml api.bak",
+            "mv kube-scheduler.yaml /tmp",
+        ] {
+            check(&run(changes), Etcd::Unchanged, &[output]);
+        }
+    }
+}
+
 #[test]
 fn comment_does_not_restart_etcd() {
     check(
@@ -648,7 +691,7 @@ fn kubectl_answers_from_the_current_manifest() {
     check(
         "mv $M /tmp; kubectl get pods -A",
         Etcd::Down,
-        &["Unable to connect to the server"],
+        &["Unable to connect to the server: stream error"],
     );
     let stopped = format!("systemctl stop kubelet; {USE_RESTORED}; kubectl describe pods -A");
     check(&stopped, Etcd::Unchanged, &["hasn't applied yet"]);

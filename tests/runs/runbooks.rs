@@ -310,7 +310,7 @@ fn containers_follow_the_version_and_state_of_their_member() {
             "{down}"
         );
         assert!(
-            down.contains("container not found") && down.ends_with("[exit 1]\n"),
+            down.contains("Unable to connect to the server") && down.ends_with("[exit 1]\n"),
             "{down}"
         );
     }

@@ -153,7 +153,9 @@ fn exit_after_error(
 fn hint_at_replacement(call: &mut Invocation, rest: &[String]) {
     let (release, command) = (call.release(), path_name(&call.command_path));
     let mut names = rest.iter().filter_map(|word| word.split('=').next());
-    if let Some(hint) = names.find_map(|name| release.removal_hint(&format!("{command} {name}"))) {
+    let is_kubernetes = call.env.is_control_plane();
+    let hint = |name| release.removal_hint(&format!("{command} {name}"), is_kubernetes);
+    if let Some(hint) = names.find_map(hint) {
         call.out.hint(&hint);
     }
 }

@@ -60,7 +60,7 @@ pub(crate) fn initial_state(world: &World, machine: NodeId, release: &Release) -
 fn render_stand_in(name: &str, flags: &str) -> String {
     format!(
         "\
-# Quorum doesn't simulate {name}. This manifest is abridged, and changing it has no effect.
+# Quorum doesn't simulate {name}. This manifest is abridged, and its flags have no effect.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -315,11 +315,20 @@ impl Release {
     }
 
     /// Returns advice on what to use in place of a command or flag that this release no longer has.
-    pub fn removal_hint(&self, item: &str) -> Option<String> {
+    /// `is_kubernetes` is whether the cluster stores the state of Kubernetes, whose restore needs more flags.
+    pub fn removal_hint(&self, item: &str, is_kubernetes: bool) -> Option<String> {
         let (_, replacement) = self.removals().find(|(removed, _)| *removed == item)?;
         let (version, replacement) = (self.version, (*replacement)?);
+        let (flags, reason) = if is_kubernetes && item == "etcdctl snapshot restore" {
+            (
+                " --bump-revision 1000000000 --mark-compacted",
+                " Without the last two flags, Kubernetes can keep stale caches: kubectl lists objects that no longer exist, and scaling has no effect.",
+            )
+        } else {
+            ("", "")
+        };
         Some(format!(
-            "etcd {version} has no `{item}`, so nothing was done. Use `{replacement}`."
+            "etcd {version} has no `{item}`, so nothing was done. Use `{replacement}{flags}`.{reason}"
         ))
     }
 

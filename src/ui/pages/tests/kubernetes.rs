@@ -71,7 +71,7 @@ fn kubectl_lists_scales_and_deletes() {
         ),
         (
             "kubectl scale deployment/shop --replicas 1",
-            "Error from server (NotFound): deployments.apps \"shop\" not found\n[exit 1]\n",
+            "error: no objects passed to scale deployments.apps \"shop\" not found\n[exit 1]\n",
         ),
     ] {
         assert_eq!(output_of(page, line, 1), expected, "{line}");
@@ -144,7 +144,10 @@ fn kubectl_shows_only_the_state_stored_in_etcd() {
         page.send(Navigation::Select(CommandTarget::Member(member), false));
         page.send(PlayerMessage::ToggleFault(Command::Crash, member));
         page.advance(1_000_000);
-        assert_eq!(output_of(page, "kubectl get pods > /dev/null", 4), error);
+        let output = output_of(page, "kubectl get pods > /dev/null", 4);
+        let is_kubectls = |line: &&str| !line.starts_with("Quorum: ");
+        let printed: String = output.split_inclusive('\n').filter(is_kubectls).collect();
+        assert_eq!(printed, error);
     }
 }
 

@@ -11,7 +11,7 @@ use super::snapshot_file::SnapshotFile;
 use super::version::Release;
 use bytes::Bytes;
 use quorum_base::calendar::{SIMULATION_START, Timestamp};
-use quorum_cluster::{EtcdVersion, Kubelet, Member, World, WorldOptions};
+use quorum_cluster::{EtcdVersion, Kubelet, Member, World};
 use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -202,16 +202,6 @@ impl Env {
         self.membership_record_counts.extend(running);
         self.load_manifests();
         self.load_saved_snapshots();
-    }
-
-    /// Returns the simulation's options if a Kubernetes cluster is being simulated on top of etcd, and `None`
-    /// otherwise.
-    pub(crate) fn options_if_kubernetes(&self) -> Option<&WorldOptions> {
-        let world = self
-            .world_copy
-            .as_ref()
-            .filter(|world| world.has_kubernetes())?;
-        Some(world.options())
     }
 
     /// Returns the copy of the cluster, or `None` before the first [`Env::sync_with`].

@@ -1,6 +1,7 @@
 //! A minimal `kubectl` for the simulated Kubernetes cluster. It supports `get`, `scale` and `delete pod` for the demo,
 //! and `get` and `describe` for etcd's static Pods. Other commands fail with a hint.
 
+pub(crate) mod api_server;
 mod describe;
 mod parse;
 mod print;

@@ -13,6 +13,8 @@ pub(crate) struct KubectlArgs {
     pub object_name: Option<String>,
     /// Whether `-o wide` is given.
     pub wide: bool,
+    /// Whether the command deletes a Pod whose worker node is down. [`KubectlArgs::parse`] leaves it `false`.
+    pub is_node_down: bool,
 }
 
 /// Parses the arguments of a `kubectl` command.
@@ -79,6 +81,7 @@ impl KubectlArgs {
                 command,
                 object_name: name,
                 wide,
+                is_node_down: false,
             }),
         }
     }

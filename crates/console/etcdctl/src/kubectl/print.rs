@@ -1,7 +1,8 @@
-//! Prints the output of `kubectl`. Columns whose data isn't simulated, such as `AGE`, are omitted.
+//! Prints the output of `kubectl` as in Kubernetes 1.33, the last version whose timeouts name etcd. Columns whose data
+//! isn't simulated, such as `AGE`, are omitted.
 
 use super::KubectlArgs;
-use crate::output::{Output, StopReason, exit};
+use crate::output::{HINT_PREFIX, Output, StopReason, exit};
 use quorum_cluster::kubernetes::{Kubectl, Objects, Resource, pod_name};
 use quorum_cluster::{
     CallResponse, ClientError, ClientId, ProgramError, ProgramEvent, ProgramExit,
@@ -9,6 +10,13 @@ use quorum_cluster::{
 use quorum_kv::ResponseBody;
 
 type Row = Vec<String>;
+
+/// The start of the error if `kubectl scale` can't read the Deployment.
+const SCALE_READ_ERROR: &str = "error: no objects passed to scale";
+
+const TIMEOUT_HINT: &str = "this is the error of Kubernetes 1.33. Since 1.34, kubectl waits up to a minute, and then reports a timeout or INTERNAL_ERROR without naming etcd.";
+
+const NODE_DOWN_HINT: &str = "the Pod's node is down. Real kubectl would keep waiting for that node, and list the Pod as Terminating. The demo removes it at once.";
 
 impl KubectlArgs {
     /// Prints the output for one event of the running `kubectl` command, such as a response. Returns `Ok` while the
@@ -24,10 +32,10 @@ impl KubectlArgs {
                 return Err(StopReason::Exit(exit::KILLED));
             }
             ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Call(error))) => {
-                format_error(*error)
+                self.format_error(*error)
             }
             ProgramEvent::Ended(ProgramExit::Failed(_)) => {
-                format_error(ClientError::ConnectionLost)
+                self.format_error(ClientError::ConnectionLost)
             }
             _ => return Ok(()),
         };
@@ -36,7 +44,16 @@ impl KubectlArgs {
     }
 
     fn print_response(&self, reply: &CallResponse, out: &mut Output) -> Result<(), String> {
-        let body = reply.response().map(|response| &response.body);
+        let body = match (
+            &self.command,
+            reply.response().map(|response| &response.body),
+        ) {
+            // While the database is full, the delete is sent in a transaction.
+            (Kubectl::DeletePod(_), Some(ResponseBody::Txn(txn))) => {
+                txn.responses.first().map(|response| &response.body)
+            }
+            (_, body) => body,
+        };
         match (&self.command, body) {
             (Kubectl::Get(resource), Some(ResponseBody::Range(range))) => {
                 let objects = Objects::from_kvs(&range.kvs, reply.revision());
@@ -47,13 +64,38 @@ impl KubectlArgs {
                     return Err(not_found_error("pods", name));
                 }
                 out.println(&format!("pod \"{name}\" deleted"));
+                if self.is_node_down {
+                    out.hint(NODE_DOWN_HINT);
+                }
             }
             (_, Some(ResponseBody::Txn(txn))) if txn.succeeded => {
                 out.println("deployment.apps/shop scaled");
             }
-            _ => return Err(not_found_error("deployments.apps", "shop")),
+            _ => {
+                return Err(format!(
+                    "{SCALE_READ_ERROR} deployments.apps \"shop\" not found"
+                ));
+            }
         }
         Ok(())
+    }
+
+    /// Returns the message that `kubectl` prints when its request to etcd fails with `error`.
+    fn format_error(&self, error: ClientError) -> String {
+        match error {
+            // The load balancer has no API server to forward to, or has lost its connection to one.
+            ClientError::ConnectionLost => "Unable to connect to the server: EOF".to_owned(),
+            ClientError::DeadlineExceeded | ClientError::RequestTimedOut => {
+                // `scale` reads before it writes, so without a quorum its read fails.
+                let prefix = match self.command {
+                    Kubectl::Scale(_) => SCALE_READ_ERROR,
+                    _ => "Error from server:",
+                };
+                let error = ClientError::RequestTimedOut;
+                format!("{prefix} {error}\n{HINT_PREFIX}{TIMEOUT_HINT}")
+            }
+            error => format!("Error from server: {error}"),
+        }
     }
 
     fn print_list(
@@ -82,17 +124,6 @@ impl KubectlArgs {
             None => out.eprintln("No resources found in default namespace."),
         }
         Ok(())
-    }
-}
-
-/// Returns the message that `kubectl` prints when a request to etcd fails with `error`. The wording follows Kubernetes
-/// 1.33 and earlier, because later versions don't mention etcd in these messages.
-fn format_error(error: ClientError) -> String {
-    match error {
-        // The load balancer has no API server to forward to, or has lost its connection to one.
-        ClientError::ConnectionLost => "Unable to connect to the server: EOF".to_owned(),
-        ClientError::DeadlineExceeded => format_error(ClientError::RequestTimedOut),
-        error => format!("Error from server: {error}"),
     }
 }
 

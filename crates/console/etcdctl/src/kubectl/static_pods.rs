@@ -1,13 +1,13 @@
 //! `kubectl get pod` and `kubectl describe pod` for etcd's static Pods. The answers come from the machines' manifests.
 
+use super::api_server;
 use super::describe::describe;
 use super::print::{not_found_error, print_table};
 use crate::env::Env;
-use crate::kubelet::{self, Pod, yaml::text};
+use crate::kubelet::{Pod, yaml::text};
 use crate::manifests::initial_state;
 use crate::output::{HINT_PREFIX, Output, Stream};
 use quorum_cluster::{Member, World};
-use quorum_raft::{NodeId, quorum::majority};
 use quorum_shell::options::{OptionSpec, ParsedArgs};
 
 const UNSUPPORTED_ERROR: &str = "kubectl: Kubernetes itself is not simulated; only get pod, describe pod and exec work, for etcd's Pod: kubectl -n kube-system get pods";
@@ -67,12 +67,7 @@ pub(crate) fn run(args: &[String], env: &Env, out: &mut Output) -> Result<(), St
     if names.iter().any(|name| !name.starts_with("etcd")) || names.is_empty() && !has_namespace {
         return Err(unsupported());
     }
-    let Some(world) = env.world().filter(|world| has_quorum(world)) else {
-        let why = kubelet::outage_reason(env).unwrap_or_else(|| "etcd has no quorum.".to_owned());
-        return Err(format!(
-            "Unable to connect to the server: EOF\n{HINT_PREFIX}the API server needs etcd, and {why}"
-        ));
-    };
+    let world = api_server::connect(env)?;
     let mut pods: Vec<MirrorPod> = world
         .members()
         .filter_map(|it| mirror_pod(it, world, env))
@@ -130,27 +125,6 @@ pub(crate) fn run(args: &[String], env: &Env, out: &mut Output) -> Result<(), St
         out.hint("only etcd's Pods are listed.");
     }
     Ok(())
-}
-
-/// Returns whether some running member is connected to a quorum of its voters.
-fn has_quorum(world: &World) -> bool {
-    let node = |id: NodeId| {
-        Some(
-            world
-                .member(id)
-                .filter(|it| !it.settings().paused)?
-                .server()?
-                .node(),
-        )
-    };
-    world.members().filter_map(|it| node(it.id())).any(|from| {
-        let (id, voters) = (from.id(), &from.conf().voters);
-        let is_linked = |to: NodeId| to == id || world.connected(id, to) && world.connected(to, id);
-        let reachable = voters
-            .iter()
-            .filter(|to| node(**to).is_some() && is_linked(**to));
-        reachable.count() >= majority(voters.len())
-    })
 }
 
 /// Returns the Pod of `member`, unless its machine has another member now, or no manifest for etcd.

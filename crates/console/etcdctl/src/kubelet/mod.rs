@@ -9,7 +9,7 @@ mod tls;
 mod volumes;
 pub(crate) mod yaml;
 
-pub(crate) use pod::Pod;
+pub(crate) use pod::{Pod, defines_pod};
 
 use crate::env::Env;
 use crate::manifests::ETCD_MANIFEST;

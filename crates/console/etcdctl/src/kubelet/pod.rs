@@ -41,11 +41,12 @@ impl Pod {
         let mut problem = format!(
             "{MANIFEST_DIRECTORY} has no manifest for it. To start it, put etcd.yaml there."
         );
-        for file in manifests.iter().rev() {
-            let (directory, name) = split_parent(&file.path);
-            if directory != MANIFEST_DIRECTORY || name.starts_with('.') {
-                continue;
-            }
+        for file in manifests
+            .iter()
+            .rev()
+            .filter(|file| is_read_by_kubelet(file))
+        {
+            let (_, name) = split_parent(&file.path);
             let path = file.path.clone();
             match parse_pod(&file.text) {
                 Ok(definition) if definition["metadata"]["name"] == "etcd" => {
@@ -157,6 +158,17 @@ impl Pod {
             [] => Err("the container has no command".to_owned()),
         }
     }
+}
+
+/// Returns whether a manifest in the kubelet's directory defines the Pod `name`.
+pub(crate) fn defines_pod(manifests: &[ManifestFile], name: &str) -> bool {
+    let mut files = manifests.iter().filter(|file| is_read_by_kubelet(file));
+    files.any(|file| parse_pod(&file.text).is_ok_and(|pod| pod["metadata"]["name"] == name))
+}
+
+fn is_read_by_kubelet(file: &ManifestFile) -> bool {
+    let (directory, name) = split_parent(&file.path);
+    directory == MANIFEST_DIRECTORY && !name.starts_with('.')
 }
 
 fn parse_pod(text: &str) -> Result<Value, String> {

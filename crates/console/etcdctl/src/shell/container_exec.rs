@@ -4,6 +4,7 @@ use super::containers::{self, CRICTL_FILTERS, container_id, find_member, full_co
 use super::parse_assignment;
 use crate::env::{CONTAINER_ENV_VAR, Env};
 use crate::go::quote;
+use crate::kubectl::api_server;
 use crate::output::Output;
 use quorum_cluster::Member;
 use quorum_shell::options::{OptionSpec, ParsedArgs};
@@ -247,6 +248,9 @@ pub(super) fn kubectl(args: &[String], env: &Env) -> Result<ContainerCommand, Ex
     let ["exec", pod] = options.operands[..] else {
         return Err(format!("kubectl exec: specify one Pod, {EXAMPLE}").into());
     };
+    if let Err(error) = api_server::connect(env) {
+        return fail(1, &error, "");
+    }
     // A static Pod is named after its node, and so is the member.
     let node = pod.trim_start_matches("pod/").strip_prefix("etcd-");
     let named = env

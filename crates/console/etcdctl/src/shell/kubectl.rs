@@ -5,11 +5,16 @@ use crate::env::Env;
 use crate::kubectl::{KubectlArgs, static_pods};
 use crate::output::{Output, StopReason, exit};
 use crate::printer::{Printer, Subcommand};
+use quorum_cluster::World;
+use quorum_cluster::kubernetes::{Kubectl, pod_name};
 
 const HELP: &str = "\
 kubectl get pods|nodes|deployments [NAME] [-o wide]
 kubectl scale deployment shop --replicas=N
-kubectl delete pod NAME";
+kubectl delete pod NAME
+
+The messages are those of Kubernetes 1.33. A deleted or replaced Pod disappears
+at once. Kubernetes lists it as Terminating until its node has stopped it.";
 
 const ERR_DEMO_NOT_RUNNING: &str = "kubectl: the Kubernetes demo is not running. Select it under \"New cluster\", or add to your script: shop 3 workers 6 pods";
 
@@ -18,7 +23,7 @@ const ERR_DEMO_NOT_RUNNING: &str = "kubectl: the Kubernetes demo is not running.
 pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopReason>) {
     let mut out = Output::default();
     let is_help = |word: &String| ["help", "--help", "-h"].contains(&word.as_str());
-    let parsed = match env.options_if_kubernetes() {
+    let parsed = match env.world().filter(|world| world.has_kubernetes()) {
         None if env.is_control_plane() && (args.is_empty() || args.iter().any(is_help)) => {
             out.println(static_pods::HELP);
             return (out, Ok(NextStep::Done));
@@ -32,8 +37,11 @@ pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopR
             out.println(HELP);
             return (out, Ok(NextStep::Done));
         }
-        Some(options) => match KubectlArgs::parse(args) {
-            Ok(line) => Ok((line.command.program(options), line)),
+        Some(world) => match KubectlArgs::parse(args) {
+            Ok(mut line) => {
+                line.is_node_down = deletes_pod_of_crashed_node(&line.command, world);
+                Ok((world.kubectl_program(&line.command), line))
+            }
             Err(why) => Err(format!("error: {why}")),
         },
     };
@@ -51,4 +59,13 @@ pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, StopR
         }
     };
     (out, step)
+}
+
+fn deletes_pod_of_crashed_node(command: &Kubectl, world: &World) -> bool {
+    let (Kubectl::DeletePod(name), Some(status)) = (command, world.kubernetes_status()) else {
+        return false;
+    };
+    let crashed = status.workers.iter().filter(|worker| !worker.runs);
+    let mut pods = crashed.flat_map(|worker| &worker.pods);
+    pods.any(|pod| pod_name(pod.number) == *name)
 }

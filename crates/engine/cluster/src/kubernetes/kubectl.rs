@@ -4,7 +4,8 @@ use super::{API_SERVER_PLACEHOLDER_ENDPOINT, keys, prefix_range};
 use crate::options::WorldOptions;
 use crate::program::Program;
 use quorum_kv::{
-    Compare, CompareResult, CompareTarget, PutRequest, Request, RequestOp, TxnRequest,
+    AlarmType, Compare, CompareResult, CompareTarget, DeleteRangeRequest, PutRequest, Request,
+    RequestOp, Store, TxnRequest,
 };
 
 /// A `kubectl` command in the Kubernetes demo. Each command sends one request to etcd.
@@ -43,13 +44,23 @@ impl Kubectl {
     /// The program's timeout is longer than the member's request timeout, so a stuck request fails with etcd's timeout
     /// error rather than a client-side one.
     pub fn program(&self, options: &WorldOptions) -> Program {
-        Program {
-            command_timeout_us: options.request_timeout_us + options.client_timeout_us,
-            ..Program::request(
-                vec![API_SERVER_PLACEHOLDER_ENDPOINT.to_owned()],
-                self.to_request(),
-            )
-        }
+        api_server_program(self.to_request(), options)
+    }
+
+    /// Like [`Kubectl::program`], but the program can't delete a Pod if `store` has an active `NOSPACE` alarm.
+    ///
+    /// Kubernetes updates a Pod before it deletes it, and the alarm forbids the update. Without the alarm, the demo
+    /// leaves the update out, so that scripts keep their trace hashes.
+    pub(crate) fn program_for_store(&self, options: &WorldOptions, store: &Store) -> Program {
+        let mut alarms = store.alarms().iter();
+        let is_full = alarms.any(|active| active.alarm == AlarmType::NoSpace);
+        let request = match self.to_request() {
+            Request::DeleteRange(delete) if is_full && store.get(&delete.key).is_some() => {
+                delete_that_needs_space(delete)
+            }
+            request => request,
+        };
+        api_server_program(request, options)
     }
 
     fn to_request(&self) -> Request {
@@ -73,4 +84,25 @@ impl Kubectl {
             Kubectl::DeletePod(name) => Request::delete(format!("{}{name}", keys::PODS)),
         }
     }
+}
+
+fn api_server_program(request: Request, options: &WorldOptions) -> Program {
+    Program {
+        command_timeout_us: options.request_timeout_us + options.client_timeout_us,
+        ..Program::request(vec![API_SERVER_PLACEHOLDER_ENDPOINT.to_owned()], request)
+    }
+}
+
+/// Returns a transaction that etcd rejects during a `NOSPACE` alarm, and that otherwise only runs `delete`. The put
+/// never runs, but etcd checks both branches against the quota.
+fn delete_that_needs_space(delete: DeleteRangeRequest) -> Request {
+    let update = PutRequest {
+        key: delete.key.clone(),
+        ..PutRequest::default()
+    };
+    Request::Txn(TxnRequest {
+        compare: Vec::new(),
+        success: vec![RequestOp::DeleteRange(delete)],
+        failure: vec![RequestOp::Put(update)],
+    })
 }

@@ -6,8 +6,8 @@ use crate::action_error::ActionError;
 use crate::client::ClientId;
 use crate::client_runtime::{ComponentRole, ControllerManager, KubeComponent, Kubelet};
 use crate::kubernetes::{
-    API_SERVER_PLACEHOLDER_ENDPOINT, KubernetesStatus, MAX_PODS, MAX_WORKERS, Objects, Pod,
-    Timings, Worker,
+    API_SERVER_PLACEHOLDER_ENDPOINT, Kubectl, KubernetesStatus, MAX_PODS, MAX_WORKERS, Objects,
+    Pod, Timings, Worker,
 };
 use crate::member::Member;
 use crate::program::Program;
@@ -66,6 +66,17 @@ impl World {
             wanted: component.object_cache.wanted,
             seen: component.object_cache.available_pods().len(),
         })
+    }
+
+    /// Returns the program for a `kubectl` command that starts now. Unlike that of [`Kubectl::program`], it can't delete
+    /// a Pod while the database is full.
+    #[doc(hidden)]
+    pub fn kubectl_program(&self, command: &Kubectl) -> Program {
+        let backend = self.api_server_backend(ClientId::KUBECTL);
+        match backend.and_then(|id| self.member(id)?.server()) {
+            Some(server) => command.program_for_store(&self.options, server.store()),
+            None => command.program(&self.options),
+        }
     }
 
     fn kube_component(&self, client: ClientId) -> Option<&KubeComponent> {
