@@ -77,6 +77,34 @@ test('a pasted error message finds its question first', () => {
   }
 });
 
+test('the errors of a real kubectl 1.33 and 1.34 find their question first', () => {
+  const timeout = 'the server was unable to return a response in the time allotted, but may still be processing the request';
+  const incomplete = 'Timeout: request did not complete within requested timeout - context deadline exceeded';
+  const streamError = 'stream error: stream ID 1; INTERNAL_ERROR; received from peer';
+  const full = 'etcdserver: mvcc: database space exceeded';
+  for (const [question, errors] of Object.entries({
+    'two-of-three-down': [
+      'Error from server: etcdserver: request timed out',
+      'error: no objects passed to scale etcdserver: request timed out',
+      `Error from server (Timeout): ${timeout} (get pods)`,
+      `error: no objects passed to scale ${timeout} (get deployments.apps shop)`,
+      `Error from server (Timeout): ${incomplete}`,
+      `error: failed to create configmap: ${incomplete}`,
+      `Unable to connect to the server: ${streamError}`,
+      `error: no objects passed to scale Get "https://127.0.0.1:17100/apis/apps/v1/namespaces/default/deployments/shop": ${streamError}`,
+      'The connection to the server 127.0.0.1:17100 was refused - did you specify the right host or port?',
+      'Unable to connect to the server: net/http: TLS handshake timeout',
+      'Get "https://127.0.0.1:17100/api/v1/namespaces/default/pods?limit=500": dial tcp 127.0.0.1:17100: connect: connection refused - error from a previous attempt: unexpected EOF',
+      'INTERNAL_ERROR', 'did not complete within', 'no objects passed',
+    ],
+    'database-space-exceeded': [
+      `Error from server: ${full}`,
+      `error: failed to create configmap: ${full}`,
+      `Error from server (InternalError): Internal error occurred: ${full}`,
+    ],
+  })) for (const error of errors) for (const language of LANGUAGES) expect.soft(found(error, language)[0], `${language}: ${error}`).toBe(`faq/${question}`);
+});
+
 test('a few words find their question, in both languages, with a typo, and while they are typed', () => {
   for (const [question, queries] of Object.entries({
     'certificates-expired': ['expired certificates', 'certifcate', 'certif', 'certificado vencido'],
