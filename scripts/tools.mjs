@@ -18,8 +18,5 @@ export const cardTools = installed('cards');
 /** `require` for the packages of `scripts/install/node-tools fonts`, which only scripts/subset-fonts.mjs needs. */
 export const fontTools = installed('fonts');
 
-/** `require` for the packages of `scripts/install/node-tools animation`, which only scripts/animation.mjs needs. */
-export const animationTools = installed('animation');
-
 /** `require` for the package of `scripts/install/node-tools binaryen`, which a build for publishing installs. */
 export const binaryenTools = installed('binaryen');
