@@ -22,9 +22,28 @@ const INDEX_WORDS: [&str; 12] = [
     "posição",
 ];
 /// Words that may accompany those, or stand in the corner of a table.
-const CORNER_WORDS: [&str; 13] = [
-    "log", "number", "name", "member", "server", "node", "peer", "replica", "nome", "membro",
-    "servidor", "nó", "do",
+const CORNER_WORDS: [&str; 21] = [
+    "log",
+    "logs",
+    "number",
+    "name",
+    "id",
+    "host",
+    "member",
+    "members",
+    "server",
+    "servers",
+    "node",
+    "nodes",
+    "peer",
+    "replica",
+    "nome",
+    "membro",
+    "membros",
+    "servidor",
+    "servidores",
+    "nó",
+    "do",
 ];
 /// The most digits of an index. A `usize` has 32 bits in a browser.
 const MAX_INDEX_DIGITS: usize = 9;
@@ -70,10 +89,11 @@ pub(super) fn find_header(
 
 /// Returns whether the first row heads a table: a rule follows it, or its label is a word such as `server`.
 fn is_heading(first: &Row, words: &HeaderWords, others: &[Row], has_rule: bool) -> bool {
+    let is_member_row =
+        |it: &Row| it.line > first.line && !it.label.is_empty() && it.label != first.label;
     let has_corner = CORNER_WORDS.contains(&first.label.to_lowercase().as_str())
-        && others
-            .iter()
-            .all(|it| it.line > first.line && it.label != first.label);
+        && words.numbers.len() != 1
+        && others.iter().all(is_member_row);
     let has_content = if has_digit(first.text) {
         // A column before the indexes, such as the current term, would be taken for an entry.
         let columns = &words.before[lowercase_words(&first.label).len().min(words.before.len())..];
@@ -85,11 +105,16 @@ fn is_heading(first: &Row, words: &HeaderWords, others: &[Row], has_rule: bool) 
 }
 
 fn is_only_unlabelled(first: &Row, words: &HeaderWords, others: &[Row]) -> bool {
-    // A link is one line, and omits the label S1.
-    let cannot_be_s1 = |it: &Row| it.line > first.line || member_number(&it.label) == Some(1);
+    // A link is one line. It omits a label with the number 1, and `1,2,3` is a common log.
+    let is_in_link = others.iter().all(|it| it.line == first.line);
+    let has_first_member = others.iter().any(|it| it.label == "S1");
+    let fits = |row: &Row| {
+        row.parse_cells(true)
+            .map_or(true, |it| it.len() <= words.numbers.len())
+    };
     first.label.is_empty()
-        && others.iter().all(|it| !it.label.is_empty())
-        && others.iter().any(cannot_be_s1)
+        && (!is_in_link || has_first_member && words.numbers.first() != Some(&1))
+        && others.iter().all(|it| !it.label.is_empty() && fits(it))
         && words.before.iter().all(|it| is_header_word(it))
         && words.numbers.len() > 1
         && counts_up(&words.numbers)

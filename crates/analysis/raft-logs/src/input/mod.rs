@@ -75,7 +75,8 @@ impl LogInput {
             1..=MAX_MEMBERS => {}
             n => return Err(tr!("given.error.members", n = n, most = MAX_MEMBERS)),
         }
-        let may_hide_header = header.is_none() && lines.numbered.len() > 1;
+        let may_hide_header = header.is_none()
+            && (lines.numbered.len() > 1 || logs.iter().any(|it| it.row.label == "S1"));
         let warning = header_warning(&logs).filter(|_| may_hide_header);
         sort_by_number(&mut logs);
         let labels: Vec<String> = logs.iter().map(|it| it.row.label.clone()).collect();
@@ -111,6 +112,10 @@ fn quote(text: &str) -> String {
     let mut chars = text.chars().filter(|c| !c.is_control());
     let start: String = chars.by_ref().take(MAX_QUOTED_CHARS).collect();
     start + if chars.next().is_some() { "…" } else { "" }
+}
+
+fn quote_row(row: &Row) -> String {
+    quote(row.text.trim_matches(row::is_separator))
 }
 
 fn split_rows(lines: &Lines) -> Result<Vec<Row<'_>>, LineError> {
@@ -212,12 +217,7 @@ fn check_numbered_entries(logs: &[Log], notation: &Notation) -> Result<(), Strin
 }
 
 fn reading_notes(header: Option<&Row>, logs: &[Log]) -> Vec<String> {
-    let header = header.map(|it| {
-        tr!(
-            "given.read.header",
-            row = quote(it.text.trim_matches(row::is_separator))
-        )
-    });
+    let header = header.map(|it| tr!("given.read.header", row = quote_row(it)));
     let mut cells = logs.iter().flat_map(|it| &it.cells).rev();
     let numbered = cells.find_map(|it| {
         Some(tr!(
@@ -247,7 +247,7 @@ fn header_warning(logs: &[Log]) -> Option<String> {
             && (is_only_unlabelled && (*position == 0 || terms.len() > 1)
                 || *position == 0 && is_widest && !is_member_name(&log.row.label))
     })?;
-    Some(tr!("given.warning.counts-up", line = log.row.line))
+    Some(tr!("given.warning.counts-up", row = quote_row(&log.row)))
 }
 
 /// Warns if every log is one number, and one such as `12` could be two entries.

@@ -148,6 +148,8 @@ fn rows_that_count_up_stay_logs_in_links_and_under_a_members_name() {
     for text in [
         "1,2,3/1,2/1",
         "1,2,3/a:1,2/b:1",
+        "1,2,3/S1:1,2/S2:1",
+        "log: 1 2 3\n1 2\n1",
         "server:1,2,3/a:1,2/b:1",
         "Server 1 term 3:1,2,3/a:1,2/b:1",
         "Server 1: 1 2 3\nServer 2: 1 2\nServer 3: 1",
@@ -159,6 +161,8 @@ fn rows_that_count_up_stay_logs_in_links_and_under_a_members_name() {
     ] {
         assert_eq!(parse(text).rows, [&[1, 2, 3][..], &[1, 2], &[1]], "{text}");
     }
+    assert_eq!(parse("2,3/F1:2/F2:2").rows.len(), 3);
+    assert_eq!(parse("peer: 1\nleader: 1").rows.len(), 2);
     assert_eq!(parse("7,8,9/S1:2/S2:2").rows, [[2; 7]; 2]);
 }
 
@@ -258,15 +262,17 @@ fn bad_or_ambiguous_input_says_what_to_change() {
 #[test]
 fn valid_input_with_a_second_reading_has_a_warning() {
     let warning = |text| LogInput::parse(text).unwrap().warning.unwrap_or_default();
-    for (text, line, rows) in [
-        ("1 2 3\n1 1 2\n1", 1, 3),
-        ("7 8 9\n2\n2 2 3", 1, 3),
-        ("7 8 9\nS1: 2\n2 2 3", 1, 3),
-        ("alice: 1 2 3\nbob: 1", 1, 2),
-        ("7\nS1: 2", 1, 2),
-        ("S1: 1 1\nS2: 1\n1 2", 3, 3),
+    for (text, row, rows) in [
+        ("1 2 3\n1 1 2\n1", "1 2 3", 3),
+        ("7 8 9\n2\n2 2 3", "7 8 9", 3),
+        ("7 8 9\nS1: 2\n2 2 3", "7 8 9", 3),
+        ("7 8\nS1: 2 2 3", "7 8", 2),
+        ("alice: 1 2 3\nbob: 1", "alice: 1 2 3", 2),
+        ("7\nS1: 2", "7", 2),
+        ("S1: 1 1\nS2: 1\n1 2", "1 2", 3),
+        ("1 2 3 / S1: 1 2", "1 2 3", 2),
     ] {
-        let expected = format!("Line {line} is read as a log. If it is a header row");
+        let expected = format!("“{row}” is read as a log. If it is a header row");
         assert!(warning(text).starts_with(&expected), "{text}");
         assert_eq!(parse(text).rows.len(), rows, "{text}");
     }
