@@ -139,3 +139,28 @@ fn example_lessons_pass_in_the_current_edition() {
         assert_eq!((output.status, &*output.err), (0, ""), "{text}");
     }
 }
+
+#[test]
+fn script_that_deletes_a_pod_from_a_full_database_keeps_playing() {
+    let script = "start 3 members seed 4 with quota 60000\nshop 3 workers 6 pods\nwait until 6 customers are served
+put big bytes 70000 via infra1\nwait until answer fails\nwait 2s\nkubectl delete pod shop-1\nwait until answer is 1
+wait 1s\nexpect 5 pods run";
+    let lenient = run_cli("run --quiet -", script);
+    assert!(
+        lenient.status == 0 && lenient.out.contains("in the older edition 5"),
+        "{lenient:?}"
+    );
+    assert_eq!(run_cli("run --quiet --strict -", script).status, 1);
+}
+
+#[test]
+fn readme_code_block_plays_to_its_end() {
+    let (_, rest) = include_str!("../../README.md")
+        .split_once("```quorum\n")
+        .unwrap();
+    let output = run_cli("run --strict -", rest.split_once("```").unwrap().0);
+    assert!(
+        output.status == 0 && output.out.contains("discards entry"),
+        "{output:?}"
+    );
+}

@@ -137,6 +137,15 @@ fn snapshot_restore_brings_back_the_old_deployment() {
 }
 
 #[test]
+fn script_cannot_delete_a_pod_while_the_database_is_full() {
+    run_script(
+        "start 3 members seed 4 with quota 60000\nshop 3 workers 6 pods\nwait until 6 customers are served\n\
+         put big bytes 70000 via infra1\nwait until answer fails\nwait 2s\nkubectl delete pod shop-1\n\
+         wait until answer fails with \"etcdserver: mvcc: database space exceeded\"\nwait 1s\nexpect 6 pods run",
+    );
+}
+
+#[test]
 fn impossible_actions_are_refused() {
     let mut session = run_script("start 1 member");
     let open = |workers: u8, pods: u8| Action::OpenShop { workers, pods };

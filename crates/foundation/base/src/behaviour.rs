@@ -166,5 +166,9 @@ behaviour_flags! {
         /// Returns whether a leader that shuts down gracefully always chooses another voter as its successor. If `false`,
         /// it may choose itself, and then exits without a leadership transfer.
         shutdown_transfers_to_another_voter,
+        /// Returns whether `kubectl delete pod` in a script fails while the database is full. A recording stores the
+        /// request, so it doesn't depend on this flag.
+        #[doc(hidden)]
+        script_pod_deletion_needs_space,
     }
 }

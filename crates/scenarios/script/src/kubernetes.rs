@@ -22,9 +22,18 @@ pub(super) fn restart_worker_actions(workers: &[ClientId]) -> Vec<Action> {
 }
 
 pub(super) fn kubectl_action(world: &World, command: &Kubectl, command_line: &str) -> Action {
+    let program = if world
+        .options()
+        .behaviour()
+        .script_pod_deletion_needs_space()
+    {
+        world.kubectl_program(command)
+    } else {
+        command.program(world.options())
+    };
     Action::Run {
         client: ClientId::KUBECTL,
-        program: Box::new(command.program(world.options())),
+        program: Box::new(program),
         typed: command_line.to_owned(),
     }
 }
