@@ -22,7 +22,7 @@ impl LogSegment {
     /// Returns the member name from the configuration that a process logs at startup, if any.
     pub fn configured_name<'a>(&self, metadata: &'a TextsAndConfig) -> Option<&'a str> {
         self.records.iter().find_map(|record| match record.event {
-            LogEvent::Configured(name) => Some(metadata.texts.get(name)),
+            LogEvent::Configured { name, .. } => Some(metadata.texts.get(name)),
             _ => None,
         })
     }
@@ -73,7 +73,7 @@ fn find_segment_boundary(records: &[Record], from: usize, index: usize) -> usize
         let mut lines = records[*at..].iter().take(1 + usize::from(is_early));
         is_back || lines.any(|line| line.event == LogEvent::Begins(StartupPhase::Program))
     };
-    let is_start = |at: &usize| matches!(records[*at].event, LogEvent::Configured(_));
+    let is_start = |at: &usize| matches!(records[*at].event, LogEvent::Configured { .. });
     let boundary = between.clone().find(begins);
     boundary.or_else(|| between.find(is_start)).unwrap_or(index)
 }
@@ -102,7 +102,9 @@ fn split_interleaved(
     for mut record in records {
         let owner = match record.event {
             _ if record.author_id != 0 => record.author_id,
-            LogEvent::Configured(name) => names.get(metadata.texts.get(name)).copied().unwrap_or(0),
+            LogEvent::Configured { name, .. } => {
+                names.get(metadata.texts.get(name)).copied().unwrap_or(0)
+            }
             LogEvent::Slow(SlowOp::Heartbeat, _) if leader != 0 => leader,
             LogEvent::Tells {
                 topic: Symptom::Full | Symptom::Corrupt,

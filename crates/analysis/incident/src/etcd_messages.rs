@@ -21,7 +21,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
     // Process startup.
     (&["Running: ", "etcd Version: "], |_| Some(LogEvent::Begins(StartupPhase::Program))),
     (&["starting an etcd server"], |parser| parser.parse_config()),
-    (&["name = "], |parser| Some(LogEvent::Configured(parser.intern(&parser.field_or_text_between("", "name = ", "\n")?)))),
+    (&["name = "], |parser| Some(LogEvent::Configured { name: parser.intern(&parser.field_or_text_between("", "name = ", "\n")?), is_text: true })),
     (&["election = ", "initial cluster = ", "initial cluster token = "], |parser| parser.parse_legacy_setting()),
     (&["started as single-node; fast-forwarding election", "initialized peer connections; fast-forwarding election"], |parser| {
         let timeout = parser.duration_us("election-timeout", "\n")?;
@@ -259,7 +259,10 @@ impl MessageParser<'_> {
         let name = self.intern(&text("name"));
         let cluster = InitialCluster { members, token };
         self.metadata.initial_clusters.push(cluster);
-        Some(LogEvent::Configured(name))
+        Some(LogEvent::Configured {
+            name,
+            is_text: false,
+        })
     }
 
     /// Parses a `name = value` line. Up to version 3.4, etcd logs each setting separately.

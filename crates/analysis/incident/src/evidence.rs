@@ -92,6 +92,13 @@ impl<'a> IndexedLogs<'a> {
         self.logs[member].member.has_log
     }
 
+    /// Returns whether the log of `member` begins no later than `from`, and ends no earlier than `to`.
+    pub fn log_covers(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
+        let records = &self.logs[member].records;
+        let ends = records.first().zip(records.last());
+        ends.is_some_and(|(first, last)| first.at <= from && to <= last.at)
+    }
+
     /// Returns the records that `member` logged in `from..=to`.
     pub fn lines_between(&self, member: usize, from: Timestamp, to: Timestamp) -> Iter<'a, Record> {
         self.logs[member].lines_between(from, to).iter()
@@ -103,9 +110,14 @@ impl<'a> IndexedLogs<'a> {
         if let Fails(id) | Exits(id) | Rebooted(id) | ToldToStop(id) = line.event {
             return self.metadata.texts.get(id).to_owned();
         }
-        let archive = &self.files[usize::from(line.file)].archive;
-        let text = archive.read_lines(line.line_number, 1).concat();
+        let text = self.raw_text(line);
         summarize_line(&text).map_or(text, |summary| summary.words)
+    }
+
+    /// Returns a line as it is in the log file.
+    pub fn raw_text(&self, line: &Record) -> String {
+        let archive = &self.files[usize::from(line.file)].archive;
+        archive.read_lines(line.line_number, 1).concat()
     }
 
     /// Returns a fatal line that `program` logged within two seconds of `line`, on the same machine.

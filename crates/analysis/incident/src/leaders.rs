@@ -137,7 +137,7 @@ impl<'a> Leadership<'a> {
             event => event == LogEvent::StepsDown,
         });
         let followers = logs.iter().filter(|log| log.id != id);
-        let lost = |log| lost_contact_line(lines(log), (id, self.term));
+        let lost = |log| lost_contact_line(log, lines(log), (id, self.term), election);
         let mut lost: Vec<&Record> = followers.clone().filter_map(lost).collect();
         lost.shared_sort_by_key(|line| line.at);
         // A single follower may just be partitioned. The leader is gone once its remaining followers are no quorum.
@@ -153,9 +153,11 @@ impl<'a> Leadership<'a> {
         let Some(gone) = ends.map(|line| line.at).min().or(last.map(|last| last.at)) else {
             return;
         };
-        // A follower also logs the loss of its leader during a leadership transfer, which isn't a timeout.
+        // A follower also logs the loss of its leader during a leadership transfer, which isn't a timeout. One that
+        // times out much later was paused.
         let is_missed = |line: &&Record| {
-            line.at >= gone - 2 * election && !matches!(line.event, LogEvent::Follows { .. })
+            (gone - 2 * election..=gone + 3 * election).contains(&line.at)
+                && !matches!(line.event, LogEvent::Follows { .. })
         };
         // Without pre-vote, a minority can raise its term and depose a leader that still has a quorum. Its earlier
         // timeouts then say nothing about the leader.
@@ -178,16 +180,41 @@ fn is_restart(line: &Record) -> bool {
     matches!(line.event, LogEvent::Restarts { .. })
 }
 
-/// Returns the line in a follower's log that shows its final loss of contact with the leader `led`, given as
-/// `(ID, term)`. Returns `None` if the follower restarted, because a new process always starts without a leader.
-fn lost_contact_line(lines: &[Record], led: (u64, u64)) -> Option<&Record> {
+/// Returns the line among a follower's `lines` that shows its final loss of contact with the leader `led`, given as
+/// `(ID, term)`. Returns `None` if the follower restarted, because a new process always starts without a leader, or if
+/// it may have lost the leader before its `log` begins.
+fn lost_contact_line<'a>(
+    log: &MemberLog,
+    lines: &'a [Record],
+    led: (u64, u64),
+    election: i64,
+) -> Option<&'a Record> {
     let follows =
         |event| matches!(event, LogEvent::Follows { leader, term, .. } if (leader, term) == led);
-    let mut since = lines.rsplit(|line| follows(line.event)).next()?.iter();
-    let is_new = since.clone().any(is_restart);
-    since.find(|line| match line.event {
-        LogEvent::Campaigns { .. } | LogEvent::Follows { leader: 0, .. } => !is_new,
-        LogEvent::Answers(ballot, VoteReply::Granted) => ballot.pre && !is_new,
+    let since = lines.rsplit(|line| follows(line.event)).next()?;
+    let is_loss = |line: &Record| match line.event {
+        LogEvent::Campaigns { .. } | LogEvent::Follows { leader: 0, .. } => true,
+        LogEvent::Answers(ballot, VoteReply::Granted) => ballot.pre,
         _ => false,
-    })
+    };
+    let index = since.iter().position(is_loss)?;
+    let lost = &since[index];
+    // The next change of leader names the one that the member had, if any.
+    let before = since[index..].iter().find_map(|line| match line.event {
+        LogEvent::Follows { before, .. } => Some(before),
+        _ => None,
+    });
+    // A member without a leader campaigns at least every two election timeouts, unless it learns of a new term.
+    let is_first = || {
+        let is_new_term = |line: &Record| {
+            matches!(
+                line.event,
+                LogEvent::IsBehind { .. } | LogEvent::Becomes(..)
+            )
+        };
+        log.records[0].at < lost.at - 2 * election && !since[..index].iter().any(is_new_term)
+    };
+    let had_leader =
+        since.len() < lines.len() || before.map_or_else(is_first, |before| before == led.0);
+    (had_leader && !since.iter().any(is_restart)).then_some(lost)
 }

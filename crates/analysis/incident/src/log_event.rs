@@ -196,8 +196,9 @@ pub enum LogEvent {
     ForcesNewCluster,
     /// A starting process has reached the given startup phase.
     Begins(StartupPhase),
-    /// A starting process logs its configuration, with the given member name.
-    Configured(TextId),
+    /// A starting process logs its configuration, with its member name. In the text format (`is_text`), this is never
+    /// the first startup line, and etcd 3.3 logs it only after opening the database.
+    Configured { name: TextId, is_text: bool },
     /// The member is ready to serve client requests.
     Ready,
     /// The member failed to publish its attributes through Raft, so it isn't serving clients yet.

@@ -43,6 +43,13 @@ impl<'a> ProcessLog<'a> {
         self.has_start && self.ready_at().is_none_or(|ready| ready > at)
     }
 
+    /// Returns whether the process is known to have been running at `at` or later. The last lines of an excerpt may be
+    /// from the next process, which logs a few lines before its first recognizable startup line.
+    pub fn runs_until(&self, at: Timestamp) -> bool {
+        let mut later = self.records.iter().rev().take_while(|line| line.at >= at);
+        later.any(|line| line.event.is_recognized() && line.event != LogEvent::Harmless)
+    }
+
     /// Returns the line with which the process forces a new cluster, if any.
     pub fn forced_line(&self) -> Option<&'a Record> {
         self.find(|event| event == LogEvent::ForcesNewCluster)
@@ -72,14 +79,14 @@ pub fn remove_temporary(records: &mut Vec<Record>) {
 }
 
 pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
-    use LogEvent::{Harmless, Lives, Runs, Unrecognized, Voters};
+    use LogEvent::Harmless;
     let mut starts: Vec<usize> = Vec::new();
     let (mut reached, mut is_up, mut has_exited) = (None::<StartupPhase>, false, false);
     let mut failed_at: Option<Timestamp> = None;
     for (index, record) in records.iter().enumerate() {
         let phase = match record.event {
             LogEvent::Begins(phase) => Some(phase),
-            LogEvent::Configured(_) => Some(StartupPhase::Server),
+            LogEvent::Configured { .. } => Some(StartupPhase::Server),
             // etcd 3.4 logs it twice after its configuration.
             LogEvent::ForcesNewCluster if reached == Some(StartupPhase::Server) => None,
             LogEvent::Restarts { .. } | LogEvent::ForcesNewCluster => {
@@ -103,17 +110,9 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
                 let is_other = !before.event.is_recognized() || before.event == Harmless;
                 is_other && before.at >= record.at - SECOND / 10
             };
-            // An excerpt may begin in the middle of a startup.
-            let is_startup = |line: &Record| {
-                matches!(
-                    line.event,
-                    Runs | Harmless | Unrecognized | Voters(_) | Lives { .. }
-                )
-            };
             let is_midway = starts.is_empty()
                 && !has_exited
-                && record.at - records[0].at < 5 * SECOND
-                && records[..index].iter().all(is_startup);
+                && is_same_startup(&records[..index], record, phase);
             let near = before.rev().take_while(is_near).count();
             starts.push(if is_midway { 0 } else { index - near });
             (reached, is_up, failed_at) = (None, false, None);
@@ -134,4 +133,24 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
     processes
         .filter(|process| !process.records.is_empty())
         .collect()
+}
+
+/// Returns whether the first lines of a log, `before`, belong to the same startup as `line`, which reports `phase`.
+/// An excerpt may begin in the middle of a startup.
+fn is_same_startup(before: &[Record], line: &Record, phase: Option<StartupPhase>) -> bool {
+    use LogEvent::{Configured, ForcesNewCluster, Harmless, Lives, Runs, Unrecognized, Voters};
+    let is_soon = before
+        .first()
+        .is_none_or(|first| line.at - first.at < 5 * SECOND);
+    // A new process would have logged an earlier phase first, so the wait may be long, as for a large database.
+    let is_late_phase = match line.event {
+        Configured { is_text, .. } => is_text,
+        ForcesNewCluster => false,
+        _ => phase > Some(StartupPhase::Server),
+    };
+    before.iter().all(|earlier| match earlier.event {
+        Runs | Harmless | Unrecognized | Lives { .. } => is_soon || is_late_phase,
+        Voters(_) => is_soon || phase > Some(StartupPhase::MemberLoaded),
+        _ => false,
+    })
 }

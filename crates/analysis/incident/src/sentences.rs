@@ -12,6 +12,7 @@ pub use warnings::{WarningList, WarningText, describe_warnings};
 use super::finding::{Finding, FindingKind, LeaderChange};
 use super::host_messages::unit_name;
 use super::log_event::PeerError;
+use super::quote::summarize_line;
 use super::stamp::{self, SECOND, Timestamp, round_to_zone_offset};
 use super::{Incident, IncidentMember};
 use message_keys::{duration_key, headline_key, peer_error_text, start_time_key};
@@ -253,8 +254,23 @@ impl<'a> Describer<'a> {
         (finding.what == FindingKind::LeaderLost && finding.change.is_none())
             && end - finding.from < self.incident.election.0 / 2
             && !quotes
-                .filter_map(crate::quote::summarize_line)
+                .filter_map(summarize_line)
                 .any(|line| line.is_warning)
+    }
+
+    /// Returns whether `finding` is a leader change whose start only the old leader logged. No follower is then known to
+    /// have lost contact with it.
+    fn is_logged_only_by_leader(&self, finding: &Finding) -> bool {
+        let (Some(change), [lost, _elected]) = (finding.change, &finding.lines[..]) else {
+            return false;
+        };
+        let line = self.incident.quoted_line(*lost).and_then(summarize_line);
+        let leader = self.incident.members.get(change.before);
+        change.next.is_some()
+            && line.zip(leader).is_some_and(|(line, leader)| {
+                let text = line.words.trim_start_matches("raft.node: ");
+                text.starts_with(&leader.id)
+            })
     }
 
     fn describe(&self, finding: &Finding) -> FindingText {
@@ -273,8 +289,9 @@ impl<'a> Describer<'a> {
                 next: render(key!("incident.next-election")),
             };
         }
+        let is_own_account = self.is_logged_only_by_leader(finding);
         FindingText {
-            what: render(headline_key(finding, self.names.len())),
+            what: render(headline_key(finding, self.names.len(), is_own_account)),
             then: then.join(" "),
             next: self.advice_key(finding).map(render).unwrap_or_default(),
         }

@@ -1,6 +1,7 @@
 //! The crate's integration tests. One binary compiles and links their shared code once.
 
 mod contradictions;
+mod excerpts;
 mod exits;
 mod explanations;
 mod exports;

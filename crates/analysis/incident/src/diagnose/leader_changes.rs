@@ -44,12 +44,17 @@ impl LeaderLoss<'_> {
     /// - Too many members were down or leaderless for the rest to form a quorum.
     /// - The old leader was out of service (`is_out`), and the next leader's term directly follows the old term.
     /// - The old leader was out of service and was then re-elected. Had there been an interim leader, the old leader's
-    ///   Raft log would have been too outdated to win.
+    ///   Raft log would have been too outdated to win. It may have caught up at a time that no log covers, though.
     fn was_certainly_leaderless(&self, since: Timestamp, is_out: bool) -> bool {
         let (old, election) = (self.old_leadership, self.evidence.election_timeout_us);
+        let covers_gap = |member| {
+            self.evidence
+                .log_covers(member, since + 2 * election, self.gap_ended_at)
+        };
+        let is_covered = self.evidence.member_indices().any(covers_gap);
         let follows = |next: &Leadership<'_>| {
             self.gap_ended_at - since <= 3 * election
-                || is_out && (next.term == old.term + 1 || next.leader == old.leader)
+                || is_out && (next.term == old.term + 1 || next.leader == old.leader && is_covered)
         };
         let is_blocked = |at| {
             self.downtime_table
@@ -196,6 +201,10 @@ impl LeaderLoss<'_> {
             {
                 cause.members.extend(evidence.member_index(peer));
             }
+            // The leader's own log shows only that it has no leader now, which `infer_leaderless` reports.
+            _ if old.follower_timeout_line.is_none() && self.next_leadership.is_none() => {
+                return None;
+            }
             _ => {}
         }
         // No follower times out this quickly. The line about a leadership transfer may be missing.
@@ -253,6 +262,6 @@ impl LeaderLoss<'_> {
             && old.step_down_line.is_none_or(|line| line.at >= woke.at);
         let is_pause =
             is_late && old.follower_timeout_line.is_some() && evidence.has_info_lines(old.leader);
-        is_pause.then_some(woke)
+        (is_pause && process.runs_until(woke.at)).then_some(woke)
     }
 }

@@ -17,7 +17,7 @@ pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
             let (last, next) = (process.last(), processes.get(index + 1));
             let back = next.map(ProcessLog::first);
             let logged = exit_reason_line(evidence, process, next.is_some()).map(|line| {
-                let kind = classify_exit(evidence, line);
+                let (kind, last) = (classify_exit(evidence, line), exit_line(process));
                 let mut finding = Finding::new(kind, vec![member], last.at);
                 // The time at which a machine goes down isn't logged.
                 if let (LogEvent::Rebooted(_), Some(back)) = (line.event, back) {
@@ -25,7 +25,14 @@ pub fn find_exits(evidence: &IndexedLogs<'_>) -> Vec<Finding> {
                 }
                 finding.with_lines([line, last])
             });
-            let finding = logged.or_else(|| infer_kill(evidence, member, last, back));
+            let finding = logged.or_else(|| {
+                let kill = infer_kill(evidence, member, last, back)?;
+                if !may_begin_in_shutdown(evidence, process) {
+                    return Some(kill);
+                }
+                let restart = FindingKind::Gone(PeerError::Other);
+                Some(Finding::new(restart, vec![member], back?.at).with_lines(back))
+            });
             let Some(mut finding) = finding else {
                 continue;
             };
@@ -88,6 +95,26 @@ fn exit_reason_line<'a>(
     logged.or(warning).or(bare).or(Some(end))
 }
 
+/// Returns whether the log of `process` may begin after its stop signal. In the text format, no later line says that
+/// the process is shutting down.
+fn may_begin_in_shutdown(evidence: &IndexedLogs<'_>, process: &ProcessLog<'_>) -> bool {
+    /// A leader waits up to 7 seconds for its leadership transfer.
+    const MAX_SHUTDOWN_US: i64 = 10 * SECOND;
+    let (first, last) = (process.first(), process.last());
+    !process.has_start
+        && last.at - first.at < MAX_SHUTDOWN_US
+        && (!process.runs_until(last.at) || peer_error(last) == PeerError::Stopping)
+        && !evidence.raw_text(last).contains("\"msg\"")
+}
+
+/// Returns the last line of a process that logged its exit. A log may end with the first lines of the next process.
+fn exit_line<'a>(process: &ProcessLog<'a>) -> &'a Record {
+    let closed = process.find(|event| event == LogEvent::Stopped);
+    let is_last =
+        |line: &&Record| !process.runs_until(line.at + 1) && process.last().at - line.at > SECOND;
+    closed.filter(is_last).unwrap_or(process.last())
+}
+
 fn classify_exit(evidence: &IndexedLogs<'_>, reason: &Record) -> FindingKind {
     let (words, signal) = (evidence.message_text(reason), String::new());
     let is_clean = reason.event == LogEvent::Stopped || words.contains("status=0/");
@@ -101,7 +128,8 @@ fn classify_exit(evidence: &IndexedLogs<'_>, reason: &Record) -> FindingKind {
 /// Returns a `Killed` finding for a process that logged no exit. `last` is its last line, and `back` is the first line
 /// after the restart. The kill time is when the peers' connections broke or, if unknown, between `last` and `back`.
 ///
-/// If `back` is `None`, the log may just have been cut short, so a kill is inferred only if the peers' logs confirm it.
+/// If `back` is `None`, the log may just have been cut short, so a kill is inferred only if the peers' logs confirm it:
+/// they must show when the connections broke, and that the process didn't close them cleanly.
 fn infer_kill(
     evidence: &IndexedLogs<'_>,
     member: usize,
@@ -110,6 +138,7 @@ fn infer_kill(
 ) -> Option<Finding> {
     let window = last.at - SECOND / 5..=back.map_or(evidence.to, |back| back.at);
     let (mut observers, mut broken, mut lost) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut is_time_known, mut is_graceful) = (false, false);
     for episode in evidence.episodes_of(Symptom::PeerUnreachable) {
         let is_break =
             |line: &&&Record| window.contains(&line.at) && peer_error(line) <= PeerError::Refused;
@@ -119,6 +148,9 @@ fn infer_kill(
         {
             observers.push(episode.observers[0]);
             broken.push(*line);
+            // Connections are refused for as long as the process is down, so that doesn't date the exit.
+            is_time_known |= peer_error(line) < PeerError::Refused;
+            is_graceful |= peer_error(line) == PeerError::Left;
         } else if episode.observers == [member] && (0..=SECOND).contains(&since) {
             lost.extend(episode.subject_member);
         }
@@ -144,6 +176,11 @@ fn infer_kill(
         finding.from_latest = heard.or(soon).unwrap_or(back);
         return Some(finding);
     };
+    if !is_time_known {
+        let mut finding = killed(last.at.min(at));
+        finding.from_latest = at;
+        return back.map(|_| finding);
+    }
     // Every running member must have lost its connection, since a single one may have a network problem of its own. And
     // no member may have heard from the process afterwards.
     let survives = |process: &ProcessLog<'_>| process.last().at > at + LOG_END_GRACE_US;
@@ -159,7 +196,7 @@ fn infer_kill(
     let mut others = evidence.member_indices().filter(runs).peekable();
     let is_lost = others.peek().is_some() && others.all(|other| observers.contains(&other));
     let contact = evidence.first_heard_after(member, at + SECOND / 2);
-    (back.is_some() || is_lost && contact.is_none()).then(|| killed(at))
+    (back.is_some() || is_lost && contact.is_none() && !is_graceful).then(|| killed(at))
 }
 
 /// Returns the snapshot that the restarted process `next` received to catch up, if any.

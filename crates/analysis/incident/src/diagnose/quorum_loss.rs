@@ -1,7 +1,7 @@
 //! Detects quorum loss and other leaderless periods. A member that is down or has no leader acknowledges no writes, so
 //! the cluster is unavailable while the remaining members are fewer than a quorum.
 
-use crate::episodes::{Episode, heard_from_id};
+use crate::episodes::{Episode, LOG_REPEAT_US, heard_from_id};
 use crate::evidence::IndexedLogs;
 use crate::finding::{Finding, FindingKind, LineRef};
 use crate::log_event::{LogEvent, PeerError, Symptom};
@@ -22,7 +22,9 @@ impl<'a> DowntimeTable<'a> {
             // A refused connection means that the process isn't running.
             let is_down = cause.what.is_member_outage()
                 || matches!(cause.what, FindingKind::Unreachable { why, .. } if why == PeerError::Refused);
-            let time = cause.from_latest..cause.earliest_end().unwrap_or(Timestamp::MAX);
+            let end = cause.earliest_end();
+            let end = end.or_else(|| observed_until(evidence, found, cause));
+            let time = cause.from_latest..end.unwrap_or(Timestamp::MAX);
             let members = cause.members.iter().filter(|_| is_down);
             spans.extend(members.map(|member| (*member, time.clone(), cause.lines[0])));
         }
@@ -55,6 +57,29 @@ impl<'a> DowntimeTable<'a> {
         self.0
             .lacks_quorum_without(&self.absent_members_at(at).0, at)
     }
+}
+
+/// Returns the time after which no log would show the end of `cause`, if the logs of all members that were running at
+/// its start are cut short.
+fn observed_until(
+    evidence: &IndexedLogs<'_>,
+    found: &[Finding],
+    cause: &Finding,
+) -> Option<Timestamp> {
+    let is_observer = |member: &usize| {
+        !cause.members.contains(member) && evidence.process_at(*member, cause.from_latest).is_some()
+    };
+    let mut end = None;
+    for member in evidence.member_indices().filter(is_observer) {
+        let last = evidence.logs[member].records.last()?.at;
+        let mut outages = found.iter().filter(|it| it.what.is_member_outage());
+        // The log ends because its member is down too.
+        if outages.any(|it| it.affects_during(member, last, Timestamp::MAX)) {
+            return None;
+        }
+        end = end.max(Some(last));
+    }
+    end.filter(|end| evidence.to - end > LOG_REPEAT_US)
 }
 
 pub fn find_quorum_losses(evidence: &IndexedLogs<'_>, found: &[Finding]) -> Vec<Finding> {

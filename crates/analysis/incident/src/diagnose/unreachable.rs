@@ -128,7 +128,8 @@ fn infer_pause(
     member: usize,
     episode: &Episode<'_>,
 ) -> Option<Finding> {
-    let records = evidence.process_at(member, episode.from)?.records;
+    let process = evidence.process_at(member, episode.from)?;
+    let records = process.records;
     let (before, after) = records.split_at(records.partition_point(|line| line.at <= episode.from));
     let (before, woke) = (before.last()?, after.first()?);
     let is_silent = woke.at - episode.from > 3 * SECOND && woke.at >= episode.last_seen - SECOND;
@@ -144,5 +145,6 @@ fn infer_pause(
     // A connection times out after five seconds.
     finding.from = (episode.from - LOG_REPEAT_US).max(before.at);
     let timed_out = episode.first_error() == PeerError::Silent;
-    (is_silent && timed_out && evidence.has_info_lines(member)).then(|| finding.with_lines([woke]))
+    let has_resumed = process.runs_until(woke.at) && evidence.has_info_lines(member);
+    (is_silent && timed_out && has_resumed).then(|| finding.with_lines([woke]))
 }

@@ -47,7 +47,8 @@ pub(super) fn duration_key(finding: &Finding) -> Key {
 }
 
 /// Returns the translation key of the headline that describes `finding`. `members` is the cluster size.
-pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
+/// `is_own_account` is whether only the old leader logged the start of a leader change.
+pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bool) -> Key {
     let (is_unsure, count) = (finding.has_vague_start(), finding.members.len());
     match &finding.what {
         FindingKind::Corrupt if count == 0 => key!("incident.corrupt-unknown"),
@@ -79,7 +80,9 @@ pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
             None => key!("incident.no-leader"),
             Some(_) if count > 1 => key!("incident.pushed-out"),
             Some(_) if finding.until.is_some() => key!("incident.stepped-down"),
-            Some(_) if !finding.is_unexplained_leader_loss() => key!("incident.leader-lost"),
+            Some(_) if !finding.is_unexplained_leader_loss() && !is_own_account => {
+                key!("incident.leader-lost")
+            }
             Some(change) if change.next == Some(change.before) => key!("incident.elected-again"),
             Some(_) => key!("incident.lead-went"),
         },
