@@ -407,3 +407,34 @@ fn slow_start_is_one_start_wherever_the_excerpt_begins() {
         }
     }
 }
+
+#[test]
+fn log_that_ends_with_an_exit_is_not_cut_short() {
+    let [a, b, c] = ["1a2b3c4d5e6f7081", "2b3c4d5e6f708192", "3c4d5e6f708192a3"];
+    let voters = [a, b, c].map(|id| u64::from_str_radix(id, 16).unwrap().to_string());
+    let line = |time: &str, text: String| format!("2026-03-10 10:{time}.100000 {text}\n");
+    let first = [
+        line(
+            "00:00",
+            format!(
+                "I | raft: {a} switched to configuration voters=({})",
+                voters.join(" ")
+            ),
+        ),
+        line(
+            "00:01",
+            format!("W | rafthttp: failed to dial {b} on stream Message (connection refused)"),
+        ),
+        line("00:10", "C | etcdserver: gave up".to_owned()),
+    ];
+    let later = line(
+        "01:00",
+        format!("I | raft: {c} is starting a new election at term 2"),
+    );
+    let files = [
+        ("a.log".to_owned(), first.concat()),
+        ("c.log".to_owned(), later),
+    ];
+    let expected = ["From 10:00:10.1 onwards, the cluster had no quorum"];
+    assert_report(&support::analyze(&files, 1 << 12), &expected, &[]);
+}
