@@ -66,6 +66,7 @@ const KNOWN_WARNINGS: &[(&[&str], Key)] = &[
     (&["*Killed process ", "*'oom-kill'"], key!("incident.hint-memory")),
     (&["*.service*code=exited"], key!("incident.next-exited")),
     (&["*freepages: failed to get all reachable pages", "panic: page * already freed"], key!("incident.hint-bbolt")),
+    (&["another etcd process is ", "waiting for it to exit before starting", "db file is flocked by another process"], key!("incident.hint-locked")),
     (&["*not a member of the etcd cluster"], key!("incident.hint-not-member")),
     (&["failed to find remote peer in cluster"], key!("incident.hint-unknown-peer")),
     (&["*mvcc: database space exceeded", "Alarm*NOSPACE"], key!("incident.hint-space")),

@@ -374,7 +374,7 @@ fn leader_that_alone_logs_its_step_down_still_shows_the_outage() {
     let recordings = recordings();
     let excerpt = Excerpt::from_label(&recordings, "two-killed-two-paused infra2:87-152");
     let expected = [
-        "At 15:45:14.1, infra2 lost leadership",
+        "At 15:45:14.1, infra2 lost leadership.",
         "until it was re-elected 5.5 s later",
     ];
     assert_report(&excerpt.incident, &expected, &["last heard from"]);

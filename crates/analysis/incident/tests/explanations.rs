@@ -95,3 +95,14 @@ fn failed_lookups_and_rejected_changes_are_explained_in_both_formats() {
         assert_report(&analyze_text(&log), &[hint], &[]);
     }
 }
+
+#[test]
+fn wait_for_the_database_file_is_explained_in_both_formats() {
+    for name in ["slow-start", "slow-start-of-3-5"] {
+        assert_report(
+            &analyze_text(&posted_log(name)),
+            &["holds the file's lock", "the database is large"],
+            &["exited", "OOM"],
+        );
+    }
+}

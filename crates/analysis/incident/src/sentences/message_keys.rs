@@ -80,9 +80,10 @@ pub(super) fn headline_key(finding: &Finding, members: usize, is_own_account: bo
             None => key!("incident.no-leader"),
             Some(_) if count > 1 => key!("incident.pushed-out"),
             Some(_) if finding.until.is_some() => key!("incident.stepped-down"),
-            Some(_) if !finding.is_unexplained_leader_loss() && !is_own_account => {
-                key!("incident.leader-lost")
+            Some(_) if !finding.is_unexplained_leader_loss() && is_own_account => {
+                key!("incident.lost-leadership")
             }
+            Some(_) if !finding.is_unexplained_leader_loss() => key!("incident.leader-lost"),
             Some(change) if change.next == Some(change.before) => key!("incident.elected-again"),
             Some(_) => key!("incident.lead-went"),
         },
