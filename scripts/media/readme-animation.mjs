@@ -19,7 +19,7 @@ if (!script) throw new Error('README.md has no quorum code block.');
 const { url, server } = await serve();
 const browser = await launch();
 try {
-  const page = await open(browser, `${url}?playground#s=${encodeURIComponent(script)}`, { width: 1280, height: 720, locale: 'en-US' });
+  const page = await open(browser, `${url}?playground&lang=en#s=${encodeURIComponent(script)}`, { width: 1280, height: 720 });
   await page.locator('#share').click();
   await page.getByRole('tab', { name: 'Image' }).click();
   const [download] = await Promise.all([page.waitForEvent('download', { timeout: EXPORT_TIMEOUT_MS }), page.locator('#save-gif').click()]);
