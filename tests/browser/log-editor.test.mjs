@@ -80,7 +80,7 @@ for (const size of [laptop, phone]) {
     await expect(all(page, '.given-votes tr:has(.given-tally.yes) th b')).toHaveText(['Server 1', 'old leader']);
     await accessibleInBothThemes(page);
     await press(page, 'Run from here');
-    await expect(all(page, '.logs-view')).toContainText('old leader');
+    await expect(all(page, '.logs-view')).toContainText(/(Se|…)rver 0/);
   });
 }
 

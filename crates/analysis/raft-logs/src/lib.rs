@@ -21,7 +21,7 @@ mod tests;
 pub mod text;
 
 #[doc(hidden)]
-pub use analysis::Verdict;
+pub use analysis::LogVerdict;
 pub use analysis::{
     EntryFate, EntryId, Feasibility, GivenLogs, Impossibility, LeaderTerm, LogHistory, WatchGoal,
 };

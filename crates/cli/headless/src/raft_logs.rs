@@ -1,7 +1,7 @@
 //! `quorum-headless raft-logs`: answers questions about given Raft logs.
 
 use super::{ExitResult, display_name, read_text};
-use quorum_raft_logs::{Feasibility, LogInput, MAX_INPUT_BYTES, Verdict};
+use quorum_raft_logs::{Feasibility, LogInput, LogVerdict, MAX_INPUT_BYTES};
 use quorum_words::tr;
 use serde_json::{Value, json};
 use std::io::{self, Read, Write};
@@ -74,7 +74,7 @@ pub(super) fn run(
     Ok(status)
 }
 
-fn to_json(given: &LogInput, verdict: &Verdict, is_possible: Option<bool>) -> Value {
+fn to_json(given: &LogInput, verdict: &LogVerdict, is_possible: Option<bool>) -> Value {
     let LogInput { logs, notation, .. } = given;
     let (electable, fates) = if is_possible == Some(false) {
         Default::default()
@@ -100,7 +100,7 @@ fn print_logs(given: &LogInput, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
-fn print_verdict(given: &LogInput, verdict: &Verdict, out: &mut impl Write) -> io::Result<()> {
+fn print_verdict(given: &LogInput, verdict: &LogVerdict, out: &mut impl Write) -> io::Result<()> {
     let LogInput { logs, notation, .. } = given;
     writeln!(out, "\n{}.", verdict.heading(logs))?;
     for paragraph in notation.explain(logs, verdict) {

@@ -12,7 +12,9 @@ pub use panel::{view as view_panel, view_hide_checkbox};
 pub use sheet::view as view_sheet;
 
 use crate::cluster::{EtcdVersion, World};
-use crate::raft_logs::{EntryFate, EntryId, Feasibility, GivenLogs, LogInput, Verdict, WatchGoal};
+use crate::raft_logs::{
+    EntryFate, EntryId, Feasibility, GivenLogs, LogInput, LogVerdict, WatchGoal,
+};
 use crate::timeline::Position;
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
 use crate::ui::router::{Location, RouteId};
@@ -75,7 +77,7 @@ pub enum RunKind {
 
 struct Answers {
     input: LogInput,
-    verdict: Verdict,
+    verdict: LogVerdict,
     /// Empty if the logs are impossible.
     fates: Vec<(EntryId, EntryFate)>,
 }
@@ -125,13 +127,13 @@ pub struct State {
     own_text: Option<String>,
     /// The logs of the run from which the editor was opened, if they are within the limits.
     cluster_text: Option<String>,
-    answers: Option<Answers>,
+    answers: Option<Box<Answers>>,
     error: Option<String>,
     selected: Option<Question>,
     hides_answers: bool,
     revealed: Vec<Question>,
     /// The captions of the latest run that the editor has opened.
-    captions: Option<Captions>,
+    captions: Option<Box<Captions>>,
     /// The text above the *Logs* view at the playhead.
     pub(crate) caption: Option<String>,
     /// The location that opens these logs. `None` while the text is invalid.
@@ -194,7 +196,7 @@ impl State {
     /// Returns the captions of the player's run, if the editor has opened it.
     pub(crate) fn script(&self, player: &Player) -> Option<CaptionedScript> {
         self.captions
-            .as_ref()
+            .as_deref()
             .filter(|_| self.owns_run(player))
             .map(Captions::script)
     }
@@ -249,14 +251,14 @@ impl State {
 
     fn analyse(&mut self) {
         (self.answers, self.error) = match LogInput::parse(&self.text) {
-            Ok(input) => (Some(Answers::new(input)), None),
+            Ok(input) => (Some(Box::new(Answers::new(input))), None),
             Err(error) => (None, Some(error)),
         };
     }
 
     fn select(&mut self, question: Question, player: &mut Player) {
         // Impossible logs have no other answer.
-        let question = if self.answers.as_ref().is_some_and(Answers::is_impossible) {
+        let question = if self.answers.as_deref().is_some_and(Answers::is_impossible) {
             Question::Verdict
         } else {
             question
@@ -282,7 +284,7 @@ impl State {
     }
 
     fn open_run(&mut self, kind: RunKind, player: &mut Player) {
-        let Some(Answers { input, verdict, .. }) = &self.answers else {
+        let Some(Answers { input, verdict, .. }) = self.answers.as_deref() else {
             return;
         };
         let Feasibility::Possible(history) = &verdict.feasibility else {
@@ -296,12 +298,12 @@ impl State {
         let Some(run) = history.demonstrate_with(goal, EtcdVersion::LATEST, &input.notation) else {
             return self.error = Some(tr!("given.replay-failed").to_owned());
         };
-        self.captions = Some(Captions::new(
+        self.captions = Some(Box::new(Captions::new(
             &run,
             goal,
             input.notation.for_run(),
             player.run_generation() + 1,
-        ));
+        )));
         let mut session = run.session;
         session.seek_position(if kind == RunKind::History {
             Position::START

@@ -17,4 +17,4 @@ pub use impossibility::Impossibility;
 pub(crate) use logs::common_length;
 pub use logs::{EntryId, GivenLogs};
 pub use search::Feasibility;
-pub use verdict::Verdict;
+pub use verdict::LogVerdict;

@@ -7,7 +7,7 @@ use super::search::Feasibility;
 /// The feasibility of given logs, with all direct defects and the conditions under which it changes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Verdict {
+pub struct LogVerdict {
     pub feasibility: Feasibility,
     /// The reasons why the logs are impossible. Empty if they aren't.
     pub defects: Vec<Impossibility>,
@@ -17,9 +17,9 @@ pub struct Verdict {
     pub later_term: Option<u8>,
 }
 
-impl Verdict {
+impl LogVerdict {
     /// Judges `logs`. A larger cluster has at most `max_members`, and its other members have the log `shared`.
-    pub(crate) fn new(logs: &GivenLogs, shared: &[u8], max_members: usize) -> Verdict {
+    pub(crate) fn new(logs: &GivenLogs, shared: &[u8], max_members: usize) -> LogVerdict {
         let feasibility = logs.feasibility();
         let (mut defects, mut larger_cluster, mut later_term) = (Vec::new(), None, None);
         match &feasibility {
@@ -35,7 +35,7 @@ impl Verdict {
             Feasibility::Impossible(_) => defects = find_contradictions(logs),
             Feasibility::NotDecided => {}
         }
-        Verdict {
+        LogVerdict {
             feasibility,
             defects,
             larger_cluster,

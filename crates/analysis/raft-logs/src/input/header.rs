@@ -3,7 +3,7 @@
 //! A row is the header if it is labelled as one, is a table's heading, or is the first and only row without a label.
 //! Its numbers must count up by one. Any other row is a log.
 
-use super::row::{Row, is_member_name, member_number};
+use super::row::{Row, is_member_name};
 use quorum_words::tr;
 
 /// Words that mark a row as indexes.
@@ -99,7 +99,7 @@ fn is_heading(first: &Row, words: &HeaderWords, others: &[Row], has_rule: bool) 
         let columns = &words.before[lowercase_words(&first.label).len().min(words.before.len())..];
         counts_up(&words.numbers) && columns.iter().all(|it| is_header_word(it))
     } else {
-        first.parse_cells(false).is_err()
+        words.before.len() > 1 && first.parse_cells(false).is_err()
     };
     !others.is_empty() && (has_rule || has_corner) && has_content
 }

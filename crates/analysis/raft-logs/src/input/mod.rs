@@ -5,7 +5,7 @@ mod header;
 mod lines;
 mod row;
 
-use crate::analysis::{GivenLogs, Verdict};
+use crate::analysis::{GivenLogs, LogVerdict};
 use crate::notation::Notation;
 use header::{Header, counts_up, find_header};
 use lines::Lines;
@@ -100,9 +100,9 @@ impl LogInput {
 
     /// Decides whether the logs are possible, and finds the assumptions on which that depends.
     #[doc(hidden)]
-    pub fn verdict(&self) -> Verdict {
+    pub fn verdict(&self) -> LogVerdict {
         let shared = &self.logs.rows[0][..self.notation.earlier_entries()];
-        Verdict::new(&self.logs, shared, MAX_MEMBERS)
+        LogVerdict::new(&self.logs, shared, MAX_MEMBERS)
     }
 }
 

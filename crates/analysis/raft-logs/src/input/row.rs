@@ -193,6 +193,10 @@ fn split_label(text: &str) -> (&str, &str) {
     }) {
         return split;
     }
+    let (cell, other_cells) = text.split_at(text.find(CELL_SEPARATORS).unwrap_or(text.len()));
+    if is_name(cell) && is_long_label(cell, other_cells) {
+        return (cell, other_cells);
+    }
     let unopened = text.trim_start_matches('(');
     let (word, rest) = unopened.split_at(
         unopened
@@ -203,13 +207,34 @@ fn split_label(text: &str) -> (&str, &str) {
         && word.parse::<u8>().is_ok()
         && (rest.starts_with(". ") || rest.starts_with(") "));
     if is_list_number || is_name(word) && is_member_name(word) {
-        return (word, rest.trim_start_matches([')', '.']));
+        let has_role = rest.starts_with(" (") && is_name(rest);
+        return match rest.find(')').filter(|_| has_role) {
+            Some(end) => unopened.split_at(word.len() + end + 1),
+            None => (word, rest.trim_start_matches([')', '.'])),
+        };
     }
-    // In `Server 1,1,2`, the first number may be a term. A table's other separators leave no doubt.
-    let (cell, rest) = text.split_at(text.find(CELL_SEPARATORS).unwrap_or(text.len()));
     let is_label =
         is_name(cell) && (words(cell).len() == 1 || is_member_name(cell) && !text.contains(','));
-    if is_label { (cell, rest) } else { ("", text) }
+    if is_label {
+        (cell, other_cells)
+    } else {
+        ("", text)
+    }
+}
+
+/// Returns whether the first cell of a table is a label of several words, such as `old leader` or `Server 1`.
+fn is_long_label(cell: &str, other_cells: &str) -> bool {
+    let is_term =
+        |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) || EMPTY_MARKS.contains(word);
+    let words = words(cell);
+    let is_label = match words.iter().position(is_term) {
+        None => true,
+        // In `Server 1,1,2`, the first number may be a term. A table's other separators leave no doubt.
+        Some(_) if other_cells.starts_with(',') => false,
+        Some(1) => is_member_name(cell.trim()),
+        Some(position) => position + 1 == words.len(),
+    };
+    is_label && words.len() > 1 && !other_cells.is_empty()
 }
 
 /// Returns whether a label, such as `a`, `S1` or `Server 1`, can only name a member.

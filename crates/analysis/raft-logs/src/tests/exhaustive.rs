@@ -1,6 +1,6 @@
 //! Compares the analysis with an enumeration of all runs, which shares no code with it.
 
-use crate::{EntryFate, Feasibility, GivenLogs, Verdict};
+use crate::{EntryFate, Feasibility, GivenLogs, LogVerdict};
 use std::collections::{BTreeSet, HashSet};
 
 /// A log with one hexadecimal digit per entry: `0x112` has the terms 1, 1 and 2.
@@ -106,11 +106,11 @@ fn check_verdicts(members: usize, entries: u32, highest: u8, extra: u32) -> usiz
         }
     }
     for (state, earliest) in inputs.iter().zip(earliest_terms) {
-        let Verdict {
+        let LogVerdict {
             feasibility: verdict,
             later_term,
             ..
-        } = Verdict::new(&given(state), &[], members);
+        } = LogVerdict::new(&given(state), &[], members);
         let last_term = state.iter().map(|log| log & 15).fold(1, u32::max);
         let earliest = earliest.filter(|it| *it > last_term);
         assert_eq!(later_term.is_some(), earliest.is_some(), "{state:x?}");

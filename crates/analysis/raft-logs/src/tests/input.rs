@@ -171,6 +171,17 @@ fn members_keep_their_names_in_links() {
     for (text, names, link) in [
         ("S0: 1\nS1: 1\nS2: 1", "S0,S1,S2", "S0:1/S1:1/S2:1"),
         ("0: 1\n1: 1", "S0,S1", "0:1/1:1"),
+        (
+            "| Server 0 | 1 |\n| old leader | 1 |\n| leader term 8 | 1 |",
+            "Server 0,old leader,leader term 8",
+            "Server+0:1/old+leader:1/leader+term+8:1",
+        ),
+        (
+            "S1 (leader) 1 2\nS2 (old),1\nS3 (empty)",
+            "S1 leader,S2 old,S3",
+            "S1+leader:1,2/S2+old:1/-",
+        ),
+        ("leader 1\t2\nS2 1,2", "leader,S2", "leader:1,2/1,2"),
         ("1. 1\n2. 1", "S1,S2", "1/1"),
         ("S1: 1\n(a) 1\nb) 1\nC: 1", "S1,(a),(b),C", "1/a:1/b:1/C:1"),
         (

@@ -1,11 +1,11 @@
 //! The sentences of a verdict, and of the assumptions behind it.
 
 use super::verdict;
-use crate::analysis::{EntryId, Feasibility, GivenLogs, Impossibility, Verdict};
+use crate::analysis::{EntryId, Feasibility, GivenLogs, Impossibility, LogVerdict};
 use crate::notation::Notation;
 use quorum_words::{key, tr, tr_with};
 
-impl Verdict {
+impl LogVerdict {
     /// Returns the verdict with its condition, without a full stop.
     pub fn heading(&self, logs: &GivenLogs) -> String {
         let n = logs.rows.len();
@@ -20,7 +20,7 @@ impl Verdict {
 
 impl Notation {
     /// Explains a verdict, with one paragraph for each defect and for its condition.
-    pub fn explain(&self, logs: &GivenLogs, verdict: &Verdict) -> Vec<String> {
+    pub fn explain(&self, logs: &GivenLogs, verdict: &LogVerdict) -> Vec<String> {
         let limit = (verdict.feasibility == Feasibility::NotDecided)
             .then(|| tr!("given.reason.limit").to_owned());
         let later = verdict
@@ -37,7 +37,7 @@ impl Notation {
     }
 
     /// Returns the explanation as one paragraph. It includes the heading if that names a larger cluster.
-    pub fn reason(&self, logs: &GivenLogs, verdict: &Verdict) -> String {
+    pub fn reason(&self, logs: &GivenLogs, verdict: &LogVerdict) -> String {
         let mut paragraphs = self.explain(logs, verdict);
         if verdict.larger_cluster.is_some() {
             paragraphs.insert(paragraphs.len() - 1, verdict.heading(logs) + ".");
