@@ -130,20 +130,20 @@ fn random_logs(seed: u64) -> String {
 /// Measures the time from typed logs to all answers, including their sentences.
 #[wasm_bindgen]
 pub fn given_logs_latency() {
-    use quorum::raft_logs::{Feasibility, LogInput, text};
+    use quorum::raft_logs::{Feasibility, LogInput};
     let (mut durations, mut verdicts) = (Vec::new(), [0; 3]);
     for input in (0..10_000).map(random_logs) {
         let started = now();
-        let logs = LogInput::parse(&input).unwrap().logs;
-        let feasibility = logs.feasibility();
-        let (verdict, lines) = match &feasibility {
-            Feasibility::Possible(history) => (0, text::history_lines(history)),
+        let input = LogInput::parse(&input).unwrap();
+        let (logs, answer) = (&input.logs, input.verdict());
+        let (verdict, lines) = match &answer.feasibility {
+            Feasibility::Possible(history) => (0, input.notation.history_lines(history)),
             Feasibility::Impossible(_) => (1, Vec::new()),
             _ => (2, Vec::new()),
         };
         std::hint::black_box((
             lines,
-            text::reason(&logs, &feasibility),
+            input.notation.explain(logs, &answer),
             logs.electable(),
             logs.fates(),
         ));
