@@ -454,6 +454,11 @@ fn sheet_has_the_typed_names_and_indexes_and_the_verdicts_condition() {
         ["index 7, term 1", "index 8, term 2", "index 8, term 3"]
     );
     assert_contains(&exam.text(".printout"), "before index 7");
+    let columns = |dom: &dom::Dom| {
+        dom.count(".printout section:nth-child(3) svg:nth-of-type(3) .sheet-small")
+    };
+    let wide = printed_sheet("?logs=index:1000,1001/1,2/1,2/1,3");
+    assert_eq!([&exam, &wide].map(columns), [3, 2]);
     assert!(!exam.text(".printout").contains("term 4"));
     assert_contains(
         &printed_sheet(logs).text(".printout"),

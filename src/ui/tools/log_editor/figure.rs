@@ -170,12 +170,12 @@ impl Figure<'_> {
         ];
         html! {
             <div class="given-legend">
+                if let Some(note) = self.notation.earlier_entries_note(self.logs) { <p>{note}</p> }
                 if !self.shows_defects {
                     <ul>{for meanings.map(|(fate, meaning)| html! { <li>{view_fate(fate)}{": "}{meaning}</li> })}</ul>
                     <p>{tr!("given.committed")}</p>
                     <p>{tr!("given.assumption")}</p>
                 }
-                if let Some(note) = self.notation.earlier_entries_note(self.logs) { <p>{note}</p> }
             </div>
         }
     }

@@ -21,7 +21,6 @@ const MIN_NAME_WIDTH: f64 = 72.0;
 /// The width of one column of a name or an index.
 const CHAR_WIDTH: f64 = 8.5;
 const VOTE_WIDTH: f64 = 44.0;
-const ENTRIES_PER_ROW: usize = 3;
 /// The number of lines that a student gets for the reasoning.
 const ANSWER_LINES: usize = 5;
 
@@ -163,8 +162,14 @@ impl Sheet<'_> {
 
     fn view_fates(&self) -> Html {
         let entries = self.notation.entries(self.logs);
-        let pitch = WIDTH / ENTRIES_PER_ROW as f64;
-        let rows = entries.chunks(ENTRIES_PER_ROW).map(|row| {
+        // An index of three digits needs a wider column.
+        let per_row = if self.notation.columns(self.logs).end > 100 {
+            2
+        } else {
+            3
+        };
+        let pitch = WIDTH / per_row as f64;
+        let rows = entries.chunks(per_row).map(|row| {
             let items = row.iter().enumerate().map(|(column, entry)| {
                 let (x, y) = (column as f64 * pitch, ROW_HEIGHT / 2.0);
                 let fate = self.answers.fate(*entry).map_or("", text::fate_name);
