@@ -127,8 +127,8 @@ const pictures = [
       await page.keyboard.press('Escape');
       await page.mouse.move(0, 0);
       await annotate(page, [
-        ['.stage', 0.02, 0.2], ['[data-press=network]', 0.5, -0.35], ['.say', 0.03, 0.5], ['.vital.available', -0.27, 0.5], ['.logs', 0.94, 0.55],
-        ['.write', 0.94, 0.6], ['.speed-menu', 0.5, 1.4], ['.tl-area', 0.3, 0.2], ['#new-cluster', 1.25, 0.5],
+        ['.stage', 0.02, 0.2], ['[data-press=network]', 0.5, -0.35], ['.say', 0.03, 0.5], ['.vital.available', 0.5, 1.5], ['.logs', 0.94, 0.55],
+        ['.write', 0.94, 0.6], ['.speed-menu', 0.5, 1.4], ['.tl-area', 0.3, 0.2], ['#new-cluster', 0.5, 1.5],
       ]);
     },
   },
