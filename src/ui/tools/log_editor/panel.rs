@@ -19,7 +19,7 @@ pub fn view(state: &State, offers_hiding: bool) -> Html {
         <div class="given-panel">
             {view_field(state)}
             <div class="given-verdict" id="given-verdict" role="status" tabindex="-1">{answers.map(|it| view_verdict(state, it))}</div>
-            {history}
+            if let Some(history) = history { {history} }
             if answers.is_some() && offers_hiding { <div class="given-sharing">{view_hide_checkbox(state, tr!("given.hide"))}</div> }
         </div>
     }
