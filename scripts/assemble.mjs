@@ -15,6 +15,8 @@ import { describePage, writePages } from './site/pages.mjs';
 import { searchTag, searchUrls, writeSearch } from './site/search.mjs';
 
 const LOCAL_BROTLI_QUALITY = 5;
+/** The scripts that other pages load from the site. */
+const EMBED_SCRIPTS = ['quorum-blocks.js', 'quorum-cluster.js'];
 
 /**
  * Inlines the style sheets and the scripts of index.html.
@@ -99,5 +101,5 @@ export async function assemble(folder, isRelease, isPublished = isRelease) {
 
   const html = pages.map(({ path }) => path.replace(/\/$/, '/index.html'));
   // Brotli's best quality would take seconds for the previews, and save 400 bytes of each.
-  await Promise.all([compress(['index.html', ...html, ...searchUrls(search)]), compress(Object.keys(previews), 9)]);
+  await Promise.all([compress(['index.html', ...html, ...searchUrls(search), ...EMBED_SCRIPTS]), compress(Object.keys(previews), 9)]);
 }

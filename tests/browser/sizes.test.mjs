@@ -53,6 +53,8 @@ pageTest("ten code blocks together stay within a lesson's 1200 kB of Brotli", { 
   for (let i = 0; i < 10; i++) await expect(appIn(page, i).locator('html[data-settled] #app #scenario-next')).toBeVisible({ timeout: 90_000 });
   const files = sent.map((file) => `/${file}`);
   console.log(`ten code blocks: ${kilobytes(files, '.br')} kB of Brotli, ${kilobytes(files, '.gz')} kB of gzip`);
+  const uncompressed = files.filter((file) => !file.endsWith('.woff2') && !existsSync(`${root}dist${file}.br`));
+  expect(uncompressed).toEqual([]);
   expect(kilobytes(files, '.br'), files.join(' ')).toBeLessThanOrEqual(1_200);
 });
 
