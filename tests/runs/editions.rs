@@ -147,10 +147,12 @@ put big bytes 70000 via infra1\nwait until answer fails\nwait 2s\nkubectl delete
 wait 1s\nexpect 5 pods run";
     let lenient = run_cli("run --quiet -", script);
     assert!(
-        lenient.status == 0 && lenient.out.contains("in the older edition 5"),
+        lenient.status == 0 && lenient.out.contains("in the older edition 6"),
         "{lenient:?}"
     );
     assert_eq!(run_cli("run --quiet --strict -", script).status, 1);
+    let pinned = script.replace("quota 60000", "quota 60000 edition 6");
+    assert_eq!(run_cli("run --quiet --strict -", &pinned).status, 0);
 }
 
 #[test]

@@ -166,6 +166,8 @@ behaviour_flags! {
         /// Returns whether a leader that shuts down gracefully always chooses another voter as its successor. If `false`,
         /// it may choose itself, and then exits without a leadership transfer.
         shutdown_transfers_to_another_voter,
+    }
+    since 7 {
         /// Returns whether `kubectl delete pod` in a script fails while the database is full. A recording stores the
         /// request, so it doesn't depend on this flag.
         #[doc(hidden)]

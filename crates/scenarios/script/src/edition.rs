@@ -65,7 +65,7 @@ impl Script {
     }
 }
 
-/// Returns whether the statement's syntax was added in edition 6, so that its script wasn't written for an older one.
+/// Returns whether no release with an older edition had the statement's syntax, so that its script wasn't written for one.
 fn is_newer_than_old_editions(kind: &StatementKind) -> bool {
     match kind {
         StatementKind::Timed(kind, _) => is_newer_than_old_editions(kind),
