@@ -98,6 +98,9 @@ impl Page {
             _ if missing_chunk(call).is_some() => Err(tr!("chunk.failed").to_owned()),
             "act" => chunks::lesson::run_statement(argument, &mut self.player)
                 .map_or(Ok(Value::Null), Err),
+            "load" if argument.contains("#s=") => {
+                Err("load can't open a script; set the script attribute instead".to_owned())
+            }
             "load" => return self.load_lesson_or_run(id, argument),
             "connect" => Ok(Value::Null),
             // Only `embed/scorm.js` calls this, so it is not in `METHODS`.
@@ -335,5 +338,8 @@ mod tests {
         assert!(matches!(&results[..], [(5.0, Err(message))] if message.contains("keyz")));
         send_call(&mut page, 6.0, "load", "#r=nothing");
         assert!(matches!(&take_responses(&mut page)[..], [(6.0, Err(_))]));
+        send_call(&mut page, 7.0, "load", "#s=K0gsKsnMzwMA");
+        let results = take_responses(&mut page);
+        assert!(matches!(&results[..], [(7.0, Err(it))] if it.contains("script attribute")));
     }
 }
