@@ -53,6 +53,16 @@ pageTest('the log has room beside the clients, and shows the end of each name', 
   await expect.poll(async () => (await appIn(page).locator('#app .value-log').boundingBox()).width).toBeGreaterThan(280);
 });
 
+pageTest('the status line breaks a name at its hyphens only if the name is long', NOTES, async (page) => {
+  for (const [name, isWhole] of [['controller-1', true], ['ip-10-0-12-34.eu-west-1.compute.internal-control-plane-node-1', false]]) {
+    await openElement(page, `script="start 2 members named a ${name}&#10;put x 1&#10;get x via member:2 serializable&#10;wait until answer&#10;# Write&#10;put x 2"`);
+    const shown = appIn(page).locator('#app [data-testid=status] .name', { hasText: name });
+    // The line is narrower than either name.
+    await shown.evaluate((element) => { element.closest('p').style.width = '40px'; });
+    await expect.poll(() => shown.evaluate((element) => element.getClientRects().length === 1), name).toBe(isWhole);
+  }
+});
+
 pageTest('a key of seven letters is whole, and a log without values says so', NOTES, async (page) => {
   const setup = 'start 3 members&#10;put version 1&#10;crash infra2';
   await openElement(page, `script="${setup}&#10;# Write&#10;${'put version 2&#10;'.repeat(5)}"`);

@@ -4,11 +4,16 @@ use super::term_style;
 use crate::view::{Names, TextSpan};
 use yew::prelude::*;
 
+/// The length of the longest name that is kept on one line. A longer one may not fit into a narrow column.
+const MAX_UNBROKEN_NAME_LEN: usize = 20;
+
 pub fn view_spans(spans: &[TextSpan], names: &Names) -> Html {
     let nodes = spans.iter().map(|span| match span {
         TextSpan::Text(text) => html! { {text.clone()} },
         TextSpan::Member(id, term) => {
-            html! { <b class="name" style={term_style(*term)}>{names.member(*id)}</b> }
+            let name = names.member(*id);
+            let unbroken = (name.len() <= MAX_UNBROKEN_NAME_LEN).then_some("unbroken");
+            html! { <b class={classes!("name", unbroken)} style={term_style(*term)}>{name}</b> }
         }
         TextSpan::Code(text) => html! { <code>{text.clone()}</code> },
     });
