@@ -119,6 +119,21 @@ pageTest('the preview plays and pauses, and the handles change the range', lapto
   await expect(status).toContainText('appends and sends');
 });
 
+pageTest('in an image, the labels of the sides stay clear of a pre-candidate\'s role', laptop, async (page) => {
+  const script = 'start 3 members\nput a 1\nisolate follower:1\nwait 1s\n# Write\nput a 2';
+  await visit(page, `./?playground#s=${encodeURIComponent(script)}`);
+  await openAnimation(page);
+  await expect(page.locator('.image-frame .member-label .note', { hasText: 'pre-candidate' })).toHaveCount(1);
+  await expect(page.locator('.image-frame .side-label')).toHaveCount(2);
+  const covered = await page.locator('.image-frame').evaluate((frame) => {
+    const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const roles = [...frame.querySelectorAll('.member-label .note')].map((role) => role.getBoundingClientRect());
+    const texts = [...frame.querySelectorAll('.side-label text')];
+    return texts.filter((text) => roles.some((role) => overlap(role, text.getBoundingClientRect()))).map((text) => text.textContent);
+  });
+  expect(covered).toEqual([]);
+});
+
 pageTest('Cancel stops the export, saves nothing and leaves the run as it was', laptop, async (page) => {
   await visit(page, './', 'crash');
   const downloads = [];

@@ -1,6 +1,7 @@
 //! The expensive part of the cluster diagram's layout, cached until the diagram's size, members or partition change.
 
 use super::StageProps;
+use super::member::longest_role_line_px;
 use crate::raft::NodeId;
 use crate::ui::player::{StageCorners, StageStyle};
 use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
@@ -79,6 +80,8 @@ pub struct LayoutInputs {
     partition_sides: Vec<Vec<NodeId>>,
     /// The member that each client is connected to, if the clients are in the corners.
     client_endpoints: Vec<NodeId>,
+    /// In an image, the width of a member's longest role line. On screen, a small stage has a smaller font instead.
+    role_line_width: Option<f64>,
 }
 
 impl LayoutInputs {
@@ -111,6 +114,7 @@ impl LayoutInputs {
             worker_node_count: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
             partition_sides: sides,
             client_endpoints: client_links.map(|link| link.member).collect(),
+            role_line_width: props.fixed_size.map(|_| longest_role_line_px()),
         }
     }
 }
@@ -141,11 +145,14 @@ impl BaseLayout {
         let endpoints = inputs.client_endpoints.iter().copied();
         let cards: Vec<ClientRectAndEndpoint> = corners.iter().copied().zip(endpoints).collect();
         let sides = &inputs.partition_sides;
-        let partition = if style.corners.has_clients() {
+        let mut partition = if style.corners.has_clients() {
             playground_layout::layout_partition(&layout, sides, &cards)
         } else {
             partition_areas::layout_partition(&layout, sides, &cards, &corners)
         };
+        if let Some(width) = inputs.role_line_width {
+            partition.keep_labels_clear_of_roles(&layout, &cards, width);
+        }
         BaseLayout {
             has_side_letters: side_letters::needs_letters(&layout, sides),
             inputs,

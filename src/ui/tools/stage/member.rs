@@ -30,6 +30,12 @@ const MAX_NAME_WIDTH: usize = 16;
 const NAME_CHAR_WIDTH_EM: f64 = 0.56;
 const NOTE_CHAR_WIDTH_PX: f64 = 6.15;
 
+/// Returns the width of a pre-candidate's role and term, which is the longest such line.
+pub(super) fn longest_role_line_px() -> f64 {
+    let (role, term) = (tr!("value.pre-candidate"), tr!("value.term", term = 1));
+    (display_width(role) + 3 + display_width(&term)) as f64 * NOTE_CHAR_WIDTH_PX
+}
+
 #[derive(PartialEq)]
 pub struct MemberProps {
     pub member: Shared<MemberView>,

@@ -345,6 +345,22 @@ impl StageLayout {
         ]
     }
 
+    /// Returns the areas of the lines with the members' roles, if each is `width` pixels wide and lies inside the stage.
+    pub(crate) fn role_line_areas(&self, width: f64) -> impl Iterator<Item = Rect> {
+        let sizes = self.member_metrics();
+        let members = self.members.iter();
+        let with_role = members.filter(|it| it.label == LabelPlace::Below);
+        with_role.map(move |member| {
+            let left = (member.at.x - width / 2.0).min(self.width - width).max(0.0);
+            Rect {
+                left,
+                top: member.at.y + sizes.name_baseline,
+                right: left + width,
+                bottom: member.at.y + sizes.bottom_extent(member.label),
+            }
+        })
+    }
+
     /// Returns the first point on the way from `from` to `to` at which a message of size `card` covers no member's
     /// label, or `from` if there is no such point in the first third of the way.
     pub fn first_point_past_labels(&self, from: Point, to: Point, card: (f64, f64)) -> Point {

@@ -154,6 +154,29 @@ impl PartitionArea {
 }
 
 impl PartitionLayout {
+    /// Places the sides' labels again, so that they stay clear of role lines that are `width` pixels wide and moved
+    /// inside the stage, as in an exported image.
+    #[doc(hidden)]
+    pub fn keep_labels_clear_of_roles(
+        &mut self,
+        layout: &StageLayout,
+        cards: &[ClientRectAndEndpoint],
+        width: f64,
+    ) {
+        if self.side_areas.len() < 2 {
+            return;
+        }
+        // The labels were placed last.
+        for area in &mut self.side_areas {
+            if area.label_placement.take().is_some() {
+                self.occupied_rects.pop();
+            }
+        }
+        let (areas, taken) = (&mut self.side_areas, &mut self.occupied_rects);
+        taken.extend(layout.role_line_areas(width));
+        place_side_labels(layout, areas, cards, taken, Packing::Roomy);
+    }
+
     /// Returns the areas of the members, with their badges and buttons, and of the sides' labels.
     #[doc(hidden)]
     pub fn foreground_areas(
