@@ -140,3 +140,22 @@ pub fn view_client_tag(client: ClientId, area: &Rect) -> Html {
         </g>
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::view::replication::display_width;
+    use crate::words::{Language, set_language};
+
+    #[test]
+    fn last_response_fits_the_card_in_every_language() {
+        // The font is monospaced, and 11 px high.
+        let columns = (CLIENT_CARD_SIZE.0 / 6.6) as usize;
+        for language in Language::ALL {
+            set_language(language);
+            for sign in [tr!("client.no-key"), tr!("client.unknown")] {
+                assert!(display_width(&format!("get {sign}")) <= columns, "{sign}");
+            }
+        }
+    }
+}
