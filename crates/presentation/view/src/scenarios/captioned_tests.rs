@@ -381,3 +381,11 @@ fn fence_is_longer_than_any_in_the_script() {
     assert_eq!(code_block("a\n\n"), "```quorum\na\n```\n");
     assert_eq!(code_block("```"), "````quorum\n```\n````\n");
 }
+
+#[test]
+fn script_that_was_pasted_with_its_fence_gets_no_second_one() {
+    let block = "```quorum\nstart 3 members\nput a 1\n```\n";
+    assert_eq!(code_block(block), block);
+    assert_eq!(code_block("\n~~~\nstart 3 members\nput a 1\n~~~"), block);
+    assert_eq!(code_block("a\nb\n```"), "````quorum\na\nb\n```\n````\n");
+}

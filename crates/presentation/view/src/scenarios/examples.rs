@@ -1,5 +1,6 @@
 //! The example scripts of *Put a cluster in your notes*, and the Markdown that carries a script.
 
+use quorum_base::pasted::is_fence;
 use quorum_words::{Key, key, tr};
 
 /// A script whose comments are in the UI language.
@@ -99,11 +100,19 @@ impl Example {
     }
 }
 
-/// Returns `script` as a Markdown code block, with a fence that no line of the script can close.
+/// Returns `script` as a Markdown code block, with a fence that no line of the script can close. If the script was
+/// pasted with its own fence, that one is replaced.
 pub fn code_block(script: &str) -> String {
+    let script = inside_fence(script).unwrap_or(script);
     let mut fence = "```".to_owned();
     while script.contains(&fence) {
         fence.push('`');
     }
     format!("{fence}quorum\n{}\n{fence}\n", script.trim_end())
+}
+
+fn inside_fence(text: &str) -> Option<&str> {
+    let (first, rest) = text.trim().split_once('\n')?;
+    let (inside, last) = rest.rsplit_once('\n')?;
+    (is_fence(first) && is_fence(last)).then_some(inside)
 }
