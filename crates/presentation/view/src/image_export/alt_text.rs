@@ -28,7 +28,7 @@ pub fn animation_alt_text(clip: &Clip) -> String {
         .take_while(|it| it.step > first.position.step);
     let actions = actions.filter(|it| !it.action.is_setup()).take(MAX_ACTIONS);
     let mut sentences: Vec<String> = actions
-        .map(|it| end.names.action_text(&it.action) + ".")
+        .map(|it| end.names.action_sentence(&it.action) + ".")
         .collect();
     sentences.push(tr!("image.alt.animation", members = cluster_size(&session)));
     sentences.reverse();

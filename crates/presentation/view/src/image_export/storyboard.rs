@@ -3,7 +3,7 @@
 use crate::frame_builder::frame;
 use crate::wording::describe::HEADLINE_VISIBLE_US;
 use quorum_base::SharedSort;
-use quorum_cluster::Action;
+use quorum_cluster::{Action, Address};
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 
@@ -79,25 +79,32 @@ fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
 /// would describe only the result of several actions made while paused.
 pub fn caption(session: &Session) -> String {
     let frame = frame(session);
-    let fresh = session
+    let fresh: Vec<_> = session
         .past_actions()
-        .take_while(|it| session.now().since(it.time) <= HEADLINE_VISIBLE_US);
-    // The status line itself reports a request that is the latest action.
-    let named = fresh.enumerate().filter(|(age, it)| {
-        !it.action.is_setup() && (*age > 0 || !matches!(it.action, Action::Request { .. }))
-    });
-    let actions = named
+        .take_while(|it| session.now().since(it.time) <= HEADLINE_VISIBLE_US)
+        .filter(|it| !it.action.is_setup())
+        .collect();
+    let is_request = |action: &Action| matches!(action, Action::Request { .. });
+    let ends_in_request = fresh.first().is_some_and(|it| is_request(&it.action));
+    // The status line reports a request that is the latest action. Of several in flight, it reports only one.
+    let senders = frame.flights.iter().map(|flight| flight.from);
+    let lists_requests = ends_in_request
+        && fresh.get(1).is_some_and(|it| is_request(&it.action))
+        && senders
+            .filter(|it| matches!(it, Address::Client(_)))
+            .count()
+            > 1;
+    let actions = fresh
+        .iter()
+        .skip(usize::from(ends_in_request && !lists_requests))
         .take(MAX_CAPTION_ACTIONS)
-        .map(|(_, it)| frame.names.action_text(&it.action));
+        .map(|it| frame.names.action_sentence(&it.action));
     let mut texts: Vec<String> = actions.collect();
     texts.reverse();
-    texts.push(
-        frame
-            .names
-            .plain_text(&frame.sentence)
-            .trim_end_matches('.')
-            .to_owned(),
-    );
+    if !lists_requests {
+        let status = frame.names.plain_text(&frame.sentence);
+        texts.push(status.trim_end_matches('.').to_owned());
+    }
     texts.dedup();
     texts.join(". ") + "."
 }
@@ -259,6 +266,21 @@ mod tests {
         assert!(
             sent < session.now(),
             "the request must have left its sender"
+        );
+    }
+
+    #[test]
+    fn caption_names_each_of_two_simultaneous_requests_once() {
+        let (mut session, _) = session_with_leader_crash();
+        let member = session.world().leader().unwrap().id();
+        send(&mut session, 0, member, Request::put("name", "ann"));
+        assert_eq!(caption(&session).matches("ann").count(), 1);
+        send(&mut session, 1, member, Request::put("name", "bob"));
+        assert_eq!(
+            caption(&session),
+            format!(
+                "Client A sends put name ann to infra{member}. Client B sends put name bob to infra{member}."
+            )
         );
     }
 

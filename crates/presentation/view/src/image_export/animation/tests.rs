@@ -226,6 +226,7 @@ fn long_wait_for_a_timeout_is_cut_but_its_result_is_shown() {
     assert!(
         alt.find("partition") < alt.find("ann")
             && alt.contains("partition")
+            && alt.contains(". Client A sends put ")
             && !alt.contains("joe"),
         "{alt}"
     );

@@ -112,6 +112,21 @@ impl Names {
         self.plain_text(&out.spans)
     }
 
+    /// Like [`Self::action_text`], for the start of a sentence. Only a client's name is capitalized: a member's or a
+    /// worker's must keep its case.
+    pub(crate) fn action_sentence(&self, action: &Action) -> String {
+        let mut text = self.action_text(action);
+        if let Action::Request { client, .. }
+        | Action::Run { client, .. }
+        | Action::SetLoad { client, .. } = action
+            && !client.is_kubernetes_client()
+            && let Some(first) = text.get_mut(..1)
+        {
+            first.make_ascii_uppercase();
+        }
+        text
+    }
+
     /// Converts rich text to plain text, replacing member spans with the members' names.
     pub fn plain_text(&self, sentence: &[TextSpan]) -> String {
         let texts = sentence.iter().map(|span| match span {
