@@ -1,18 +1,28 @@
 //! The expensive part of the cluster diagram's layout, cached until the diagram's size, members or partition change.
 
 use super::StageProps;
-use super::member::longest_role_line_px;
 use crate::raft::NodeId;
 use crate::ui::player::{StageCorners, StageStyle};
+use crate::view::replication::display_width;
 use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
 use crate::view::stage::partition_areas::{self, ClientRectAndEndpoint, PartitionLayout};
 use crate::view::stage::{partition_lines, playground_layout, side_letters};
+use crate::words::tr;
 
 /// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
 
 /// The stage's zoom from which `styles/projector.css` enlarges the client cards, and the factor by which it does.
 const ENLARGED_CARDS: (f64, f64) = (1.2, 1.3);
+
+/// The average width of a character in the line below a member's name.
+pub(super) const NOTE_CHAR_WIDTH_PX: f64 = 6.15;
+
+/// Returns the width of a pre-candidate's role and term, which is the longest such line.
+fn longest_role_line_px() -> f64 {
+    let (role, term) = (tr!("value.pre-candidate"), tr!("value.term", term = 1));
+    (display_width(role) + 3 + display_width(&term)) as f64 * NOTE_CHAR_WIDTH_PX
+}
 
 impl StageCorners {
     fn place_members(self, ids: &[NodeId], size: (f64, f64), corners: &[Rect]) -> StageLayout {

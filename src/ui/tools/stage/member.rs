@@ -1,5 +1,6 @@
 //! A member on the stage: a circle styled by role and coloured by term, with an arc for its election timer.
 
+use super::base_layout::NOTE_CHAR_WIDTH_PX;
 use super::fault_badges;
 use super::member_value::KeyValueProps;
 use super::partition_sides::view_letter;
@@ -26,15 +27,8 @@ const MIN_POWER_RADIUS_PX: f64 = 13.0;
 /// The maximum width of a member's name on the playground's stage, where labels must not overlap, in columns.
 const MAX_NAME_WIDTH: usize = 16;
 
-/// The average widths of a character in a member's name and in the line below it.
+/// The average width of a character in a member's name.
 const NAME_CHAR_WIDTH_EM: f64 = 0.56;
-const NOTE_CHAR_WIDTH_PX: f64 = 6.15;
-
-/// Returns the width of a pre-candidate's role and term, which is the longest such line.
-pub(super) fn longest_role_line_px() -> f64 {
-    let (role, term) = (tr!("value.pre-candidate"), tr!("value.term", term = 1));
-    (display_width(role) + 3 + display_width(&term)) as f64 * NOTE_CHAR_WIDTH_PX
-}
 
 #[derive(PartialEq)]
 pub struct MemberProps {
