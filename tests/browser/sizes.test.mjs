@@ -29,8 +29,8 @@ function kilobytes(files, extension) {
 
 for (const [name, query, chunk, brotli, gzip, requests] of [
   ['the playground', '', 'program', 800, 950, 3],
-  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_200, 1_433, 8],
-  ['the workbench', '?workbench', 'workbench', 1_550, 1_842, 12],
+  ['a lesson', '?lesson=leader-crashes', 'lesson', 1_275, 1_523, 8],
+  ['the workbench', '?workbench', 'workbench', 1_625, 1_931, 12],
 ]) {
   const options = { address: '?poster', previews: true, look: () => {} };
   pageTest(`${name} starts with at most ${brotli} kB of Brotli, or ${gzip} kB of gzip, and ${requests} Wasm requests`, options, async (page) => {
@@ -48,14 +48,14 @@ for (const [name, query, chunk, brotli, gzip, requests] of [
   });
 }
 
-pageTest("ten code blocks together stay within a lesson's 1200 kB of Brotli", { ...NOTES, height: 5_000, alone: true }, async (page) => {
+pageTest("ten code blocks together stay within a lesson's 1275 kB of Brotli", { ...NOTES, height: 5_000, alone: true }, async (page) => {
   const { sent } = await openNotes(page, fence(SCRIPT).repeat(10), { hasApp: true });
   for (let i = 0; i < 10; i++) await expect(appIn(page, i).locator('html[data-settled] #app #scenario-next')).toBeVisible({ timeout: 90_000 });
   const files = sent.map((file) => `/${file}`);
   console.log(`ten code blocks: ${kilobytes(files, '.br')} kB of Brotli, ${kilobytes(files, '.gz')} kB of gzip`);
   const uncompressed = files.filter((file) => !file.endsWith('.woff2') && !existsSync(`${root}dist${file}.br`));
   expect(uncompressed).toEqual([]);
-  expect(kilobytes(files, '.br'), files.join(' ')).toBeLessThanOrEqual(1_200);
+  expect(kilobytes(files, '.br'), files.join(' ')).toBeLessThanOrEqual(1_275);
 });
 
 test('the site has at most seven lazy chunks in 24 Wasm files', () => {

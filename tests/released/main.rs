@@ -2,6 +2,7 @@
 //! stored with it opens whole and plays as it did. Nothing in this folder changes, it only grows.
 #![allow(deprecated, reason = "released names are the subject")]
 
+mod blocks;
 #[allow(unused_imports, reason = "that they can be imported is the test")]
 mod facade;
 mod forms;
