@@ -176,6 +176,8 @@ pageTest('from a far server the program is asked for right after the first words
   const go = await withhold(page, /\.css$/);
   // The wait for the text must not time out.
   await installClock(page);
+  // The page measures the server's distance with the real clock if its HTML is still arriving.
+  await page.addInitScript(() => { delete performance.now; });
   const program = page.waitForRequest(/\/program-/);
   const chunks = asked(page);
   await visit(page, '?lesson=leader-crashes&poster');

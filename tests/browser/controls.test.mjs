@@ -61,7 +61,7 @@ for (const [name, address] of Object.entries(screens)) {
     await find(screen, '.detail-card').getByRole('button', { name: 'Restart' }).click();
     await expect(member).toHaveAttribute('data-role', 'follower');
     await press(screen, 'network');
-    await expect(find(screen, '[data-testid=sides]')).toHaveText(/^Side A: (infra\d\W+){3}Side B: (infra\d\W+){2}$/);
+    await expect(find(screen, '[data-testid=sides]')).toHaveText(/^Side X: (infra\d\W+){3}Side Y: (infra\d\W+){2}$/);
     for (const [, side, names] of (await find(screen, '[data-testid=sides]').textContent()).matchAll(/Side ([A-Z]): ([^.]+)/g)) {
       for (const id of names.match(/\d/g)) await expect(find(screen, `.member[data-member="${id}"]`)).toHaveAccessibleName(new RegExp(`side ${side} of`));
     }

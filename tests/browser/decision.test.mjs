@@ -38,7 +38,7 @@ for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, heig
         assert.ok(await page.locator('.has [data-vote] dd').evaluate(isInSight, '.lesson-table'), 'its vote is in sight');
         if (step === 0) await accessible(page);
         await decide(page, place);
-        assert.ok(await page.locator('.member-text[data-of="3"] .tag').evaluate(isInSight, '.stage'), 'the ring says who you are');
+        assert.ok(await page.locator('.member-text[data-of="3"] .name').evaluate(isInSight, '.stage'), 'the ring says who you are');
         await page.locator('.consequence[data-harm=true] [data-bad=true]').first().waitFor();
         if (step === 0) await accessible(page);
         await page.keyboard.press('Enter');

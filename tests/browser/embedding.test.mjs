@@ -224,10 +224,10 @@ pageTest('in a frame of 800 by 500 all is seen that a task needs', { width: 800,
   }));
   await page.goto(`${quorum}host.html`);
   const frame = page.frameLocator('iframe');
-  await frame.getByRole('button', { name: 'Write', exact: true }).click();
+  await frame.getByRole('button', { name: /^Write .* client A/ }).click();
   await frame.locator('.requests li').waitFor();
   const { y: end } = await frame.locator('.transport').boundingBox();
-  for (const part of [frame.getByRole('button', { name: 'Write', exact: true }), frame.locator('.logrow').last()]) {
+  for (const part of [frame.getByRole('button', { name: /^Write .* client A/ }), frame.locator('.logrow').last()]) {
     const { y, height } = await part.boundingBox();
     assert.ok(y + height <= end, `${y} + ${height} is below ${end}`);
   }

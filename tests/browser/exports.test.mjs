@@ -52,11 +52,11 @@ async function savedTexts(page) {
 
 pageTest('a saved picture and a saved strip contain no tooltip', { address: `?workbench&at=8.1&play=no${crashUnderLoad}` }, async (page) => {
   await until(page, () => document.querySelector('.stagewrap text title'));
-  const tooltip = /Pending requests/;
+  const tooltip = /A numbered period/;
   assert.match(await page.locator('.stagewrap text title').first().textContent(), tooltip);
   await openImage(page, 'Still');
   const picture = await savedTexts(page);
-  assert.match(picture, /^\w+ \+\d+ … \d+ ms$/m);
+  assert.match(picture, /^\d+ per second$/m);
   assert.doesNotMatch(picture, tooltip);
 
   await page.keyboard.press('Escape');

@@ -112,7 +112,7 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
 pageTest('any two groups can be cut by choosing the sides', { paused: true }, async (page) => {
   await cut(page, [1, 3]);
   assert.equal(await page.getByTestId('wall').count(), 2, 'members that are not neighbours get a wall each');
-  assert.match(await member(page, 3).getAttribute('aria-label'), /side B of the partition/);
+  assert.match(await member(page, 3).getAttribute('aria-label'), /side Y of the partition/);
   await page.locator('[data-press=network]').click();
   await cut(page, [5]);
   assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /partitioned into infra1, infra2, infra3, infra4 and infra5/);
@@ -220,7 +220,7 @@ pageTest('the link of a client is a link too', { paused: true }, async (page) =>
   await page.keyboard.press(' ');
   const answer = await untilAnswered(page);
   assert.match(answer.text, /context deadline exceeded/);
-  assert.match(await page.locator('[data-client="client A"]').textContent(), /put \? unknown/);
+  assert.match(await page.locator('[data-client="client A"]').textContent(), /joe: Timed out/);
 });
 
 pageTest('a message is followed, held, released, doubled, dropped, delivered', { paused: true }, async (page) => {

@@ -24,7 +24,7 @@ async function student(page, link) {
   const context = await page.context().browser().newContext({ locale: 'en', viewport: { width: 390, height: 664 }, hasTouch: true });
   const phone = await context.newPage();
   await phone.goto(link);
-  await button(phone, 'Write').tap();
+  await button(phone, /^Write .* client A/).tap();
   await phone.locator('.goal[data-reached=true]').waitFor();
   return phone;
 }
@@ -48,14 +48,14 @@ pageTest('a run that no longer does its task is not handed in', { address: '?les
   let text = lesson;
   await page.route('**/mine.md', (route) => route.fulfill({ body: text }));
   await page.goto(new URL('?lesson=mine.md', page.url()).href);
-  await button(page, 'Write').click();
+  await button(page, /^Write .* client A/).click();
   await page.getByText('You have completed 1 of 4 parts.').waitFor();
   text = lesson.replace('Store a name', 'Put a name');
   await page.reload();
   await page.getByText('You have completed 1 of 4 parts.').waitFor();
   text = lesson.replace('seed 4', 'seed 5');
   await page.reload();
-  await button(page, 'Write').waitFor();
+  await button(page, /^Write .* client A/).waitFor();
   assert.equal(await page.locator('#my-proof').count(), 0);
 });
 

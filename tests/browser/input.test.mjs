@@ -25,7 +25,7 @@ pageTest('everything can be done with the keyboard alone', {}, async (page) => {
   await page.keyboard.type('boat'); // What is in the field is selected, as when it is reached with Tab.
   await press('Enter');
   assert.deepEqual(await untilAnswered(page), { member: 1, outcome: 'done', text: 'Committed' });
-  assert.match(await page.locator('.requests li').textContent(), /boat = joe/);
+  assert.match(await page.locator('.requests li').textContent(), /boat = ann/);
   await press('Escape');
   await page.locator('[name=key]').blur();
   const victim = leader % 5 + 1;
@@ -58,7 +58,7 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
     order.push(at);
   }
   const place = (text) => order.findIndex((one) => one.startsWith(text) && one !== 'Playground');
-  const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'Crash infra5', 'network', 'Replicated log', 'via', 'key', 'value', 'Write', 'Isolate', 'Partition', 'Play', 'Speed', 'Undo', 'Step by', 'Playhead', 'branches'];
+  const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'Crash infra5', 'network', 'Replicated log', 'Endpoint for', 'Key for', 'Value for', 'Write', 'Isolate', 'Partition', 'Play', 'Speed', 'Undo', 'Step by', 'Playhead', 'branches'];
   const places = wanted.map(place);
   assert.ok(places.every((at) => at >= 0), `missing: ${wanted.filter((_, i) => places[i] < 0)} in ${order.join(' / ')}`);
   assert.deepEqual(places, [...places].sort((a, b) => a - b));
@@ -86,7 +86,7 @@ pageTest('on a phone the rest of the page is shown one panel at a time', { pause
   assert.equal(await page.locator('#sheet-log').isVisible(), true);
   await page.getByRole('button', { name: 'Client', exact: true }).tap();
   assert.equal(await page.locator('#sheet-log').isVisible(), false);
-  await page.getByRole('button', { name: 'Write', exact: true }).tap();
+  await page.getByRole('button', { name: /^Write .* client A/ }).tap();
   assert.equal((await answers(page)).length, 1);
   await page.getByRole('button', { name: 'Log', exact: true }).tap();
   assert.equal(await page.locator('#sheet-write').isVisible(), false);

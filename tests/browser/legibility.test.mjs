@@ -116,9 +116,9 @@ clockTest('three sides have letters on their members and labels, and two adjacen
   await expect(all(page, '.side-letter')).toHaveCount(0);
   await find(page, '.member[data-member="5"]').click();
   await page.getByRole('button', { name: 'Isolate' }).click();
-  await expect(all(page, '.member-text .side-letter')).toHaveText([...'ABBAC']);
-  await expect(all(page, '.side-label')).toHaveText([/^A.*2 of 5/, /^B.*2 of 5/, /^C.*1 of 5/]);
-  await expect(page.getByTestId('sides')).toHaveText('Side A: infra1, infra4. Side B: infra2, infra3. Side C: infra5.');
+  await expect(all(page, '.member-text .side-letter')).toHaveText([...'XYYXZ']);
+  await expect(all(page, '.side-label')).toHaveText([/^X.*2 of 5/, /^Y.*2 of 5/, /^Z.*1 of 5/]);
+  await expect(page.getByTestId('sides')).toHaveText('Side X: infra1, infra4. Side Y: infra2, infra3. Side Z: infra5.');
   // Dashes that start at different points would add up to a solid line on a shared border.
   const starts = await all(page, '.wall-line').evaluateAll((lines) => lines.flatMap((one) => one.getAttribute('d').match(/M[^L]+/g)));
   expect(starts).toEqual(Array(4).fill(starts[0]));

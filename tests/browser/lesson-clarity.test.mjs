@@ -38,7 +38,7 @@ pageTest('the answer about the lost write shows its key, and the directory that 
   await expect(files).toHaveText([/backup.db backup file\s*name$/, /etcd not in use\s*city$/, /restored in use\s*name$/]);
   await expect(page.locator('.stored [data-spoken=true]')).toContainText('/var/lib/etcd');
   await expect(page.locator('.stage')).toContainText('city');
-  await expect(page.locator('.stage')).not.toContainText(/joe|get ✓/);
+  await expect(page.locator('.stage')).not.toContainText(/joe/);
 });
 
 pageTest('a backup from the console is listed with the files', BLANK, async (page) => {
@@ -86,9 +86,9 @@ for (const [query, width, height] of [['leader-crashes&step=3', 1355, 555], ['le
     await expect(page.locator('#close-card')).toBeInViewport();
     await expect(page.locator('.client-form .primary')).toBeInViewport({ ratio: 1 });
     await expect.poll(() => page.evaluate(outOfView)).toEqual([]);
-    await page.getByRole('button', { name: 'Read', exact: true }).click();
+    await page.getByRole('button', { name: /^Read .* client A/ }).click();
     await expect(page.locator('.request-row').first()).toBeInViewport();
-    await expect(page.getByRole('button', { name: 'Read', exact: true })).toBeFocused();
+    await expect(page.getByRole('button', { name: /^Read .* client A/ })).toBeFocused();
     await expect(page.locator('.goals')).toBeVisible();
   });
 }

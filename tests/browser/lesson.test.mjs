@@ -30,7 +30,7 @@ for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, has
     await accessible(page);
     await forward(page).click();
     await heading(page, 'Your turn').waitFor();
-    await page.getByRole('button', { name: 'Write', exact: true }).click();
+    await page.getByRole('button', { name: /^Write .* client A/ }).click();
     await page.locator('.goal[data-reached=true]').first().waitFor();
     await page.locator('.member[data-member="3"]').click();
     await page.getByRole('button', { name: 'Restart', exact: true }).click();
@@ -60,7 +60,7 @@ pageTest('Enter alone leads through a lesson, and skips no question', { soak: tr
   await page.keyboard.press('Enter');
   await heading(page, 'Your turn').waitFor();
   // Whoever does the task with the keys keeps their place when it is done.
-  await page.getByRole('button', { name: 'Write', exact: true }).press('Enter');
+  await page.getByRole('button', { name: /^Write .* client A/ }).press('Enter');
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.locator('.member[data-member="3"]').press('Enter');
   await page.getByRole('button', { name: 'Restart', exact: true }).press('Enter');
@@ -92,7 +92,7 @@ pageTest('after a reload, and in another language, a lesson goes on at the same 
   await heading(page, 'One member is the leader').waitFor();
   await page.getByRole('button', { name: /^Step 3/ }).click();
   await heading(page, 'Your turn').waitFor();
-  await page.getByRole('button', { name: 'Write', exact: true }).click();
+  await page.getByRole('button', { name: /^Write .* client A/ }).click();
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.reload();
   await heading(page, 'Your turn').waitFor();
@@ -158,13 +158,13 @@ pageTest('on a phone a cut and a write are made below the picture', { address: '
   assert.ok(Math.min(width, height) >= 30, `a finger hits a member of ${width} x ${height}`);
   await page.locator('[data-press=network]').tap();
   await page.locator('.goal[data-reached=true]').first().waitFor();
-  await page.getByRole('button', { name: 'Write', exact: true }).tap();
+  await page.getByRole('button', { name: /^Write .* client A/ }).tap();
   assert.deepEqual(await outOfSight(page, '.member .disc'), []);
 });
 
 for (const size of [{ width: 1366, height: 680 }, { width: 390, height: 664, hasTouch: true, isMobile: true }]) {
   pageTest(`a puzzle shows why an attempt fails without scrolling, ${size.width} px wide`, { address: '?lesson=one-rule-less', ...size }, async (page) => {
-    const put = page.getByRole('button', { name: 'Write', exact: true });
+    const put = page.getByRole('button', { name: /^Write .* client A/ });
     const place = await put.boundingBox();
     await page.locator('[data-press=menu-a]').click();
     assert.deepEqual(await put.boundingBox(), place, 'the menu moves no button');
@@ -230,7 +230,7 @@ pageTest('a lesson of one\'s own is played as it is written, with its mistakes n
 
 pageTest('whoever has done a task has a proof of it, and a teacher sees that it is one', { address }, async (page) => {
   await page.getByRole('button', { name: /^Step 3/ }).click();
-  await page.getByRole('button', { name: 'Write', exact: true }).click();
+  await page.getByRole('button', { name: /^Write .* client A/ }).click();
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.locator('.member[data-member="3"]').click();
   await page.getByRole('button', { name: 'Restart', exact: true }).click();

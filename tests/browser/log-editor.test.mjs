@@ -125,6 +125,6 @@ pageTest('the task of Reading Raft logs can be solved on a first visit', { addre
   await all(page, '.member[data-member="2"]').click();
   await press(page, 'Force election timeout');
   await advanceUntil(page, '.member[data-role=leader]');
-  await press(page, 'Write');
+  await press(page, /^Write .* client A/);
   await advanceUntil(page, '.lesson-text', 'The election decided which survived');
 });

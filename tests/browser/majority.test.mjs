@@ -111,7 +111,7 @@ for (const size of [{ width: 800 }, { width: 375, ...touch }]) {
   pageTest(`an embed with log and form plays after its poster, and fits an iframe of ${size.width}×500`, { address: elected, paused: true }, async (page) => {
     await cut(page, [1, 2]);
     const frame = await paste(page, size, 'Selected panels');
-    await frame.getByRole('button', { name: 'Write', exact: true }).click();
+    await frame.getByRole('button', { name: /^Write .* client A/ }).click();
     await advanceUntil(frame, '.request-source', 'OK');
     assert.deepEqual(await hidden(frame, '.member .disc, .client-form .primary, .request-source, .logrow[data-member] .rowname'), []);
     assert.deepEqual(await scrolls(frame), []);

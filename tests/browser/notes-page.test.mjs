@@ -42,7 +42,7 @@ pageTest('the result has its own height, and recovers from errors and other faul
   await page.getByLabel('Script').fill('start 3 members\ncrash leader');
   await expect(result.getByRole('alert')).toContainText('wait until leader');
   await expect(iframe).toHaveAttribute('height', /^1\d\d$/);
-  await page.getByLabel('Script').fill('start 3 members\npause infra1');
+  await page.getByLabel('Script').fill('start 10 members\npause infra1');
   await expect(result.locator('.embedded .pg-scenario')).toBeVisible();
   await typeScript(page);
   await expect(result.locator('.pg.docked')).toBeVisible();

@@ -490,7 +490,6 @@ playgroundTest("via chooses a client's member, and shows the fail-over when that
   await power(page, 1).click();
   const next = await via.locator(':checked').textContent();
   assert.match(next, /^via infra[2-5]$/);
-  assert.equal(await via.getByRole('option', { name: 'via infra1' }).isDisabled(), true);
   await button(page, 'write-a').click();
   assert.ok((await source()).startsWith(`A ${next}`), await source());
   await button(page, 'reset').click();

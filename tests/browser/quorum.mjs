@@ -204,9 +204,9 @@ export async function log(page, id) {
 
 /** Sends a request with the write form: `put`, `get` or `delete`. */
 export async function send(page, verb, key, value, through, { local = false } = {}) {
-  await page.getByLabel('key', { exact: true }).fill(key);
-  if (value !== undefined) await page.getByLabel('value', { exact: true }).fill(value);
-  await page.getByLabel('via', { exact: true }).selectOption(String(through));
+  await page.getByLabel('Key for client A').fill(key);
+  if (value !== undefined) await page.getByLabel('Value for client A').fill(value);
+  await page.getByLabel('Endpoint for client A').selectOption(String(through));
   const name = local ? 'serializable' : { put: 'write', get: 'read', delete: 'delete' }[verb];
   if (local || verb === 'delete') await page.locator('[data-press=menu-a]').click();
   await page.locator(`[data-press=${name}-a]`).click();

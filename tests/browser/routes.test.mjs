@@ -19,8 +19,8 @@ async function follow(page, name, screen) {
 }
 
 pageTest('Workbench, a reload and Back keep the saved run and return to the home page', { main: true, paused: true }, async (page) => {
-  await page.getByLabel('value', { exact: true }).fill('MINE');
-  await button(page, 'Write').click();
+  await page.getByLabel('Value for client A').fill('MINE');
+  await button(page, /^Write .* client A/).click();
   await follow(page, 'Playground', 'playground');
   for (const reloads of [false, true]) {
     await follow(page, 'Workbench', 'workbench');
@@ -80,7 +80,7 @@ pageTest('lang and theme last for the visit, follow the buttons, and are not sto
 });
 
 pageTest('an iframe without a route shows the workbench, and neither reads nor stores runs', { paused: true }, async (page) => {
-  await button(page, 'Write').click();
+  await button(page, /^Write .* client A/).click();
   const frame = await embed(page, new URL('./?utm_source=x', page.url()).href);
   const runs = () => page.evaluate(() => [localStorage, sessionStorage].map((area) => [area.getItem('quorum.run'), area.getItem('quorum.recent')]));
   const before = await runs();
@@ -96,8 +96,8 @@ pageTest('an embedded lesson resumes its task after a reload, and can start anew
   const frame = page.frameLocator('iframe');
   const write = frame.locator('#app .request-command', { hasText: 'MINE' });
   await page.locator('iframe').scrollIntoViewIfNeeded();
-  await frame.getByLabel('value', { exact: true }).fill('MINE');
-  await button(frame, 'Write').click();
+  await frame.getByLabel('Value for client A').fill('MINE');
+  await button(frame, /^Write .* client A/).click();
   await expect(write).toHaveCount(1);
   await page.reload();
   await page.locator('iframe').scrollIntoViewIfNeeded();
@@ -112,8 +112,8 @@ pageTest('an embedded lesson resumes its task after a reload, and can start anew
 
 pageTest('a crash in an embedded workbench claims no saved run, and leaves that of the site alone', { paused: true }, async (page) => {
   const url = page.url();
-  await page.getByLabel('value', { exact: true }).fill('MINE');
-  await button(page, 'Write').click();
+  await page.getByLabel('Value for client A').fill('MINE');
+  await button(page, /^Write .* client A/).click();
   const frame = await embed(page, url);
   await page.locator('iframe').scrollIntoViewIfNeeded();
   await isThere(frame);
@@ -169,8 +169,8 @@ pageTest('an embedded lesson says when storage is full', { address: '' }, async 
       }
     }
   });
-  await frame.getByLabel('key', { exact: true }).fill('other');
-  await button(frame, 'Write').click();
+  await frame.getByLabel('Key for client A').fill('other');
+  await button(frame, /^Write .* client A/).click();
   await expect(frame.getByText('storage is full')).toBeInViewport({ ratio: 1 });
   await frame.locator('#close-run-notice').click();
   await expect(frame.locator('#app .run-notice')).toBeEmpty();
@@ -199,8 +199,8 @@ pageTest('a key with a trailing space solves the first task', { address: '?lesso
   await installClock(page);
   await page.reload();
   await isThere(page);
-  await page.getByLabel('key', { exact: true }).fill('name ');
-  await button(page, 'Write').click();
+  await page.getByLabel('Key for client A').fill('name ');
+  await button(page, /^Write .* client A/).click();
   await advanceUntil(page, '[data-reached=true]');
 });
 

@@ -91,7 +91,7 @@ pageTest('in the workbench, the ring below a shop is cut by a stroke, and a work
   await page.mouse.down();
   await page.mouse.move(right.x + 20, right.y + 2.2 * right.height, { steps: 8 });
   await page.mouse.up();
-  await member(page, 2).and(page.getByRole('button', { name: /side B/ })).waitFor();
+  await member(page, 2).and(page.getByRole('button', { name: /side Y/ })).waitFor();
   await worker(page, 1).click();
   assert.equal(await page.locator('.detail-card h2').textContent(), 'worker1');
   await page.locator('.detail-card').getByRole('button', { name: 'Crash' }).click();

@@ -231,7 +231,7 @@ pageTest('acting in the past opens a branch: switch, rename, compare, delete', {
   await panel.getByRole('button', { name: 'Compare' }).click();
   const compared = await page.getByTestId('compared').textContent();
   assert.match(compared, /without infra1: infra1 crashed/);
-  assert.match(compared, /infra1, process: down in without infra1 but running in main/);
+  assert.match(compared, /infra1, process: crashed in without infra1 but running in main/);
   await panel.getByRole('button', { name: 'Delete…' }).click();
   await panel.getByRole('button', { name: 'Keep' }).click();
   assert.equal(await panel.locator('[data-branch]').count(), 2);

@@ -88,7 +88,7 @@ export async function tour(browser, home) {
     field.selectedIndex = [...field.options].findIndex((option) => option.textContent.includes('infra' + dataset.member));
     field.dispatchEvent(new Event('change', { bubbles: true }));
   })(), 0`);
-  await press(button('Write'), 'the form');
+  await press(one('[data-press=write-a]'), 'the form');
   await until(browser, one('.requests li[data-outcome=done]'), 'the answer to the write');
   await press(one('#share'), 'the button that shares');
   await until(browser, `${one('#share-link')}?.value`, 'the link');

@@ -1,5 +1,4 @@
-//! The legend of the symbols in the cluster diagram and the Raft logs. It is a `<details>` element, so the user can
-//! open it before the Wasm module has loaded.
+//! The legend of the symbols in the cluster diagram and the Raft logs.
 
 use super::pod::{customer_icon, pod_icon};
 use crate::ui::scheduler::{Memo, memo};
@@ -42,11 +41,14 @@ pub enum LegendSymbol {
     Value,
     /// The quorum meter: a row of dots that counts votes or acknowledgements, with a tick mark at the number needed.
     Meter,
+    /// A log entry that is not yet on disk.
+    Unsynced,
+    NoOp,
 }
 
 impl LegendSymbol {
     /// The symbols that apply to every cluster, in legend order.
-    pub const CLUSTER_SYMBOLS: [LegendSymbol; 13] = [
+    pub const CLUSTER_SYMBOLS: [LegendSymbol; 15] = [
         LegendSymbol::Leader,
         LegendSymbol::Follower,
         LegendSymbol::Candidate,
@@ -60,6 +62,8 @@ impl LegendSymbol {
         LegendSymbol::Alive,
         LegendSymbol::Committed,
         LegendSymbol::Stored,
+        LegendSymbol::Unsynced,
+        LegendSymbol::NoOp,
     ];
 
     /// The additional symbols of the Kubernetes demo.
@@ -128,18 +132,41 @@ impl LegendSymbol {
             LegendSymbol::Request => (message("request", EXAMPLE_VALUE), key!("marks.request")),
             LegendSymbol::Answer => (message("", "✓"), key!("marks.answer")),
             LegendSymbol::Committed => (cell("committed"), key!("marks.committed")),
+            LegendSymbol::Unsynced => (cell("unsynced"), key!("marks.unsynced")),
+            LegendSymbol::NoOp => {
+                let content = html! { <><b class="cell-term">{1}</b><span class="cell-value">{tr!("value.no-op")}</span></> };
+                (
+                    html! { <i class="cell no-op" data-state="committed" style="--term:var(--t1)">{content}</i> },
+                    key!("marks.no-op"),
+                )
+            }
             LegendSymbol::Stored => (cell("stored"), key!("marks.stored")),
         }
     }
 }
 
-/// Renders a `<details>` button that opens the legend.
-pub fn legend_button(has_kubernetes: bool) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct LegendButtonProps {
+    #[prop_or_default]
+    pub has_kubernetes: bool,
+}
+
+/// The button that opens the legend. Escape closes it.
+#[function_component]
+pub fn LegendButton(props: &LegendButtonProps) -> Html {
+    let is_open = use_state(|| false);
+    let (toggled, escaped) = (is_open.clone(), is_open.clone());
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && *escaped {
+            event.stop_propagation();
+            escaped.set(false);
+        }
+    };
     html! {
-        <details class="marks">
-            <summary class="btn">{tr!("marks.title")}</summary>
-            <div class="marks-sheet" tabindex="0">{view_legend(has_kubernetes)}</div>
-        </details>
+        <div class="marks" {onkeydown}>
+            <button type="button" aria-expanded={is_open.to_string()} onclick={move |_| toggled.set(!*toggled)}>{tr!("marks.title")}</button>
+            if *is_open { <div class="marks-sheet" tabindex="0" role="group" aria-label={tr!("marks.title")}>{view_legend(props.has_kubernetes)}</div> }
+        </div>
     }
 }
 

@@ -13,8 +13,6 @@ pub fn cell_text(cell: &LogCell, abbreviations: &Abbreviations) -> String {
     let text = match cell.state {
         CellState::Snapshot => tr!("log.snap"),
         CellState::Missing => "",
-        // The entry is not yet persisted, so a crash would lose it.
-        CellState::Unsynced => "…",
         _ if cell.label == RAW_NO_OP_LABEL => tr!("value.no-op"),
         // A Kubernetes Lease renewal is a dot, so that other writes stand out.
         _ if cell
@@ -44,15 +42,20 @@ pub fn cell_state_attribute(state: CellState) -> &'static str {
     state_attribute_and_label(state).0
 }
 
+/// Returns a cell's whole label.
+pub fn entry_label(cell: &LogCell) -> &str {
+    match &cell.label[..] {
+        RAW_NO_OP_LABEL => tr!("value.no-op"),
+        label => label,
+    }
+}
+
 pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
     let key = match cell.state {
         CellState::Missing | CellState::Snapshot => key!("log.cell-none"),
         _ => key!("log.cell"),
     };
-    let label = match &cell.label[..] {
-        RAW_NO_OP_LABEL => tr!("value.no-op"),
-        label => label,
-    };
+    let label = entry_label(cell);
     let state = tr(state_attribute_and_label(cell.state).1);
     tr_with(
         key,

@@ -47,8 +47,10 @@ pub(crate) use glossary_tooltip::inline_glossary_term;
 pub use glossary_tooltip::{
     DefinitionTooltip, close_glossary_tooltip, glossary_term_button, with_glossary_tooltip,
 };
-pub use legend::{LegendSymbol, legend_button, view_legend, view_symbols};
-pub use log_cell_text::{cell_aria_label, cell_state_attribute, cell_text, view_cell_content};
+pub use legend::{LegendButton, LegendSymbol, view_legend, view_symbols};
+pub use log_cell_text::{
+    cell_aria_label, cell_state_attribute, cell_text, entry_label, view_cell_content,
+};
 pub use member::{
     crash_cross, election_timer_arc, leader_crown, member_shape, member_view_button,
     role_attribute, view_centred_rect,

@@ -33,12 +33,7 @@ impl Page {
     }
 
     pub(super) fn view_stage(&self) -> Html {
-        stage::view(
-            &self.player,
-            self.player.policy.stage,
-            self.card_for_stage(),
-            false,
-        )
+        stage::view(&self.player, self.card_for_stage(), false)
     }
 
     /// Renders the cluster with its status line, and the `panels` beside or below it. `styles/bench.css` arranges them.

@@ -6,7 +6,7 @@ use crate::ui::layout;
 use crate::ui::player::{CardPlacement, Chunk, Policy, ViewId};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunSlot;
-use crate::ui::tools::{help, log, scenario_bar};
+use crate::ui::tools::{help, log, scenario_bar, share};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ impl EmbedRoute {
         let classes = shown.map(|(_, class)| class);
         let panels = html! {
             <>
-                if shows(ViewId::Log) { {log::view(player, log::MatrixStyle::Standard)} }
+                if shows(ViewId::Log) { {log::view(player, log::MatrixFrame::Panel)} }
                 if shows(ViewId::Write) { <div class="write">{page.view_client(true, false)}</div> }
                 if shows(ViewId::Console) { <div class="write console-dock">{page.view_console()}</div> }
             </>
@@ -56,7 +56,8 @@ impl EmbedRoute {
         let has_script = player.script.is_some();
         let end = html! {
             if has_script {
-                {button("btn ghost", tr!("playground.reset"), scenario_bar::Message::Reset)}{full_screen_button()}
+                {button("btn ghost", tr!("playground.reset"), scenario_bar::Message::Reset)}
+                {share::view_button(page.layout.is_sharing())}{full_screen_button()}
             } else {
                 {open}{help::view_button()}
             }
@@ -143,7 +144,9 @@ impl Route for EmbedRoute {
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {
-        if [ViewId::Stage, ViewId::Help].contains(&view) || page.layout.embed_views.contains(&view)
+        if [ViewId::Stage, ViewId::Help].contains(&view)
+            || page.layout.embed_views.contains(&view)
+            || view.is_share_tab() && page.player.script.is_some()
         {
             TargetRoute::ThisRoute
         } else {

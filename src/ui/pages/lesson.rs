@@ -4,15 +4,13 @@ use super::{Page, Route, TargetRoute, chunks};
 use crate::kv::Request;
 use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
-use crate::ui::components::{PlaybackBar, legend_button};
+use crate::ui::components::{LegendButton, PlaybackBar};
 use crate::ui::layout::{Section, TopBar};
-use crate::ui::player::{
-    CardPlacement, Chunk, Exports, Navigation, Player, Policy, StageStyle, ViewId, WhyPlacement,
-};
+use crate::ui::player::{CardPlacement, Chunk, Exports, Navigation, Policy, ViewId, WhyPlacement};
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{Message, help, knowledge, lesson, log, share, stage, status_line};
-use crate::words::{key, tr};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The views that are available in every lesson step, besides the tabs of *Share*.
@@ -67,7 +65,7 @@ impl Route for LessonRoute {
                 }
             },
             why: WhyPlacement::Inline,
-            stage: StageStyle::FIGURE,
+            shows_roles: lesson.has_taught_roles(),
             storage: lesson.guide().map(|_| RunSlot::Lesson),
             exports: Exports::Lesson {
                 has_image: lesson.guide().is_some() && !is_deciding && !lesson.shows_rules_table(),
@@ -188,6 +186,17 @@ impl Route for LessonRoute {
         (is_harmless || self.viewed_member(page).is_none()).then_some(message)
     }
 
+    /// Shows the lesson's key before its first request, which the run doesn't have yet.
+    fn after_refresh(&self, page: &mut Page) {
+        if page.player.key_replication().key.is_empty()
+            && page.tools.lesson.is_active()
+            && let Some(key) = page.tools.lesson.upcoming_key()
+        {
+            page.player.show_key(&key);
+            page.player.refresh(page.player.look_ahead_us());
+        }
+    }
+
     fn after_update(&self, page: &mut Page) {
         page.pause_for_explanation(page.layout.is_open(ViewId::Why) || page.is_answer_loading());
         if page.tools.lesson.is_active() {
@@ -219,13 +228,13 @@ impl Page {
                             if self.shows_logs_view() {
                                 {self.view_logs(self.tools.lesson.is_asking(&self.player))}
                             } else if state.guide().is_some() {
-                                {stage::view(player, self.player.policy.stage, self.card_for_stage(), state.is_asking(player))}
+                                {stage::view(player, self.card_for_stage(), state.is_asking(player))}
                             }
                             {lesson::view_reveal_animation(state)}
                         </div>
                     }
                     {self.view_table_if_shown(UiPart::Keys, || lesson::view_key_table(state, player))}
-                    {self.view_table_if_shown(UiPart::Log, || view_logs_with_legend(state, player))}
+                    {self.view_table_if_shown(UiPart::Log, || log::view(player, log::MatrixFrame::Figure { marks_durable: state.has_shown_write_certainty() }))}
                     {self.view_table_if_shown(UiPart::Futures, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
                     {self.view_table_if_shown(UiPart::WriteMilestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
                     {self.view_input_panel(UiPart::Console, Page::view_console)}
@@ -239,7 +248,7 @@ impl Page {
                     } else {
                         {status_line::view(player, &self.announcement)}{lesson::view_stopped_notice(state)}
                     }
-                    {legend_button(player.kubernetes().is_some())}
+                    <LegendButton has_kubernetes={player.kubernetes().is_some()} />
                 </div>
                 <footer class="transport" aria-label={tr!("play.title")}>{bar.view(player)}</footer>
             </>
@@ -256,7 +265,7 @@ impl Page {
                     {knowledge::view_diagram(known)}
                     <div class="lesson-table" data-named="true">{knowledge::view_own_state(known, false)}</div>
                 </div>
-                <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}{legend_button(false)}</div>
+                <div class="lesson-say" data-plays="false">{lesson::view_decision_status()}<LegendButton /></div>
                 <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}{help::view_button()}</footer>
             </>
         }
@@ -292,29 +301,5 @@ impl Page {
     fn view_input_panel(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
         let highlighted = self.player.highlights().has_ui_part(part).to_string();
         html! { if self.shows_input_panel(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
-    }
-}
-
-/// Renders the members' Raft logs with a legend of the cell states.
-fn view_logs_with_legend(state: &lesson::State, player: &Player) -> Html {
-    // Don't underline certain entries until the lesson has explained the symbol.
-    let shows_certain = state.has_shown_write_certainty();
-    let states = [
-        ("committed", key!("log.committed")),
-        ("stored", key!("log.stored")),
-        ("unsynced", key!("log.saving")),
-        ("missing", key!("log.missing")),
-    ];
-    let legend = states.map(|(state, name)| {
-        html! { <span><i class="cell" data-state={state}></i>{tr(name)}</span> }
-    });
-    html! {
-        <>
-            {log::view(player, log::MatrixStyle::Lesson { marks_unlosable_entries: shows_certain })}
-            <p class="log-legend" aria-hidden="true">
-                {for legend}
-                if shows_certain { <span><b class="certain">{tr!("log.underlined")}</b>{tr!("log.certain")}</span> }
-            </p>
-        </>
     }
 }

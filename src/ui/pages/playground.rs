@@ -5,12 +5,13 @@ use crate::cluster::EtcdVersion;
 use crate::ui::components::{full_screen_button, on_click};
 use crate::ui::layout;
 use crate::ui::player::{
-    Chunk, Navigation, PlaybackHold, Policy, StageStyle, ViewId, WhyPlacement,
+    Chunk, Navigation, PlaybackHold, Policy, StageCorners, ViewId, WhyPlacement,
 };
 use crate::ui::router::{Location, RouteId};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::{
-    Message, cards, client, experiments, log, playground, scenario_bar, share, stage, timeline,
+    Message, cards, client, experiments, log, playground, scenario_bar, share, stage, status_line,
+    timeline,
 };
 use crate::view::playground::{
     CLIENT_IDS, TOUR_CLUSTER_SIZE, TourHighlight, new_cluster_with_version,
@@ -55,12 +56,11 @@ impl Route for PlaygroundRoute {
         let script = page.player.script.as_ref();
         Policy {
             clients: script.map_or(&CLIENT_IDS, |it| it.clients),
-            names_clients: true,
             why: WhyPlacement::Inline,
-            stage: if script.is_some() || is_standalone && page.layout.is_text_column {
-                StageStyle::WITH_CLIENT_TAGS
+            corners: if script.is_some() || is_standalone && page.layout.is_text_column {
+                StageCorners::Free
             } else {
-                StageStyle::WITH_CLIENTS
+                StageCorners::Clients
             },
             storage: Some(if is_recording {
                 RunSlot::Transient
@@ -69,7 +69,6 @@ impl Route for PlaygroundRoute {
             }),
             has_inspector_commands: false,
             has_timeline: false,
-            shows_log_values: true,
             shows_errors_on_stage: false,
             ..Policy::default()
         }
@@ -153,11 +152,13 @@ impl Route for PlaygroundRoute {
 
     fn view(&self, page: &Page) -> Html {
         let cards = page.tools.client.clients.iter();
-        let links = cards.map(|card| stage::ClientLink {
-            client: card.id,
-            member: card.via,
-            is_waiting: card.is_waiting() && card.pending_at.is_none(),
-        });
+        let links = cards
+            .filter(|_| !page.is_docked())
+            .map(|card| stage::ClientLink {
+                client: card.id,
+                member: card.via,
+                is_waiting: card.is_waiting() && card.pending_at.is_none(),
+            });
         let ring = || {
             stage::view_for_playground(&page.player, links.collect(), page.card_for_stage(), None)
         };
@@ -275,6 +276,11 @@ impl Page {
         page
     }
 
+    /// Returns whether the playground has its clients' forms beside the stage, as in a scenario or a text column.
+    fn is_docked(&self) -> bool {
+        self.player.policy.corners != StageCorners::Clients
+    }
+
     /// Renders the text that guides the user: a scenario's captions, the preset's name, an experiment or the tour.
     fn view_guide(&self) -> Html {
         let (experiment, player) = (&self.tools.experiments, &self.player);
@@ -302,7 +308,7 @@ impl Page {
             _ => state.suggested_button(player),
         };
         let is_standalone = self.is_embedded;
-        let is_docked = player.policy.stage == StageStyle::WITH_CLIENT_TAGS;
+        let is_docked = self.is_docked();
         let buttons = html! {
             <>
                 if is_standalone { {share::view_button(self.layout.is_sharing())} }
@@ -312,10 +318,12 @@ impl Page {
         let clients = || client::view_cards(&self.tools.client, player, suggested);
         // Beside the clients, only the list of experiments has room.
         let has_guide_above = is_docked && !experiment.is_list_open;
-        let members = player.frame().member_ids.len();
+        let script = player.script.as_ref();
+        let members = script.map_or(player.frame().member_ids.len(), |it| it.most_members);
         let sizes = format!(
-            "--members:{members};--clients:{}",
-            player.policy.clients.len()
+            "--members:{members};--clients:{};--other-clients:{}",
+            player.policy.clients.len(),
+            script.map_or(0, |it| it.other_clients.len())
         );
         let uses_paper_preset = player.session.world().uses_paper_preset();
         let class = classes!(
@@ -343,10 +351,11 @@ impl Page {
                     if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
                     if !has_guide_above { {self.view_guide()} }
                     if let Some(card) = card { {card} }
+                    {status_line::view_modified_rules(player)}
                     {playground::view_notice(state)}
                     {self.view_run_notice()}
-                    if !self.shows_logs_view() { {log::view_with_values(player)} } else if !is_standalone { {self.view_edit_logs_button()} }
-                    if is_docked { <div class="pg-clients">{clients()}</div> }
+                    if !self.shows_logs_view() { {log::view(player, log::MatrixFrame::Playground)} } else if !is_standalone { {self.view_edit_logs_button()} }
+                    if is_docked { <div class="pg-clients">{clients()}{client::view_cards_without_form(player)}</div> }
                     {client::view_short_list(&self.tools.client, player)}
                     if self.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(self)} }
                     if !is_standalone {

@@ -4,7 +4,7 @@ use super::hidden_scene::HiddenScene;
 use super::{EmbedRoute, Page, Route, TargetRoute, WorkbenchRoute};
 use crate::ui::components::chart::Gesture;
 use crate::ui::player::PauseReason;
-use crate::ui::player::{Playback, StageStyle, Tool as _};
+use crate::ui::player::{Playback, Policy, StageCorners, Tool as _};
 use crate::ui::router::RouteId;
 use crate::view::incident::IncidentPlayback;
 use crate::view::narrator::EntryNaming;
@@ -29,18 +29,22 @@ impl Page {
             .playback
             .set_paused_for(PauseReason::Sharing, self.layout.is_sharing());
         let before = std::mem::replace(&mut self.player.policy, policy);
-        if (before.clients, before.names_clients) != (policy.clients, policy.names_clients) {
+        if before.clients != policy.clients {
             self.tools.client.start(&self.player);
         }
     }
 
     /// Records whether the window is as wide as a text column. Returns whether the page must adapt to the new size.
     pub(crate) fn set_text_column(&mut self, is_text_column: bool) -> bool {
-        let style = self.player.policy.stage;
+        let before = self.player.policy;
         self.layout.is_text_column = is_text_column;
         self.apply_policy();
         // These layouts tell the host page their height, which depends on the width.
-        [style, self.player.policy.stage].contains(&StageStyle::WITH_CLIENT_TAGS)
+        let has_forms_beside_stage =
+            |it: &Policy| it.clients.len() > 1 && it.corners == StageCorners::Free;
+        [before, self.player.policy]
+            .iter()
+            .any(has_forms_beside_stage)
             || self.shows_scenario()
     }
 

@@ -4,7 +4,8 @@ use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{PlaybackBar, close_button, icon_button, on_click, tab_button};
 use crate::ui::layout::{self, Section, Splitter, TopBar, view_splitter};
 use crate::ui::player::{
-    CardPlacement, Chunk, Navigation, PageArea, Policy, StageStyle, StepMode, ViewId, WhyPlacement,
+    CardPlacement, Chunk, Navigation, PageArea, Policy, StageCorners, StepMode, ViewId,
+    WhyPlacement,
 };
 use crate::ui::router::RouteId;
 use crate::ui::scheduler::Slot;
@@ -32,7 +33,7 @@ impl WorkbenchRoute {
         );
         let panels = html! {
             <>
-                if layout.is_open(ViewId::Log) { {log::view(player, log::MatrixStyle::Standard)} }
+                if layout.is_open(ViewId::Log) { {log::view(player, log::MatrixFrame::Panel)} }
                 {page.render_slots.render_or_cached(Slot::WriteForm, || page.view_dock())}
                 {page.view_latest_checks()}
             </>
@@ -71,7 +72,7 @@ impl Route for WorkbenchRoute {
             step_mode: StepMode::Selectable,
             why: WhyPlacement::Inspector,
             cards: CardPlacement::StageOrInspector,
-            stage: StageStyle::WITH_BUTTONS,
+            corners: StageCorners::Buttons,
             storage: Some(if page.tools.lesson.guide().is_some() {
                 RunSlot::Lesson
             } else {
@@ -219,7 +220,7 @@ impl Page {
         let Some(other) = self.tools.what_if.variant_player() else {
             return current;
         };
-        let variant = stage::view(other, self.player.policy.stage, None, false);
+        let variant = stage::view_variant(other, &self.player.policy);
         what_if::view_side_by_side(current, variant, other)
     }
 

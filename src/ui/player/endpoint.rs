@@ -1,4 +1,4 @@
-//! The member that receives the console's commands, and the requests of an unnamed client.
+//! The member that receives the console's commands, and the requests of a screen's only form.
 
 use super::Player;
 use crate::raft::NodeId;

@@ -1,14 +1,13 @@
 //! Highlights: the members, links, log entries and UI parts that the current lesson text refers to.
 
-use crate::cluster::Address;
 use crate::lessons::{Highlight, UiPart};
 use crate::raft::{Index, NodeId};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Highlights {
     pub items: Vec<Highlight>,
-    /// Whether everything that isn't highlighted is dimmed.
-    pub dims_others: bool,
+    /// Whether the student is reading, and so isn't offered to start a member.
+    pub is_reading: bool,
     /// The member that the student plays, in a lesson step that asks them to choose a member's next action.
     pub student_member: Option<NodeId>,
 }
@@ -28,16 +27,6 @@ impl Highlights {
             Highlight::Link(from, to) => Some((*from, *to)),
             _ => None,
         })
-    }
-
-    /// Returns `Some(true)` if a network message is highlighted, `Some(false)` if only its sender or receiver is (so it
-    /// isn't dimmed), and `None` otherwise.
-    pub fn message_highlight(&self, from: Address, to: Address) -> Option<bool> {
-        if self.has_messages() {
-            return Some(true);
-        }
-        let is_highlighted = |end| matches!(end, Address::Member(id) if self.has_member(id));
-        (is_highlighted(from) || is_highlighted(to)).then_some(false)
     }
 
     /// Returns the indexes of the highlighted log entries.

@@ -10,12 +10,12 @@ use crate::view::playground::CLIENT_IDS;
 pub struct Policy {
     /// The clients that have a form.
     pub clients: &'static [ClientId],
-    /// Whether each form belongs to one client, which has a letter. Otherwise the only form uses any idle client.
-    pub names_clients: bool,
     pub step_mode: StepMode,
     pub cards: CardPlacement,
     pub why: WhyPlacement,
-    pub stage: StageStyle,
+    pub corners: StageCorners,
+    /// Whether members show their roles and terms. The first lessons haven't taught them yet.
+    pub shows_roles: bool,
     /// The place where the run is saved, or `None` if the route shows no run yet.
     pub storage: Option<RunSlot>,
     pub exports: Exports,
@@ -23,8 +23,6 @@ pub struct Policy {
     pub has_inspector_commands: bool,
     /// Whether the timeline's view model is needed.
     pub has_timeline: bool,
-    /// Whether the log's cells show the written values.
-    pub shows_log_values: bool,
     /// Whether the stage shows the errors of actions. Otherwise the status line does.
     pub shows_errors_on_stage: bool,
     /// The way in which the narrator names entries. It follows the view on the stage, on every route.
@@ -35,16 +33,15 @@ impl Default for Policy {
     fn default() -> Policy {
         Policy {
             clients: &CLIENT_IDS[..1],
-            names_clients: false,
             step_mode: StepMode::Sentence,
             cards: CardPlacement::OnLargeStage,
             why: WhyPlacement::None,
-            stage: StageStyle::PLAIN,
+            corners: StageCorners::Free,
+            shows_roles: true,
             storage: None,
             exports: Exports::Run,
             has_inspector_commands: true,
             has_timeline: true,
-            shows_log_values: false,
             shows_errors_on_stage: true,
             entry_naming: EntryNaming::Value,
         }
@@ -56,7 +53,7 @@ impl Policy {
     pub fn without_run() -> Policy {
         Policy {
             cards: CardPlacement::None,
-            stage: StageStyle::WITH_BUTTONS,
+            corners: StageCorners::Buttons,
             exports: Exports::None,
             ..Policy::default()
         }
@@ -101,68 +98,15 @@ pub enum WhyPlacement {
     Inspector,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct StageStyle {
-    pub corners: StageCorners,
-    /// Whether the selection is marked even without a card, because shortcuts and the inspector act on it.
-    pub marks_selection: bool,
-    /// Whether a cluster of one member has a quorum meter.
-    pub meters_single_member: bool,
-    /// Whether the Kubernetes demo leaves no room for controls.
-    pub has_compact_kubernetes: bool,
-    /// Whether moving messages keep their labels unless they crowd. Otherwise labels take turns where they would overlap.
-    pub keeps_message_labels: bool,
-}
-
-impl StageStyle {
-    pub const PLAIN: StageStyle = StageStyle {
-        corners: StageCorners::Free,
-        marks_selection: false,
-        meters_single_member: true,
-        has_compact_kubernetes: false,
-        keeps_message_labels: false,
-    };
-    /// The style for a stage beside a text, and for stills.
-    pub const FIGURE: StageStyle = StageStyle {
-        meters_single_member: false,
-        has_compact_kubernetes: true,
-        ..StageStyle::PLAIN
-    };
-    pub const WITH_BUTTONS: StageStyle = StageStyle {
-        corners: StageCorners::Buttons,
-        marks_selection: true,
-        ..StageStyle::PLAIN
-    };
-    pub const WITH_CLIENTS: StageStyle = StageStyle {
-        corners: StageCorners::Clients,
-        meters_single_member: false,
-        keeps_message_labels: true,
-        ..StageStyle::PLAIN
-    };
-    pub const WITH_CLIENT_TAGS: StageStyle = StageStyle {
-        corners: StageCorners::ClientTags,
-        ..StageStyle::WITH_CLIENTS
-    };
-}
-
 /// The controls that cover the stage's upper corners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum StageCorners {
     Free,
-    /// The view switch and the network button.
+    /// The view switch and the network button, on a screen whose inspector and shortcuts act on the selection.
     Buttons,
-    /// One client's card each. Otherwise the diagram draws the clients itself.
+    /// One client's form each. Elsewhere the forms are beside the stage, which draws the clients without them.
     Clients,
-    /// One client's name each, while it waits for a response. The forms are beside the stage.
-    ClientTags,
-}
-
-impl StageCorners {
-    pub fn has_clients(self) -> bool {
-        matches!(self, StageCorners::Clients | StageCorners::ClientTags)
-    }
 }
 
 /// The content that can be printed or saved as an image.

@@ -7,8 +7,12 @@ use crate::view::kubernetes::{KubernetesView, kubernetes_view};
 use crate::view::narrator::{Narration, narrate_with};
 use crate::view::playground;
 use crate::view::replication::{self, ReplicationView, ShownKey, ValueLabeller};
+use crate::view::request_form::RequestRow;
 use crate::view::stage::LookAhead;
 use crate::view::{Frame, WriteAvailability};
+
+/// The store revision up to which each member's keys are counted, which takes too long for a large store.
+const MAX_COUNTED_REVISION: u64 = 1_000;
 
 #[derive(Default)]
 pub(super) struct ViewModels {
@@ -16,9 +20,10 @@ pub(super) struct ViewModels {
     side_panel_frame: SharedFrame,
     kubernetes: Option<Shared<KubernetesView>>,
     key_replication: Shared<ReplicationView>,
+    latest_requests: Shared<Vec<RequestRow>>,
     narration: Narration,
     highlights: Shared<Highlights>,
-    /// The etcd key whose value each member shows, unless the clients are named.
+    /// The etcd key whose value each member shows.
     pub shown_key: ShownKey,
     pub replication_cache: replication::Cache,
     /// The events predicted for the next `look_ahead_us`. Predicted network messages are in `frame` instead.
@@ -47,6 +52,11 @@ impl Player {
     /// Returns each member's value of the key on the stage, and the replication progress.
     pub fn key_replication(&self) -> &Shared<ReplicationView> {
         &self.models.key_replication
+    }
+
+    /// Returns each client's latest request, unless that belongs to the setup.
+    pub fn latest_requests(&self) -> &Shared<Vec<RequestRow>> {
+        &self.models.latest_requests
     }
 
     /// Returns the status line.
@@ -121,12 +131,8 @@ impl Player {
     /// network message carries a value for the etcd key shown in the cluster diagram, it is labelled with that value.
     fn build_frame(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
-        self.models.shown_key.update_with_reads(session);
-        let key = if self.policy.names_clients {
-            playground::last_used_key(session)
-        } else {
-            self.models.shown_key.get()
-        };
+        self.models.shown_key.update_from_start(session);
+        let key = self.models.shown_key.get();
         let is_about_messages = self.models.highlights.has_messages()
             || self.policy.has_inspector_commands
                 && matches!(self.selection().target, CommandTarget::Message(_));
@@ -134,17 +140,21 @@ impl Player {
         self.models.narration = narrate_with(session, self.policy.entry_naming);
         let mut frame = labelling.build_narrated_frame(session, &self.models.narration);
         let mut state = ReplicationView::new(session, key, &mut self.models.replication_cache);
-        if self.policy.shows_log_values {
+        if frame.vitals.revision <= MAX_COUNTED_REVISION {
             state.count_other_keys(session, &self.models.replication_cache);
-            let columns = (frame.log.first, frame.log.last);
-            let only_key = self.script.as_ref().and_then(|it| it.only_key.as_deref());
-            frame.log.rows = replication::log_rows_with_values(
-                session,
-                only_key.unwrap_or(playground::KEY),
-                columns,
-                &state.overwritten,
-            );
         }
+        let script = self.script.as_ref();
+        let usual_key = script
+            .and_then(|it| it.only_key.as_deref())
+            .unwrap_or(playground::KEY);
+        replication::show_values(&mut frame, usual_key, &state.overwritten);
+        let setup_operations = script.map_or(0, |it| it.setup_operations);
+        let latest = frame
+            .clients
+            .iter()
+            .filter_map(|it| RequestRow::latest_of(session, it));
+        let latest = latest.filter(|it| it.operation.0 > setup_operations);
+        self.models.latest_requests.set_if_changed(latest.collect());
         self.models.key_replication.set_if_changed(state);
         self.models.predicted_events = match ahead_us {
             0 => LookAhead::default(),

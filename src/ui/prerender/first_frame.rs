@@ -4,7 +4,7 @@ use super::markup::{disable_controls, raw_html, remove_attributes, remove_betwee
 use super::stage_placeholder::layout_table_json;
 use crate::ui::components::render_to_string;
 use crate::ui::pages::Page;
-use crate::ui::player::{Player, StageStyle};
+use crate::ui::player::{Player, StageCorners};
 use crate::ui::scheduler::FrozenAt;
 use crate::ui::tools::stage;
 use crate::view::playground::TOUR_CLUSTER_SIZE;
@@ -21,12 +21,7 @@ pub(super) fn phone_layouts_json() -> String {
         320, 344, 360, 375, 384, 390, 393, 402, 412, 430, 440, 480, 560, 639,
     ];
     let heights: Vec<u32> = (220..540).step_by(10).chain([600, 680, 770]).collect();
-    layout_table_json(
-        TOUR_CLUSTER_SIZE,
-        StageStyle::WITH_CLIENTS,
-        &widths,
-        &heights,
-    )
+    layout_table_json(TOUR_CLUSTER_SIZE, StageCorners::Clients, &widths, &heights)
 }
 
 /// Renders the playground's initial state as static HTML in the current language.

@@ -130,7 +130,7 @@ async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut 
         (preview["placeholder"], preview["layout"]) =
             (parts.split_and_intern(&svg).into(), json!(table));
         files.entry(table).or_insert_with(|| {
-            stage_placeholder::layout_samples_json(members.len(), page.player.policy.stage)
+            stage_placeholder::layout_samples_json(members.len(), page.player.policy.corners)
         });
     }
     preview

@@ -2,7 +2,7 @@
 
 use crate::raft::NodeId;
 use crate::ui::components::{crash_cross, leader_crown};
-use crate::ui::player::StageStyle;
+use crate::ui::player::StageCorners;
 use crate::ui::tools::stage::{layout_members, zoom_for_size};
 use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use crate::view::stage::partition_lines::polyline;
@@ -63,19 +63,19 @@ pub(super) fn draw_posters() -> Html {
 /// `rings[i][j]` is for a stage of `widths[i]` × `heights[j]`. It holds the y of the ellipse's centre, the two
 /// semi-axes and the radius of a member, in pixels. Each is stored as the difference from `rings[i][j - 1]`, which
 /// compresses much better.
-pub(super) fn layout_samples_json(members: usize, style: StageStyle) -> String {
+pub(super) fn layout_samples_json(members: usize, corners: StageCorners) -> String {
     // Sample small sizes densely, because the layout changes in steps there. At large sizes it is nearly linear.
     let sizes = |min: u32| {
         let large = (0..20).map(|i| 600 + 20 * i + 4 * i * i);
         (min..600).step_by(8).chain(large).collect::<Vec<u32>>()
     };
-    layout_table_json(members, style, &sizes(200), &sizes(120))
+    layout_table_json(members, corners, &sizes(200), &sizes(120))
 }
 
 /// Like [`layout_samples_json`], for the given sizes.
 pub(super) fn layout_table_json(
     members: usize,
-    style: StageStyle,
+    corners: StageCorners,
     widths: &[u32],
     heights: &[u32],
 ) -> String {
@@ -83,7 +83,7 @@ pub(super) fn layout_table_json(
     let ring = |width: u32, height: u32| {
         let size = (f64::from(width), f64::from(height));
         let zoom = zoom_for_size(size, false);
-        let layout = layout_members(&ids, (size.0 / zoom, size.1 / zoom), zoom, style);
+        let layout = layout_members(&ids, (size.0 / zoom, size.1 / zoom), zoom, corners);
         [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
             .map(|pixels| (pixels * zoom).round() as i32)
     };

@@ -7,7 +7,6 @@
 use crate::sim::SimTime;
 use crate::ui::browser::{self, LinearMotion};
 use crate::view::TimerView;
-use crate::view::names;
 use crate::view::stage::geometry::{Point, arc, elapsed_fraction, flight_fraction, format_coord};
 use crate::view::timeline::Window;
 use std::cell::RefCell;
@@ -52,8 +51,6 @@ impl MessagePath {
 pub enum MotionKind {
     /// Text that shows the time at the playhead.
     ClockText,
-    /// Text that consists of the `String`, followed by the simulated time elapsed since the `SimTime`.
-    ElapsedText(String, SimTime),
     /// An SVG arc with the given radius that shows the elapsed part of a timer.
     TimerArc(TimerView, f64),
     /// An element that follows the playhead on a timeline of the given width in pixels.
@@ -133,10 +130,6 @@ impl MotionKind {
         let now = timing.now;
         let offset = match self {
             MotionKind::ClockText => return (None, now.to_string()),
-            MotionKind::ElapsedText(before, since) => {
-                let elapsed = names::format_duration(now.since(*since));
-                return (None, format!("{before}{elapsed}"));
-            }
             MotionKind::TimerArc(timer, radius) => {
                 let until = now.0.min(timer.fires.0);
                 let fraction = elapsed_fraction(timer.started.0, until, timer.scale_us);

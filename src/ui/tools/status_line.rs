@@ -9,17 +9,12 @@ use yew::prelude::*;
 /// Renders the status line. `announcement` is the screen reader's text, which changes less often so that speech can
 /// keep up.
 pub fn view(player: &Player, announcement: &AttrValue) -> Html {
-    let modified = &player.side_panel_frame().vitals.modified;
     let notice = player
         .has_no_next_sentence()
         .then(|| Outlook::Unknown.text());
     html! {
         <div class="say">
-            if !modified.is_empty() {
-                <p class="modified" data-testid="modified">
-                    {tr!("vital.modified-note", rules = modified.join(", "))}
-                </p>
-            }
+            {view_modified_rules(player)}
             <p class="sentence" data-testid="sentence">
                 if let Some(notice) = notice { {notice} } else { {view_spans(&player.frame().status_line, &player.frame().names)} }
             </p>
@@ -28,5 +23,15 @@ pub fn view(player: &Player, announcement: &AttrValue) -> Html {
             }
             <p class="visually-hidden" aria-live="polite">{notice.map_or_else(|| announcement.clone(), AttrValue::from)}</p>
         </div>
+    }
+}
+
+/// Renders a warning that names the Raft rules that the run has turned off, if any.
+pub fn view_modified_rules(player: &Player) -> Html {
+    let modified = &player.side_panel_frame().vitals.modified;
+    html! {
+        if !modified.is_empty() {
+            <p class="modified" data-testid="modified">{tr!("vital.modified-note", rules = modified.join(", "))}</p>
+        }
     }
 }

@@ -1,13 +1,14 @@
 //! The key table shown in lessons, which compares the key-value stores of all members side by side.
 
 use super::{LessonPage, Passage};
-use quorum_cluster::World;
-use quorum_kv::Revision;
+use quorum_cluster::{Member, World};
+use quorum_kv::{Revision, Store};
 use quorum_lessons::{Highlight, Link, UiPart};
 use quorum_raft::{NodeId, Term};
 use quorum_view::inspector::keys::{clipped, escape_bytes};
 use quorum_view::internal::term_of;
 use quorum_words::tr;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 const MAX_KEYS: usize = 12;
@@ -19,7 +20,7 @@ const MAX_CELL_CHARS: usize = 60;
 pub struct KeyTable {
     /// Each member's ID, term and store revision. The revision is `None` if the member is not running.
     pub members: Vec<(NodeId, Term, Option<u64>)>,
-    /// Each key with its value on each member, in the order of `members`.
+    /// Each key with its value on each member, in the order of `members`. A crashed member has the values on its disk.
     pub keys: Vec<(String, Vec<Option<String>>)>,
     /// The number of keys that were left out because the table is full.
     pub more: usize,
@@ -30,9 +31,10 @@ pub fn build_key_table(world: &World) -> KeyTable {
     let count = members().count();
     let mut keys = BTreeMap::new();
     for (index, member) in members().enumerate() {
-        let stores = member.server().into_iter().map(|server| server.store());
-        for pair in stores.flat_map(|store| store.iter()) {
-            let values = keys.entry(&pair.key).or_insert_with(|| vec![None; count]);
+        for pair in store_of(world, member).iter() {
+            let values = keys
+                .entry(pair.key.clone())
+                .or_insert_with(|| vec![None; count]);
             values[index] = Some(cell_text(&pair.value));
         }
     }
@@ -46,7 +48,18 @@ pub fn build_key_table(world: &World) -> KeyTable {
             })
             .collect(),
         more,
-        keys: rows.map(|(key, values)| (cell_text(key), values)).collect(),
+        keys: rows
+            .map(|(key, values)| (cell_text(&key), values))
+            .collect(),
+    }
+}
+
+/// Returns the store of a running member, or else the one on its disk.
+#[doc(hidden)]
+pub fn store_of<'a>(world: &World, member: &'a Member) -> Cow<'a, Store> {
+    match member.server() {
+        Some(server) => Cow::Borrowed(server.store()),
+        None => Cow::Owned(member.clone_data_directory().store(world.options())),
     }
 }
 

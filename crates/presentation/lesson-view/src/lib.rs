@@ -19,6 +19,8 @@ pub use animation::{SCENE_HEADER, animation_rows};
 pub use deprecated::*;
 pub use faq_lints::lint_faq;
 pub use file_table::{FileRow, file_rows};
+#[doc(hidden)]
+pub use key_table::store_of;
 pub use key_table::{KeyTable, MentionedRows, build_key_table, mentioned_rows, newest_revision};
 pub use page::{LessonPage, Passage, spoiler_free_script, step_page, step_script};
 #[doc(hidden)]

@@ -1,5 +1,7 @@
 //! Small simulation runs shared by this crate's tests.
 
+use crate::playground::{RequestView, WriteTracker};
+use crate::request_form::{RequestRow, WriteStates};
 use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -75,4 +77,10 @@ impl Xorshift {
             .get(self.below(items.len().max(1) as u64) as usize)
             .cloned()
     }
+}
+
+/// Returns the reads and writes in the list of requests, newest first.
+pub(super) fn listed_requests(session: &Session, tracker: &mut WriteTracker) -> Vec<RequestView> {
+    let rows = RequestRow::recent(session, &WriteStates::new(session, tracker));
+    rows.into_iter().filter_map(|it| it.progress).collect()
 }

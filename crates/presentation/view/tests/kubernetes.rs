@@ -7,7 +7,7 @@ use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_view::commands::{Command, CommandTarget, Direction, build_action, command_views};
 use quorum_view::kubernetes::{kubernetes_view, run_demo_startup, worker_grace_us};
-use quorum_view::request_form::ResponseList;
+use quorum_view::request_form::{RequestRow, WriteStates};
 use quorum_view::settings::Preset;
 use quorum_view::timeline::{Window, timeline};
 use quorum_view::{Scene, client_views};
@@ -223,9 +223,7 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
     assert_eq!(clients.len(), 1);
     assert_eq!(clients[0].last.as_ref().unwrap().command, "put name joe");
     assert_eq!(
-        ResponseList::from_recent_operations(session.operations())
-            .iter()
-            .len(),
+        RequestRow::recent(&session, &WriteStates::default()).len(),
         1
     );
     let has_marks =

@@ -45,17 +45,17 @@ fn clicks_and_gestures_edit_the_sides_until_they_are_applied_or_discarded() {
     page.click_members(&[1, 2, 2]);
     assert_eq!(
         page.text(SIDES),
-        "Side A: infra3. Side B: infra1. Side C: infra2."
+        "Side X: infra3. Side Y: infra1. Side Z: infra2."
     );
     page.click_members(&[2]);
     page.send(stage::Message::ClickBackground);
-    assert_eq!(page.text(SIDES), "Side A: infra2, infra3. Side B: infra1.");
+    assert_eq!(page.text(SIDES), "Side X: infra2, infra3. Side Y: infra1.");
     page.cut_off(vec![NodeId(3)]);
     page.send(stage::Message::MoveMember {
         member: NodeId(2),
         peer: NodeId(3),
     });
-    let sides = "Side A: infra1. Side B: infra2, infra3.";
+    let sides = "Side X: infra1. Side Y: infra2, infra3.";
     assert_eq!(
         (&page.text(SIDES)[..], page.player.session.edits()),
         (sides, 0)
@@ -225,7 +225,7 @@ fn answer_to_why_pauses_a_lesson_until_play_closes_it() {
 fn announcements_name_the_client_the_request_and_the_result() {
     let screens = [
         (Page::new_playground(false, true), ".pg-client", "ann"),
-        (page_after_put(1).0, ".write", "joe"),
+        (page_after_put(1).0, ".write", "ann"),
     ];
     for (mut page, place, value) in screens {
         let results = [

@@ -190,8 +190,12 @@ fn lesson_highlights_the_demo_and_lists_its_limits() {
     let page = lesson_page("pods");
     assert!(page.dom().has(".api-server[data-spoken=true] .tag"));
     assert!(page.text("[data-worker=worker1]").starts_with("Pod"));
-    assert!(page.text(".marks").contains("It doesn't simulate"));
-    let legend = lesson_page("keys").text(".marks");
+    let legend_of = |mut page: Page| {
+        page.send(Navigation::OpenView(ViewId::Help));
+        page.text(".help")
+    };
+    assert!(legend_of(page).contains("It doesn't simulate"));
+    let legend = legend_of(lesson_page("keys"));
     assert!(!legend.contains("It doesn't simulate"));
 }
 

@@ -73,7 +73,7 @@ fn a_lesson_plays_answers_and_stops_by_itself() {
     assert_eq!(page.route.id().name(), "lesson");
     assert_eq!(page.phase(), Some(StepPhase::Reading));
     let highlights = page.player.highlights();
-    assert!(highlights.dims_others && highlights.has_member(page.leader_id()));
+    assert!(highlights.is_reading && highlights.has_member(page.leader_id()));
     page.send(lesson::Message::Next);
     page.send(lesson::Message::Answer(1));
     assert!(page.player.playback.is_playing);

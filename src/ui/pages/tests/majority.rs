@@ -47,12 +47,7 @@ impl Page {
     }
 
     fn lesson_stage_html(&self, has_question: bool) -> String {
-        let html = stage::view(
-            &self.player,
-            crate::ui::player::StageStyle::FIGURE,
-            None,
-            has_question,
-        );
+        let html = stage::view(&self.player, None, has_question);
         dom::render(html)
     }
 }

@@ -25,6 +25,7 @@ mod member_view;
 mod navigation;
 mod new_cluster;
 mod notes;
+mod one_picture;
 mod playground;
 mod puzzle;
 mod quiz_result;
@@ -397,5 +398,5 @@ fn page_renders_without_a_browser() {
     let roles = dom.member_roles();
     assert_eq!(roles.iter().filter(|role| **role == "leader").count(), 1);
     assert_eq!(dom.count(".logrow[data-member]"), 5);
-    assert_eq!(dom.buttons_named("Write").len(), 1);
+    assert_eq!(dom.buttons_named("Write ann with client A").len(), 1);
 }

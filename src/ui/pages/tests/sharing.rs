@@ -312,7 +312,7 @@ fn still_has_the_highlights_of_a_lesson_and_an_animation_has_none() {
     let mut tab = Tab::open("?lesson=leader-crashes&step=3");
     let count = |tab: &Tab, within: &str| {
         tab.dom()
-            .count(&format!("{within} .stage .member-label .tag"))
+            .count(&format!("{within} .stage .member .spoken-ring"))
     };
     let highlighted = count(&tab, ".page");
     tab.open_image_tab();

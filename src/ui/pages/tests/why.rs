@@ -72,10 +72,13 @@ fn pending_entry_and_request_are_explained_by_the_partition() {
 fn entry_explanation_starts_with_the_query_and_describes_a_no_op() {
     let (mut page, _) = page_after_put(3);
     page.send(DETAILS);
-    for (index, prefix) in [(1, "A no-op entry. "), (2, "put name joe")] {
+    for (index, question, prefix) in [
+        (1, "What is a no-op entry for?", "A no-op entry. "),
+        (2, "Why are 2 of 3 enough?", "put name joe"),
+    ] {
         page.explain(Topic::Entry(Index(index), Term(1)));
         let dom = page.dom();
-        assert_eq!(dom.texts(".why h2")[0], "Why are 2 of 3 enough?");
+        assert_eq!(dom.texts(".why h2")[0], question);
         assert!(dom.texts(".certainty p")[0].starts_with(prefix));
         assert!(!dom.has(".why-chain"), "the milestones replace the chain");
     }

@@ -6,7 +6,7 @@ use crate::raft::NodeId;
 use crate::ui::components::{input_value, on_click, on_input};
 use crate::ui::player::{Control, Navigation, Permission, Player, dispatcher};
 use crate::ui::scheduler::Memo;
-use crate::view::RoleView;
+use crate::view::internal::client_letter;
 use crate::view::playground::{ClientCard, ClientCommand, KEY, TourHighlight};
 use crate::view::replication::{Abbreviations, truncate_key, truncate_value};
 use crate::words::{key, tr, tr_with};
@@ -20,13 +20,11 @@ const IME_KEY_CODE: u32 = 229;
 #[derive(PartialEq)]
 pub(super) struct ClientForm {
     pub id: ClientId,
-    /// The client's letter, or `None` if any idle client sends the request.
-    pub letter: Option<char>,
     pub key: String,
     pub value: String,
     pub endpoint: NodeId,
-    /// The id and the name of each member, and whether it is running.
-    pub members: Vec<(NodeId, String, bool)>,
+    /// The id and the name of each member.
+    pub members: Vec<(NodeId, String)>,
     pub is_menu_open: bool,
     pub may_send: bool,
     pub offers_delete: bool,
@@ -38,13 +36,10 @@ impl ClientForm {
         let members = player.frame().members.iter();
         ClientForm {
             id: client.id,
-            letter: player.policy.names_clients.then(|| client.letter()),
             key: client.key.clone(),
             value: client.input.clone(),
             endpoint: client.via,
-            members: members
-                .map(|it| (it.id, it.name.clone(), it.role != RoleView::Crashed))
-                .collect(),
+            members: members.map(|it| (it.id, it.name.clone())).collect(),
             is_menu_open: state.open_menu == Some(client.id),
             may_send: player.permits(Permission::Write),
             offers_delete: true,
@@ -80,12 +75,15 @@ impl Memo for ClientForm {
         } else {
             (short.clone(), format!("{short} ({value})"))
         };
-        let label = |with_client, plain| match self.letter {
-            Some(letter) => tr_with(
-                with_client,
-                &[("client", &letter), ("key", &key), ("value", &value)],
-            ),
-            None => tr(plain).to_owned(),
+        let label = |text| {
+            tr_with(
+                text,
+                &[
+                    ("client", &client_letter(id)),
+                    ("key", &key),
+                    ("value", &value),
+                ],
+            )
         };
         let highlight = |control| (self.suggested == Some(control)).then_some("suggested");
         let serializable = highlight(TourHighlight::SerializableRead(id));
@@ -96,26 +94,27 @@ impl Memo for ClientForm {
                     disabled={!self.may_send} onclick={on_click(Navigation::Press(Control::Send(id, command)))}>{content}</button>
             }
         };
-        let write = html! { <>{tr!("playground.write")}if self.letter.is_some() { {" "}<span class="pg-value">{short}</span> }</> };
-        let more = label(key!("playground.menu-label"), key!("write.more"));
+        let write =
+            html! { <>{tr!("playground.write")}{" "}<span class="pg-value">{short}</span></> };
+        let more = label(key!("playground.menu-label"));
         let onchange = dispatcher().reform(move |event: Event| {
             Message::SetEndpoint(id, NodeId(input_value(&event).parse().unwrap_or(1)))
         });
         html! {
             <div class="client-form">
-                <select class={highlight(TourHighlight::Endpoint(id))} aria-label={label(key!("playground.via-label"), key!("write.through"))} {onchange}>
+                <select class={highlight(TourHighlight::Endpoint(id))} aria-label={label(key!("playground.via-label"))} {onchange}>
                     {for self.members.iter().map(|it| self.view_endpoint_option(it))}
                 </select>
                 <div class="client-fields">
-                    {self.view_field("key", &self.key, label(key!("playground.key-label"), key!("write.key")), on_input(move |text| Message::SetKey(id, text)))}
+                    {self.view_field("key", &self.key, label(key!("playground.key-label")), on_input(move |text| Message::SetKey(id, text)))}
                     {"="}
-                    {self.view_field("value", &self.value, label(key!("playground.value-label"), key!("write.value")), on_input(move |text| Message::SetValue(id, text)))}
+                    {self.view_field("value", &self.value, label(key!("playground.value-label")), on_input(move |text| Message::SetValue(id, text)))}
                 </div>
                 <div class="client-send">
                     {send("write", classes!("primary", highlight(TourHighlight::Write(id))), ClientCommand::Write,
-                        Some(label(key!("playground.write-label"), key!("playground.write"))), write)}
+                        Some(label(key!("playground.write-label"))), write)}
                     {send("read", classes!("client-read", highlight(TourHighlight::Read(id))), ClientCommand::Read,
-                        Some(label(key!("playground.read-label"), key!("playground.read"))), tr!("playground.read").into())}
+                        Some(label(key!("playground.read-label"))), tr!("playground.read").into())}
                     <button type="button" class={classes!("btn", "client-more", serializable.filter(|_| !self.is_menu_open))} data-press={self.button_name("menu")}
                         title={more.clone()} aria-label={more} aria-expanded={self.is_menu_open.to_string()}
                         onclick={on_click(Message::ToggleMenu(id))}>{tr!("write.menu")}</button>
@@ -153,11 +152,9 @@ impl ClientForm {
         }
     }
 
-    fn view_endpoint_option(&self, (member, name, is_running): &(NodeId, String, bool)) -> Html {
+    fn view_endpoint_option(&self, (member, name): &(NodeId, String)) -> Html {
         // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the options.
         let key = format!("{member} {}", self.endpoint);
-        // A named client would fail over at once.
-        let disabled = !is_running && self.letter.is_some();
-        html! { <option {key} value={member.to_string()} selected={*member == self.endpoint} {disabled}>{tr!("playground.via", member = name)}</option> }
+        html! { <option {key} value={member.to_string()} selected={*member == self.endpoint}>{tr!("playground.via", member = name)}</option> }
     }
 }

@@ -1,7 +1,6 @@
 //! The clients of every screen: their forms, validation, failover and requests.
 //!
-//! The route's policy lists the clients. The playground's are *named*: each has a letter, a card and suggested values.
-//! Elsewhere, the only one is *unnamed*: it starts at the console's endpoint, and any idle client sends its requests.
+//! The route's policy lists the clients that have a form. Each has a letter, an endpoint and suggested values.
 
 mod cards;
 mod form;
@@ -11,7 +10,7 @@ mod send;
 #[cfg(test)]
 mod tests;
 
-pub use cards::{view_cards, view_short_list};
+pub use cards::{view_cards, view_cards_without_form, view_short_list};
 pub use panel::{view_form, view_list};
 
 use crate::cluster::{ClientId, OperationId};
@@ -20,16 +19,13 @@ use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Effect, FastForwardTarget, Player, RefreshFrequency, Tool};
 use crate::view::playground::{
     CLIENT_IDS, ClientCard, ClientCommand, ClientSettings, RequestView, WriteTracker,
-    failover_target,
 };
 use crate::view::replication::ShownKey;
-use crate::view::request_form::{RequestRow, ResponseList, WriteStates};
+use crate::view::request_form::{RequestRow, WriteStates};
 
 /// The longest time that a client waits for a response, in simulated microseconds.
 const MAX_WAIT_US: u64 = 20_000_000;
 const FIRST: ClientId = CLIENT_IDS[0];
-/// The initial value of an unnamed client.
-const DEFAULT_VALUE: &str = "joe";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -56,16 +52,16 @@ pub struct State {
     pub open_menu: Option<ClientId>,
     /// The view model of each client in the policy.
     pub clients: Vec<ClientCard>,
-    /// The named clients' latest requests, newest first.
+    /// The reads and writes among `rows`.
     pub requests: Vec<RequestView>,
     /// The rows of the list of requests, newest first.
     pub rows: Vec<RequestRow>,
     /// The number of refreshes, for tools whose view models depend on the clients.
     pub revision: u64,
-    /// The console's endpoint when the unnamed client last followed it.
+    /// The console's endpoint when the first client last followed it.
     followed_endpoint: Option<NodeId>,
-    /// The member that the user chose although it was down. There is no failover until it has run again.
-    stopped_endpoint: Option<NodeId>,
+    /// The member that the user chose for each client although it was down. There is no failover until it has run again.
+    stopped_endpoints: [Option<NodeId>; 2],
     /// The key and the value that a lesson's task needs.
     task_input: Option<(String, String)>,
     /// The latest request from a form, whose response screen readers announce.
@@ -81,26 +77,21 @@ struct RequestCache {
     /// `Player::run_generation` and the branch.
     run: Option<(u64, BranchId)>,
     tracker: WriteTracker,
-    /// The side panels' refresh counter. The list of all requests is too expensive for every frame.
+    /// The side panels' refresh counter. A workload's requests are too many to list in every frame.
     panels_version: Option<u64>,
-    /// Detects a request that has started or completed.
-    responses: ResponseList,
-    write_states: Option<WriteStates>,
 }
 
 impl Default for State {
     fn default() -> State {
-        let mut settings = ClientSettings::new(1);
-        settings.set_value(FIRST, DEFAULT_VALUE.to_owned());
         State {
-            settings,
+            settings: ClientSettings::new(1),
             open_menu: None,
             clients: Vec::new(),
             requests: Vec::new(),
             rows: Vec::new(),
             revision: 0,
             followed_endpoint: None,
-            stopped_endpoint: None,
+            stopped_endpoints: [None, None],
             task_input: None,
             last_sent: None,
             followed_requests: [None, None],
@@ -121,8 +112,8 @@ impl Tool for State {
             Message::SetValue(client, text) => self.settings.set_value(client, text),
             Message::SetEndpoint(client, member) => {
                 self.settings.set_endpoint(client, member);
-                if !player.policy.names_clients {
-                    self.stopped_endpoint = Some(member);
+                self.stopped_endpoints[usize::from(client != FIRST)] = Some(member);
+                if client == FIRST {
                     player.pin_endpoint(member);
                 }
             }
@@ -168,12 +159,12 @@ impl Tool for State {
 impl State {
     /// Sets the clients up for a new run or a new policy. They start with the key that the run last used.
     pub fn start(&mut self, player: &Player) {
-        let before = self.settings.card_for_requests(FIRST, &self.requests);
+        let before = self.settings.key(FIRST).to_owned();
         let mut last_used = ShownKey::default();
-        last_used.update_with_reads(&player.session);
+        last_used.update_from_start(&player.session);
         let key = Some(last_used.get())
             .filter(|it| !it.is_empty())
-            .unwrap_or(&before.key);
+            .unwrap_or(&before);
         *self = State {
             settings: ClientSettings::from_session(&player.session),
             revision: self.revision,
@@ -181,9 +172,6 @@ impl State {
         };
         for client in CLIENT_IDS {
             self.settings.set_key(client, key.to_owned());
-        }
-        if !player.policy.names_clients {
-            self.settings.set_value(FIRST, before.input);
         }
     }
 
@@ -196,7 +184,7 @@ impl State {
             self.open_menu,
             self.last_sent,
             self.followed_endpoint,
-            self.stopped_endpoint,
+            self.stopped_endpoints,
         ) = Default::default();
     }
 
@@ -210,35 +198,30 @@ impl State {
             };
         }
         let version = player.refresh_counter(RefreshFrequency::WithSidePanels);
-        if player.policy.names_clients {
-            let recent = cache.tracker.recent_requests(session);
-            if self.requests != recent {
-                // Only after a change: while the past stands still, the user may choose another endpoint.
-                if !session.is_live() {
-                    self.settings.follow_pending_requests(&recent);
-                }
-                self.rows = recent.iter().map(RequestRow::from_request).collect();
-                self.requests = recent;
-            }
-        } else if cache.panels_version.replace(version) != Some(version) {
-            let states = WriteStates::new(session, &mut cache.tracker);
-            if cache.write_states.as_ref() != Some(&states)
-                || !cache.responses.is_up_to_date(session.operations())
-            {
-                cache.responses = ResponseList::from_recent_operations(session.operations());
-                self.rows = RequestRow::recent(session, cache.write_states.insert(states));
-            }
+        let has_workload = player.frame().clients.iter().any(|it| it.load.is_some());
+        if cache.panels_version.replace(version) == Some(version) && has_workload {
+            return;
         }
+        self.rows = RequestRow::recent(session, &WriteStates::new(session, &mut cache.tracker));
+        let requests: Vec<_> = self
+            .rows
+            .iter()
+            .filter_map(|it| it.progress.clone())
+            .collect();
+        // Only after a change: while the past stands still, the user may choose another endpoint.
+        if self.requests != requests && !session.is_live() {
+            self.settings.follow_pending_requests(&requests);
+        }
+        self.requests = requests;
     }
 
-    /// Gives each named client the key and the endpoint of its latest request, or else of its first one.
+    /// Gives each client the key and the endpoint of its latest request, or else of its first one.
     fn follow_script(&mut self, player: &Player) {
         let session = &player.session;
         for (client, followed) in CLIENT_IDS.into_iter().zip(&mut self.followed_requests) {
             let past = session.operations().iter().rev();
             let mut requests = past.chain(session.branch_operations().iter());
-            if player.policy.names_clients
-                && let Some(operation) = requests.find(|it| it.client == client)
+            if let Some(operation) = requests.find(|it| it.client == client)
                 && followed.replace(operation.id) != Some(operation.id)
                 && let Some(key) = operation.request().and_then(|it| it.key())
             {
@@ -249,24 +232,32 @@ impl State {
         }
     }
 
-    /// Reconnects each client whose member is down. The console keeps its endpoint.
+    /// Reconnects each client whose member is down or gone, unless the user has chosen that. The console keeps its endpoint.
     fn fail_over(&mut self, player: &Player) {
         let (world, console) = (player.session.world(), player.endpoint());
-        let is_removed = !player
-            .frame()
-            .member_ids
-            .contains(&self.settings.endpoint(FIRST));
-        if !player.policy.names_clients
-            && (self.followed_endpoint.replace(console) != Some(console) || is_removed)
+        // A single form shares its endpoint with the console. Two stay apart, and a script chooses its own.
+        if self.followed_endpoint.replace(console) != Some(console)
+            && player.policy.clients.len() == 1
+            && player.script.is_none()
         {
             self.settings.set_endpoint(FIRST, console);
         }
-        self.stopped_endpoint
-            .take_if(|it| *it != console || failover_target(world, *it, None).is_none());
-        if self.stopped_endpoint.is_none() {
-            self.settings
-                .fail_over_clients(player.policy.clients, world);
+        let mut free = Vec::new();
+        for (client, stopped) in CLIENT_IDS.into_iter().zip(&mut self.stopped_endpoints) {
+            if !player
+                .frame()
+                .member_ids
+                .contains(&self.settings.endpoint(client))
+            {
+                self.settings.set_endpoint(client, console);
+            }
+            let is_running = |id| world.member(id).is_some_and(|it| it.server().is_some());
+            stopped.take_if(|it| *it != self.settings.endpoint(client) || is_running(*it));
+            if stopped.is_none() && player.policy.clients.contains(&client) {
+                free.push(client);
+            }
         }
+        self.settings.fail_over_clients(&free, world);
     }
 
     /// Closes the menu. If that removes the focused control, the menu's button gets the focus.

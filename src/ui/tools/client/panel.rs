@@ -1,4 +1,4 @@
-//! The panel of an unnamed client: its form, and the list of all requests with their details.
+//! The client's panel in a lesson, the workbench or an embed: its form, and the list of all requests with their details.
 
 use super::form::ClientForm;
 use super::request_list::view_request_list;

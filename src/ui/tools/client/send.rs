@@ -1,85 +1,86 @@
 //! Turns a client's form into a request.
 
-use super::State;
+use super::{FIRST, State};
 use crate::cluster::{Action, ClientId};
+use crate::kv::Request;
 use crate::ui::player::{Effect, Player, ViewId};
-use crate::view::client_views;
 use crate::view::playground::{ClientCard, ClientCommand};
 use crate::view::request_form::{Verb, choose_client, request};
+use crate::view::{ClientView, client_views};
+
+/// The selectors of each client's key and value fields.
+const FIELDS: [[&str; 2]; 2] = [
+    ["[name=key]", "[name=value]"],
+    [".second [name=key]", ".second [name=value]"],
+];
 
 impl State {
     pub(super) fn send(&mut self, client: ClientId, command: ClientCommand, player: &mut Player) {
         self.fail_over(player);
         let form = self.settings.card_for_requests(client, &self.requests);
-        let (action, view) = if player.policy.names_clients {
-            (
-                self.settings
-                    .request_action(&form, command, player.session.world()),
-                ViewId::Stage,
-            )
-        } else {
-            (
-                self.action_of_idle_client(&form, command, player),
-                ViewId::Write,
-            )
+        let request = match self.checked_request(&form, command, player) {
+            Ok(request) => request,
+            Err(error) => return player.error = Some((ViewId::Write, error)),
         };
-        match action.map(|action| player.try_action(action, view)) {
-            Ok(true) => {
-                self.last_sent = player
-                    .session
-                    .operations()
-                    .iter()
-                    .next_back()
-                    .map(|it| it.id);
-                if self.open_menu == Some(client) {
-                    self.close_menu(client, player);
-                }
-            }
-            Ok(false) => {}
-            Err(error) => {
-                player.error = Some((view, error));
-                if view == ViewId::Write {
-                    let is_key_valid = ClientCommand::Read.to_request(&form.key, "", None).is_ok();
-                    player.emit(Effect::Focus(if is_key_valid {
-                        "[name=value]"
-                    } else {
-                        "[name=key]"
-                    }));
-                }
+        // A client that runs a workload or a console command is not free for the form. A screen with only one form
+        // also needs a second client to have requests pending at two members.
+        let clients = client_views(&player.session);
+        let has_program = |it: &ClientView| it.busy || it.paused || it.load.is_some();
+        let waits_elsewhere = |it: &ClientView| {
+            player.policy.clients.len() == 1 && it.pending > 0 && it.member != form.via
+        };
+        let is_free = |it: &&ClientView| !has_program(it) && !waits_elsewhere(it);
+        let sender = match clients.iter().find(|it| it.id == client) {
+            Some(own) if !is_free(&own) => clients
+                .iter()
+                .find(is_free)
+                .map_or_else(|| choose_client(&clients, form.via), |it| it.id),
+            _ => client,
+        };
+        let action = Action::Request {
+            client: sender,
+            member: form.via,
+            request,
+        };
+        if player.try_action(action, ViewId::Write) {
+            self.last_sent = player.session.operations().last().map(|it| it.id);
+            if self.open_menu == Some(client) {
+                self.close_menu(client, player);
             }
         }
     }
 
-    fn action_of_idle_client(
-        &self,
+    /// Validates a form, and gives the focus to a field that is invalid. A write makes room for the next value.
+    fn checked_request(
+        &mut self,
         form: &ClientCard,
         command: ClientCommand,
-        player: &Player,
-    ) -> Result<Action, String> {
-        // A lesson's script may use any key and value that etcd accepts, and its task must stay solvable.
-        let request = if self
-            .task_input
-            .as_ref()
-            .is_some_and(|(key, value)| (key, value) == (&form.key, &form.input))
-        {
+        player: &mut Player,
+    ) -> Result<Request, String> {
+        // A lesson's script may send anything that etcd accepts to any member, and its task must stay solvable.
+        let mut task_input = self.task_input.iter();
+        if task_input.any(|(key, value)| (key, value) == (&form.key, &form.input)) {
             let verb = match command {
                 ClientCommand::Write => Verb::Put,
                 ClientCommand::Delete => Verb::Delete,
                 _ => Verb::Get,
             };
-            request(
-                verb,
-                &form.key,
-                &form.input,
-                command == ClientCommand::SerializableRead,
-            )
-        } else {
-            command.to_request(&form.key, &form.input, None)?
-        };
-        Ok(Action::Request {
-            client: choose_client(&client_views(&player.session), form.via),
-            member: form.via,
-            request,
-        })
+            let is_serializable = command == ClientCommand::SerializableRead;
+            return Ok(request(verb, &form.key, &form.input, is_serializable));
+        }
+        let parse =
+            |command: ClientCommand| command.to_request(&form.key, &form.input, form.letter());
+        let index = usize::from(form.id != FIRST);
+        let request = parse(command).inspect_err(|_| {
+            let field = usize::from(parse(ClientCommand::Read).is_ok());
+            player.emit(Effect::Focus(FIELDS[index][field]));
+        })?;
+        if self.stopped_endpoints[index].is_none() {
+            form.check_endpoint(player.session.world())?;
+        }
+        if command == ClientCommand::Write {
+            self.settings.clear_value(form.id);
+        }
+        Ok(request)
     }
 }

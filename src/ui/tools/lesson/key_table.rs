@@ -2,9 +2,11 @@
 
 use super::State;
 use crate::lessons::UiPart;
+use crate::raft::Term;
 use crate::ui::components::term_style;
 use crate::ui::player::Player;
 use crate::view::lesson;
+use crate::view::replication::display_width;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -21,22 +23,28 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
     let mentioned = page.map_or_else(lesson::MentionedRows::default, |page| {
         lesson::mentioned_rows(page, world, state.step_start_revision)
     });
-    let members = stored.members.iter().map(|(member, term, _)| {
-        html! { <th scope="col" class="name" style={term_style(*term)}>{player.frame().names.member(*member)}</th> }
+    let is_crashed = |column: usize| stored.members[column].2.is_none();
+    let members = player.frame().members.iter().zip(&stored.members).map(|(member, (_, term, revision))| {
+        let style = term_style(revision.map_or(Term(0), |_| *term));
+        html! { <th scope="col" class="name" {style}>{&member.name}if revision.is_none() { {" "}<small>{member.note}</small> }</th> }
     });
-    let view_cell = |text: Option<String>| html! { <td>{text.unwrap_or_else(|| "–".into())}</td> };
+    let view_cell = |(column, text): (usize, Option<String>)| {
+        html! { <td class={is_crashed(column).then_some("crashed")}>{text.unwrap_or_else(|| "–".into())}</td> }
+    };
     let rows = stored.keys.iter().map(|(key, values)| {
-        let values = values.iter().map(|value| view_cell(value.clone()));
+        let values = values.iter().cloned().enumerate().map(view_cell);
         let is_mentioned = mentioned.keys.contains(key).to_string();
         html! { <tr key={key.clone()} data-spoken={is_mentioned}><th scope="row">{key.clone()}</th>{for values}</tr> }
     });
-    let revisions = stored.members.iter().map(|(.., revision)| revision);
-    let revisions = revisions.map(|revision| view_cell(revision.map(|n| n.to_string())));
+    let revisions = world
+        .visible_members()
+        .map(|it| Some(lesson::store_of(world, it).revision().0.to_string()));
+    let revisions = revisions.enumerate().map(view_cell);
     let file_rows = files.iter().map(|file| {
         html! { <tr data-spoken={(marks_files && file.is_unused_directory).to_string()}><th scope="row">{&file.path}{" "}<small>{file.status}</small></th><td>{&file.keys}</td></tr> }
     });
     html! {
-        <section class="stored" aria-label={tr!("lesson.stored")} data-testid="stored">
+        <section class="stored" style={format!("--columns:{}", table_columns(&stored))} aria-label={tr!("lesson.stored")} data-testid="stored">
             <table>
                 <thead><tr><th scope="col">{tr!("lesson.key")}</th>{for members}</tr></thead>
                 <tbody>{for rows}</tbody>
@@ -52,4 +60,20 @@ pub fn view_key_table(state: &State, player: &Player) -> Html {
             }
         </section>
     }
+}
+
+/// Returns the table's width in characters, from which the style sheet derives the largest font that fits.
+fn table_columns(table: &lesson::KeyTable) -> usize {
+    /// The width of a member's name, and the gap after a column.
+    const MIN_WIDTH_AND_GAP: (usize, usize) = (8, 2);
+    /// The width at which a key wraps.
+    const MAX_KEY_WIDTH: usize = 28;
+    let (least, gap) = MIN_WIDTH_AND_GAP;
+    let keys = table.keys.iter().map(|(key, _)| display_width(key));
+    let values = table
+        .keys
+        .iter()
+        .flat_map(|(_, values)| values.iter().flatten());
+    let value = values.map(|it| display_width(it)).fold(least, usize::max);
+    keys.fold(least, usize::max).min(MAX_KEY_WIDTH) + gap + table.members.len() * (value + gap)
 }

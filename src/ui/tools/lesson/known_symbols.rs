@@ -73,7 +73,11 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
         // The lesson text explains the symbols of the Kubernetes demo.
         LegendSymbol::Pod | LegendSymbol::Unanswered => false,
         // These symbols have their own labels, or the lesson text explains them.
-        LegendSymbol::Value | LegendSymbol::Meter | LegendSymbol::Alive => false,
+        LegendSymbol::Value
+        | LegendSymbol::Meter
+        | LegendSymbol::Alive
+        | LegendSymbol::Unsynced
+        | LegendSymbol::NoOp => false,
         LegendSymbol::Committed | LegendSymbol::Stored => {
             logs && nodes.flatten().any(|node| node.commit_index().0 > 0)
         }

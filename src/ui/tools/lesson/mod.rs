@@ -68,6 +68,8 @@ use yew::prelude::*;
 
 /// The UI parts that display the moment at which the latest write became certain (impossible to lose).
 const CERTAINTY_UI_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::WriteMilestones];
+/// The lessons that come before the course introduces leaders and terms.
+const LESSONS_BEFORE_ROLES: [&str; 2] = ["keys", "one-member"];
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
@@ -341,6 +343,12 @@ impl State {
         self.open_lesson.as_ref().map(|open| &open.guide)
     }
 
+    /// Returns whether the student knows roles and terms. A lesson from outside the course may assume that.
+    pub fn has_taught_roles(&self) -> bool {
+        self.name()
+            .is_none_or(|name| !LESSONS_BEFORE_ROLES.contains(&name))
+    }
+
     /// Returns the open lesson's name, the zero-based index of the current step, and the number of steps.
     pub fn name_step_and_count(&self) -> Option<(String, usize, usize)> {
         let open = self.open_lesson.as_ref()?;
@@ -422,6 +430,19 @@ impl State {
         CERTAINTY_UI_PARTS
             .iter()
             .any(|&p| self.has_introduced_ui_part(p))
+    }
+
+    /// Returns the key of the next write or read in the lesson's scripts.
+    pub fn upcoming_key(&self) -> Option<String> {
+        let guide = self.guide()?;
+        let steps = guide.played().steps.iter().skip(guide.step_index());
+        let mut actions = steps.flat_map(|step| &step.actions);
+        actions.find_map(|it| match &it.action {
+            Action::Request {
+                client, request, ..
+            } if !client.is_kubernetes_client() => String::from_utf8(request.key()?.to_vec()).ok(),
+            _ => None,
+        })
     }
 
     /// Returns whether any of the lesson's scripts sends a client request that matches the predicate.
@@ -513,7 +534,7 @@ fn text_highlights(guide: &Guide, page: &LessonPage) -> Highlights {
     let student_member = guide.decision().map(|decision| decision.member);
     Highlights {
         items: guide.highlights().into_iter().cloned().collect(),
-        dims_others: matches!(page.phase, Reading | Asking | Stopped) && student_member.is_none(),
+        is_reading: matches!(page.phase, Reading | Asking | Stopped) && student_member.is_none(),
         student_member,
     }
 }

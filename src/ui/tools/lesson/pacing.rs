@@ -130,7 +130,7 @@ impl Pacer {
         };
         (!items.is_empty()).then_some(Highlights {
             items,
-            dims_others: false,
+            is_reading: false,
             student_member: guide.decision().map(|decision| decision.member),
         })
     }

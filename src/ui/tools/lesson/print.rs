@@ -39,6 +39,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let steps = prompts.enumerate().map(|(step, question)| {
         guide.open_step(step, &mut session);
         let mut player = Player::new_paused(session.clone());
+        player.policy.shows_roles = state.has_taught_roles();
         player.set_highlights(Shared::new(Highlights {
             items: guide.highlights().into_iter().cloned().collect(),
             ..Highlights::default()

@@ -18,15 +18,16 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The greatest widths of a column with values, including the gap between columns, in CSS pixels.
-const COLUMN_PX: u32 = 80;
+/// The greatest width of a column in a lesson or with long labels, including the gap between columns, in CSS pixels.
 const WIDE_COLUMN_PX: u32 = 104;
-/// The least width of a column with labels such as `name=joe`.
+/// The least width of a column with longer labels, such as `+ learner infra4`.
 const MIN_LABEL_COLUMN_PX: u32 = 74;
-/// The least width of a column with labels of up to five characters. The playground's leave out the usual key.
+/// The least width of a column with labels of up to five characters. They leave out the usual key.
 const MIN_VALUE_COLUMN_PX: u32 = 54;
 /// The least width of a column with labels of up to two characters.
 const MIN_SHORT_COLUMN_PX: u32 = 40;
+/// The width of a character in a long label.
+const CHAR_WIDTH_PX: f64 = 6.2;
 /// The width that is assumed for the cells until it has been measured.
 const INITIAL_WIDTH_PX: u32 = 1_200;
 
@@ -45,13 +46,8 @@ struct LogMatrixProps {
     /// The log entries that the lesson or *Why?* highlights. See [`LogRowProps::highlighted_entries`].
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
     pub has_load: bool,
-    /// Whether to use wide columns if they fit.
-    pub prefers_wide: bool,
-    /// Whether each cell shows the value that its log entry writes. See [`view_with_values`].
-    #[prop_or_default]
-    pub shows_values: bool,
+    pub frame: MatrixFrame,
     /// The cells, by member and log index, whose entry was just overwritten by a conflicting entry from the leader.
-    #[prop_or_default]
     pub overwritten_cells: Vec<(NodeId, Index)>,
 }
 
@@ -75,41 +71,41 @@ struct LogMatrix {
     resize_observer: Option<SizeObserver>,
 }
 
-/// The variant of the log matrix to render.
+/// The surroundings of the log matrix.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MatrixStyle {
-    Standard,
-    /// The variant for lessons, with wide columns if they fit. `marks_unlosable_entries` marks entries that can no longer be
-    /// lost.
-    Lesson {
-        marks_unlosable_entries: bool,
-    },
+pub enum MatrixFrame {
+    /// The playground's column, where a link opens the *Logs* view.
+    Playground,
+    /// A panel of the workbench or an embed, which underlines the indexes of durable entries.
+    Panel,
+    /// A lesson's figure, which underlines them once the lesson has explained that.
+    Figure { marks_durable: bool },
 }
 
 /// Renders the log matrix: the Raft logs of all members, one row each.
-pub fn view(player: &Player, style: MatrixStyle) -> Html {
-    let (frame, wide) = (player.side_panel_frame(), style != MatrixStyle::Standard);
-    let certain = match style {
-        MatrixStyle::Lesson {
-            marks_unlosable_entries: false,
-        } => Index(0),
-        _ => frame.certain_index,
+pub fn view(player: &Player, surroundings: MatrixFrame) -> Html {
+    let has_load = player.frame().clients.iter().any(|it| it.load.is_some());
+    let frame = if has_load {
+        player.side_panel_frame()
+    } else {
+        player.frame()
     };
-    html! {
-        <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member()}
-            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} prefers_wide={wide}
-            has_load={frame.clients.iter().any(|it| it.load.is_some())} />
-    }
-}
-
-/// Renders the playground's log matrix, whose larger cells show the written values.
-pub fn view_with_values(player: &Player) -> Html {
-    let frame = player.frame();
-    let overwritten = player.key_replication().overwritten.iter();
+    let certain = match surroundings {
+        MatrixFrame::Panel
+        | MatrixFrame::Figure {
+            marks_durable: true,
+        } => frame.certain_index,
+        _ => Index(0),
+    };
+    let overwritten = player
+        .key_replication()
+        .overwritten
+        .iter()
+        .filter(|_| !has_load);
     let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
-        <LogMatrix index_range={frame.log_range} last_certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
-            selected_member={player.selected_member()} explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} has_load=false prefers_wide=false shows_values=true overwritten_cells={overwritten} />
+        <LogMatrix index_range={frame.log_range} last_certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected_member={player.selected_member()}
+            explained_index={player.explained_entry()} highlighted_entries={highlighted_entries(player)} frame={surroundings} {has_load} overwritten_cells={overwritten} />
     }
 }
 
@@ -170,7 +166,7 @@ impl Component for LogMatrix {
                     .and((!is_at_end).then(|| element.scroll_left().max(0) as u32));
             }
             MatrixMessage::Expand(index) => {
-                let content = self.content(ctx.props());
+                let content = self.content(ctx.props(), true);
                 let right = (index + 1).min(content.last).saturating_sub(content.first) as u32
                     * content.value_widths.1;
                 (self.scroll_left, self.needs_scroll) =
@@ -212,11 +208,8 @@ impl Component for LogMatrix {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (dense, selected) = (props.rows.len() > 6, props.selected_member);
-        let class = if props.shows_values {
-            "value-log"
-        } else {
-            "logs"
-        };
+        let is_playground = props.frame == MatrixFrame::Playground;
+        let class = if is_playground { "value-log" } else { "logs" };
         let (columns, expand) = (
             self.columns(props),
             ctx.link().callback(MatrixMessage::Expand),
@@ -226,8 +219,8 @@ impl Component for LogMatrix {
         let head = html! { <><h2>{tr!("log.title")}</h2><span class="legend">{tr!("value.log-legend")}</span></> };
         html! {
             <section class={classes!(class, dense.then_some("dense"), (!columns.has_values).then_some("terms-only"))} id="sheet-log"
-                style={format!("--column:{}px;--name-length:{name_length}", columns.column_width)} aria-label={tr!("log.title")}>
-                if props.shows_values {
+                style={format!("--column:{}px;--name-length:{name_length};--rows:{}", columns.column_width, props.rows.len())} aria-label={tr!("log.title")}>
+                if is_playground {
                     {head}
                     if !columns.has_values { <span class="legend short">{tr!("value.log-terms")}</span> }
                     <button type="button" class="pg-link" data-press="enlarge" onclick={on_click(Navigation::OpenView(ViewId::Logs))}>{tr!("log.enlarge")}</button>
@@ -240,13 +233,20 @@ impl Component for LogMatrix {
                     onkeydown={move |event| cell_events::handle_key_down(&event, selected, &expand)}>
                     {LogMatrix::view_grid(props, &columns)}
                 </div>
+                if let MatrixFrame::Figure { marks_durable } = props.frame {
+                    <p class="log-legend">
+                        {tr!("value.log-legend")}
+                        if marks_durable { {" · "}<span><b class="certain">{tr!("log.underlined")}</b>{": "}{tr!("log.certain")}</span> }
+                    </p>
+                }
             </section>
         }
     }
 }
 
 impl LogMatrix {
-    fn content(&self, props: &LogMatrixProps) -> MatrixContent {
+    /// Returns the logs to fit. `may_widen` allows wider columns for long labels.
+    fn content(&self, props: &LogMatrixProps, may_widen: bool) -> MatrixContent {
         let (first, last) = (props.index_range.0.0, props.index_range.1.0);
         let rows: Vec<&LogRow> = props.rows.iter().map(|row| &**row).collect();
         let highlighted = props
@@ -254,15 +254,11 @@ impl LogMatrix {
             .iter()
             .map(|(index, _)| *index)
             .chain(props.explained_index);
-        let has_long_label = rows
-            .iter()
-            .flat_map(|row| &row.cells)
-            .any(|cell| cell.label.len() > 5);
-        let narrowest = if has_long_label {
-            MIN_LABEL_COLUMN_PX
-        } else {
-            MIN_VALUE_COLUMN_PX
-        };
+        // A put stays recognizable in a narrow column, but an entry such as a membership change doesn't.
+        let is_wide = self.width >= 5 * MIN_LABEL_COLUMN_PX;
+        let mut labels = rows.iter().flat_map(|row| &row.cells).map(|it| &it.label);
+        let has_long_labels =
+            may_widen && labels.any(|it| it.len() > 8 && (is_wide || !it.contains('=')));
         let fitting = (self.width / MIN_SHORT_COLUMN_PX) as usize;
         let mut latest = rows
             .iter()
@@ -273,28 +269,34 @@ impl LogMatrix {
             last,
             first_difference: first + common_prefix_len(&rows) as u64,
             highlighted: highlighted.min().map(|index| index.0),
-            value_widths: match (props.shows_values, props.prefers_wide) {
-                // `start/welcome.css` has the same greatest width.
-                (true, _) => (
-                    if has_short_values {
-                        MIN_SHORT_COLUMN_PX
-                    } else {
-                        MIN_VALUE_COLUMN_PX
-                    },
-                    (self.width / 5).max(MIN_VALUE_COLUMN_PX + 6),
-                ),
-                (_, true) => (narrowest, WIDE_COLUMN_PX),
-                _ => (narrowest, COLUMN_PX),
-            },
+            value_widths: (
+                if has_short_values {
+                    MIN_SHORT_COLUMN_PX
+                } else if has_long_labels {
+                    MIN_LABEL_COLUMN_PX
+                } else {
+                    MIN_VALUE_COLUMN_PX
+                },
+                match props.frame {
+                    MatrixFrame::Figure { .. } => WIDE_COLUMN_PX.max(self.width / 3),
+                    _ if has_long_labels => WIDE_COLUMN_PX,
+                    // `start/welcome.css` has the same greatest width.
+                    _ => (self.width / 5).max(MIN_VALUE_COLUMN_PX + 6),
+                },
+            ),
             has_load: props.has_load,
             width: self.width,
         }
     }
 
     fn columns(&self, props: &LogMatrixProps) -> MatrixColumns {
-        let content = self.content(props);
-        self.scroll_left
-            .map_or_else(|| content.fitted(), |left| content.scrolled_to(left))
+        let content = self.content(props, true);
+        match self.scroll_left {
+            Some(left) => content.scrolled_to(left),
+            None => Some(content.fitted())
+                .filter(|it| it.has_values)
+                .unwrap_or_else(|| self.content(props, false).fitted()),
+        }
     }
 
     fn view_grid(props: &LogMatrixProps, columns: &MatrixColumns) -> Html {
@@ -302,6 +304,7 @@ impl LogMatrix {
         let count = (last + 1).saturating_sub(first) as usize;
         let head = HeaderProps {
             columns: columns.clone(),
+            highlighted: props.highlighted_entries.iter().map(|it| it.0).collect(),
             // Clamped, so that a change beyond the last column doesn't re-render the header.
             last_certain_index: props.last_certain_index.min(props.index_range.1),
         };
@@ -319,7 +322,6 @@ impl LogMatrix {
                 is_selected: props.selected_member == row.member,
                 explained_index: props.explained_index,
                 highlighted_entries: props.highlighted_entries.clone(),
-                shows_values: props.shows_values,
                 overwritten_indexes: { props.overwritten_cells.iter() }
                     .filter_map(|(member, index)| (*member == row.member).then_some(*index))
                     .collect(),
@@ -346,10 +348,9 @@ fn abbreviate_labels(props: &LogMatrixProps, columns: &MatrixColumns) -> Abbrevi
     let cells = offsets.flat_map(|at| props.rows.iter().map(move |row| &row.cells[at]));
     let term_digits = cells.clone().map(|it| it.term.0).fold(1, u64::max).ilog10() + 1;
     let width = f64::from(columns.column_width.saturating_sub(13 + 8 * term_digits));
-    let char_width = if props.shows_values { 6.2 } else { 6.6 };
     Abbreviations::of_entries(
         &mut cells.map(|it| &it.label[..]),
-        ((width / char_width) as usize).max(5),
+        ((width / CHAR_WIDTH_PX) as usize).max(5),
     )
 }
 
@@ -357,6 +358,7 @@ fn abbreviate_labels(props: &LogMatrixProps, columns: &MatrixColumns) -> Abbrevi
 #[derive(PartialEq)]
 struct HeaderProps {
     columns: MatrixColumns,
+    highlighted: Vec<Index>,
     last_certain_index: Index,
 }
 
@@ -369,7 +371,7 @@ impl Memo for HeaderProps {
             }
             let is_certain = index <= self.last_certain_index.0;
             html! {
-                <span class="index" role="columnheader" key={index} data-certain={is_certain.then_some("true")}
+                <span class={classes!("index", self.highlighted.contains(&Index(index)).then_some("marked"))} role="columnheader" key={index} data-certain={is_certain.then_some("true")}
                     title={is_certain.then(|| tr!("log.certain"))}>{index}</span>
             }
         });
@@ -406,7 +408,7 @@ mod tests {
         let mut highlight = |items: Vec<Highlight>| {
             player.set_highlights(Shared::new(Highlights {
                 items,
-                dims_others: true,
+                is_reading: true,
                 student_member: None,
             }));
             highlighted_entries(&player)

@@ -14,7 +14,7 @@ use crate::raft::{Index, Term};
 use crate::ui::player::{Chunk, Player, Tool};
 use crate::ui::scheduler::{Shared, memo};
 use crate::view::inspector::why::entry_history;
-pub use matrix::{MatrixStyle, view, view_with_values};
+pub use matrix::{MatrixFrame, view};
 use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 

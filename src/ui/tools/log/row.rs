@@ -3,7 +3,8 @@
 use super::matrix_columns::MatrixColumns;
 use crate::raft::{Index, Term};
 use crate::ui::components::{
-    cell_aria_label, cell_state_attribute, cell_text, role_attribute, term_style, view_cell_content,
+    cell_aria_label, cell_state_attribute, cell_text, entry_label, role_attribute, term_style,
+    view_cell_content,
 };
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::log_columns::Column;
@@ -31,8 +32,6 @@ pub struct LogRowProps {
     pub explained_index: Option<Index>,
     /// The log entries that the lesson highlights, by index and term. A term of `None` matches any term.
     pub highlighted_entries: Vec<(Index, Option<Term>)>,
-    /// Whether the cells are labelled with the values that clients wrote.
-    pub shows_values: bool,
     /// The indexes of the entries that were just overwritten.
     pub overwritten_indexes: Vec<Index>,
 }
@@ -72,20 +71,17 @@ impl LogRowProps {
         let emphasis =
             (is_highlighted || self.explained_index == Some(Index(index))).then_some("asked");
         let is_overwritten = self.overwritten_indexes.contains(&Index(index));
-        let has_value = self.shows_values && cell.state != CellState::Snapshot;
-        let text = if !self.columns.has_values {
-            String::new()
-        } else if has_value {
-            self.abbreviations.get(&cell.label).to_owned()
-        } else {
+        let text = if self.columns.has_values {
             cell_text(cell, &self.abbreviations)
+        } else {
+            String::new()
         };
         let label = if is_overwritten {
             tr!(
                 "log.cell-overwritten",
                 index = index,
                 term = cell.term,
-                label = cell.label
+                label = entry_label(cell)
             )
         } else if text != cell.label && text == self.abbreviations.get(&cell.label) {
             // An accessible name has to contain the visible text, which is abbreviated.
@@ -105,7 +101,7 @@ impl LogRowProps {
             emphasis,
             is_overwritten.then_some("overwritten"),
             is_no_op.then_some("no-op"),
-            (has_value && text.len() > MAX_SHORT_VALUE_BYTES).then_some("long")
+            (text.len() > MAX_SHORT_VALUE_BYTES).then_some("long")
         );
         html! {
             <span {class} role="gridcell" key={index} style={term_style(cell.term)}

@@ -92,10 +92,20 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Renders the member count with its − and + buttons, the quorum and the fault tolerance.
+/// Renders the member count with its − and + buttons, the quorum, and the number of further members that can fail.
 pub fn view_cluster_size(player: &Player) -> Html {
     let members = player.frame().member_ids.len();
     let quorum = majority(members);
+    let vitals = &player.frame().vitals;
+    let tolerance = match vitals.reachable.checked_sub(quorum) {
+        _ if vitals.reachable == members => {
+            html! { <>{tr!("playground.tolerance")}{" "}<b>{members - quorum}</b></> }
+        }
+        Some(0) => html! { <b>{tr!("playground.none-can-fail")}</b> },
+        Some(1) => html! { <b>{tr!("playground.one-can-fail")}</b> },
+        Some(n) => html! { <b>{tr!("playground.more-can-fail", n = n)}</b> },
+        None => html! { <b class="warn">{tr!("playground.quorum-lost")}</b> },
+    };
     let resize = |grows: bool| {
         let (id, name, sign, limit) = if grows {
             ("more", tr!("playground.more"), "+", CLUSTER_SIZES.end())
@@ -116,7 +126,7 @@ pub fn view_cluster_size(player: &Player) -> Html {
             {resize(false)}<b role="status">{count}</b>{resize(true)}
             <p>
                 <span>{glossary_term_button(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
-                <span>{tr!("playground.tolerance")}{" "}<b>{members - quorum}</b></span>
+                <span data-testid="tolerance">{tolerance}</span>
             </p>
         </section>
     }

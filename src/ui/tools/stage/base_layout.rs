@@ -2,10 +2,10 @@
 
 use super::StageProps;
 use crate::raft::NodeId;
-use crate::ui::player::{StageCorners, StageStyle};
+use crate::ui::player::StageCorners;
 use crate::view::replication::display_width;
 use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout};
-use crate::view::stage::partition_areas::{self, ClientRectAndEndpoint, PartitionLayout};
+use crate::view::stage::partition_areas::{ClientRectAndEndpoint, PartitionLayout};
 use crate::view::stage::{partition_lines, playground_layout, side_letters};
 use crate::words::tr;
 
@@ -26,12 +26,11 @@ fn longest_role_line_px() -> f64 {
 
 impl StageCorners {
     fn place_members(self, ids: &[NodeId], size: (f64, f64), corners: &[Rect]) -> StageLayout {
-        match self {
-            StageCorners::Clients => playground_layout::layout_members(ids, size, corners),
-            StageCorners::ClientTags => {
-                playground_layout::layout_members_with_roles(ids, size, corners)
-            }
-            _ => StageLayout::with_large_members(ids, size, corners),
+        // Beside the forms, members that were small enough for their roles would be hard to tap on a phone.
+        if self == StageCorners::Clients {
+            playground_layout::layout_members(ids, size, corners)
+        } else {
+            playground_layout::layout_members_with_roles(ids, size, corners)
         }
     }
 
@@ -40,7 +39,6 @@ impl StageCorners {
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             StageCorners::Free => return Vec::new(),
-            StageCorners::ClientTags => return playground_layout::client_tag_areas(size).to_vec(),
             StageCorners::Clients => {
                 let (min_zoom, factor) = ENLARGED_CARDS;
                 let zoom = if zoom >= min_zoom {
@@ -71,11 +69,9 @@ pub(crate) fn layout_members(
     ids: &[NodeId],
     size: (f64, f64),
     zoom: f64,
-    style: StageStyle,
+    corners: StageCorners,
 ) -> StageLayout {
-    style
-        .corners
-        .place_members(ids, size, &style.corners.covered_corners(size, zoom))
+    corners.place_members(ids, size, &corners.covered_corners(size, zoom))
 }
 
 /// The inputs of a [`BaseLayout`], which also serve as its cache key.
@@ -84,14 +80,14 @@ pub struct LayoutInputs {
     size: (f64, f64),
     zoom: f64,
     member_ids: Vec<NodeId>,
-    style: StageStyle,
+    corners: StageCorners,
     worker_node_count: Option<usize>,
     /// The members on each side of the network partition. At most one side if there is no partition.
     partition_sides: Vec<Vec<NodeId>>,
     /// The member that each client is connected to, if the clients are in the corners.
     client_endpoints: Vec<NodeId>,
-    /// In an image, the width of a member's longest role line. On screen, a small stage has a smaller font instead.
-    role_line_width: Option<f64>,
+    /// The width of a member's longest role line, which depends on the language.
+    role_line_width: f64,
 }
 
 impl LayoutInputs {
@@ -115,16 +111,16 @@ impl LayoutInputs {
                 .max_by_key(|index| sides[*index].len());
             sides.swap(0, largest.unwrap_or(0));
         }
-        let client_links = props.client_links.iter().flatten();
+        let client_links = props.client_links.iter();
         LayoutInputs {
             size,
             zoom,
             member_ids: frame.member_ids.to_vec(),
-            style: props.style,
+            corners: props.corners,
             worker_node_count: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
             partition_sides: sides,
             client_endpoints: client_links.map(|link| link.member).collect(),
-            role_line_width: props.fixed_size.map(|_| longest_role_line_px()),
+            role_line_width: longest_role_line_px(),
         }
     }
 }
@@ -143,26 +139,21 @@ pub struct BaseLayout {
 
 impl BaseLayout {
     pub fn new(inputs: LayoutInputs) -> BaseLayout {
-        let (ids, size, style) = (&inputs.member_ids, inputs.size, inputs.style);
+        let (ids, size, controls) = (&inputs.member_ids, inputs.size, inputs.corners);
         let workers = inputs.worker_node_count;
         let kubernetes =
-            workers.map(|count| KubernetesLayout::new(count, size, style.has_compact_kubernetes));
+            workers.map(|count| KubernetesLayout::new(count, size, controls == StageCorners::Free));
         let (corners, size) = match &kubernetes {
             Some(demo) => (demo.cards.to_vec(), (size.0, size.1 - demo.height)),
-            None => (style.corners.covered_corners(size, inputs.zoom), size),
+            None => (controls.covered_corners(size, inputs.zoom), size),
         };
-        let layout = style.corners.place_members(ids, size, &corners);
+        let layout = controls.place_members(ids, size, &corners);
         let endpoints = inputs.client_endpoints.iter().copied();
         let cards: Vec<ClientRectAndEndpoint> = corners.iter().copied().zip(endpoints).collect();
         let sides = &inputs.partition_sides;
-        let mut partition = if style.corners.has_clients() {
-            playground_layout::layout_partition(&layout, sides, &cards)
-        } else {
-            partition_areas::layout_partition(&layout, sides, &cards, &corners)
-        };
-        if let Some(width) = inputs.role_line_width {
-            partition.keep_labels_clear_of_roles(&layout, &cards, width);
-        }
+        let mut partition =
+            playground_layout::layout_partition_avoiding(&layout, sides, &cards, &corners);
+        partition.keep_labels_clear_of_roles(&layout, &cards, inputs.role_line_width);
         BaseLayout {
             has_side_letters: side_letters::needs_letters(&layout, sides),
             inputs,

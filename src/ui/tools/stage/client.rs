@@ -1,161 +1,121 @@
-//! A client on the stage: a small card outside the ring of members, with a line to its endpoint.
+//! A client on the stage: the home page's card without its form, beside the ring of members.
 
-use super::positions::{CLIENT_CARD_SIZE, Positions};
-use crate::cluster::{Address, ClientId};
-use crate::ui::components::on_click;
-use crate::ui::player::{Navigation, dispatcher};
-use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
+use crate::ui::components::{on_activation_key, on_click, status_color_class};
+use crate::ui::player::Navigation;
+use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
+use crate::view::internal::client_letter;
+use crate::view::playground::WriteTone;
+use crate::view::replication::{display_width, truncate_key, truncate_value};
+use crate::view::request_form::RequestRow;
 use crate::view::stage::geometry::{Point, Rect, format_coord, svg_translate};
-use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
+use crate::view::stage::partition_areas::ClientCardSize;
+use crate::view::{ClientView, Names};
 use crate::words::tr;
 use yew::prelude::*;
+
+/// The maximum width of an endpoint's name, in columns.
+const MAX_ENDPOINT_COLUMNS: usize = 11;
+/// The maximum width of the request in an accessible name, in columns.
+const MAX_SPOKEN_COLUMNS: usize = 160;
 
 #[derive(PartialEq)]
 pub struct ClientProps {
     pub client: Shared<ClientView>,
+    pub request: Option<RequestRow>,
+    pub size: ClientCardSize,
+    pub area: Rect,
     /// Whether a click opens a card or the inspector.
     pub is_selectable: bool,
+    /// Whether to hide that a read is stale, which may be a quiz answer.
+    pub hides_spoilers: bool,
     pub names: Shared<Names>,
-    pub positions: Shared<Positions>,
 }
 
 impl Memo for ClientProps {
     fn view(&self) -> Html {
-        let (client, (width, height)) = (&self.client, CLIENT_CARD_SIZE);
-        let from = self.positions.centre_and_radius(Address::Client(client.id));
-        let to = self
-            .positions
-            .centre_and_radius(Address::Member(client.member));
-        let Some(((at, _), (member, radius))) = from.zip(to) else {
-            return Html::default();
+        let (client, (width, height)) = (&self.client, self.size.pixels());
+        let select =
+            |by_keyboard| Navigation::Select(CommandTarget::Client(client.id), by_keyboard);
+        let (member, middle) = (self.names.member(client.member), format_coord(width / 2.0));
+        let name = tr!("playground.client", client = client_letter(client.id));
+        let (activity, tone) = self.activity(MAX_SPOKEN_COLUMNS);
+        let label = tr!(
+            "client.label",
+            client = client.name,
+            member = member,
+            pending = client.pending,
+            last = activity
+        );
+        let result = |x: String, y: &'static str, columns| {
+            html! { <text class="client-result" {x} {y} data-tone={status_color_class(tone)}>{self.activity(columns).0}</text> }
         };
-        let end = member.lerp(at, radius / member.distance(at).max(1.0));
-        let target = CommandTarget::Client(client.id);
-        let onkeydown = move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
-                event.prevent_default();
-                dispatcher().emit(Navigation::Select(target, true));
+        let text = match self.size {
+            ClientCardSize::Full => html! {
+                <>
+                    <text class="name" x="10" y="19">{name}</text>
+                    <text class="client-via" x={format_coord(width - 10.0)} y="19">
+                        {tr!("playground.via", member = truncate_value(&member, MAX_ENDPOINT_COLUMNS))}
+                    </text>
+                    {result("10".to_owned(), "39", 23)}
+                </>
+            },
+            ClientCardSize::Compact => {
+                html! { <><text class="name" x={middle.clone()} y="14">{name}</text>{result(middle, "28", 15)}</> }
             }
+            _ => html! { <text class="name" x={middle} y="14">{name}</text> },
         };
+        // The text is outside the button, whose accessible name words it differently.
         html! {
-            <g class="client" data-client={client.id.to_string()}>
-                <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={format_coord(at.x)} y1={format_coord(at.y)} x2={format_coord(end.x)}
-                    y2={format_coord(end.y)} />
-                <g transform={svg_translate(at)} role={if self.is_selectable { "button" } else { "img" }} tabindex={self.is_selectable.then_some("0")} {onkeydown}
-                    onclick={self.is_selectable.then(|| on_click(Navigation::Select(target, false)))} aria-label={aria_label(client, &self.names)}>
-                    <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)}
-                        height={format_coord(height)} rx="6" />
+            <g class={classes!("client", (self.size != ClientCardSize::Full).then_some("small"))} data-client={client.id.to_string()}
+                transform={svg_translate(Point::new(self.area.left, self.area.top))}>
+                <g role={if self.is_selectable { "button" } else { "img" }} tabindex={self.is_selectable.then_some("0")} aria-label={label}
+                    onclick={self.is_selectable.then(|| on_click(select(false)))} onkeydown={on_activation_key(select(true), false)}>
+                    <rect width={format_coord(width)} height={format_coord(height)} rx={format_coord((height / 4.0).min(12.0))} />
                 </g>
-                <g class="card-text" aria-hidden="true" transform={svg_translate(at)}>
-                    <text class="name" y="-4">{client.name.clone()}</text>
-                    {view_activity(client)}
-                </g>
+                <g class="card-text" aria-hidden="true">{text}</g>
             </g>
         }
     }
 }
 
-/// Returns the first word of an operation's command, such as `put`.
-fn command_verb(operation: &OperationView) -> &str {
-    operation.command.split(' ').next().unwrap_or_default()
-}
-
-/// Returns a client's accessible name: its endpoint, its number of pending requests and its last response.
-fn aria_label(client: &ClientView, names: &Names) -> String {
-    let last = client.last.as_ref().map_or_else(String::new, |last| {
-        let response = match &last.outcome {
-            OutcomeView::Done(lines) => lines.join(" "),
-            OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text.clone(),
-            OutcomeView::Pending => String::new(),
+impl ClientProps {
+    /// Returns the client's state or its latest request, such as `ann: ✓ OK`, within so many columns.
+    fn activity(&self, columns: usize) -> (String, WriteTone) {
+        let client = &self.client;
+        let text = match (client.load, &self.request) {
+            _ if client.paused => tr!("client.paused").to_owned(),
+            (Some(rate), _) => tr!("client.rate", rate = rate),
+            (None, Some(request)) => return self.describe(request, columns),
+            (None, None) => tr!("client.idle").to_owned(),
         };
-        format!("{}: {response}", last.command)
-    });
-    tr!(
-        "client.label",
-        client = client.name,
-        member = names.member(client.member),
-        pending = client.pending,
-        last = last
-    )
-}
-
-/// Renders the second line of a client's card: *paused*, its pending operation, its request rate or its last response.
-fn view_activity(client: &ClientView) -> Html {
-    let operation = client.operation.as_ref();
-    match operation.filter(|operation| operation.outcome == OutcomeView::Pending) {
-        Some(operation) if !client.paused => {
-            let more = match client.pending {
-                0 | 1 => String::new(),
-                all => format!(" +{}", all - 1),
-            };
-            let waiting = format!("{}{more} … ", command_verb(operation));
-            let waiting = MotionKind::ElapsedText(waiting, operation.called);
-            html! {
-                <text class="operation" y="11">
-                    if client.pending > 1 {
-                        <title>{tr!("client.unanswered", n = client.pending)}</title>
-                    }
-                    {view_animated("tspan", "", waiting, Html::default())}
-                </text>
-            }
-        }
-        _ => {
-            let text = match client.load {
-                _ if client.paused => tr!("client.paused").to_owned(),
-                Some(rate) => tr!("client.rate", rate = rate),
-                None => return view_last_response(client),
-            };
-            html! { <text class="operation" y="11">{text}</text> }
-        }
+        (text, WriteTone::Neutral)
     }
-}
 
-fn view_last_response(client: &ClientView) -> Html {
-    let Some(last) = &client.last else {
-        return html! { <text class="operation" y="11">{tr!("client.idle")}</text> };
-    };
-    let sign = match &last.outcome {
-        OutcomeView::Done(lines) if lines.is_empty() && command_verb(last) == "get" => {
-            tr!("client.no-key")
-        }
-        OutcomeView::Done(_) => "✓",
-        OutcomeView::Failed(_) => "✕",
-        _ => tr!("client.unknown"),
-    };
-    html! {
-        <text class={classes!("operation", names::outcome_class(&last.outcome))} y="11">
-            {format!("{} {sign}", command_verb(last))}
-        </text>
-    }
-}
-
-/// Renders the name of a client whose form is beside the stage.
-pub fn view_client_tag(client: ClientId, area: &Rect) -> Html {
-    let (width, height) = (area.right - area.left, area.bottom - area.top);
-    html! {
-        <g class="client-tag" aria-hidden="true" transform={svg_translate(Point::new(area.left, area.top))}>
-            <rect width={format_coord(width)} height={format_coord(height)} rx="6" />
-            <text x={format_coord(width / 2.0)} y="14">{tr!("playground.client", client = char::from(b'A' + client.0))}</text>
-        </g>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::view::replication::display_width;
-    use crate::words::{Language, set_language};
-
-    #[test]
-    fn last_response_fits_the_card_in_every_language() {
-        // The font is monospaced, and 11 px high.
-        let columns = (CLIENT_CARD_SIZE.0 / 6.6) as usize;
-        for language in Language::ALL {
-            set_language(language);
-            for sign in [tr!("client.no-key"), tr!("client.unknown")] {
-                assert!(display_width(&format!("get {sign}")) <= columns, "{sign}");
-            }
-        }
+    /// Describes a request. Its result has priority for the room.
+    fn describe(&self, request: &RequestRow, columns: usize) -> (String, WriteTone) {
+        let is_stale = request.read().is_some_and(|it| it.is_stale());
+        let (suffix, tone) = match self.client.pending {
+            _ if is_stale && self.hides_spoilers => (String::new(), WriteTone::Good),
+            _ if is_stale => (format!(" · {}", tr!("value.stale")), WriteTone::Warning),
+            pending @ 2.. => (format!(" +{}", pending - 1), request.state().1),
+            _ => (String::new(), request.state().1),
+        };
+        let result = truncate_value(request.result(), columns - display_width(&suffix)) + &suffix;
+        let room = columns.saturating_sub(display_width(&result) + 2);
+        let subject = request.subject();
+        // A write's value, a read's shortened key or another request's first word says more than a fragment.
+        let value = request.assignment.as_ref().map(|it| &it.1[..]);
+        let short = value.or(subject.split(' ').next()).unwrap_or_default();
+        let read = request
+            .read()
+            .map(|it| tr!("playground.read-key", key = truncate_key(&it.key, 6)));
+        let fitting = [&subject[..], read.as_deref().unwrap_or(short), short]
+            .into_iter()
+            .find(|it| display_width(it) <= room);
+        (
+            fitting.map_or_else(|| result.clone(), |it| format!("{it}: {result}")),
+            tone,
+        )
     }
 }

@@ -13,11 +13,11 @@ use yew::prelude::*;
 pub fn view_corner_buttons(props: &StageProps) -> Html {
     html! {
         <div class="stagebar">
-            if props.style.corners == StageCorners::Buttons && props.frame.member_ids.len() > 1 && props.can_cut {
+            if props.corners == StageCorners::Buttons && props.frame.member_ids.len() > 1 && props.can_cut {
                 <button type="button" class="btn" id="network"
                     onclick={on_click(Navigation::Select(CommandTarget::Network, true))}>{tr!("network.button")}</button>
             }
-            if let Some((member, name)) = props.frame.unstarted_members.first().filter(|_| !props.highlights.dims_others) {
+            if let Some((member, name)) = props.frame.unstarted_members.first().filter(|_| !props.highlights.is_reading) {
                 {button("btn primary", tr!("stage.join", member = name), Message::StartMember(*member))}
             }
         </div>

@@ -10,15 +10,11 @@ use super::message_layer::{MessageLayer, view_lost_messages};
 use super::network::{LinksProps, view_line, view_partition_lines};
 use super::positions::{CAPTION_SIZE, Positions};
 use super::quorum_meter::{MetersByPartitionSide, QuorumMeterProps};
-use super::{
-    StageProps,
-    client::{ClientProps, view_client_tag},
-    fault_badges, kubernetes, partition_sides,
-};
+use super::{StageProps, client::ClientProps, fault_badges, kubernetes, partition_sides};
 use crate::cluster::Address;
 use crate::ui::browser::{Listener, SizeObserver, initial_element_size, media_matches};
 use crate::ui::components::error_alert;
-use crate::ui::player::{StageCorners, dispatcher};
+use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{Shared, keyed_memo, memo};
 use crate::view::commands::CommandTarget;
 use crate::view::names;
@@ -89,13 +85,11 @@ impl Component for StageDiagram {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         let should_observe = first && ctx.props().fixed_size.is_none();
         if should_observe && let Some(element) = self.container_ref.cast::<Element>() {
-            if ctx.props().client_links.is_some() {
-                self.touch_listener = Some(Listener::new(
-                    &element,
-                    "touchmove",
-                    prevent_scroll_during_drag,
-                ));
-            }
+            self.touch_listener = Some(Listener::new(
+                &element,
+                "touchmove",
+                prevent_scroll_during_drag,
+            ));
             let link = ctx.link().clone();
             let report =
                 move |width, height| link.send_message(DiagramMessage::Resized(width, height));
@@ -165,9 +159,10 @@ impl Component for StageDiagram {
         let scaled = is_transformed.then(|| {
             format!("transform:scale({zoom:.4}) translateY({top:.1}px);transform-origin:0 0")
         });
+        let (sides, letters) = props.sides_and_letters();
         html! {
             // Cancel `selectstart`, or drawing a line in Safari would select the members' names.
-            <div class={classes!("stage", props.draft_sides().map(|_| "choosing-sides"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref} data-alone={props.highlights.dims_others.to_string()}
+            <div class={classes!("stage", props.draft_sides().map(|_| "choosing-sides"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container_ref}
                 role="group" data-testid="stage" aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.partition_sides)}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg width={width.clone()} height={height.clone()} viewBox={view_box.clone()} class="backdrop" role="none">
@@ -182,9 +177,9 @@ impl Component for StageDiagram {
                 </div>
                 if let Some(positions) = &self.positions { {view_open_card(props, positions, zoom)} }
                 <p class="visually-hidden" role="status" data-testid="sides">
-                    {props.frame.names.partition_announcement(props.draft_sides().unwrap_or(&props.frame.partition_sides))}
+                    {props.frame.names.announce_sides(sides, &letters)}
                 </p>
-                if !props.style.corners.has_clients() && props.fixed_size.is_none() {
+                if props.can_select_links && props.fixed_size.is_none() {
                     {view_corner_buttons(props)}
                     <div class="stage-notice">{error_alert("stage-error", props.error.clone())}</div>
                 }
@@ -214,13 +209,13 @@ impl StageDiagram {
         let Some(positions) = &self.positions else {
             return;
         };
-        // Even a finished meter shows the quorum, which may be a quiz answer. One-member lessons don't teach quorum
-        // yet. A split vote stays, because it is what the quiz starts from.
+        // Even a finished meter shows the quorum, which may be a quiz answer. A single member has nothing to
+        // count. A split vote stays, because it is what the quiz starts from.
         let is_split_vote =
             matches!(&props.replication_status.quorum_meters[..], [meter] if meter.is_split_vote());
         if props.hides_spoilers && !is_split_vote
             || props.draft_sides().is_some()
-            || !props.style.meters_single_member && props.frame.member_ids.len() == 1
+            || props.frame.member_ids.len() == 1
         {
             self.quorum_meters = MetersByPartitionSide::default();
         } else {
@@ -314,7 +309,7 @@ impl StageDiagram {
         let (props, link) = (ctx.props(), ctx.link());
         html! {
             <>
-                {partition_sides::view_labels(positions, tinted_sides(props), &props.frame.partition_sides)}
+                {partition_sides::view_labels(positions, tinted_sides(props), &props.sides_and_letters())}
                 {view_etcd_key_caption(&props.replication_status.key, positions)}
                 <g>{for self.meter_props(props, positions).map(|(region, card)| keyed_memo(region as u64, card))}</g>
                 <g onpointerdown={link.callback(DiagramMessage::PointerDown)} onpointermove={link.callback(DiagramMessage::PointerMove)}
@@ -413,6 +408,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
         .member_metrics()
         .value_columns(values().map(display_width).max().unwrap_or(0));
     let short_values = Abbreviations::of_values(&mut values(), columns);
+    let sides = props.sides_and_letters();
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
     let members = members.iter().zip(names::ascii_monograms(&names));
     let members = members.map(|(member, short_name)| {
@@ -424,7 +420,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             short_name,
             positions: positions.clone(),
             // Shortcuts act on the member that was selected last.
-            is_selected: if props.style.marks_selection {
+            is_selected: if props.marks_selection() {
                 is_last_selected && !props.selection.target.is_worker_node()
             } else {
                 props.marks(CommandTarget::Member(member.id))
@@ -433,10 +429,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             has_power_button: props.has_power_buttons && props.draft_sides().is_none(),
             is_highlighted: is_student || props.highlights.has_member(member.id),
             is_played_by_student: is_student,
-            side_letter: partition_sides::letter_of(
-                props.draft_sides().unwrap_or(&props.frame.partition_sides),
-                member.id,
-            ),
+            side_letter: partition_sides::letter_of(&sides, member.id),
             side_has_quorum: { tinted_sides(props).iter() }
                 .find(|side| side.members.contains(&member.id))
                 .filter(|side| !side.awaits_leader())
@@ -452,6 +445,7 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
                         .map(|it| short_values.get(it).to_owned()),
                 }),
             hides_spoilers: props.hides_spoilers,
+            shows_role: props.shows_roles,
             is_in_image: props.fixed_size.is_some(),
             has_fast_heartbeats: props.has_fast_heartbeats
                 && heartbeats.any(|(_, to)| *to == member.id),
@@ -462,37 +456,38 @@ fn view_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
 }
 
 fn view_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    if let Some(links) = &props.client_links {
-        let has_tags = props.style.corners == StageCorners::ClientTags;
-        let links = links.iter().zip(&positions.covered_corners);
-        let lines = links.filter_map(|(link, corner)| {
-            let (from, _) = positions.centre_and_radius(Address::Client(link.client))?;
-            let (to, _) = positions.centre_and_radius(Address::Member(link.member))?;
-            let class = if link.is_waiting {
-                "client-wire active"
-            } else {
-                "client-wire"
-            };
-            if has_tags {
-                let wire = || html! { <>{view_line(class, from, to)}{view_client_tag(link.client, corner)}</> };
-                return link.is_waiting.then(wire);
-            }
-            Some(view_line(class, from, to))
-        });
-        return lines.collect();
-    }
-    let clients = props.frame.clients.iter().map(|client| {
+    let wire = |client, member, is_waiting: bool| {
+        let (from, _) = positions.centre_and_radius(Address::Client(client))?;
+        let (to, _) = positions.centre_and_radius(Address::Member(member))?;
+        let class = if is_waiting {
+            "client-wire active"
+        } else {
+            "client-wire"
+        };
+        Some(view_line(class, from, to))
+    };
+    let links = props
+        .client_links
+        .iter()
+        .map(|it| wire(it.client, it.member, it.is_waiting));
+    let wires = props
+        .drawn_clients()
+        .map(|(it, _)| wire(it.id, it.member, it.pending > 0));
+    let cards = props.drawn_clients().zip(&positions.client_cards);
+    let cards = cards.map(|((client, request), (size, area))| {
         let card = ClientProps {
             client: client.clone(),
-            // An idle client has no card.
-            is_selectable: props.style.marks_selection
-                || client.busy
-                || client.load.is_some()
-                || client.pending > 0,
+            request: request.cloned(),
+            size: *size,
+            area: *area,
+            // An idle client has nothing to operate.
+            is_selectable: props.marks_selection()
+                || props.can_select_links
+                    && (client.busy || client.load.is_some() || client.pending > 0),
+            hides_spoilers: props.hides_spoilers,
             names: props.frame.names.clone(),
-            positions: positions.clone(),
         };
         keyed_memo(client.id.0.into(), card)
     });
-    clients.collect()
+    html! { <>{for links.chain(wires).flatten()}<g>{for cards}</g></> }
 }

@@ -198,14 +198,14 @@ impl Memo for WorkerNodeProps {
     }
 }
 
-/// Renders a name in the Kubernetes demo, on a pill-shaped background if `highlighted`.
+/// Renders a name in the Kubernetes demo, on a highlighter's stroke if `highlighted`.
 fn view_name(text: &str, at: Point, layout: &KubernetesLayout, highlighted: bool) -> Html {
     let font = layout.letters;
     let width = (text.chars().count() as f64 * 0.6 + 1.4) * font;
     let tag = Rect::around(at.moved(0.0, -0.35 * font), width, 1.5 * font);
     html! {
         <>
-            if highlighted { {view_rect("tag", &tag, 0.75 * font)} }
+            if highlighted { {view_rect("tag", &tag, 3.0)} }
             <text class="shop-name" x={format_coord(at.x)} y={format_coord(at.y)}>{text.to_owned()}</text>
         </>
     }

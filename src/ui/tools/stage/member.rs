@@ -12,6 +12,7 @@ use crate::ui::components::{
 use crate::ui::player::{Navigation, PlayerMessage};
 use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
+use crate::view::playground::CLUSTER_SIZES;
 use crate::view::replication::{display_width, truncate, truncate_key, truncate_value};
 use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::{
@@ -22,10 +23,12 @@ use crate::view::{MemberView, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The radius below which a power button would hide its member, in pixels. The card still has *Crash*.
+/// The radius below which the power buttons of a large cluster would hide its members, in pixels. The card still has *Crash*.
 const MIN_POWER_RADIUS_PX: f64 = 13.0;
-/// The maximum width of a member's name on the playground's stage, where labels must not overlap, in columns.
+/// The maximum width of a member's name in columns. Labels must not overlap.
 const MAX_NAME_WIDTH: usize = 16;
+/// The same for a few members on a large stage, which fits a name such as `infra2-washington`.
+const MAX_LONG_NAME_WIDTH: usize = 20;
 
 /// The average width of a character in a member's name.
 const NAME_CHAR_WIDTH_EM: f64 = 0.56;
@@ -51,6 +54,8 @@ pub struct MemberProps {
     /// This member's value for the etcd key that the diagram shows. `None` if the diagram depicts real etcd logs.
     pub key_value: Option<KeyValueProps>,
     pub hides_spoilers: bool,
+    /// Whether the member's role and term may be shown.
+    pub shows_role: bool,
     /// Whether the stage is in an image, where a label at the edge moves inwards instead of being cut off.
     pub is_in_image: bool,
     /// Whether heartbeats reset the member's election timer too often to animate it.
@@ -90,7 +95,7 @@ impl Memo for MemberProps {
                     aria-pressed={self.is_selected.to_string()} data-last-selected={self.is_last_selected.then_some("")}
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
                     {member_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
-                    if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
+                    if self.is_highlighted { {member_shape(member.learner, "spoken-ring", arc + 7.0 * scale)} }
                     if self.is_selected { {view_selection_brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
                         <g>
@@ -107,11 +112,15 @@ impl Memo for MemberProps {
                     data-role={role} data-paused={paused} data-spoken={highlighted} {onclick}>
                     {self.view_inner_text(pos, layout)}
                     {self.view_label(pos, layout)}
+                    // A learner never has a crown, so that place is free.
+                    if member.learner && pos.label != LabelPlace::Below {
+                        <text class="note learner" y={format_coord(-arc - 3.0)}>{tr!("role.learner")}</text>
+                    }
                     if let Some(value) = &self.key_value { {value.view_badges(pos, layout, self.hides_spoilers)} }
                     {fault_badges::view_badges(&member.machine, radius, scale)}
                     {self.side_letter.as_ref().filter(|_| self.positions.has_side_letters).map(|it| view_letter(it, letter_badge(layout)))}
                 </g>
-                if self.has_power_button && (self.positions.has_corner_clients || radius >= MIN_POWER_RADIUS_PX) { {self.view_power_button(pos, layout)} }
+                if self.has_power_button && (layout.members.len() <= *CLUSTER_SIZES.end() || radius >= MIN_POWER_RADIUS_PX) { {self.view_power_button(pos, layout)} }
             </>
         }
     }
@@ -201,7 +210,7 @@ impl MemberProps {
             }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
             // The label below the circle already shows the term.
-            _ if layout.fits_key_name() => None,
+            _ if layout.fits_key_name() || !self.shows_role => None,
             _ => (radius >= MIN_TWO_LINE_RADIUS_PX && member.knows_term())
                 .then(|| ("term-number", format!("T{}", member.term))),
         };
@@ -231,10 +240,10 @@ impl MemberProps {
             tr!("know.you").to_owned()
         } else if pos.label == LabelPlace::Hidden {
             return Html::default();
-        } else if self.positions.has_corner_clients {
-            truncate_value(&member.name, MAX_NAME_WIDTH)
+        } else if layout.fits_details() && layout.members.len() <= 5 {
+            truncate_value(&member.name, MAX_LONG_NAME_WIDTH)
         } else {
-            member.name.clone()
+            truncate_value(&member.name, MAX_NAME_WIDTH)
         };
         let is_stale_leader = self
             .key_value
@@ -258,8 +267,6 @@ impl MemberProps {
             (self.is_in_image && x != 0.0).then(|| format_coord(x))
         };
         let name_x = shift(display_width(&name) as f64 * NAME_CHAR_WIDTH_EM * sizes.name_font_size);
-        // Leave space for the frame around a highlighted name.
-        let lower = if self.is_highlighted { 3.0 } else { 0.0 };
         // A layout with hidden labels leaves no space below the lowest members.
         let is_above = pos.label == LabelPlace::Hidden && pos.at.y > layout.centre.y;
         let baseline = if is_above {
@@ -269,11 +276,10 @@ impl MemberProps {
         };
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
-            <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font_size)}>
-                if self.is_highlighted { {view_name_highlight(&name, baseline, sizes.name_font_size)} }
+            <g class={classes!("member-label", (!layout.fits_details() && !self.is_in_image).then_some("small"))} data-quorum={quorum} font-size={format_coord(sizes.name_font_size)}>
                 <text class="name" x={name_x} y={format_coord(baseline)}>{name}</text>
-                if pos.label == LabelPlace::Below {
-                    <text class="note" x={shift(note_chars as f64 * NOTE_CHAR_WIDTH_PX)} y={format_coord(sizes.role_baseline + lower)}>
+                if pos.label == LabelPlace::Below && (self.shows_role || member.role == RoleView::Crashed) {
+                    <text class="note" x={shift(note_chars as f64 * NOTE_CHAR_WIDTH_PX)} y={format_coord(sizes.role_baseline)}>
                         if let Some(tooltip) = tooltip { <tspan><title>{tooltip}</title>{role}</tspan> } else { {role} }
                         if let Some(term) = term {
                             {" · "}
@@ -283,15 +289,6 @@ impl MemberProps {
                 }
             </g>
         }
-    }
-}
-
-/// Renders the frame around the name of a member that a lesson highlights.
-fn view_name_highlight(name: &str, baseline: f64, font: f64) -> Html {
-    let (width, height) = (name.chars().count() as f64 * font * 0.52 + 14.0, font + 5.0);
-    html! {
-        <rect class="tag" x={format_coord(-width / 2.0)} y={format_coord(baseline - font * 0.35 - height / 2.0)} width={format_coord(width)}
-            height={format_coord(height)} rx={format_coord(height / 2.0)} />
     }
 }
 

@@ -5,7 +5,6 @@ use super::label_schedule::LabelSchedule;
 use super::messages::{LostMessageProps, MessageProps};
 use super::positions::Positions;
 use crate::base::SharedSort;
-use crate::cluster::Address;
 use crate::sim::SimTime;
 use crate::ui::scheduler::{MessagePath, Shared, keyed_memo};
 use crate::view::commands::CommandTarget;
@@ -42,9 +41,11 @@ impl MessageLayer {
                 size,
             ))
         });
-        let keeps_labels = props.style.keeps_message_labels && !self.reduced_motion;
-        self.labels
-            .refresh(positions, &labelled.collect::<Vec<_>>(), keeps_labels);
+        self.labels.refresh(
+            positions,
+            &labelled.collect::<Vec<_>>(),
+            !self.reduced_motion,
+        );
     }
 
     /// Renders the messages in flight. `meters` are the areas of the visible quorum meters.
@@ -72,7 +73,7 @@ impl MessageLayer {
             // The user has to identify a held message.
             if it.is_selected
                 || it.path.held_since.is_some()
-                || resting_at.is_none() && is_subject(it.is_highlight_direct, positions)
+                || resting_at.is_none() && is_subject(it.is_highlighted, positions)
             {
                 it.label_path = Some(it.path);
             }
@@ -110,9 +111,7 @@ impl MessageLayer {
             .iter_mut()
             .filter(|it| it.path.is_visible(now))
             .collect();
-        visible.shared_sort_by_key(|it| {
-            it.is_highlight_direct != Some(true) && it.path.held_since.is_none()
-        });
+        visible.shared_sort_by_key(|it| !it.is_highlighted && it.path.held_since.is_none());
         let mut resting = Vec::from_iter(
             visible
                 .iter()
@@ -178,16 +177,13 @@ fn label_size(flight: &FlightView, positions: &Positions) -> Option<(f64, f64)> 
 
 fn is_drawn(flight: &FlightView, props: &StageProps) -> bool {
     // During a pause on a commit, messages sent at that instant would pile up on their sender.
-    let is_at_sender = (props.style.keeps_message_labels
-        && matches!(flight.from, Address::Member(_))
-        || props.is_auto_paused)
-        && Some(flight.sent) == props.paused_at;
+    let is_at_sender = props.is_auto_paused && Some(flight.sent) == props.paused_at;
     !(is_at_sender || flight.label.is_empty() && props.has_fast_heartbeats)
 }
 
 /// Returns whether a lesson is about the message, and the stage has room for its label.
-fn is_subject(highlight: Option<bool>, positions: &Positions) -> bool {
-    highlight == Some(true) && positions.member_layout.height >= MIN_LABELLED_HEIGHT_PX
+fn is_subject(is_highlighted: bool, positions: &Positions) -> bool {
+    is_highlighted && positions.member_layout.height >= MIN_LABELLED_HEIGHT_PX
 }
 
 /// Returns the props of a message on its whole path, without a label.
@@ -197,17 +193,12 @@ fn message_props(
     positions: &Positions,
 ) -> Option<MessageProps> {
     // A lesson that highlights messages means the requests, not the replies.
-    let highlight = props.highlights.message_highlight(flight.from, flight.to);
-    let highlight = highlight.filter(|is_self| !is_self || flight.shape == MessageShape::Request);
+    let is_highlighted = props.highlights.has_messages() && flight.shape == MessageShape::Request;
     Some(MessageProps {
-        path: if is_subject(highlight, positions) {
-            positions.path_for_card(flight, true)?
-        } else {
-            positions.message_path(flight)?
-        },
+        path: positions.message_path(flight)?,
         message: flight.clone(),
         is_selected: props.marks(CommandTarget::Message(flight.id)),
-        is_highlight_direct: highlight,
+        is_highlighted,
         label_path: None,
         names: props.frame.names.clone(),
         is_button: props.is_paused,

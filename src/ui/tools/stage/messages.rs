@@ -23,9 +23,8 @@ pub struct MessageProps {
     pub names: Shared<Names>,
     /// Whether the keyboard can reach the message.
     pub is_button: bool,
-    /// `Some(true)` if the lesson highlights this message, `Some(false)` if the lesson highlights only the message's
-    /// sender or receiver, and `None` otherwise.
-    pub is_highlight_direct: Option<bool>,
+    /// Whether the lesson highlights this message.
+    pub is_highlighted: bool,
     /// The part of the path along which the label is shown, or `None` if it is never shown.
     pub label_path: Option<MessagePath>,
     pub size_metrics: MemberMetrics,
@@ -80,9 +79,7 @@ impl Memo for MessageProps {
         let held = flight.stopped.is_some();
         let selected = self.is_selected.then_some("selected");
         let class = classes!("flight", shape, held.then_some("held"), selected);
-        let highlighted = self
-            .is_highlight_direct
-            .map(|own| if own { "itself" } else { "end" });
+        let highlighted = self.is_highlighted.then_some("itself");
         let frame = |(width, height): (f64, f64), grow: f64| {
             html! {
                 <rect x={format_coord(-width / 2.0 - grow)} y={format_coord(-height / 2.0 - grow)}
@@ -92,7 +89,7 @@ impl Memo for MessageProps {
         let shape = |size: (f64, f64)| {
             html! {
                 <>
-                    if self.is_selected || self.is_highlight_direct == Some(true) { <g class="frame">{frame(size, 4.0)}</g> }
+                    if self.is_selected || self.is_highlighted { <g class="frame">{frame(size, 4.0)}</g> }
                     {frame(size, 0.0)}
                     if held { <path class="bars" d={format!("M{0} -6v12m4 -12v12", format_coord(size.0 / 2.0 + 4.0))} /> }
                 </>

@@ -28,16 +28,20 @@ use crate::cluster::{Action, ActionError, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::player::{
-    Chunk, Effect, Highlights, Permission, Player, Selection, SharedFrame, StageStyle, Tool, ViewId,
+    Chunk, Effect, Highlights, Permission, Player, Policy, Selection, SharedFrame, StageCorners,
+    Tool, ViewId,
 };
 use crate::ui::scheduler::{FrozenAt, Shared};
+use crate::view::ClientView;
 use crate::view::commands::{CommandTarget, move_member_action};
 use crate::view::image_export::animation::MessageMotion;
 use crate::view::kubernetes::KubernetesView;
-use crate::view::playground::ClientSettings;
+use crate::view::playground::CLIENT_IDS;
 use crate::view::replication::ReplicationView;
+use crate::view::request_form::RequestRow;
 use crate::view::stage::geometry::format_coord;
 use crate::view::stage::partition_lines::groups_after_drag;
+use crate::view::stage::side_letters::side_letters;
 pub(crate) use base_layout::layout_members;
 use diagram::StageDiagram;
 pub(crate) use diagram::zoom_for_size;
@@ -119,7 +123,8 @@ pub struct StageProps {
     /// Whether the user may partition the network.
     pub can_cut: bool,
     pub(crate) can_select_links: bool,
-    pub(crate) style: StageStyle,
+    pub(crate) corners: StageCorners,
+    pub(crate) shows_roles: bool,
     /// An error to show over the stage.
     pub error: Option<String>,
     /// The stage's width and height in pixels, or `None` to fill its container.
@@ -134,8 +139,10 @@ pub struct StageProps {
     /// Whether playback has paused itself briefly to show a commit or an election win (in automatic speed mode), or this is
     /// a frame of an animation.
     pub(crate) is_auto_paused: bool,
-    /// The lines from the clients in the corners to their endpoints, or `None` if the diagram draws the clients.
-    pub(crate) client_links: Option<Vec<ClientLink>>,
+    /// The lines from the clients' forms in the corners to their endpoints.
+    pub(crate) client_links: Vec<ClientLink>,
+    /// Each client's latest request.
+    pub(crate) requests: Shared<Vec<RequestRow>>,
     /// Whether playback waits for the user.
     pub(crate) is_paused: bool,
     pub(crate) has_power_buttons: bool,
@@ -160,7 +167,37 @@ impl StageProps {
     /// Returns whether to mark `target` as selected.
     fn marks(&self, target: CommandTarget) -> bool {
         self.card_target() == Some(target)
-            || self.style.marks_selection && self.selection.target == target
+            || self.marks_selection() && self.selection.target == target
+    }
+
+    /// Returns whether the selection is marked even without a card, because shortcuts and the inspector act on it.
+    fn marks_selection(&self) -> bool {
+        self.corners == StageCorners::Buttons
+    }
+
+    /// Returns the clients that the diagram draws itself, each with its latest request.
+    fn drawn_clients(&self) -> impl Iterator<Item = (&Shared<ClientView>, Option<&RequestRow>)> {
+        let clients = self
+            .frame
+            .clients
+            .iter()
+            .filter(|_| self.corners != StageCorners::Clients);
+        clients.filter_map(|client| {
+            let request = self.requests.iter().find(|it| it.client == client.id);
+            let has_program = client.busy || client.paused || client.load.is_some();
+            (request.is_some() || has_program).then_some((client, request))
+        })
+    }
+
+    /// Returns the sides of the partition, or of the one that the user is choosing, and their letters.
+    fn sides_and_letters(&self) -> partition_sides::LetteredSides<'_> {
+        let sides = self.draft_sides().unwrap_or(&self.frame.partition_sides);
+        let clients = self.frame.clients.iter().map(|it| it.id);
+        let clients: Vec<ClientId> = clients.chain(CLIENT_IDS).collect();
+        (
+            sides,
+            side_letters(sides.len(), &self.frame.names, &clients),
+        )
     }
 
     fn draft_sides(&self) -> Option<&Vec<Vec<NodeId>>> {
@@ -177,7 +214,7 @@ pub(crate) struct ClientLink {
     pub is_waiting: bool,
 }
 
-/// Renders the cluster diagram for the playground page. The upper corners are left free for the page's two clients.
+/// Renders the cluster diagram for the playground page. `client_links` are those of the forms in its corners.
 /// If `size` is `None`, the diagram fills its container.
 pub(crate) fn view_for_playground(
     player: &Player,
@@ -188,26 +225,26 @@ pub(crate) fn view_for_playground(
     let props = StageProps {
         open_card,
         fixed_size: size,
-        client_links: Some(client_links),
-        ..base_props(player, player.policy.stage)
+        client_links,
+        ..base_props(player, &player.policy)
     };
     html! { <StageDiagram ..props /> }
 }
 
 /// Renders the stage of any other page. `has_question` hides details that would give away a quiz answer.
-pub(crate) fn view(
-    player: &Player,
-    style: StageStyle,
-    open_card: Option<OpenCard>,
-    has_question: bool,
-) -> Html {
+pub(crate) fn view(player: &Player, open_card: Option<OpenCard>, has_question: bool) -> Html {
     let props = StageProps {
         open_card,
         hides_spoilers: has_question,
         error: player.error_for_view(ViewId::Stage),
-        ..base_props(player, style)
+        ..base_props(player, &player.policy)
     };
     html! { <StageDiagram ..props /> }
+}
+
+/// Renders a second run beside the one that `policy` is for.
+pub(crate) fn view_variant(player: &Player, policy: &Policy) -> Html {
+    html! { <StageDiagram ..base_props(player, policy) /> }
 }
 
 /// Renders the stage as a still image of the given size, without animation or selection.
@@ -220,37 +257,20 @@ pub fn view_static(player: &Player, size: (f64, f64)) -> Html {
 pub(crate) fn view_static_step(player: &Player, size: (f64, f64), has_question: bool) -> Html {
     view_frozen(StageProps {
         hides_spoilers: has_question,
-        ..frozen_props(player, StageStyle::FIGURE, size)
+        ..frozen_props(player, size)
     })
 }
 
-/// Renders the stage for an exported image or a frame of an animation. The playground's clients become tags.
+/// Renders the stage for an exported image or a frame of an animation.
 pub(crate) fn view_for_image(player: &Player, size: (f64, f64), motion: MessageMotion) -> Html {
-    let frame = player.frame();
-    let link = |client: &ClientId| {
-        let view = frame.clients.iter().find(|it| it.id == *client);
-        let default = ClientSettings::new(frame.member_ids.len()).endpoint(*client);
-        ClientLink {
-            client: *client,
-            member: view.map_or(default, |it| it.member),
-            is_waiting: view.is_some_and(|it| it.pending > 0),
-        }
-    };
-    let has_tags = player.policy.names_clients;
-    let style = if has_tags {
-        StageStyle::WITH_CLIENT_TAGS
-    } else {
-        StageStyle::FIGURE
-    };
     view_frozen(StageProps {
-        client_links: has_tags.then(|| player.policy.clients.iter().map(link).collect()),
         has_fast_heartbeats: motion == MessageMotion::Fast,
         is_auto_paused: motion != MessageMotion::Resting,
-        ..frozen_props(player, style, size)
+        ..frozen_props(player, size)
     })
 }
 
-fn frozen_props(player: &Player, style: StageStyle, size: (f64, f64)) -> StageProps {
+fn frozen_props(player: &Player, size: (f64, f64)) -> StageProps {
     StageProps {
         has_fast_heartbeats: false,
         paused_at: Some(player.frame().time),
@@ -259,7 +279,8 @@ fn frozen_props(player: &Player, style: StageStyle, size: (f64, f64)) -> StagePr
         has_power_buttons: false,
         is_paused: false,
         fixed_size: Some(size),
-        ..base_props(player, style)
+        corners: StageCorners::Free,
+        ..base_props(player, &player.policy)
     }
 }
 
@@ -278,7 +299,7 @@ fn view_frozen(props: StageProps) -> Html {
     }
 }
 
-fn base_props(player: &Player, style: StageStyle) -> StageProps {
+fn base_props(player: &Player, policy: &Policy) -> StageProps {
     /// The fastest playback at which individual heartbeats are drawn, in simulated microseconds per millisecond.
     const MAX_HEARTBEAT_DRAW_RATE: f64 = 200.0;
     let (playback, rate) = (&player.playback, player.rate());
@@ -295,8 +316,9 @@ fn base_props(player: &Player, style: StageStyle) -> StageProps {
         selection: player.selection().clone(),
         highlights: player.highlights().clone(),
         can_cut: player.permits(Permission::Partition),
-        can_select_links: player.policy.has_inspector_commands,
-        style,
+        can_select_links: policy.has_inspector_commands,
+        corners: policy.corners,
+        shows_roles: policy.shows_roles,
         error: None,
         fixed_size: None,
         replication_status: player.key_replication().clone(),
@@ -304,7 +326,8 @@ fn base_props(player: &Player, style: StageStyle) -> StageProps {
         has_fast_heartbeats: shown_rate > MAX_HEARTBEAT_DRAW_RATE && player.incident.is_none(),
         paused_at: (rate == 0.0).then(|| player.scene().position().time),
         is_auto_paused: playback.is_auto_speed() && playback.is_on_hold(),
-        client_links: None,
+        client_links: Vec::new(),
+        requests: player.latest_requests().clone(),
         is_paused: !playback.appears_playing(),
         has_power_buttons: player.permits(Permission::Crash),
         open_card: None,

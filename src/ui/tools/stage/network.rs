@@ -64,11 +64,11 @@ impl Memo for LinksProps {
         let has_labels = faulty.len() <= MAX_LABELLED_LINKS;
         html! {
             <g class="links">
-                {for lines}
                 {for self.highlights.links().filter_map(|(from, to)| {
                     let ends = (Address::Member(from), Address::Member(to));
                     self.view_highlight("link spoken", Some(CommandTarget::Link(ends.0, ends.1)))
                 })}
+                {for lines}
                 {self.view_highlight("link hover", self.hovered)}
                 {self.view_highlight("link selected", self.selected)}
                 {for faulty.iter().filter_map(|link| if is_cut_both_ways(link, &faulty) {

@@ -7,8 +7,10 @@ use crate::view::replication::PartitionSide;
 use crate::view::stage::geometry::{Point, format_coord, svg_translate};
 use crate::view::stage::partition_areas::PartitionArea;
 use crate::view::stage::partition_lines::polyline;
-use crate::view::stage::side_letters::side_letter;
 use yew::prelude::*;
+
+/// The members of each side, and the sides' letters.
+pub type LetteredSides<'a> = (&'a [Vec<NodeId>], Vec<String>);
 
 fn zip_with_areas<'a>(
     positions: &'a Positions,
@@ -32,9 +34,9 @@ pub fn view_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
 }
 
 /// Returns the letter of a member's side, as in the partition's announcement, or `None` if there is no partition.
-pub fn letter_of(ordered_sides: &[Vec<NodeId>], id: NodeId) -> Option<String> {
+pub fn letter_of((ordered_sides, letters): &LetteredSides, id: NodeId) -> Option<String> {
     let index = ordered_sides.iter().position(|side| side.contains(&id))?;
-    (ordered_sides.len() > 1).then(|| side_letter(index))
+    (ordered_sides.len() > 1).then(|| letters[index].clone())
 }
 
 /// Renders a side's letter in a square of `size` pixels.
@@ -50,7 +52,7 @@ pub fn view_letter(letter: &str, (at, size): (Point, f64)) -> Html {
 pub fn view_labels(
     positions: &Positions,
     sides: &[PartitionSide],
-    ordered_sides: &[Vec<NodeId>],
+    ordered_sides: &LetteredSides,
 ) -> Html {
     let labels = zip_with_areas(positions, sides).filter_map(|(side, region)| {
         let (at, is_full) = region.label_placement?;

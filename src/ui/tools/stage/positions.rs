@@ -8,8 +8,7 @@ use crate::ui::scheduler::{MessagePath, Shared};
 use crate::view::commands::CommandTarget;
 use crate::view::replication::display_width;
 use crate::view::stage::geometry::{LabelPlace, Point, Rect, distance_to_segment, message_path};
-use crate::view::stage::message_placement::UNLABELLED_SIZE;
-use crate::view::stage::partition_areas;
+use crate::view::stage::partition_areas::{self, ClientCardSize};
 use crate::view::stage::partition_lines::{self, Cut};
 use crate::view::{FlightView, LinkView};
 use std::ops::Deref;
@@ -22,11 +21,6 @@ pub const DEFAULT_CUT_FRACTION: f64 = 0.5;
 /// The minimum radius at which a member's circle fits two lines of text, in pixels.
 pub const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 
-/// The width and height of a client's card, in pixels.
-pub const CLIENT_CARD_SIZE: (f64, f64) = (108.0, 36.0);
-/// The distance from the centre of a client's card at which messages start and end, in pixels.
-const CLIENT_MESSAGE_OFFSET_PX: f64 = 40.0;
-
 /// The pixel width and height of the caption that names the etcd key whose value each member shows.
 pub const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
 
@@ -36,20 +30,19 @@ pub struct Positions {
     partition_groups: Shared<Vec<Vec<NodeId>>>,
     pub faulty_links: Shared<Vec<LinkView>>,
     client_endpoints: Vec<(Address, NodeId)>,
-    /// The leaders and candidates that show a vote or acknowledgement counter. Empty unless there is a partition.
-    members_with_quorum_meter: Vec<NodeId>,
     /// The members of each side of the partition, in the order of `partition_groups`. A side's list is empty unless all
     /// its links to other sides are cut both ways. The first side is the main cluster, so its list is always empty.
     pub isolated_groups: Vec<Vec<NodeId>>,
-    pub client_positions: Vec<Point>,
+    /// The start of each client's line to its endpoint.
+    client_positions: Vec<Point>,
+    /// The size and the area of each client's card, unless the clients' forms are in the corners.
+    pub client_cards: Vec<(ClientCardSize, Rect)>,
     /// The position of a caption naming the etcd key whose value each member shows. `None` if the key fits in the
     /// members' circles, or there is no room for the caption.
     pub key_caption_position: Option<Point>,
     /// The areas that labels and buttons must not cover: members, clients and controls.
     pub occupied_areas: Vec<Rect>,
-    pub has_corner_clients: bool,
     pub can_select_links: bool,
-    keeps_message_labels: bool,
 }
 
 impl Deref for Positions {
@@ -61,22 +54,16 @@ impl Deref for Positions {
 }
 
 fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId)> {
-    let links = &props.client_links;
-    let clients = props.frame.clients.iter().filter(|_| links.is_none());
-    let clients = clients.map(|client| (client.id, client.member));
-    let links = links.iter().flatten();
-    let all = clients.chain(links.map(|link| (link.client, link.member)));
+    let drawn = props
+        .drawn_clients()
+        .map(|(client, _)| (client.id, client.member));
+    let all = drawn.chain(
+        props
+            .client_links
+            .iter()
+            .map(|link| (link.client, link.member)),
+    );
     all.map(|(client, member)| (Address::Client(client), member))
-}
-
-/// Returns the leaders and candidates whose quorum meters (vote or acknowledgement counters) need space in the layout.
-/// Empty unless the network is partitioned, since a meter can't otherwise overlap a client.
-fn members_with_quorum_meter(props: &StageProps) -> impl Iterator<Item = NodeId> {
-    let is_partitioned = props.frame.partition_groups.len() > 1;
-    let meters = props.replication_status.quorum_meters.iter();
-    meters
-        .filter(move |_| is_partitioned)
-        .map(|m| m.leader_or_candidate)
 }
 
 impl Positions {
@@ -92,31 +79,29 @@ impl Positions {
             &base.covered_corners,
         );
         let endpoints: Vec<_> = client_endpoints(props).collect();
-        let members: Vec<NodeId> = endpoints.iter().map(|(_, member)| *member).collect();
-        let metered: Vec<NodeId> = members_with_quorum_meter(props).collect();
-        let has_corner_clients = props.client_links.is_some();
-        let clients = if has_corner_clients {
-            corners
-                .iter()
-                .map(partition_areas::client_link_start)
-                .collect()
-        } else {
-            partition.place_client_cards(layout, &members, &metered, CLIENT_CARD_SIZE)
-        };
-        let cards = clients.iter().filter(|_| !has_corner_clients);
-        let cards = cards.map(|at| Rect::around(*at, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1));
-        let cards: Vec<Rect> = cards.collect();
+        let members: Vec<NodeId> = props.drawn_clients().map(|it| it.0.member).collect();
+        let client_cards = partition.fit_client_cards(layout, &members);
+        let cards: Vec<Rect> = client_cards.iter().map(|it| it.1).collect();
+        // A line starts at the point of its card that is nearest to the member.
+        let nearest = cards.iter().zip(&members).map(|(card, id)| {
+            let at = layout.member(*id).map_or(layout.centre, |it| it.at);
+            Point::new(
+                at.x.clamp(card.left, card.right),
+                at.y.clamp(card.top, card.bottom),
+            )
+        });
+        let below_forms = corners.iter().map(partition_areas::client_link_start);
+        let clients = nearest.chain(below_forms).take(endpoints.len()).collect();
         let names_key = layout.radius >= MIN_TWO_LINE_RADIUS_PX
             && layout
                 .members
                 .iter()
                 .all(|it| it.label != LabelPlace::Hidden);
-        let needs_caption = !(has_corner_clients || layout.fits_key_name() || names_key);
+        let needs_caption = !(layout.fits_key_name() || names_key);
         Positions {
             partition_groups: props.frame.partition_groups.clone(),
             faulty_links: props.frame.faulty_links.clone(),
             client_endpoints: endpoints,
-            members_with_quorum_meter: metered,
             isolated_groups: partition_lines::isolated_groups(
                 &props.frame.partition_groups,
                 &props.frame.faulty_links,
@@ -126,9 +111,8 @@ impl Positions {
                 .then(|| partition.place_caption(layout, CAPTION_SIZE, &cards))
                 .flatten(),
             occupied_areas: [layout.large_member_areas(), corners.clone(), cards].concat(),
-            has_corner_clients,
+            client_cards,
             can_select_links: props.can_select_links,
-            keeps_message_labels: props.style.keeps_message_labels,
             base,
         }
     }
@@ -138,7 +122,6 @@ impl Positions {
             && self.partition_groups == props.frame.partition_groups
             && self.faulty_links == props.frame.faulty_links
             && client_endpoints(props).eq(self.client_endpoints.iter().copied())
-            && members_with_quorum_meter(props).eq(self.members_with_quorum_meter.iter().copied())
     }
 
     pub fn partition_lines(&self) -> &[Cut] {
@@ -155,13 +138,8 @@ impl Positions {
             Address::Client(_) => {
                 let mut clients = self.client_endpoints.iter();
                 let index = clients.position(|(id, _)| *id == actor)?;
-                // The position of a card in a corner is already on its edge.
-                let radius = if self.has_corner_clients {
-                    4.0
-                } else {
-                    CLIENT_MESSAGE_OFFSET_PX
-                };
-                Some((*self.client_positions.get(index)?, radius))
+                // The position is already on the card's edge.
+                Some((*self.client_positions.get(index)?, 4.0))
             }
         }
     }
@@ -192,24 +170,12 @@ impl Positions {
         self.member_layout.width * self.member_layout.height
     }
 
-    /// Returns the path of a message from the edge of its sender to the edge of its receiver.
+    /// Returns the path of a message from its sender to its receiver, with room for its label at both ends.
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
-        self.path_for_card(
-            flight,
-            self.keeps_message_labels || self.member_layout.fits_key_name(),
-        )
-    }
-
-    /// Like [`Self::message_path`]. If `has_label`, the path is shorter, so that the label fits at both ends.
-    pub fn path_for_card(&self, flight: &FlightView, has_label: bool) -> Option<MessagePath> {
         let layout = &self.member_layout;
-        let card = if has_label {
-            layout
-                .member_metrics()
-                .text_badge_size(display_width(&flight.label))
-        } else {
-            UNLABELLED_SIZE
-        };
+        let card = layout
+            .member_metrics()
+            .text_badge_size(display_width(&flight.label));
         let (start, full_end) = self.link_segment(flight.from, flight.to, card)?;
         let beyond_names = |from, to| layout.first_point_past_labels(from, to, card);
         let (start, end) = (beyond_names(start, full_end), beyond_names(full_end, start));

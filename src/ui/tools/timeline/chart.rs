@@ -1,6 +1,6 @@
 //! The Yew component of the timeline chart: the SVG with its playhead, axes, tooltip, zoom buttons and branch bars.
 
-use super::layout::VerticalLayout;
+use super::layout::{MIN_LANE_HEIGHT_PX, VerticalLayout};
 use super::message::Message;
 use super::request_marks::{view_latency_axis, view_legend};
 use super::svg::TimelineSvgProps;
@@ -9,16 +9,20 @@ use crate::ui::components::chart::use_gestures;
 use crate::ui::components::on_click;
 use crate::ui::player::dispatcher;
 use crate::ui::scheduler::{MotionKind, Shared, memo, view_animated};
+use crate::view::Names;
 use crate::view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The number of history branches drawn below the timeline. Older ones are only listed in the branches panel.
 const MAX_BRANCHES_SHOWN: usize = 4;
+/// The length of a name that fits beside a lane.
+const MAX_NAME_CHARS: usize = 7;
 
 #[derive(Properties, PartialEq)]
 pub struct TimelineChartProps {
     pub timeline: Shared<TimelineView>,
+    pub names: Shared<Names>,
     /// The plotted points of the failed request attempts that a client retried.
     pub retried_marks: Shared<Vec<RequestMark>>,
     /// The height of the plot area (request marks and member lanes), in pixels.
@@ -61,7 +65,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     let is_long = !props.is_over_request && status.is_some_and(|status| status.contains(". "));
     html! {
         <section class={classes!("timeline", timeline.has_marks.then_some("with-marks"), layout.is_compact().then_some("low"))}
-            aria-label={tr!("time.label")} dir="ltr">
+            style={format!("--lanes:{}", timeline.lanes.len())} aria-label={tr!("time.label")} dir="ltr">
             <div class="tl-bar">
                 <p class={classes!("tl-told", is_long.then_some("long"))} role="status" data-testid="time-told">{props.status_message.clone()}</p>
                 if props.status_message.is_none() {
@@ -81,6 +85,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
                 {zoom(-99, tr!("time.zoom-all"), "↔")}
             </div>
             if timeline.has_marks { {view_latency_axis(layout)} }
+            {view_lane_names(timeline, &props.names, layout)}
             <div class={classes!("tl-area", props.is_over_request.then_some("points"))} ref={&area} role="slider" tabindex="0"
                 aria-label={tr!("time.playhead-label")} aria-valuemin="0"
                 aria-valuemax={milliseconds(props.aria_now_and_max.1)} aria-valuenow={milliseconds(props.aria_now_and_max.0)}
@@ -105,6 +110,18 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
             }
         </section>
     }
+}
+
+/// Renders each member's name beside its lane. If the lanes are lower than a name, only every few have one.
+fn view_lane_names(timeline: &TimelineView, names: &Names, layout: VerticalLayout) -> Html {
+    let members: Vec<_> = timeline.lanes.iter().map(|lane| lane.member).collect();
+    let stride = MIN_LANE_HEIGHT_PX.div_ceil(layout.lane(0, members.len()).1) as usize;
+    let names = names.abbreviate_all(&members, MAX_NAME_CHARS).into_iter();
+    let labels = names.enumerate().step_by(stride).map(|(index, name)| {
+        let (top, height) = layout.lane(index, members.len());
+        html! { <span style={format!("top:{}px", top + height / 2)}>{name}</span> }
+    });
+    html! { <div class="tl-names" aria-hidden="true">{for labels}</div> }
 }
 
 /// Renders the label of a write outage (a period in which writes were unavailable) at the outage's start time.

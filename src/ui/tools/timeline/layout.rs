@@ -7,8 +7,8 @@ use crate::view::timeline::TimelineView;
 const COMPACT_MARKS_HEIGHT_PX: u32 = 40;
 /// The chart height below which the timeline uses the compact layout.
 const COMPACT_BELOW_PX: u32 = 120;
-/// The minimum height of a member's lane, unless the lanes would then take more than half of the chart.
-const MIN_LANE_HEIGHT_PX: u32 = 3;
+/// The minimum height of a member's lane, unless the lanes would then take more than half of the chart. It fits a name.
+pub const MIN_LANE_HEIGHT_PX: u32 = 10;
 /// The space above the request marks, reserved for outage labels.
 const OUTAGE_LABEL_HEIGHT_PX: u32 = 20;
 /// The margin between the latency plot and the member lanes below it. The compact layout also has it above the plot.
@@ -42,6 +42,14 @@ impl VerticalLayout {
             marks_y_range: Some((top, edge.saturating_sub(VERTICAL_GAP_PX).max(top))),
             lanes_y_range: (edge, height),
         }
+    }
+
+    /// Returns the top and the height of one of `count` lanes, in pixels.
+    pub fn lane(&self, index: usize, count: usize) -> (u32, u32) {
+        let (top, bottom) = self.lanes_y_range;
+        // With one or two lanes, keep the height that three would have.
+        let edge = |index: usize| top + (bottom - top) * index as u32 / count.max(3) as u32;
+        (edge(index), (edge(index + 1) - edge(index)).max(1))
     }
 
     /// Returns whether the chart is so short that its request marks get only a narrow strip.
@@ -85,8 +93,8 @@ mod tests {
             ..TimelineView::default()
         };
         for (height, members, lanes) in [
-            (166, 5, 117),
-            (166, 25, 91),
+            (166, 5, 116),
+            (166, 25, 83),
             (64, 5, COMPACT_MARKS_HEIGHT_PX),
             (0, 5, 0),
         ] {

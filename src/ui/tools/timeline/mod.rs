@@ -33,7 +33,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         (player.scene().position().time, player.scene().end().time)
     };
     html! {
-        <TimelineChart timeline={state.timeline.clone()} retried_marks={state.retried_marks.clone()} height={state.height} tooltip={state.tooltip.clone()}
+        <TimelineChart timeline={state.timeline.clone()} names={player.frame().names.clone()} retried_marks={state.retried_marks.clone()} height={state.height} tooltip={state.tooltip.clone()}
             is_over_request={state.hovered_request.is_some()} selected_mark={state.selected_mark} status_message={player.status.clone()} outage_summary={state.outage_summary.clone()}
             playhead_description={state.playhead_description.clone()} aria_now_and_max={aria_times} />
     }

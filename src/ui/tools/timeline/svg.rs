@@ -30,7 +30,7 @@ impl Memo for TimelineSvgProps {
         }
         let mut lanes = LanePainter {
             timeline,
-            y_range: layout.lanes_y_range,
+            layout,
             paths: styled,
         };
         lanes.draw_status_bars();
@@ -84,8 +84,7 @@ fn push_rect(path: &mut String, x: u32, y: u32, width: u32, height: u32) {
 /// A builder of the SVG paths for the timeline's member lanes.
 struct LanePainter<'a> {
     timeline: &'a TimelineView,
-    /// The top and bottom of the lane area, in pixels.
-    y_range: (u32, u32),
+    layout: VerticalLayout,
     paths: Vec<StyledPath>,
 }
 
@@ -96,12 +95,7 @@ impl LanePainter<'_> {
 
     /// Returns the top and the height of a lane, in pixels.
     fn lane_top_and_height(&self, index: usize) -> (u32, u32) {
-        let (top, bottom) = self.y_range;
-        // With one or two lanes, keep the height that three would have.
-        let count = self.timeline.lanes.len().max(3) as u32;
-        let edge = |index: u32| top + (bottom - top) * index / count;
-        let index = index as u32;
-        (edge(index), (edge(index + 1) - edge(index)).max(1))
+        self.layout.lane(index, self.timeline.lanes.len())
     }
 
     fn draw_status_bars(&mut self) {
@@ -142,7 +136,7 @@ impl LanePainter<'_> {
 
     /// Draws a bracket over all lanes for the duration of each network partition.
     fn draw_partitions(&mut self) {
-        let (top, bottom) = self.y_range;
+        let (top, bottom) = self.layout.lanes_y_range;
         for (from, to) in &self.timeline.cuts {
             let path = self.path_for_class("tl-cut");
             let _ = write!(path, "M{from} {bottom}V{}H{to}V{bottom}", top + 1);
@@ -150,7 +144,7 @@ impl LanePainter<'_> {
     }
 
     fn draw_event_markers(&mut self) {
-        let (top, bottom) = self.y_range;
+        let (top, bottom) = self.layout.lanes_y_range;
         for tick in &self.timeline.ticks {
             let x = tick.x.saturating_sub(1);
             let lane = tick.lane.map(|lane| self.lane_top_and_height(lane));

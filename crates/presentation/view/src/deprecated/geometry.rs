@@ -1,6 +1,6 @@
 //! Deprecated items of [`crate::stage::geometry`].
 
-use crate::stage::geometry::layout::{CORNER_CONTROLS_SIZE, LABEL_HEIGHT};
+use super::small_ring::{CORNER_CONTROLS_SIZE, LABEL_HEIGHT};
 use crate::stage::geometry::placement::total_overlap;
 use crate::stage::geometry::{
     KubernetesLayout, LABEL_OFFSET_PX, LabelInterval, LabelPlace, LabelSide, MemberPlace, POD_SIZE,

@@ -33,6 +33,29 @@ impl RequestHeader<'_> {
 }
 
 impl ClientSettings {
+    /// Returns the action that sends `command` for the key in a client's card. A write resets the value's field.
+    ///
+    /// # Errors
+    /// Returns a message for the user if the key or the value is empty or too long, or if the client's member is down.
+    #[deprecated = "the app no longer uses it"]
+    pub fn request_action(
+        &mut self,
+        card: &ClientCard,
+        command: ClientCommand,
+        world: &World,
+    ) -> Result<Action, String> {
+        let request = command.to_request(&card.key, &card.input, card.letter())?;
+        card.check_endpoint(world)?;
+        if command == ClientCommand::Write {
+            self.clear_value(card.id);
+        }
+        Ok(Action::Request {
+            client: card.id,
+            member: card.via,
+            request,
+        })
+    }
+
     /// Like [`Self::follow_pending_requests`], for clients that only write.
     #[deprecated = "use `follow_pending_requests`"]
     pub fn follow_pending_writes(&mut self, writes: &[WriteView]) {
@@ -55,7 +78,7 @@ impl ClientSettings {
     ///
     /// # Errors
     /// See [`Self::request_action`].
-    #[deprecated = "use `request_action`"]
+    #[deprecated = "the app no longer uses it"]
     pub fn write_action(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
         self.request_action(card, ClientCommand::Write, world)
     }
@@ -66,9 +89,23 @@ fn as_requests(writes: &[WriteView]) -> Vec<RequestView> {
 }
 
 impl WriteTracker {
+    /// Returns the puts, deletes and reads of any key up to the playhead, newest first.
+    #[deprecated = "use `RequestRow::recent`"]
+    pub fn recent_requests(&mut self, session: &Session) -> Vec<RequestView> {
+        let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);
+        let views = newest.filter_map(|operation| match operation.request()? {
+            quorum_kv::Request::Put(_) | quorum_kv::Request::DeleteRange(_) => self
+                .write_views(session, vec![operation])
+                .pop()
+                .map(RequestView::Write),
+            _ => crate::playground::ReadView::new(session, operation).map(RequestView::Read),
+        });
+        views.collect()
+    }
+
     /// Returns the writes to the playground's key up to the playhead, newest first. The tracker caches results, so it
     /// must not be reused on another timeline branch.
-    #[deprecated = "use `recent_requests`"]
+    #[deprecated = "use `RequestRow::recent`"]
     pub fn recent_writes(&mut self, session: &Session) -> Vec<WriteView> {
         let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);
         let writes =
@@ -148,4 +185,17 @@ pub fn status_line(
         is_steady: narration.is_steady,
         text: narration.text,
     }
+}
+
+/// Returns the key of the latest request before the playhead, which the playground's members show.
+#[deprecated = "use `ShownKey`"]
+pub fn last_used_key(session: &Session) -> &str {
+    let mut keys = session
+        .operations()
+        .iter()
+        .rev()
+        .filter_map(|it| it.request()?.key());
+    keys.next()
+        .and_then(|key| std::str::from_utf8(key).ok())
+        .unwrap_or(KEY)
 }

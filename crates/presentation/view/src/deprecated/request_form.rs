@@ -1,6 +1,9 @@
 //! Deprecated items of [`crate::request_form`].
 
-use crate::request_form::ResponseRow;
+pub use super::responses::{ResponseList, ResponseRow};
+
+use crate::playground::{RequestView, WriteView};
+use crate::request_form::RequestRow;
 use quorum_kv::KvError;
 use quorum_words::tr;
 
@@ -11,6 +14,27 @@ pub fn kv_error_text(error: KvError) -> String {
         KvError::EmptyKey => tr!("write.type-a-key", error = error),
         KvError::TooLarge => tr!("write.too-large", error = error),
         _ => error.to_string(),
+    }
+}
+
+impl RequestRow {
+    /// Returns the row of a playground client's request.
+    #[deprecated = "use `RequestRow::recent`"]
+    pub fn from_request(request: &RequestView) -> RequestRow {
+        let (header, write) = (request.header(), request.as_write());
+        let put = write.filter(|it| !it.is_delete);
+        RequestRow {
+            operation: header.operation,
+            client: header.client,
+            via: header.via,
+            sent_at: header.sent_at,
+            command: write.map_or_else(|| format!("get {}", header.key), WriteView::command),
+            assignment: put.map(|it| (it.key.clone(), it.value.clone())),
+            response: header.response,
+            progress: Some(request.clone()),
+            outcome: None,
+            retry_leader: None,
+        }
     }
 }
 

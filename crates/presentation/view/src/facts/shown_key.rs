@@ -45,19 +45,28 @@ impl ShownKey {
         self.follow(session, true);
     }
 
+    /// Does the same as [`ShownKey::update_with_reads`]. Before the run's first request, it shows that request's key.
+    #[doc(hidden)]
+    pub fn update_from_start(&mut self, session: &Session) {
+        self.follow(session, true);
+        let operations = session.branch_operations().iter().take(MAX_SCAN_OPS);
+        let mut requests = operations.filter(|it| !it.client.is_kubernetes_client());
+        let first = requests.find_map(|it| Some((it.id, used_key(it, true)?)));
+        // An action in the past may have replaced all requests.
+        let is_upcoming = first.map_or(session.operations().is_empty(), |it| {
+            it.0.0 > session.operations().len() as u64
+        });
+        if is_upcoming && (self.last_user_request.take().is_some() || !self.is_user_selected) {
+            (self.key, self.is_user_selected) = (first.map_or("", |it| it.1).to_owned(), false);
+        }
+    }
+
     fn follow(&mut self, session: &Session, follows_reads: bool) {
         let has_workload = |op: &Operation| session.world().workload_of(op.client).is_some();
         let recent = session.operations().iter().rev().take(MAX_SCAN_OPS);
         let requests = recent.filter(|operation| !operation.client.is_kubernetes_client());
-        let mut requests = requests.filter_map(|op| {
-            let key = match single_key_read(op) {
-                Some(read) if follows_reads && !has_workload(op) => {
-                    std::str::from_utf8(&read.key).ok()
-                }
-                _ => written_key(op.request()?),
-            };
-            Some((op, key?))
-        });
+        let mut requests =
+            requests.filter_map(|op| Some((op, used_key(op, follows_reads && !has_workload(op))?)));
         let Some(latest) = requests.next() else {
             return;
         };
@@ -78,6 +87,14 @@ impl ShownKey {
 /// Returns whether a put can be named by its value alone. A value such as `age=10` would look like a put of another key.
 pub(crate) fn is_clear_without_key(key: &str, value: &str) -> bool {
     key == USUAL_KEY && !value.trim().is_empty() && !value.contains('=')
+}
+
+/// Returns the key that an operation writes, or reads if `counts_reads`.
+fn used_key(operation: &Operation, counts_reads: bool) -> Option<&str> {
+    match single_key_read(operation) {
+        Some(read) if counts_reads => std::str::from_utf8(&read.key).ok(),
+        _ => written_key(operation.request()?),
+    }
 }
 
 /// Returns the single key that a request puts or deletes, if it is valid UTF-8. For a transaction, returns the first

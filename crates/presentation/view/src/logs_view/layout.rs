@@ -63,7 +63,7 @@ impl Layout {
         let free_height = height - HEADER_HEIGHT - content.side_labels as f64 * SIDE_LABEL_HEIGHT;
         let row_height = (free_height / content.rows.max(1) as f64)
             .floor()
-            .clamp(24.0, 84.0);
+            .clamp(24.0, 112.0);
         // A short log leaves room to grow, so that the first writes move nothing.
         let wanted = content.last_index.max(4) as f64;
         let usual = wanted.min(USUAL_COLUMNS);
@@ -96,7 +96,7 @@ impl Layout {
             .max(8.0 * digits(content.last_term) + 7.0);
         let max_columns = (cells_width / narrowest).floor().max(3.0);
         let count = wanted.min(max_columns);
-        let column_width = (cells_width / count).floor().min(92.0).max(narrowest);
+        let column_width = (cells_width / count).floor().min(124.0).max(narrowest);
         let cell_width = column_width - if column_width < 34.0 { 2.0 } else { 4.0 };
 
         let above_note = row_height
@@ -108,7 +108,7 @@ impl Layout {
         let marks_height = (above_note * 0.21).round().clamp(6.0, 15.0);
         let cell_height = ((above_note - marks_height) * 0.88)
             .round()
-            .min(52.0)
+            .min(68.0)
             .min(1.3 * cell_width);
         let stacks_values = cell_width >= 50.0 && cell_height >= 34.0;
         let term_height = cell_height - if stacks_values { 12.0 } else { 0.0 };

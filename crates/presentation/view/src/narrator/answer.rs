@@ -9,16 +9,21 @@ use super::subjects::commits::CommitClaim;
 use super::subjects::events::EventClaim;
 use super::subjects::reads::ReadClaim;
 use super::subjects::writes::WriteClaim;
-use crate::course::{CHANGING_MEMBERS, LessonLink, MAJORITY_LOST, YOU_ARE_INFRA3, lesson_link};
+use crate::course::{
+    CHANGING_MEMBERS, LessonLink, MAJORITY_LOST, STORED_IS_NOT_COMMITTED, YOU_ARE_INFRA3,
+    lesson_link,
+};
 use crate::facts::quorum_meter::Tally;
 use crate::facts::write_state::EntryId;
 use crate::frame::TextSpan;
 use crate::inspector::why::{Topic, commit_quorum, explain};
-use crate::members::node_of;
+use crate::members::{log_entry, node_of};
 use crate::operation_lookup::find_operation;
 use crate::rules;
+use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{TraceEvent, TraceEventKind};
-use quorum_raft::NodeId;
+use quorum_raft::rules::Rule;
+use quorum_raft::{NodeId, Payload};
 use quorum_timeline::Session;
 use quorum_words::{key, tr};
 
@@ -87,6 +92,29 @@ pub fn answer_for_missing_key(session: &Session, topic: Topic) -> Option<Answer>
     let is_missing =
         matches!(&claim, ReadClaim::ReadReturned { result, .. } if result.value.is_none());
     is_missing.then(|| explain_claim(session, &Claim::Read(claim), &[], EntryNaming::Value))?
+}
+
+/// Explains the purpose of a no-op entry, whether or not it is committed. Returns `None` for any other topic.
+#[doc(hidden)]
+pub fn answer_for_no_op(session: &Session, topic: Topic) -> Option<Answer> {
+    let Topic::Entry(index, term) = topic else {
+        return None;
+    };
+    let mut copies = session
+        .world()
+        .members()
+        .filter_map(|it| log_entry(it, index));
+    copies.find(|it| it.term == term && it.payload == Payload::Noop)?;
+    let rule = Rule::NoopAtStart;
+    Some(Answer {
+        question: tr_spans(key!("answer.no-op-entry?"), &[]),
+        text: tr_spans(key!("answer.no-op-entry"), &[("term", text_span(term))]),
+        overlap: None,
+        rule: cite(rules::protected_property(rule), rules::rule_citation(rule)),
+        disabled_rule: None,
+        lesson: lesson_link(STORED_IS_NOT_COMMITTED),
+        details: Some(topic),
+    })
 }
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.

@@ -38,7 +38,7 @@ pub(crate) use scanner::{Scanner, SentenceId};
 pub use stepping::{step_to_next_sentence, step_to_previous_sentence, suits_sentence_steps};
 #[doc(hidden)]
 pub use {
-    answer::{answer_for_commit_with, answer_for_missing_key, answer_with},
+    answer::{answer_for_commit_with, answer_for_missing_key, answer_for_no_op, answer_with},
     outlook::Outlook,
     placeholders::EntryNaming,
 };

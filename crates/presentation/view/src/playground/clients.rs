@@ -4,8 +4,8 @@ use super::KEY;
 use super::requests::{ClientCommand, RequestView};
 use super::writes::{Response, WriteState, WriteTone};
 use crate::members::connected_groups;
-use quorum_cluster::{Action, ClientId, OperationId, World};
-use quorum_kv::{KvError, Request};
+use quorum_cluster::{ClientId, OperationId, World};
+use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_words::tr;
@@ -61,6 +61,21 @@ impl ClientCard {
     /// Returns the client's letter, `A` or `B`.
     pub fn letter(&self) -> char {
         letter(self.id)
+    }
+
+    /// Checks that the client's member is running.
+    ///
+    /// # Errors
+    /// Returns a message for the user that says what to restart.
+    #[doc(hidden)]
+    pub fn check_endpoint(&self, world: &World) -> Result<(), String> {
+        if is_running(world, self.via) {
+            Ok(())
+        } else if world.members().all(|member| member.server().is_none()) {
+            Err(tr!("playground.all-down").to_owned())
+        } else {
+            Err(tr!("playground.side-down", client = self.letter()))
+        }
     }
 
     pub fn is_waiting(&self) -> bool {
@@ -119,6 +134,12 @@ impl ClientSettings {
 
     pub fn set_value(&mut self, client: ClientId, text: String) {
         self.typed_values[client_index(client)] = Some(text);
+    }
+
+    /// Replaces the text in a client's value field with the next suggestion.
+    #[doc(hidden)]
+    pub fn clear_value(&mut self, client: ClientId) {
+        self.typed_values[client_index(client)] = None;
     }
 
     /// Returns the text in a client's key field.
@@ -213,33 +234,6 @@ impl ClientSettings {
             latest: latest.cloned(),
         }
     }
-
-    /// Returns the action that sends `command` for the key in a client's card. A write resets the value's field.
-    ///
-    /// # Errors
-    /// Returns a message for the user if the key or the value is empty or too long, or if the client's member is down.
-    pub fn request_action(
-        &mut self,
-        card: &ClientCard,
-        command: ClientCommand,
-        world: &World,
-    ) -> Result<Action, String> {
-        let request = command.to_request(&card.key, &card.input, Some(card.letter()))?;
-        if world.members().all(|member| member.server().is_none()) {
-            return Err(tr!("playground.all-down").to_owned());
-        }
-        if !is_running(world, card.via) {
-            return Err(tr!("playground.side-down", client = card.letter()));
-        }
-        if command == ClientCommand::Write {
-            self.typed_values[client_index(card.id)] = None;
-        }
-        Ok(Action::Request {
-            client: card.id,
-            member: card.via,
-            request,
-        })
-    }
 }
 
 impl ClientCommand {
@@ -248,28 +242,19 @@ impl ClientCommand {
     /// # Errors
     /// Returns a message for the user if the key or the value is empty or too long.
     #[doc(hidden)]
-    pub fn to_request(
-        self,
-        key: &str,
-        value: &str,
-        letter: Option<char>,
-    ) -> Result<Request, String> {
+    pub fn to_request(self, key: &str, value: &str, letter: char) -> Result<Request, String> {
         // A phone's keyboard adds a space after a word, which would make a second key that looks like the first.
         let key = key.trim().to_owned();
         if key.is_empty() {
-            return Err(match letter {
-                Some(letter) => tr!("playground.empty-key", client = letter),
-                None => tr!("write.type-a-key", error = KvError::EmptyKey),
-            });
+            return Err(tr!("playground.empty-key", client = letter));
         }
         if key.chars().count() > MAX_KEY_CHARS {
             return Err(tr!("playground.long-key", limit = MAX_KEY_CHARS));
         }
         match self {
-            ClientCommand::Write if value.trim().is_empty() => Err(match letter {
-                Some(letter) => tr!("playground.empty-value", client = letter),
-                None => tr!("write.empty-value").to_owned(),
-            }),
+            ClientCommand::Write if value.trim().is_empty() => {
+                Err(tr!("playground.empty-value", client = letter))
+            }
             ClientCommand::Write if value.chars().count() > MAX_VALUE_CHARS => {
                 Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS))
             }

@@ -80,18 +80,6 @@ pub fn new_paper_cluster(members: usize) -> Session {
     Session::with_setup(options, SEED, setup).expect("the preset's options are valid")
 }
 
-/// Returns the key of the latest request before the playhead, which the playground's members show.
-pub fn last_used_key(session: &Session) -> &str {
-    let mut keys = session
-        .operations()
-        .iter()
-        .rev()
-        .filter_map(|it| it.request()?.key());
-    keys.next()
-        .and_then(|key| std::str::from_utf8(key).ok())
-        .unwrap_or(KEY)
-}
-
 /// Returns whether a simulation run can be opened in the playground, which has controls and status messages only for
 /// basic clusters. The run must have no workload, no membership changes, and no faults except crashes and partitions.
 pub fn supports_session(session: &Session) -> bool {

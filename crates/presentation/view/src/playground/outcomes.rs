@@ -1,6 +1,5 @@
 //! Builds the rows of the lists of requests.
 
-use super::requests::{ReadView, RequestView};
 use super::writes::{Response, WriteState, WriteView};
 use crate::facts::attempts::attempt_number;
 use crate::facts::write_state::{EntryId, drop_cause, write_state};
@@ -22,19 +21,6 @@ pub struct WriteTracker {
 }
 
 impl WriteTracker {
-    /// Returns the puts, deletes and reads of any key up to the playhead, newest first.
-    pub fn recent_requests(&mut self, session: &Session) -> Vec<RequestView> {
-        let newest = session.operations().iter().rev().take(MAX_LISTED_REQUESTS);
-        let views = newest.filter_map(|operation| match operation.request()? {
-            Request::Put(_) | Request::DeleteRange(_) => self
-                .write_views(session, vec![operation])
-                .pop()
-                .map(RequestView::Write),
-            _ => ReadView::new(session, operation).map(RequestView::Read),
-        });
-        views.collect()
-    }
-
     /// Builds a [`WriteView`] for each operation in `writes`. A view's `value` is empty unless the operation is a put.
     pub fn write_views(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
         if writes.is_empty() {

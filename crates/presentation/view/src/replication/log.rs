@@ -1,14 +1,11 @@
 //! The table of all members' Raft logs, showing the value that each entry writes and any just-overwritten entries.
 
 use crate::facts::entries::PutEntry;
-use crate::frame::{CellState, LogCell, LogRow};
-use crate::log::build_cell;
-use crate::member_names::Names;
+use crate::frame::{CellState, Frame, LogCell};
 use crate::members::log_entry;
-use quorum_cluster::{Member, TraceEvent, TraceEventKind};
-use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
+use quorum_cluster::{TraceEvent, TraceEventKind};
+use quorum_raft::{Entry, Event, Index, NodeId, Term};
 use quorum_timeline::{Position, Session};
-use quorum_words::tr;
 
 /// The time for which an overwritten log entry stays visible, in simulated microseconds. Slow-motion playback stretches
 /// this to about one real second.
@@ -26,7 +23,7 @@ pub struct OverwrittenEntry {
     pub term: Term,
     /// The value that the entry would have put to the displayed key, or `None` for any other kind of entry.
     pub value: Option<String>,
-    entry: Entry,
+    pub(crate) entry: Entry,
 }
 
 /// A cache of recently overwritten log entries. Finding them requires replaying part of the simulation run.
@@ -95,42 +92,27 @@ fn as_truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)>
     }
 }
 
-/// Returns a table of the Raft logs, with one row per member and one cell per index in `first..=last`. A cell shows the
-/// value that its entry puts to `key`. An entry in `overwritten` is shown instead of the entry that replaced it.
-pub fn log_rows_with_values(
-    session: &Session,
-    key: &str,
-    (first, last): (Index, Index),
-    overwritten: &[OverwrittenEntry],
-) -> Vec<LogRow> {
-    let names = Names::from_world(session.world());
-    let label = |entry: &Entry| cell_label(entry, key).unwrap_or_else(|| names.entry_label(entry));
-    let value_cell = |member: &Member, index: Index| {
-        let mut old = overwritten.iter();
-        if let Some(old) = old.find(|old| (old.member, old.index) == (member.id(), index)) {
-            return LogCell {
-                state: CellState::Stored,
-                term: old.term,
-                label: label(&old.entry),
-            };
+/// Leaves out `key` from the labels of its puts, and shows each of `overwritten` instead of the entry that replaced it.
+pub fn show_values(frame: &mut Frame, key: &str, overwritten: &[OverwrittenEntry]) {
+    let prefix = format!("{key}=");
+    for row in &mut frame.log.rows {
+        for (cell, index) in row.cells.iter_mut().zip(frame.log.first.0..) {
+            let mut old = overwritten.iter();
+            if let Some(old) = old.find(|old| (old.member, old.index.0) == (row.member, index)) {
+                *cell = LogCell {
+                    state: CellState::Stored,
+                    term: old.term,
+                    label: frame.names.entry_label(&old.entry),
+                };
+            }
+            // Without its key, a value such as `age=10` would look like a put of another key.
+            if cell
+                .label
+                .strip_prefix(&prefix)
+                .is_some_and(|it| !it.is_empty() && !it.contains('='))
+            {
+                cell.label.drain(..prefix.len());
+            }
         }
-        build_cell(member, index, label)
-    };
-    let row = |member: &Member| LogRow {
-        member: member.id(),
-        cells: (first.0..=last.0)
-            .map(|index| value_cell(member, Index(index)))
-            .collect(),
-    };
-    session.world().visible_members().map(row).collect()
-}
-
-fn cell_label(entry: &Entry, key: &str) -> Option<String> {
-    match entry.payload {
-        Payload::Noop => Some(tr!("value.no-op").to_owned()),
-        // Without its key, a value such as `age=10` would look like a put of another key.
-        _ => PutEntry::from_entry(entry, key)
-            .map(|put| put.value)
-            .filter(|it| !it.contains('=')),
     }
 }

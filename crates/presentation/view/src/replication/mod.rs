@@ -9,6 +9,7 @@ mod message_labels;
 mod tests;
 mod values;
 
+pub use crate::deprecated::replication::*;
 pub use crate::facts::quorum_meter::{MeterState, MeterSubject, QuorumMeter, Tally};
 pub use crate::facts::shown_key::ShownKey;
 pub use crate::facts::sides::{PartitionSide, SideState};
@@ -18,7 +19,9 @@ pub use crate::wording::{
     abbreviations::Abbreviations,
     text_width::{truncate_command, truncate_value},
 };
-pub use log::{OverwrittenEntry, log_rows_with_values};
+pub use log::OverwrittenEntry;
+#[doc(hidden)]
+pub use log::show_values;
 pub use message_labels::ValueLabeller;
 pub use values::{MemberValue, UnappliedWrite};
 
@@ -73,7 +76,10 @@ impl ReplicationView {
             values: values::member_values(session, key, &groups, &overwritten, stores),
             quorum_meters: groups
                 .iter()
-                .filter_map(|group| quorum_meter::meter_for_connected_group(session, key, group))
+                .filter_map(|group| {
+                    quorum_meter::meter_for_connected_group(session, key, group)
+                        .filter(|meter| !quorum_meter::is_superseded(session, meter, group))
+                })
                 .map(|meter| quorum_meter::deciding_meter(session, &meter, key).unwrap_or(meter))
                 .collect(),
             partition_sides: sides::partition_sides(world, &groups),

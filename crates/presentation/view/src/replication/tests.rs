@@ -19,6 +19,7 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
         candidates: Vec::new(),
         attempt: None,
         shown_until: None,
+        finished_at: None,
         leader_or_candidate: NodeId(3),
         term: quorum_raft::Term(1),
         subject: MeterSubject::Votes,
@@ -58,4 +59,42 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     }
     captions.dedup();
     assert_eq!(captions, ["1 of 3 · needs 2", "Committed at 2 of 3"]);
+}
+
+fn meter_states(session: &Session) -> Vec<MeterState> {
+    let view = ReplicationView::new(session, "name", &mut Cache::default());
+    view.quorum_meters.iter().map(|it| it.state).collect()
+}
+
+#[test]
+fn finished_meter_goes_when_the_next_request_starts() {
+    let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
+    let requests = [
+        Request::put("name", "joe"),
+        Request::get("name", false),
+        Request::get("name", true),
+    ];
+    let states = [
+        MeterState::Elected,
+        MeterState::Committed,
+        MeterState::Confirmed,
+    ];
+    for (finished, next) in states.into_iter().zip(requests) {
+        assert!((0..10_000).any(|_| session.step() && meter_states(&session) == [finished]));
+        let leader = session.world().leader().unwrap().id();
+        send(&mut session, 0, leader, next);
+        assert_eq!(meter_states(&session), [], "{finished:?}");
+    }
+}
+
+#[test]
+fn finished_meter_goes_when_the_next_election_starts() {
+    let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
+    assert!((0..10_000).any(|_| session.step() && meter_states(&session) == [MeterState::Elected]));
+    session.advance(50_000);
+    assert_eq!(meter_states(&session), [MeterState::Elected]);
+    let member = NodeId(session.world().leader().unwrap().id().0 % 3 + 1);
+    session.act(Action::TimeOutNow { member }).unwrap();
+    session.advance(1_000);
+    assert!(!meter_states(&session).contains(&MeterState::Elected));
 }

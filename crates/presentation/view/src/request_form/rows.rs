@@ -1,9 +1,12 @@
 //! The rows of the list of requests, which every screen shows.
 
-use super::responses::recent_operations;
 use super::write_states::WriteStates;
 use crate::client::operation_view;
-use crate::frame::OutcomeView;
+use crate::facts::playground_setup::is_setup_write;
+use crate::facts::shown_key::is_clear_without_key;
+use crate::frame::{ClientView, OutcomeView};
+use crate::operation_lookup::find_operation;
+use crate::playground::outcomes::MAX_LISTED_REQUESTS;
 use crate::playground::{ReadView, RequestView, Response, WriteTone, WriteView};
 use crate::wording::labels::{client_name, lossy_text};
 use crate::wording::text_width::truncate;
@@ -11,7 +14,7 @@ use quorum_cluster::{ClientId, Operation, OperationId};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::Session;
+use quorum_timeline::{Operations, Session};
 use quorum_words::tr;
 
 /// The maximum width of a command or a result in an announcement, in monospace columns.
@@ -33,39 +36,30 @@ pub struct RequestRow {
     pub response: Response,
     /// The request's progress, or `None` if only the response is known.
     pub progress: Option<RequestView>,
-    /// The output of `etcdctl`. `None` in the playground, whose status line explains each result.
+    /// The output of `etcdctl`, if it is known.
     pub outcome: Option<OutcomeView>,
     /// The current leader, if this write was lost and would commit if it were sent again.
     pub retry_leader: Option<NodeId>,
 }
 
 impl RequestRow {
-    /// Returns the row of a playground client's request.
-    pub fn from_request(request: &RequestView) -> RequestRow {
-        let (header, write) = (request.header(), request.as_write());
-        let put = write.filter(|it| !it.is_delete);
-        RequestRow {
-            operation: header.operation,
-            client: header.client,
-            via: header.via,
-            sent_at: header.sent_at,
-            command: write.map_or_else(|| format!("get {}", header.key), WriteView::command),
-            assignment: put.map(|it| (it.key.clone(), it.value.clone())),
-            response: header.response,
-            progress: Some(request.clone()),
-            outcome: None,
-            retry_leader: None,
-        }
-    }
-
     /// Returns the rows of the latest operations of any kind, newest first.
     pub fn recent(session: &Session, states: &WriteStates) -> Vec<RequestRow> {
-        let operations = recent_operations(session.operations());
+        let operations = recent_operations(session.operations(), MAX_LISTED_REQUESTS);
         let mut rows: Vec<_> = operations
             .map(|it| RequestRow::new(session, it, states))
             .collect();
         rows.reverse();
         rows
+    }
+
+    /// Returns a client's latest request as that client sees it, unless the playground sent it before it opened.
+    #[doc(hidden)]
+    pub fn latest_of(session: &Session, client: &ClientView) -> Option<RequestRow> {
+        let id = client.operation.as_ref().or(client.last.as_ref())?.id;
+        let operation = find_operation(session.operations(), id)?;
+        (!is_setup_write(session, operation))
+            .then(|| RequestRow::new(session, operation, &WriteStates::default()))
     }
 
     fn new(session: &Session, operation: &Operation, states: &WriteStates) -> RequestRow {
@@ -115,6 +109,23 @@ impl RequestRow {
         self.progress.as_ref()?.as_read()
     }
 
+    /// Returns the request as a client's card names it, such as `ann`, `age = 10` or `Read name`.
+    #[doc(hidden)]
+    pub fn subject(&self) -> String {
+        match (&self.assignment, self.read()) {
+            (Some((key, value)), _) if is_clear_without_key(key, value) => value.clone(),
+            (_, Some(read)) => tr!("playground.read-key", key = read.key),
+            _ => self.command.clone(),
+        }
+    }
+
+    /// Returns the value that was read, or else the response.
+    #[doc(hidden)]
+    pub fn result(&self) -> &str {
+        self.read()
+            .map_or(self.response.text(), ReadView::result_text)
+    }
+
     /// Returns a write's state in the cluster, a read's result, or else the response.
     pub fn state(&self) -> (&str, WriteTone) {
         match (&self.progress, self.response) {
@@ -145,14 +156,23 @@ impl RequestRow {
 
     /// Returns the client, the request and the response, for a screen reader.
     pub fn announcement(&self) -> String {
-        let result = self
-            .read()
-            .map_or(self.response.text(), ReadView::result_text);
-        let [command, result] = [&self.command, result].map(|it| truncate(it, MAX_SPOKEN_WIDTH));
+        let [command, result] =
+            [&self.command, self.result()].map(|it| truncate(it, MAX_SPOKEN_WIDTH));
         let text = format!("{}, {command}: {result}", client_name(self.client));
         match self.read() {
             Some(read) if read.is_stale() => format!("{text}, {}", tr!("value.stale")),
             _ => text,
         }
     }
+}
+
+/// Returns the latest operations, oldest first. Those of the Kubernetes demo are omitted, because they would flood a list.
+pub(crate) fn recent_operations(
+    operations: &Operations,
+    count: usize,
+) -> impl ExactSizeIterator<Item = &Operation> {
+    let latest = operations.iter().rev();
+    let latest = latest.filter(|operation| !operation.client.is_kubernetes_client());
+    let latest: Vec<&Operation> = latest.take(count).collect();
+    latest.into_iter().rev()
 }

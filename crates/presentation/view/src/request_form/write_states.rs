@@ -1,11 +1,12 @@
 //! The replication state of each write in the list of responses.
 
-use super::responses::recent_operations;
+use super::recent_operations;
 use crate::client::operation_view;
 use crate::facts::reachability::reachable_members;
 use crate::facts::readiness::will_commit_writes;
 use crate::frame::OutcomeView;
 use crate::members::leader_node;
+use crate::playground::outcomes::MAX_LISTED_REQUESTS;
 use crate::playground::{WriteState, WriteTracker, WriteView};
 use crate::settings::modified_rule_names;
 use quorum_cluster::{Operation, OperationId};
@@ -38,7 +39,8 @@ impl WriteStates {
                 && world.workload_of(operation.client).is_none()
                 && !matches!(operation_view(operation).outcome, OutcomeView::Failed(_))
         };
-        let operations = recent_operations(session.operations()).filter(has_state);
+        let operations =
+            recent_operations(session.operations(), MAX_LISTED_REQUESTS).filter(has_state);
         let writes = tracker.write_views(session, operations.collect());
         let latest = writes.last();
         let lost = latest.filter(|write| matches!(write.state, WriteState::RequestLost(_)));

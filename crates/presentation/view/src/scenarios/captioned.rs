@@ -1,8 +1,8 @@
 //! Prepares a scenario for the playground, from an author's script or from a built-in recording.
 
 use super::{Outline, PaperOpening, ScriptProblem, load_recording, translate_comment};
-use crate::playground::{CLIENT_IDS, supports_session};
-use quorum_cluster::{Action, ClientId};
+use crate::playground::{CLIENT_IDS, CLUSTER_SIZES};
+use quorum_cluster::ClientId;
 use quorum_kv::Request;
 use quorum_script::{SCENARIOS, Scenario, closest_match};
 use quorum_timeline::{Position, Session};
@@ -14,7 +14,7 @@ pub struct CaptionedRun {
     pub session: Session,
     pub outline: Outline,
     pub usage: ScriptUsage,
-    /// Whether the playground can draw every step.
+    /// Whether the playground has room for the run: it has at most nine members, and no Kubernetes demo.
     pub fits_playground: bool,
     /// Whether the scenario opens in the *Logs* view.
     pub shows_logs: bool,
@@ -30,6 +30,10 @@ pub struct ScriptUsage {
     pub setup_operations: u64,
     /// The playground's clients that send a request.
     pub clients: &'static [ClientId],
+    /// The other clients that send a request after the setup, which have no form.
+    pub other_clients: Vec<ClientId>,
+    /// The largest number of members after the setup.
+    pub most_members: usize,
     /// The key of all writes, if there is only one.
     pub only_key: Option<String>,
 }
@@ -69,14 +73,23 @@ impl CaptionedRun {
             _ => None,
         });
         let only_key = keys.next().filter(|first| keys.all(|it| it == *first));
+        let later = || operations.iter().skip(session.operations().len());
+        let others = (CLIENT_IDS.len() as u8..ClientId::COUNT).map(ClientId);
+        let mut end = session.clone();
+        end.go_live();
         let usage = ScriptUsage {
+            other_clients: others
+                .filter(|id| later().any(|it| it.client == *id))
+                .collect(),
+            most_members: most_members(&session, &end),
             start,
             setup_operations: session.operations().len() as u64,
             clients: &CLIENT_IDS[first..last + 1],
             only_key: only_key.and_then(|it| String::from_utf8(it.to_vec()).ok()),
         };
         CaptionedRun {
-            fits_playground: fits_playground(&session),
+            fits_playground: usage.most_members <= *CLUSTER_SIZES.end()
+                && !end.world().has_kubernetes(),
             shows_logs: outline.describes_states,
             session,
             outline,
@@ -95,36 +108,14 @@ pub fn opening_position(scenario: &Scenario) -> Position {
     }
 }
 
-/// Returns whether the playground can draw the run from the playhead to its end.
-fn fits_playground(session: &Session) -> bool {
-    let (recording, mut probe) = (session.recording(), session.clone());
-    let mut actions = recording.actions_after_setup().iter();
-    supports_session(session)
-        && actions.all(|it| match &it.action {
-            action if is_drawn(action) => true,
-            // It may take effect and end between two other actions.
-            Action::At { .. } => false,
-            _ if it.step <= session.steps() => true,
-            Action::Request { .. } => false,
-            _ => {
-                probe.seek_step(it.step);
-                supports_session(&probe)
-            }
-        })
-}
-
-/// Returns whether the playground can draw `action` in any state.
-fn is_drawn(action: &Action) -> bool {
-    match action {
-        Action::At { action, .. } | Action::During { action, .. } => is_drawn(action),
-        Action::Request { client, .. } => CLIENT_IDS.contains(client),
-        _ => matches!(
-            action,
-            Action::Crash { .. }
-                | Action::Restart { .. }
-                | Action::Partition { .. }
-                | Action::Heal
-                | Action::TimeOutNow { .. }
-        ),
+/// Returns the largest number of members on the stage from the playhead to `end`, a session at the end of the same run.
+fn most_members(session: &Session, end: &Session) -> usize {
+    let mut most = session.world().visible_members().count();
+    // A removed member still counts here, so the run is replayed only if a member joins.
+    if end.world().members().count() > session.world().members().count() {
+        end.visit_range(session.position(), end.position(), &mut |world| {
+            most = most.max(world.visible_members().count());
+        });
     }
+    most
 }

@@ -171,7 +171,7 @@ fn usage_has_the_clients_and_the_only_key() {
 }
 
 #[test]
-fn playground_is_used_only_if_it_can_draw_every_step() {
+fn playground_is_used_for_every_script_with_up_to_nine_members() {
     let fits = |setup: &str, step: &str| {
         load(&format!(
             "start 3 members named p q r\nput a 1\n{setup}\n# Step\n{step}"
@@ -184,21 +184,28 @@ fn playground_is_used_only_if_it_can_draw_every_step() {
         "after 1s crash leader",
         "crash leader for 1s",
         "stop leader\nwait 1s",
-    ] {
-        assert!(fits("", step), "{step}");
-    }
-    for step in [
         "pause leader for 100ms\nwait 1s",
         "after 1s pause leader for 100ms\nwait 2s",
         "cut leader -> follower:1",
         "put a 2 as C",
         "add infra4 via leader\nwait 1s",
     ] {
-        assert!(!fits("", step), "{step}");
+        assert!(fits("", step), "{step}");
     }
-    assert!(!fits("pause follower:1", "put a 2"));
+    assert!(fits("pause follower:1", "put a 2"));
     assert!(fits("pause infra2\nresume infra2", "put a 2"));
     assert!(!load("start 10 members").fits_playground);
+    let grown = |members: usize| {
+        let (start, new) = (
+            format!("start {members} members\nput a 1\nwait 6s"),
+            members + 1,
+        );
+        load(&format!(
+            "{start}\n# Step\nadd infra{new} via leader\nwait until answer\njoin infra{new}\nwait 1s"
+        ))
+    };
+    assert!(grown(8).fits_playground && !grown(9).fits_playground);
+    assert_eq!(grown(3).usage.most_members, 4);
 }
 
 #[test]

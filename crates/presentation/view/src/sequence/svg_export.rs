@@ -13,7 +13,7 @@ const LEGEND_HEIGHT: f64 = 34.0;
 /// The light theme's term colours: the first is for term 0, and later terms cycle through the rest. They must match
 /// `styles/tokens.css`.
 const TERM_COLOURS: [&str; 8] = [
-    "#666c74", "#3b6fd4", "#a23b9b", "#0d7d6a", "#41197f", "#b33a5b", "#7c6a00", "#b25d00",
+    "#666c74", "#3b6fd4", "#a23b9b", "#0d7d6a", "#41197f", "#00759c", "#7c6a00", "#7d4bd1",
 ];
 const TEXT_COLOUR: &str = "#1d2128";
 const MUTED_COLOUR: &str = "#5e6572";

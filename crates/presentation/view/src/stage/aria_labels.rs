@@ -2,6 +2,7 @@
 
 pub use crate::deprecated::aria_labels::*;
 
+use super::side_letters::side_letters;
 use crate::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
 use crate::member_names::Names;
 use crate::wording::names::role_and_term_text;
@@ -39,15 +40,21 @@ impl Names {
 
     /// Returns a sentence for each side of a partition that names its members. Empty without a partition.
     pub fn partition_announcement(&self, sides: &[Vec<NodeId>]) -> String {
-        let numbered = sides.iter().zip(0..).filter(|_| sides.len() > 1);
-        let sentence = |(side, n): (&Vec<NodeId>, usize)| {
+        self.announce_sides(sides, &side_letters(sides.len(), self, &[]))
+    }
+
+    /// Like [`Self::partition_announcement`], with the `letters` that the stage shows.
+    #[doc(hidden)]
+    pub fn announce_sides(&self, sides: &[Vec<NodeId>], letters: &[String]) -> String {
+        let named = sides.iter().zip(letters).filter(|_| sides.len() > 1);
+        let sentences = named.map(|(side, letter)| {
             tr!(
                 "stage.side-members",
-                n = super::side_letters::side_letter(n),
+                n = letter,
                 members = self.comma_separated(side)
             )
-        };
-        numbered.map(sentence).collect::<Vec<_>>().join(" ")
+        });
+        sentences.collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the ARIA label of the line that shows a network partition. The label lists the members that the line

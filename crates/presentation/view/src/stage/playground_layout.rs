@@ -1,7 +1,6 @@
-//! The layout of the playground's stage (cluster diagram), on which nothing may overlap.
+//! The layout of the stage (cluster diagram), on which nothing may overlap.
 //!
-//! Other pages draw every quorum meter at full size, even over a member, because lessons refer to it. The playground's
-//! status line repeats the count, so a meter that doesn't fit shrinks, or is omitted.
+//! The status line repeats a quorum meter's count, so a meter that doesn't fit shrinks, or is omitted.
 
 use super::geometry::{Rect, StageLayout, fits_full_client_cards};
 use super::partition_areas::{ClientRectAndEndpoint, Packing, PartitionLayout, divide_stage};
@@ -26,29 +25,36 @@ pub fn client_card_areas(size: (f64, f64), zoom: f64) -> [Rect; 2] {
 
 /// Places the members and their power buttons clear of the client `cards`.
 pub fn layout_members(ids: &[NodeId], size: (f64, f64), cards: &[Rect]) -> StageLayout {
-    StageLayout::largest_ring(ids, size, cards, true)
-}
-
-/// Returns the areas of the clients' name tags, which replace the cards when the clients' forms are beside the stage.
-#[doc(hidden)]
-pub fn client_tag_areas(size: (f64, f64)) -> [Rect; 2] {
-    let (inset, width, height) = (6.0, 62.0, 20.0);
-    [inset, size.0 - inset - width].map(|left| Rect {
-        left,
-        top: inset,
-        right: left + width,
-        bottom: inset + height,
-    })
+    StageLayout::with_large_members(ids, size, cards)
 }
 
 /// Like [`layout_members`], but prefers smaller members with their roles and terms to larger ones without.
 #[doc(hidden)]
-pub fn layout_members_with_roles(ids: &[NodeId], size: (f64, f64), tags: &[Rect]) -> StageLayout {
-    let usual = layout_members(ids, size, tags);
+pub fn layout_members_with_roles(
+    ids: &[NodeId],
+    size: (f64, f64),
+    reserved: &[Rect],
+) -> StageLayout {
+    let usual = layout_members(ids, size, reserved);
     if usual.fits_key_name() {
         return usual;
     }
-    StageLayout::small_ring_with_roles(ids, size, tags).unwrap_or(usual)
+    StageLayout::small_ring_with_roles(ids, size, reserved, usual.radius)
+        .or_else(|| {
+            reserved
+                .is_empty()
+                .then(|| ring_beside_meter(ids, &usual))?
+        })
+        .unwrap_or(usual)
+}
+
+/// Returns a narrower ring if `usual` leaves no room for the quorum meter, as above a lesson's log on a phone.
+fn ring_beside_meter(ids: &[NodeId], usual: &StageLayout) -> Option<StageLayout> {
+    first_side_without_meter(&layout_partition(usual, &[], &[]))?;
+    let room = usual.quorum_meter_size(1).width + 4.0;
+    let mut ring = layout_members(ids, (usual.width - room, usual.height), &[]);
+    ring.width = usual.width;
+    (ring.radius >= usual.radius - 2.0 && ring.fits_values()).then_some(ring)
 }
 
 /// Divides the stage among the `sides` of a partition, and places the meters and labels where they cover nothing.
@@ -58,8 +64,19 @@ pub fn layout_partition(
     sides: &[Vec<NodeId>],
     cards: &[ClientRectAndEndpoint],
 ) -> PartitionLayout {
+    layout_partition_avoiding(layout, sides, cards, &[])
+}
+
+/// Like [`layout_partition`], but also keeps the `reserved` areas free.
+#[doc(hidden)]
+pub fn layout_partition_avoiding(
+    layout: &StageLayout,
+    sides: &[Vec<NodeId>],
+    cards: &[ClientRectAndEndpoint],
+    reserved: &[Rect],
+) -> PartitionLayout {
     let buttons = layout.members.iter().map(|it| layout.power_button_area(it));
-    let buttons: Vec<Rect> = buttons.collect();
+    let buttons: Vec<Rect> = buttons.chain(reserved.iter().copied()).collect();
     let roomy = divide_stage(layout, sides, cards, &buttons, Packing::Roomy);
     if let Some(side) = first_side_without_meter(&roomy) {
         let tight = divide_stage(layout, sides, cards, &buttons, Packing::Tight);

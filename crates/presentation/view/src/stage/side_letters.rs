@@ -2,13 +2,26 @@
 
 use super::geometry::{MemberPlace, Point, Rect, StageLayout};
 use super::partition_lines::adjacent_member_runs;
+use crate::member_names::Names;
+use crate::wording::labels::client_letter;
+use quorum_cluster::ClientId;
 use quorum_raft::NodeId;
 
-/// Returns the letter of the side at `index`. The sides after Z have numbers.
-pub fn side_letter(index: usize) -> String {
-    ('A'..='Z')
-        .nth(index)
-        .map_or_else(|| (index + 1).to_string(), String::from)
+/// Returns the letters of `count` sides. They skip the letters that are the name of a member or of one of `clients`.
+/// Clients are named from A upwards, so the sides start at X.
+pub fn side_letters(count: usize, names: &Names, clients: &[ClientId]) -> Vec<String> {
+    let letters = || ('X'..='Z').chain(('A'..='W').rev());
+    let numbered = (1..).flat_map(|round: u32| letters().map(move |it| format!("{it}{round}")));
+    let is_free = |letter: &String| {
+        let mut clients = clients.iter().map(|it| client_letter(*it));
+        !names
+            .0
+            .iter()
+            .any(|(_, name)| name.eq_ignore_ascii_case(letter))
+            && !clients.any(|it| it == *letter)
+    };
+    let all = letters().map(String::from).chain(numbered);
+    all.filter(is_free).take(count).collect()
 }
 
 /// Returns whether the `sides` need letters, because they divide the stage into more than two parts.

@@ -295,7 +295,7 @@ fn comparison_lists_divergence_and_differences() {
     assert!(lines[1].starts_with("main: "), "{lines:?}");
     assert!(lines[2].starts_with("branch 2: "), "{lines:?}");
     assert!(lines[2].contains("infra5"), "{lines:?}");
-    let is_crash = |line: &String| line.contains("down in branch 2");
+    let is_crash = |line: &String| line.contains("crashed in branch 2");
     assert!(lines.iter().any(is_crash), "{lines:?}");
     let same = session.compare_branches(main, main, at).unwrap();
     let lines = Names::default().describe_branch_comparison(&same, "main", "main", at);

@@ -281,9 +281,9 @@ fn show_parameter_keeps_the_embeds_panels() {
 }
 
 #[test]
-fn script_with_other_faults_opens_with_the_embeds_panels() {
+fn script_with_ten_members_opens_with_the_embeds_panels() {
     let mut tab =
-        open("start 3 members\nput a 1\n# Paused\npause leader\nwait 1s\n# Write\nput a 2");
+        open("start 10 members\nput a 1\n# Paused\npause leader\nwait 1s\n# Write\nput a 2");
     for _ in 0..2 {
         assert!(tab.is_on(RouteId::Embed) && tab.dom().has(".logs"));
         assert_eq!(bar(&tab), ["Paused", "Play"]);

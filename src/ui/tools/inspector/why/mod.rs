@@ -182,6 +182,8 @@ impl State {
                 narrator::answer_for_commit_with(session, it, player.policy.entry_naming)
                     .or_else(|| narrator::answer_for_missing_key(session, it))
             });
+            let no_op = topic.and_then(|it| narrator::answer_for_no_op(session, it));
+            self.answer = no_op.or(self.answer.take());
         }
         let entry = match topic {
             Some(Topic::Entry(index, term)) => Some((index, term)),

@@ -53,6 +53,8 @@ pub struct QuorumMeter {
     pub(crate) attempt: Option<usize>,
     /// The last moment at which a finished count is shown.
     pub(crate) shown_until: Option<SimTime>,
+    /// The moment at which the count reached a quorum.
+    pub(crate) finished_at: Option<SimTime>,
 }
 
 /// The kind of responses that a quorum meter counts.
@@ -236,6 +238,30 @@ pub(crate) fn meter_for_connected_group(
     }
 }
 
+/// Returns whether a user's request, or an election in `group`, has started since `meter` finished. Its result could
+/// then be taken for theirs.
+pub(crate) fn is_superseded(session: &Session, meter: &QuorumMeter, group: &[NodeId]) -> bool {
+    let Some(finished) = meter.finished_at else {
+        return false;
+    };
+    let recent = session.trace().iter().rev().take(MAX_SCAN_EVENTS);
+    let mut since = recent.take_while(|it| it.time >= finished);
+    since.any(|event| match event.fact {
+        TraceEventKind::Called { client, .. } => {
+            !client.is_kube_component() && session.world().workload_of(client).is_none()
+        }
+        TraceEventKind::Learned {
+            member,
+            event:
+                Event::RoleChanged {
+                    role: Role::PreCandidate | Role::Candidate,
+                    ..
+                },
+        } => event.time > finished && group.contains(&member),
+        _ => false,
+    })
+}
+
 /// Returns whether a leader's count for a write or an election is more notable than its count for a read.
 fn outranks_read(session: &Session, meter: &QuorumMeter, read: &QuorumMeter) -> bool {
     let MeterSubject::Read(id) = read.subject else {
@@ -311,6 +337,7 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<QuorumMet
     };
     Some(QuorumMeter {
         shown_until: Some(at.after(shown_us)),
+        finished_at: Some(at),
         ..meter
     })
 }
@@ -410,6 +437,7 @@ pub(crate) fn meter_for_write(
         attempt: OperationId::from_payload(&entry.payload)
             .and_then(|id| attempt_number(session, find_operation(session.operations(), id)?)),
         shown_until: None,
+        finished_at: None,
     }
 }
 
@@ -449,6 +477,7 @@ pub(crate) fn campaign_meter(session: &Session, node: &Node) -> QuorumMeter {
         candidates: Vec::new(),
         attempt: None,
         shown_until: None,
+        finished_at: None,
     }
 }
 
@@ -470,6 +499,7 @@ pub(crate) fn meter_from_ballots(candidate: &MemberView) -> QuorumMeter {
         candidates: Vec::new(),
         attempt: None,
         shown_until: None,
+        finished_at: None,
     }
 }
 

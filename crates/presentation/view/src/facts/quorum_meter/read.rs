@@ -31,13 +31,13 @@ pub(super) fn read_meter(session: &Session, leader: &Node) -> Option<QuorumMeter
         let rounds = leader
             .unconfirmed_reads()
             .filter(|it| it.0.node == read.member && read.returned.is_none());
-        let (followers, state, shown_until) =
+        let (followers, state, finished_at) =
             match rounds.map(|it| it.1).max_by_key(|acks| acks.len()) {
                 Some(acks) if has_quorum => (acks.to_vec(), MeterState::Counting, None),
                 Some(acks) => (acks.to_vec(), MeterState::NoQuorum, None),
                 None => {
                     let (acks, at) = confirmation(session, leader, read).filter(|_| has_quorum)?;
-                    (acks, MeterState::Confirmed, Some(at.after(RESULT_SHOWN_US)))
+                    (acks, MeterState::Confirmed, Some(at))
                 }
             };
         let counted = [vec![leader.id()], followers].concat();
@@ -50,7 +50,8 @@ pub(super) fn read_meter(session: &Session, leader: &Node) -> Option<QuorumMeter
                 state,
                 candidates: Vec::new(),
                 attempt: None,
-                shown_until,
+                shown_until: finished_at.map(|at| at.after(RESULT_SHOWN_US)),
+                finished_at,
             }
         })
     })

@@ -46,6 +46,7 @@ pub(super) fn split_vote_meter(session: &Session, group: &[NodeId]) -> Option<Qu
         },
         attempt: None,
         shown_until: None,
+        finished_at: None,
     })
 }
 

@@ -14,6 +14,7 @@ use crate::playground::{
     CLIENT_IDS, ClientCommand, ClientSettings, TourHighlight, WriteTracker, crashed_members,
     new_cluster,
 };
+use crate::test_support::listed_requests;
 use crate::test_support::{Xorshift, send};
 use crate::wording::labels::response_lines;
 use quorum_cluster::{Action, ClientError, ClientId, Operation, Outcome, World};
@@ -43,7 +44,7 @@ impl Student {
     fn prompt(&mut self, experiment: &Experiment) -> ExperimentPrompt {
         self.clients
             .fail_over_clients(&CLIENT_IDS, self.session.world());
-        let requests = self.tracker.recent_requests(&self.session);
+        let requests = listed_requests(&self.session, &mut self.tracker);
         experiment.prompt(&self.session, &requests, &self.clients, self.is_paused)
     }
 
@@ -51,11 +52,13 @@ impl Student {
         self.clients
             .set_value(client, format!("s{}", self.session.operations().len()));
         let card = self.clients.card_for_requests(client, &[]);
-        vec![
-            self.clients
-                .request_action(&card, command, self.session.world())
-                .unwrap(),
-        ]
+        card.check_endpoint(self.session.world()).unwrap();
+        let request = command.to_request(&card.key, &card.input, card.letter());
+        vec![Action::Request {
+            client,
+            member: card.via,
+            request: request.unwrap(),
+        }]
     }
 
     /// Does what a prompt says, which has to be possible. Returns `false` if it only says to wait.

@@ -15,6 +15,7 @@ use crate::playground::{
 };
 use crate::replication::{Cache, ReplicationView};
 use crate::test_support::Xorshift;
+use crate::test_support::listed_requests;
 use quorum_cluster::{
     Action, Call, Certificates, ClientId, ClientSubcommand, DataChange, Links, NewMember, Program,
     Signal, Workload, World, WorldOptions, default_client_url, member_id,
@@ -123,7 +124,7 @@ impl CheckedRun {
         view.quorum_meters
             .iter()
             .for_each(|it| oracle.check_meter(it));
-        let requests = self.caches.1.recent_requests(session);
+        let requests = listed_requests(session, &mut self.caches.1);
         for request in requests
             .iter()
             .filter(|it| it.header().client.0 < 2)

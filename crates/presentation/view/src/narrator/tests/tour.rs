@@ -9,6 +9,7 @@ use crate::member_names::Names;
 use crate::playground::{CLIENT_IDS, ClientSettings, KEY, Tour, WriteTracker, new_cluster};
 use crate::replication::ReplicationView;
 use crate::test_support::Xorshift;
+use crate::test_support::listed_requests;
 use quorum_cluster::Action;
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
@@ -148,8 +149,7 @@ fn oracle_accepts_every_prompt_of_the_tour() {
             let (view, writes) = (
                 ReplicationView::new(session, KEY, &mut Default::default()),
                 Vec::from_iter(
-                    tracker
-                        .recent_requests(session)
+                    listed_requests(session, &mut tracker)
                         .iter()
                         .filter_map(|it| it.as_write().cloned()),
                 ),

@@ -259,6 +259,11 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert!(member.unwrap().unapplied.unwrap().was_discarded);
     assert_eq!(overwritten[0].index, Index(3));
     assert_eq!(overwritten[0].value.as_deref(), Some("bob"));
+    let mut frame = crate::frame(&fixture.session);
+    replication::show_values(&mut frame, KEY, &overwritten);
+    let shown = &frame.log.rows[overwritten[0].member.0 as usize - 1].cells;
+    assert_eq!([&shown[1].label, &shown[2].label], ["joe", "bob"]);
+    #[expect(deprecated, reason = "covers released API")]
     let rows = replication::log_rows_with_values(
         &fixture.session,
         KEY,

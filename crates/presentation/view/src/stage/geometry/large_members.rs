@@ -1,4 +1,4 @@
-//! The variant of the stage (cluster diagram) layout in which members are circles large enough to show a key's value.
+//! Places the members on the stage (cluster diagram), as circles that are large enough to show a key's value.
 //! Also sizes the quorum meter, a box that counts votes or acknowledgements.
 
 use super::layout::{LabelPlace, MemberPlace, StageLayout};
@@ -8,6 +8,8 @@ use quorum_raft::NodeId;
 
 /// The largest radius of a member's circle, in pixels.
 const MAX_MEMBER_RADIUS: f64 = 50.0;
+/// The same for one or two members.
+const MAX_RADIUS_WITHOUT_RING: f64 = 66.0;
 const MIN_MEMBER_RADIUS: f64 = 12.0;
 /// The radii to try, in pixels, when members are too small for names and show only their numbers.
 const UNLABELLED_MEMBER_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
@@ -16,8 +18,8 @@ const UNLABELLED_MEMBER_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
 const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member's role is shown below its name, in pixels.
 const MIN_RADIUS_FOR_ROLE_LABEL: f64 = 30.0;
-/// The radii to try, in pixels, when a small stage must show the roles.
-const SMALL_RADII_WITH_ROLE: [f64; 6] = [30.0, 27.0, 24.0, 22.0, 20.0, 18.0];
+/// The smallest radius at which a small stage shows the roles, in pixels.
+const MIN_RADIUS_ON_SMALL_STAGE: f64 = 18.0;
 /// The height of the stage (cluster diagram) below which the quorum meter (vote counter) shrinks, as on a phone.
 const COMPACT_METER_THRESHOLD_PX: f64 = 200.0;
 /// The largest width-to-height ratio of the ring of members.
@@ -163,25 +165,15 @@ pub struct QuorumMeterSize {
 impl StageLayout {
     /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
     pub fn with_large_members(ids: &[NodeId], size: (f64, f64), reserved: &[Rect]) -> StageLayout {
-        StageLayout::largest_ring(ids, size, reserved, false)
-    }
-
-    /// Implements [`Self::with_large_members`]. On the playground, the members' power buttons need space too.
-    pub(in crate::stage) fn largest_ring(
-        ids: &[NodeId],
-        size: (f64, f64),
-        reserved: &[Rect],
-        is_playground: bool,
-    ) -> StageLayout {
-        // A single member would look lost at the size that suits a ring.
-        let (across, down) = match ids.len() {
-            ..=1 => (8.0, 4.6),
-            2 => (12.6, 7.0),
-            3 => (12.6, 10.0),
-            _ => (12.6, 12.6),
+        // Few members would look lost at the size that suits a ring.
+        let (across, down, limit) = match ids.len() {
+            ..=1 => (5.0, 4.2, MAX_RADIUS_WITHOUT_RING),
+            2 => (7.0, 5.0, MAX_RADIUS_WITHOUT_RING),
+            3 => (10.0, 10.0, MAX_MEMBER_RADIUS),
+            _ => (12.6, 12.6, MAX_MEMBER_RADIUS),
         };
         let largest = (size.0 / across).min(size.1 / down);
-        let largest = largest.clamp(22.0, MAX_MEMBER_RADIUS).floor();
+        let largest = largest.clamp(22.0, limit).floor();
         // On a small stage, prefer a wide ring, since a partition's quorum meters need the full width.
         let aspects = if fits_full_client_cards(size) && ids.len() <= SMALL_CLUSTER_MAX {
             [1.25, 1.1, 1.5, 0.95, 1.9]
@@ -199,7 +191,7 @@ impl StageLayout {
         });
         let unnamed = UNLABELLED_MEMBER_RADII.map(|radius| (radius, LabelPlace::Hidden));
         // To clear the reserved corners, try other aspect ratios first, and then move the ring down.
-        let has_tall_cards = is_playground && fits_full_client_cards(size);
+        let has_tall_cards = !reserved.is_empty() && fits_full_client_cards(size);
         let margins = match reserved {
             [] => &TOP_MARGINS[..1],
             _ if has_tall_cards => &TOP_MARGINS,
@@ -213,7 +205,7 @@ impl StageLayout {
                         continue;
                     }
                     let layout = fit_ring(ids, size, member, *margin, aspect);
-                    if layout.members_avoid(reserved, is_playground) {
+                    if layout.members_avoid(reserved) {
                         return layout;
                     }
                 }
@@ -224,16 +216,21 @@ impl StageLayout {
     }
 
     /// Returns the largest ring that shows each member's role and term and has room for the quorum meter, if any fits.
+    /// `largest` is the radius without roles.
     pub(in crate::stage) fn small_ring_with_roles(
         ids: &[NodeId],
         size: (f64, f64),
         reserved: &[Rect],
+        largest: f64,
     ) -> Option<StageLayout> {
-        let rings = SMALL_RADII_WITH_ROLE.into_iter().flat_map(|radius| {
+        let radii =
+            (0..).map(|step| largest.max(MIN_RADIUS_FOR_ROLE_LABEL) - 2.0 * f64::from(step));
+        let radii = radii.take_while(|it| *it >= MIN_RADIUS_ON_SMALL_STAGE);
+        let rings = radii.flat_map(|radius| {
             let member = (radius, LabelPlace::Below);
             [1.6, 1.9, MAX_ASPECT, 1.25].map(|aspect| fit_ring(ids, size, member, 0.0, aspect))
         });
-        let mut rings = rings.filter(|it| it.members_avoid(reserved, true));
+        let mut rings = rings.filter(|it| it.members_avoid(reserved));
         let largest = rings.next()?;
         if largest.has_room_for_meter() {
             return Some(largest);
@@ -252,13 +249,19 @@ impl StageLayout {
         })
     }
 
+    /// Returns whether the stage is large enough for full-size role labels, meters and client cards.
+    #[doc(hidden)]
+    pub fn fits_details(&self) -> bool {
+        stage_fits_details((self.width, self.height))
+    }
+
     pub fn member_metrics(&self) -> MemberMetrics {
         MemberMetrics::new(self.radius)
     }
 
     /// Returns the size of a quorum meter (vote or acknowledgement counter) with `rows` rows of one slot per voter.
     pub fn quorum_meter_size(&self, rows: usize) -> QuorumMeterSize {
-        self.meter_size_with_heading(rows, stage_fits_details((self.width, self.height)))
+        self.meter_size_with_heading(rows, self.fits_details())
     }
 
     pub(in crate::stage) fn meter_size_with_heading(
@@ -389,20 +392,19 @@ impl StageLayout {
         )
     }
 
-    fn members_avoid(&self, reserved: &[Rect], is_playground: bool) -> bool {
+    fn members_avoid(&self, reserved: &[Rect]) -> bool {
         // The client cards would hide the letter of a member's side.
         let is_hidden = |letter: Rect| reserved.iter().any(|it| it.overlap(&letter) > 0.0);
-        if is_playground && letter_areas(self).any(is_hidden) {
+        if letter_areas(self).any(is_hidden) {
             return false;
         }
         let mut taken = reserved.to_vec();
         self.members.iter().all(|member| {
             let [circle, label, crown, chip] = self.member_part_areas(member);
             let areas = [circle, label, crown, chip, self.power_button_area(member)];
-            let areas = &areas[..4 + usize::from(is_playground)];
             let is_free = |area: &Rect| taken.iter().all(|other| area.overlap(other) == 0.0);
-            let is_clear = areas.iter().all(is_free);
-            taken.extend_from_slice(areas);
+            let is_clear = areas.iter().all(is_free) && label.bottom <= self.height;
+            taken.extend(areas);
             is_clear
         })
     }
@@ -418,7 +420,7 @@ fn fit_ring(
 ) -> StageLayout {
     let ((width, height), sizes) = (size, MemberMetrics::new(radius));
     let side = match label {
-        LabelPlace::Below => role_label_width(size) / 2.0 + 8.0,
+        LabelPlace::Below => (role_label_width(size) / 2.0 + 8.0).max(radius + 16.0),
         _ => radius + 14.0,
     };
     let angles = || (0..ids.len()).map(|index| ring_angle(index, ids.len()));
@@ -433,13 +435,14 @@ fn fit_ring(
     let (free_x, free_y) = (width / 2.0 - side, (height - top - bottom).max(0.0));
     let mut centre = Point::new(width / 2.0, top + free_y / 2.0);
     let axes = match ids.len() {
-        // One or two members are placed in a row above the quorum meter.
-        0..=1 => (0.0, free_y / 5.0),
+        0..=1 => (0.0, 0.0),
+        // Two members are placed in a row above the quorum meter.
         2 => (free_x.min(free_y * 0.5 * aspect), free_y / 2.0),
         _ => {
             let span = 1.0 + extent(|at| at.y);
             let max_x = free_x / extent(|at| at.x.abs());
-            let y = (free_y / span).min(max_x * 1.5);
+            // Only a narrow ring gains from being stretched.
+            let y = (free_y / span).min((max_x * 1.5).min(220.0).max(max_x * 1.1));
             centre.y += y * (1.0 - span / 2.0);
             (max_x.min(y * aspect), y)
         }

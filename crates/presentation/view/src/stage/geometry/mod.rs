@@ -7,7 +7,7 @@
 mod kubernetes;
 mod label_timing;
 mod large_members;
-pub(crate) mod layout;
+mod layout;
 mod markers;
 pub(crate) mod placement;
 

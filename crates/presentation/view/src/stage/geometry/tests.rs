@@ -1,4 +1,5 @@
 //! Stage geometry tests, mainly that nothing overlaps or leaves the stage at any size.
+#![allow(deprecated, reason = "covers released API")]
 
 use super::*;
 use quorum_raft::NodeId;
@@ -49,7 +50,6 @@ fn corner_controls_cover_no_member() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn members_are_large_enough_to_tap_in_a_lesson_on_a_phone() {
     for count in 1..=6 {
         let layout = StageLayout::of_lesson(&ids(count), 390.0, 190.0);
@@ -77,7 +77,6 @@ fn ten_to_25_members_are_legible_and_names_thin_out() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn box_stays_on_the_stage_and_off_its_member() {
     for (width, height) in STAGE_SIZES {
         for count in [1, 3, 5, 9, 25] {
@@ -96,7 +95,6 @@ fn box_stays_on_the_stage_and_off_its_member() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn the_label_of_a_line_lies_beside_it() {
     for (width, height) in STAGE_SIZES {
         for count in [2, 3, 5, 7, 9] {
@@ -122,7 +120,6 @@ fn the_label_of_a_line_lies_beside_it() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn marker_labels_cover_neither_members_nor_each_other() {
     for (width, height) in STAGE_SIZES {
         for count in [3, 5, 7, 9] {
@@ -161,7 +158,6 @@ fn marker_labels_cover_neither_members_nor_each_other() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn marker_label_flips_or_hides_without_space() {
     let layout = StageLayout::new(&ids(1), 800.0, 400.0);
     let mark = |x: f64, y: f64| StageMarker {
@@ -214,7 +210,6 @@ fn single_member_is_centred() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
     for (width, height) in STAGE_SIZES {
         for count in 1..=9 {
@@ -236,7 +231,6 @@ fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
 }
 
 #[test]
-#[expect(deprecated, reason = "covers released API")]
 fn client_cards_avoid_the_link_between_two_members() {
     for (width, height) in [(390.0, 288.0), (918.0, 461.0)] {
         let layout = StageLayout::of_lesson(&ids(2), width, height);

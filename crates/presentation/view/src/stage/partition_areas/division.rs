@@ -120,7 +120,7 @@ impl<'a> PartitionLineRouter<'a> {
             };
             SHIFTS.into_iter().map(gap)
         };
-        let (&[first, second], Packing::Overlapping | Packing::Roomy) = (starts, packing) else {
+        let (&[first, second], Packing::Roomy) = (starts, packing) else {
             let gap = |start: &usize| {
                 cheapest(
                     gaps(*start)

@@ -1,8 +1,6 @@
-//! Places the quorum meters, the sides' labels, the clients' cards and the caption on a divided stage.
+//! Places the quorum meters, the sides' labels and the caption on a divided stage.
 
-use super::position_search::{
-    PositionSearch, best_position, box_corners, contains_box, total_overlap,
-};
+use super::position_search::{PositionSearch, box_corners, contains_box, total_overlap};
 use super::{
     ClientRectAndEndpoint, FULL_LABEL_SIZE, Packing, PartitionArea, PartitionLayout,
     SHORT_LABEL_SIZE, client_link_segments,
@@ -30,13 +28,14 @@ pub(super) fn place_central_meter(
         0.0
     };
     let wanted = layout.centre.moved(0.0, below);
-    taken.extend(region.reserve_meter(&PositionSearch {
+    let search = PositionSearch {
         layout,
         wanted,
         taken,
         links: &[],
-        packing,
-    }));
+        may_overlap: false,
+    };
+    taken.extend(region.reserve_meter(&search, packing));
 }
 
 pub(super) fn place_meters(
@@ -50,21 +49,17 @@ pub(super) fn place_meters(
     let count = regions.len().min(MAX_LABELLED_SIDES);
     for turn in 0..count {
         let region = match packing {
-            Packing::Overlapping | Packing::Tight => &mut regions[count - 1 - turn],
+            Packing::Tight => &mut regions[count - 1 - turn],
             Packing::Roomy => &mut regions[turn],
         };
-        taken.extend(region.reserve_meter(&PositionSearch {
+        let search = PositionSearch {
             layout,
             wanted: member_centroid(layout, &region.members),
             taken,
             links: &link_segments(layout, &region.members, cards),
-            // A small stage has no room for three full-size meters.
-            packing: if count > 2 && packing == Packing::Overlapping {
-                Packing::Roomy
-            } else {
-                packing
-            },
-        }));
+            may_overlap: false,
+        };
+        taken.extend(region.reserve_meter(&search, packing));
     }
 }
 
@@ -73,10 +68,8 @@ pub(super) fn place_side_labels(
     regions: &mut [PartitionArea],
     cards: &[ClientRectAndEndpoint],
     taken: &mut Vec<Rect>,
-    packing: Packing,
 ) {
-    let is_roomy = layout.quorum_meter_size(1).has_heading;
-    let sizes = &[FULL_LABEL_SIZE, SHORT_LABEL_SIZE][usize::from(!is_roomy)..];
+    let sizes = &[FULL_LABEL_SIZE, SHORT_LABEL_SIZE][usize::from(!layout.fits_details())..];
     for region in regions.iter_mut().take(MAX_LABELLED_SIDES) {
         let members = &region.members;
         let is_left = member_centroid(layout, members).x < layout.centre.x;
@@ -87,14 +80,13 @@ pub(super) fn place_side_labels(
             wanted: corner,
             taken,
             links: &links,
-            packing,
+            may_overlap: false,
         };
         // Omit a label that would cover something. The quorum meter and the status line give the same information.
         let found = sizes.iter().find_map(|&size| {
             let (_, at) = search.cheapest_below(f64::INFINITY, size, polygons)?;
             let area = Rect::around(at, size.0, size.1);
-            let is_free = || total_overlap(&area, taken) < 0.04 * size.0 * size.1;
-            (contains_box(polygons, at, size) && is_free()).then_some((at, area, size))
+            contains_box(polygons, at, size).then_some((at, area, size))
         });
         if let Some((at, area, size)) = found {
             taken.push(area);
@@ -117,19 +109,13 @@ impl PartitionArea {
     }
 
     /// Chooses the position of this side's meter and the room for it. Returns the area to keep free, if a meter fits.
-    fn reserve_meter(&mut self, search: &PositionSearch) -> Option<Rect> {
+    fn reserve_meter(&mut self, search: &PositionSearch, packing: Packing) -> Option<Rect> {
         /// The cost of each of the [`empty_meter_sizes`]. A heading is worth more than two corners on another side.
         const SIZE_COSTS: [f64; 3] = [0.0, 1_000.0, 1_250.0];
         const COST_OF_SINGLE_ROW: f64 = 350.0;
-        if search.packing == Packing::Overlapping {
-            let size = quorum_meter_outer_size(search.layout);
-            let (_, at) = search.cheapest_below(f64::INFINITY, size, &self.polygons)?;
-            self.quorum_meter_centre = Some(at);
-            return Some(Rect::around(at, size.0, size.1));
-        }
         let (mut lowest_cost, mut area) = (f64::INFINITY, None);
         let sizes = empty_meter_sizes(search.layout);
-        let largest = if search.packing == Packing::Tight {
+        let largest = if packing == Packing::Tight {
             2
         } else {
             usize::from(!sizes[0].has_heading)
@@ -154,8 +140,7 @@ impl PartitionArea {
 }
 
 impl PartitionLayout {
-    /// Places the sides' labels again, so that they stay clear of role lines that are `width` pixels wide and moved
-    /// inside the stage, as in an exported image.
+    /// Places the sides' labels again, so that they stay clear of role lines that are `width` pixels wide.
     #[doc(hidden)]
     pub fn keep_labels_clear_of_roles(
         &mut self,
@@ -174,7 +159,7 @@ impl PartitionLayout {
         }
         let (areas, taken) = (&mut self.side_areas, &mut self.occupied_rects);
         taken.extend(layout.role_line_areas(width));
-        place_side_labels(layout, areas, cards, taken, Packing::Roomy);
+        place_side_labels(layout, areas, cards, taken);
     }
 
     /// Returns the areas of the members, with their badges and buttons, and of the sides' labels.
@@ -211,50 +196,6 @@ impl PartitionLayout {
         &self.occupied_rects
     }
 
-    /// Returns the centre of each client's card (box). `endpoints` lists the member that each client is connected to. A
-    /// card lies near its member, on the same side of a partition, and outside the ring if there is space.
-    ///
-    /// `counting` lists the members that currently show a quorum meter (vote or acknowledgement counter). If a card
-    /// doesn't fit on its side and that side shows no meter, the card may use the space reserved for the meter.
-    pub fn place_client_cards(
-        &self,
-        layout: &StageLayout,
-        endpoints: &[NodeId],
-        counting: &[NodeId],
-        size: (f64, f64),
-    ) -> Vec<Point> {
-        /// The length of a client's connection line that leaves space for a request's label, in pixels.
-        const WIRE_PX: f64 = 64.0;
-        let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.occupied_rects.clone());
-        taken.extend(layout.members.iter().map(|it| layout.power_button_area(it)));
-        let place = |id: &NodeId| {
-            let (Some(member), Some(region)) = (layout.member(*id), self.side_index(*id)) else {
-                return layout.centre;
-            };
-            let region = &self.side_areas[region];
-            // There is usually more space beside the ring than above or below it.
-            let outwards = Point::on_unit_circle(member.angle);
-            let aside = if outwards.x > 0.01 { 1.0 } else { -1.0 };
-            let reach = layout.outer_radius() + WIRE_PX + size.0 / 2.0;
-            let down = outwards.y * layout.radius / 2.0;
-            let wanted = member.at.moved(aside * reach, down);
-            let links = link_segments(layout, &region.members, &[]);
-            let mut at = best_position(layout, size, wanted, &region.polygons, &taken, &links);
-            let is_counting = region.members.iter().any(|id| counting.contains(id));
-            if let Some(meter) = region.quorum_meter_centre.filter(|_| !is_counting)
-                && !self.cuts.is_empty()
-                && !contains_box(&region.polygons, at, size)
-            {
-                let ((width, height), mut rest) = (quorum_meter_outer_size(layout), taken.clone());
-                rest.retain(|area| *area != Rect::around(meter, width, height));
-                at = best_position(layout, size, wanted, &region.polygons, &rest, &links);
-            }
-            taken.push(Rect::around(at, size.0, size.1));
-            at
-        };
-        endpoints.iter().map(place).collect()
-    }
-
     /// Returns the centre for a caption in a free corner of the stage (cluster diagram), preferably a lower one.
     /// Returns `None` if no corner is free. `cards` are the areas that the clients cover.
     pub fn place_caption(
@@ -273,7 +214,7 @@ impl PartitionLayout {
 }
 
 /// Returns the size of a quorum meter (vote or acknowledgement counter), including its margin.
-fn quorum_meter_outer_size(layout: &StageLayout) -> (f64, f64) {
+pub(crate) fn quorum_meter_outer_size(layout: &StageLayout) -> (f64, f64) {
     let meter = layout.quorum_meter_size(1);
     (meter.width + meter.margin(), meter.height + meter.margin())
 }
@@ -287,7 +228,7 @@ fn member_centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
 }
 
 /// Returns the lines on which messages travel: between the given members, and from each client card to its member.
-fn link_segments(
+pub(crate) fn link_segments(
     layout: &StageLayout,
     members: &[NodeId],
     cards: &[ClientRectAndEndpoint],

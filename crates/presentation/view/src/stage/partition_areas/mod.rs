@@ -3,15 +3,20 @@
 //! | module | job |
 //! |---|---|
 //! | `division` | divides the stage into one region per side |
-//! | `labels` | places each side's meter and label, the clients' cards and the caption |
+//! | `labels` | places each side's meter and label, and the caption |
+//! | `client_cards` | places the clients' cards |
 //! | `position_search` | finds a free position for one of them |
 
+mod client_cards;
 mod division;
-mod labels;
-mod position_search;
+pub(crate) mod labels;
+pub(crate) mod position_search;
 #[cfg(test)]
 mod tests;
 
+pub use crate::deprecated::partition_areas::*;
+#[doc(hidden)]
+pub use client_cards::ClientCardSize;
 pub(crate) use division::contains_point;
 
 use super::geometry::{Point, Rect, StageLayout};
@@ -34,7 +39,7 @@ pub struct PartitionLayout {
     /// One region for each side, or a single region for the whole stage if there is no partition.
     pub side_areas: Vec<PartitionArea>,
     /// The areas already covered by members, client cards, controls, quorum meters and labels.
-    occupied_rects: Vec<Rect>,
+    pub(crate) occupied_rects: Vec<Rect>,
 }
 
 /// The part of the stage (cluster diagram) that belongs to one side of a network partition.
@@ -48,10 +53,10 @@ pub struct PartitionArea {
     /// `None` if no label fits.
     pub label_placement: Option<(Point, bool)>,
     /// The centre of the side's quorum meter (vote counter). `None` for sides after the first `MAX_LABELLED_SIDES`,
-    /// and if no meter fits on the playground or among three or more sides.
+    /// and if no meter fits.
     pub quorum_meter_centre: Option<Point>,
     /// The largest width and height that the meter may have.
-    meter_room: (f64, f64),
+    pub(crate) meter_room: (f64, f64),
 }
 
 impl PartitionArea {
@@ -69,8 +74,6 @@ impl PartitionArea {
 /// The strategy for sharing the stage among the meters and labels of all sides.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Packing {
-    /// Every meter has its full size, and covers as little as possible.
-    Overlapping,
     /// Nothing overlaps: a meter shrinks or is omitted instead. The largest side chooses first.
     Roomy,
     /// Like `Roomy`, but the smaller sides reach to the centre of the ring and choose first, and all meters are small.
@@ -87,15 +90,6 @@ pub fn client_link_start(card: &Rect) -> Point {
 
 /// Divides the stage into one region for each of the partition's `sides`, avoiding the client `cards` and the
 /// `reserved` areas. With fewer than two sides, the whole stage is one region.
-pub fn layout_partition(
-    layout: &StageLayout,
-    sides: &[Vec<NodeId>],
-    cards: &[ClientRectAndEndpoint],
-    reserved: &[Rect],
-) -> PartitionLayout {
-    divide_stage(layout, sides, cards, reserved, Packing::Overlapping)
-}
-
 pub(super) fn divide_stage(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
@@ -119,7 +113,7 @@ pub(super) fn divide_stage(
             taken.extend(letter_areas(layout));
         }
         place_meters(layout, &mut side_areas, cards, &mut taken, packing);
-        place_side_labels(layout, &mut side_areas, cards, &mut taken, packing);
+        place_side_labels(layout, &mut side_areas, cards, &mut taken);
     }
     PartitionLayout {
         cuts,

@@ -1,11 +1,11 @@
 //! Finds a free position for a box on one side of a partition.
 
-use super::{Packing, contains_point};
+use super::contains_point;
 use crate::stage::geometry::{Point, Rect, StageLayout};
 use crate::stage::partition_lines::crossing_fraction;
 
 /// Returns the best centre for a box that may overlap the `taken` areas if it has to.
-pub(super) fn best_position(
+pub(crate) fn best_position(
     layout: &StageLayout,
     size: (f64, f64),
     wanted: Point,
@@ -18,7 +18,7 @@ pub(super) fn best_position(
         wanted,
         taken,
         links,
-        packing: Packing::Overlapping,
+        may_overlap: true,
     };
     let found = search.cheapest_below(f64::INFINITY, size, polygons);
     found.map_or(wanted, |(_, at)| at)
@@ -31,7 +31,7 @@ pub(super) struct PositionSearch<'a> {
     pub wanted: Point,
     pub taken: &'a [Rect],
     pub links: &'a [(Point, Point)],
-    pub packing: Packing,
+    pub may_overlap: bool,
 }
 
 impl PositionSearch<'_> {
@@ -69,7 +69,7 @@ impl PositionSearch<'_> {
                 continue;
             }
             let area = Rect::around(at, width, height);
-            if self.packing == Packing::Overlapping {
+            if self.may_overlap {
                 cost += 3.0 * total_overlap(&area, taken);
             } else if taken.iter().any(|other| area.overlap(other) > 0.0)
                 || !polygons.is_empty() && !contains_point(polygons, at)
@@ -100,7 +100,7 @@ impl PositionSearch<'_> {
 }
 
 /// Returns whether a box is inside the polygons. It may touch their outline, as it does at the edge of the stage.
-pub(super) fn contains_box(
+pub(crate) fn contains_box(
     polygons: &[Vec<Point>],
     centre: Point,
     (width, height): (f64, f64),

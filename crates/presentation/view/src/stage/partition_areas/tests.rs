@@ -2,6 +2,7 @@
 
 use super::position_search::{contains_box, total_overlap};
 use super::*;
+use crate::stage::playground_layout;
 
 /// The stage sizes on a desktop, laptop, tablet, iframe and phone, each with the size of a client card.
 const STAGE_SIZES: [((f64, f64), (f64, f64)); 5] = [
@@ -37,6 +38,7 @@ fn meter_overlap(layout: &StageLayout, cards: &[ClientRectAndEndpoint], meter: P
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn members_are_readable_and_the_meter_covers_none_of_them() {
     for_each_layout(|layout, cards| {
         assert!(layout.radius >= 16.0, "{layout:?}");
@@ -60,6 +62,7 @@ fn a_single_member_has_room_for_a_pod_phase() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn both_sides_of_five_members_have_a_label_and_a_free_meter() {
     for_each_layout(|layout, cards| {
         if layout.members.len() != 5 {
@@ -82,10 +85,11 @@ fn meters_of_three_sides_cover_nothing() {
     let sides = [1, 2, 3].map(|id| vec![NodeId(id)]);
     for (size, meters) in [((390.0, 160.0), 0..=3), ((900.0, 500.0), 3..=3)] {
         let layout = StageLayout::with_large_members(&sides.concat(), size, &[]);
-        let partition = layout_partition(&layout, &sides, &[], &[]);
+        let partition = playground_layout::layout_partition(&layout, &sides, &[]);
+        // Each member has a power button and a letter.
         let (members, meters_and_labels) = partition
             .occupied_rects
-            .split_at(occupied_areas(&layout, &[]).len() + letter_areas(&layout).count());
+            .split_at(occupied_areas(&layout, &[]).len() + 2 * letter_areas(&layout).count());
         let areas = partition.side_areas.iter();
         let count = areas.filter_map(|it| it.quorum_meter_centre).count();
         assert!(meters.contains(&count), "{count} meters at {size:?}");
@@ -96,6 +100,7 @@ fn meters_of_three_sides_cover_nothing() {
 }
 
 #[test]
+#[expect(deprecated, reason = "covers released API")]
 fn isolated_members_client_stays_on_its_side_and_off_the_meter() {
     const CARD_SIZE: (f64, f64) = (108.0, 36.0);
     let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
@@ -146,7 +151,7 @@ fn every_member_lies_in_the_region_of_its_own_side_only() {
                 &sides,
                 &occupied_areas(layout, cards),
                 cards,
-                Packing::Overlapping,
+                Packing::Roomy,
             );
             for (side, region) in sides.iter().zip(&regions) {
                 for member in &layout.members {
@@ -157,4 +162,39 @@ fn every_member_lies_in_the_region_of_its_own_side_only() {
             }
         }
     });
+}
+
+#[test]
+fn client_cards_shrink_instead_of_covering_anything() {
+    let mut seen = Vec::new();
+    for size in [
+        (900.0, 540.0),
+        (540.0, 540.0),
+        (427.0, 336.0),
+        (390.0, 240.0),
+    ] {
+        for count in 1..=9 {
+            let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
+            let layout = playground_layout::layout_members_with_roles(&ids, size, &[]);
+            let (minority, majority) = ids.iter().partition(|id| 2 * id.0 <= count);
+            let sides: Vec<Vec<NodeId>> = vec![majority, minority];
+            for sides in [&sides[..0], &sides[..usize::from(count > 1) * 2]] {
+                let partition = playground_layout::layout_partition(&layout, sides, &[]);
+                let endpoints = [NodeId(1), NodeId(count)];
+                let cards = partition.fit_client_cards(&layout, &endpoints);
+                for (i, (card, area)) in cards.iter().enumerate() {
+                    seen.push(*card);
+                    assert!(layout.stage_rect().contains_rect(area), "{size:?} {count}");
+                    if *card != ClientCardSize::NameOnly {
+                        let taken = [partition.reserved_areas(), &[cards[0].1][..i]].concat();
+                        assert_eq!(total_overlap(area, &taken), 0.0, "{size:?} {count}");
+                    }
+                    if size.0 == 900.0 && count <= 5 {
+                        assert_eq!(*card, ClientCardSize::Full, "{count} {sides:?}");
+                    }
+                }
+            }
+        }
+    }
+    assert!(seen.contains(&ClientCardSize::Compact) && seen.contains(&ClientCardSize::NameOnly));
 }

@@ -3,6 +3,7 @@
 use super::*;
 use std::f64::consts::TAU;
 
+#[expect(deprecated, reason = "the tests' coordinates are for this ring")]
 pub(crate) fn layout(count: u64) -> StageLayout {
     let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
     StageLayout::new(&ids, 1000.0, 500.0)

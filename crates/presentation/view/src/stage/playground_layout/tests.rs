@@ -140,6 +140,7 @@ impl Stage {
             candidates: vec![(id, tally); rows],
             attempt: None,
             shown_until: None,
+            finished_at: None,
         };
         area.meter_placement(&meter, &self.layout)
     }
@@ -369,7 +370,17 @@ fn members_keep_their_roles_in_a_text_column() {
             height,
         );
         let ids: Vec<NodeId> = (1..=members).map(NodeId).collect();
-        let layout = layout_members_with_roles(&ids, size, &client_tag_areas(size));
+        let layout = layout_members_with_roles(&ids, size, &[]);
         assert!(layout.fits_key_name(), "{members} members at {size:?}");
+    }
+}
+
+#[test]
+fn low_ring_leaves_room_for_the_meter_beside_it() {
+    let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
+    for height in (140..=200).step_by(5) {
+        let layout = layout_members_with_roles(&ids, (390.0, f64::from(height)), &[]);
+        let meter = layout_partition(&layout, &[], &[]).side_areas[0].quorum_meter_centre;
+        assert!(meter.is_some() && layout.fits_values(), "{height}");
     }
 }

@@ -1,8 +1,8 @@
-//! The list of recent client operations and their responses. Operations from the Kubernetes demo are omitted, because
-//! they would flood the list.
+//! The list of recent client operations and their responses.
 
 use crate::client::operation_view;
 use crate::frame::OperationView;
+use crate::request_form::recent_operations;
 use crate::wording::labels::client_name;
 use quorum_cluster::Operation;
 use quorum_raft::NodeId;
@@ -12,6 +12,7 @@ const MAX_ROWS: usize = 60;
 
 /// A row of the response list: an operation, with its client and member.
 #[derive(Clone, PartialEq, Debug)]
+#[deprecated = "use `RequestRow`"]
 pub struct ResponseRow {
     /// The member that the client sent the request to.
     pub member: NodeId,
@@ -22,12 +23,13 @@ pub struct ResponseRow {
 
 /// The most recent client operations with their responses, oldest first.
 #[derive(Clone, PartialEq, Debug, Default)]
+#[deprecated = "use `RequestRow`"]
 pub struct ResponseList(Vec<ResponseRow>);
 
 impl ResponseList {
     /// Builds the list from the most recent of `operations`.
     pub fn from_recent_operations(operations: &Operations) -> ResponseList {
-        let latest = recent_operations(operations).map(|operation| ResponseRow {
+        let latest = recent_operations(operations, MAX_ROWS).map(|operation| ResponseRow {
             member: operation.member,
             client: client_name(operation.client),
             operation: operation_view(operation),
@@ -41,7 +43,7 @@ impl ResponseList {
             let returned = operation.returned.as_ref().map(|(at, _)| *at);
             row.operation.id == operation.id && row.operation.returned == returned
         };
-        let recent = recent_operations(operations);
+        let recent = recent_operations(operations, MAX_ROWS);
         self.0.len() == recent.len() && self.0.iter().zip(recent).all(same)
     }
 
@@ -49,15 +51,6 @@ impl ResponseList {
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &ResponseRow> {
         self.0.iter()
     }
-}
-
-pub(super) fn recent_operations(
-    operations: &Operations,
-) -> impl ExactSizeIterator<Item = &Operation> {
-    let latest = operations.iter().rev();
-    let latest = latest.filter(|operation| !operation.client.is_kubernetes_client());
-    let latest: Vec<&Operation> = latest.take(MAX_ROWS).collect();
-    latest.into_iter().rev()
 }
 
 #[cfg(test)]
