@@ -83,7 +83,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   assert.equal(await page.locator('.member[aria-pressed=true]').getAttribute('data-member'), String(other));
   await press(page, 'Escape');
   // Write a key through the form.
-  assert.equal(await press(page, 'w'), 'key');
+  assert.equal(await press(page, 'w'), 'Key for client A');
   await type(page, 'fruit');
   await press(page, 'Tab');
   await type(page, 'plum');

@@ -124,11 +124,11 @@ pageTest('a write through a crashed member waits, says until when, and goes thro
 pageTest('under a load the latest answers are there while the run plays, all of them once it stands; the logs follow their end', { soak: true }, async (page) => {
   await underWrites(page, speeds.real);
   const reaches = (revision) => until(page, (least) => Number(document.querySelector('[data-vital=revision]')?.textContent) > least, revision);
-  await reaches(60);
+  await reaches(100);
   const most = (await answers(page)).length;
   assert.ok(most >= 8 && most <= 20, `${most} answers while it plays`);
   await pause(page);
-  assert.equal((await answers(page)).length, 60);
+  assert.equal((await answers(page)).length, 100);
   const left = () => page.locator('.scroller').evaluate((one) => [one.scrollLeft, one.scrollWidth - one.clientWidth - one.scrollLeft]);
   assert.deepEqual(await left(), [0, 0]);
   await page.locator('.logrow[data-member] .collapsed').first().click();
@@ -140,5 +140,5 @@ pageTest('under a load the latest answers are there while the run plays, all of 
   assert.equal((await left())[0], 300);
   // So slow that each answer can be read, all of them stay.
   await setSpeed(page, speeds.slowest);
-  await until(page, () => document.querySelectorAll('.requests [data-outcome]').length === 60);
+  await until(page, () => document.querySelectorAll('.requests [data-outcome]').length === 100);
 });

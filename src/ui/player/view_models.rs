@@ -149,10 +149,13 @@ impl Player {
             .unwrap_or(playground::KEY);
         replication::show_values(&mut frame, usual_key, &state.overwritten);
         let setup_operations = script.map_or(0, |it| it.setup_operations);
-        let latest = frame
-            .clients
-            .iter()
-            .filter_map(|it| RequestRow::latest_of(session, it));
+        let latest = frame.clients.iter().filter_map(|it| {
+            RequestRow::latest_of(
+                session,
+                it,
+                script.is_none() && self.policy.clients.len() > 1,
+            )
+        });
         let latest = latest.filter(|it| it.operation.0 > setup_operations);
         self.models.latest_requests.set_if_changed(latest.collect());
         self.models.key_replication.set_if_changed(state);

@@ -86,6 +86,16 @@ fn client_without_a_form_has_a_card_with_its_endpoint_and_result() {
 }
 
 #[test]
+fn only_the_playground_hides_the_write_that_it_starts_with() {
+    let mut embedded = Tab::open("?playground");
+    embedded.set_text_column(true);
+    embedded.refresh();
+    assert!(embedded.dom().has(".docked") && !embedded.dom().has(".stage .client"));
+    let same_write = played("start 3 members seed 11\nput name joe");
+    assert_eq!(same_write.text(".client-result"), "joe: ✓ OK");
+}
+
+#[test]
 fn lesson_draws_clients_and_log_cells_as_the_home_page_does() {
     let mut home = Tab::open("");
     home.send(Client::SetValue(A, "joe".to_owned()));
@@ -205,7 +215,7 @@ fn timeline_names_its_lanes() {
 }
 
 #[test]
-fn workbench_has_several_writes_pending_with_a_client_for_each_member() {
+fn workbench_has_several_writes_pending_with_a_client_for_each() {
     let (mut page, _) = page_after_put(3);
     for member in [1, 1, 2] {
         page.send(Client::SetEndpoint(A, NodeId(member)));
@@ -213,7 +223,7 @@ fn workbench_has_several_writes_pending_with_a_client_for_each_member() {
     }
     let pending = page.player.session.world().pending_operations();
     let pending: Vec<_> = pending.map(|it| (it.client.0, it.member.0)).collect();
-    assert_eq!(pending, [(0, 1), (0, 1), (1, 2)]);
+    assert_eq!(pending, [(0, 1), (1, 1), (2, 2)]);
     page.advance(500_000);
     assert_eq!(page.dom().texts(".request-state"), ["Committed"; 4]);
 }

@@ -232,14 +232,11 @@ impl State {
         }
     }
 
-    /// Reconnects each client whose member is down or gone, unless the user has chosen that. The console keeps its endpoint.
+    /// Reconnects each client whose member is down or gone, unless the user has chosen that. A single form also
+    /// follows the console's endpoint.
     fn fail_over(&mut self, player: &Player) {
         let (world, console) = (player.session.world(), player.endpoint());
-        // A single form shares its endpoint with the console. Two stay apart, and a script chooses its own.
-        if self.followed_endpoint.replace(console) != Some(console)
-            && player.policy.clients.len() == 1
-            && player.script.is_none()
-        {
+        if self.followed_endpoint.replace(console) != Some(console) && has_single_form(player) {
             self.settings.set_endpoint(FIRST, console);
         }
         let mut free = Vec::new();
@@ -269,4 +266,9 @@ impl State {
             ".pg:focus, [data-press=menu-b]"
         }));
     }
+}
+
+/// Returns whether one form stands for all of the user's clients. A scenario's forms belong to the script's clients.
+fn has_single_form(player: &Player) -> bool {
+    player.policy.clients.len() == 1 && player.script.is_none()
 }

@@ -1,6 +1,6 @@
 //! Turns a client's form into a request.
 
-use super::{FIRST, State};
+use super::{FIRST, State, has_single_form};
 use crate::cluster::{Action, ClientId};
 use crate::kv::Request;
 use crate::ui::player::{Effect, Player, ViewId};
@@ -22,14 +22,12 @@ impl State {
             Ok(request) => request,
             Err(error) => return player.error = Some((ViewId::Write, error)),
         };
-        // A client that runs a workload or a console command is not free for the form. A screen with only one form
-        // also needs a second client to have requests pending at two members.
+        // A client that runs a workload or a console command is not free for the form. A single form sends each
+        // pending request from a client of its own, so that the stage shows them all.
         let clients = client_views(&player.session);
         let has_program = |it: &ClientView| it.busy || it.paused || it.load.is_some();
-        let waits_elsewhere = |it: &ClientView| {
-            player.policy.clients.len() == 1 && it.pending > 0 && it.member != form.via
-        };
-        let is_free = |it: &&ClientView| !has_program(it) && !waits_elsewhere(it);
+        let is_free =
+            |it: &&ClientView| !has_program(it) && (it.pending == 0 || !has_single_form(player));
         let sender = match clients.iter().find(|it| it.id == client) {
             Some(own) if !is_free(&own) => clients
                 .iter()

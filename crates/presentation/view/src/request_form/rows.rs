@@ -53,12 +53,16 @@ impl RequestRow {
         rows
     }
 
-    /// Returns a client's latest request as that client sees it, unless the playground sent it before it opened.
+    /// Returns a client's latest request as that client sees it. `skips_setup` omits the write that the playground starts with.
     #[doc(hidden)]
-    pub fn latest_of(session: &Session, client: &ClientView) -> Option<RequestRow> {
+    pub fn latest_of(
+        session: &Session,
+        client: &ClientView,
+        skips_setup: bool,
+    ) -> Option<RequestRow> {
         let id = client.operation.as_ref().or(client.last.as_ref())?.id;
         let operation = find_operation(session.operations(), id)?;
-        (!is_setup_write(session, operation))
+        (!(skips_setup && is_setup_write(session, operation)))
             .then(|| RequestRow::new(session, operation, &WriteStates::default()))
     }
 

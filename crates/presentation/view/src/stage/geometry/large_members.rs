@@ -249,7 +249,7 @@ impl StageLayout {
         })
     }
 
-    /// Returns whether the stage is large enough for full-size role labels, meters and client cards.
+    /// Returns whether the stage is large enough for full-size role labels and meters.
     #[doc(hidden)]
     pub fn fits_details(&self) -> bool {
         stage_fits_details((self.width, self.height))
