@@ -21,7 +21,7 @@ fn jump_to_vote_shows_what_the_member_knew_then() {
     let (mut page, me, leader) = follower_view();
     let selected = page.text("#know-who [selected]");
     assert_eq!(selected, format!("You are infra{me}"));
-    assert_eq!(page.dom().texts(".has .cell-value"), ["no-op", "name=joe"]);
+    assert_eq!(page.dom().texts(".has .cell-value"), ["no-op", "joe"]);
     assert_eq!(page.dom().texts(".has .cloth"), ["state unknown"; 4]);
     assert_eq!(page.dom().buttons_named("Jump to your vote").len(), 1);
     page.send(knowledge::Message::SeekToVote);

@@ -52,7 +52,7 @@ pub fn view_own_state(state: &State, can_seek: bool) -> Html {
 }
 
 fn view_own_log(known: &Knowledge, me: &Peer) -> Html {
-    const MAX_LABEL_WIDTH: usize = 8;
+    const MAX_LABEL_WIDTH: usize = 6;
     let abbreviations = Abbreviations::of_entries(
         &mut known.log.iter().map(|it| &it.1.label[..]),
         MAX_LABEL_WIDTH,
