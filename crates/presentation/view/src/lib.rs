@@ -6,82 +6,69 @@
 //! needed to draw one moment. Data for a single UI panel is in the module named after that panel. Terminology follows
 //! the Raft paper and etcd.
 //!
+//! The source folders are layers, which `ARCHITECTURE.md` lists. They are private: this file has all public paths.
+//!
 //! Log analysis, lessons and homework have their own `*-view` crates: `quorum-incident-view`, `quorum-lesson-view` and
 //! `quorum-homework-view`.
 
-mod ballots;
-mod client;
-mod course;
 mod deprecated;
-mod enum_table;
+mod diagrams;
+mod explanations;
 mod facts;
-mod fault_tolerance;
-mod flights;
-mod frame;
-mod frame_builder;
-mod member_moves;
-mod member_names;
-mod members;
-mod operation_lookup;
-mod packets;
-mod recent_events;
-pub mod recovery;
-mod scene;
+mod forms;
+mod guided;
+mod logs;
+mod model;
+mod requests;
+mod scenes;
+mod sharing;
 #[cfg(test)]
 mod test_support;
+mod text;
+mod workbench;
 
-pub mod auto_speed;
-pub mod certainty;
-pub mod cluster_export;
-pub mod commands;
-pub mod embed;
-pub mod image_export;
-pub mod inspector;
-pub mod knowledge;
-pub mod kubernetes;
-pub mod log;
-pub mod log_columns;
-pub mod logs_view;
-pub mod narrator;
-pub mod planner;
-pub mod playground;
-pub mod replication;
-pub mod request_form;
-pub mod rules;
-pub mod scenarios;
-pub mod search;
-pub mod sequence;
-pub mod settings;
-pub mod stage;
-pub mod timeline;
-pub mod topology;
-pub mod what_if;
-pub mod wording;
-pub mod worker_tasks;
+pub use diagrams::{sequence, stage, timeline};
+pub use explanations::{certainty, inspector, narrator};
+pub use facts::{auto_speed, kubernetes};
+pub use forms::{commands, settings};
+pub use guided::{playground, scenarios};
+pub use logs::{log, log_columns, logs_view};
+pub use requests::request_form;
+pub use scenes::knowledge;
+pub use sharing::{embed, image_export};
+pub use text::{recovery, rules, wording};
+pub use workbench::{cluster_export, planner, search, topology, what_if, worker_tasks};
 
-pub use client::{client_views, operation_view};
+/// The replication of one key, as the stage (cluster diagram) shows it: each member's value, the counts of votes and
+/// acknowledgements, and the sides of a partition.
+pub mod replication {
+    pub use crate::diagrams::replication::*;
+    pub use crate::scenes::message_labels::ValueLabeller;
+}
+
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::root::*;
-pub use frame::*;
-pub use frame_builder::{LOG_COLUMNS, frame};
-pub use inspector::message::{MessageState, MessageView, message_view};
-pub use member_names::Names;
-pub use scene::Scene;
-pub use wording::describe::EventDescription;
-pub use wording::labels::{
+pub use explanations::inspector::message::{MessageState, MessageView, message_view};
+pub use facts::client::{client_views, operation_view};
+pub use model::frame::*;
+pub use model::member_names::Names;
+pub use scenes::frame_builder::{LOG_COLUMNS, frame};
+pub use scenes::scene::Scene;
+pub use text::wording::describe::EventDescription;
+pub use text::wording::labels::{
     MessageLabel, client_name, format_etcdctl_command, lossy_text, response_lines,
 };
-pub use wording::spans::{text_span, tr_spans};
-pub use wording::{Wording, names};
+pub use text::wording::spans::{text_span, tr_spans};
+pub use text::wording::{Wording, names};
 
 /// Building blocks for the `*-view` crates. Not public API.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::flights::flight_view;
-    pub use crate::members::term_of;
-    pub use crate::sequence::labels::{LabelPlacer, LabelPriority};
-    pub use crate::sequence::lanes::{draw_grid_and_lanes, draw_markers};
-    pub use crate::sequence::messages::{DeliveryStatus, MessageArrow};
-    pub use crate::stage::aria_labels::member_label;
-    pub use crate::wording::labels::client_letter;
+    pub use crate::diagrams::sequence::labels::{LabelPlacer, LabelPriority};
+    pub use crate::diagrams::sequence::lanes::{draw_grid_and_lanes, draw_markers};
+    pub use crate::diagrams::sequence::messages::{DeliveryStatus, MessageArrow};
+    pub use crate::diagrams::stage::aria_labels::member_label;
+    pub use crate::facts::flights::flight_view;
+    pub use crate::model::members::term_of;
+    pub use crate::text::wording::labels::client_letter;
 }

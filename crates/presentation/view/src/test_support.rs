@@ -1,7 +1,7 @@
 //! Small simulation runs shared by this crate's tests.
 
-use crate::playground::{RequestView, WriteTracker};
-use crate::request_form::{RequestRow, WriteStates};
+use crate::guided::playground::{RequestView, WriteTracker};
+use crate::requests::request_form::{RequestRow, WriteStates};
 use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::NodeId;

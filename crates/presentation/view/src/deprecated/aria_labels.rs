@@ -1,8 +1,8 @@
 //! Deprecated items of [`crate::stage::aria_labels`].
 
 use super::names::named;
-use crate::frame::Vitals;
-use crate::stage::aria_labels::lost_message_label;
+use crate::diagrams::stage::aria_labels::lost_message_label;
+use crate::model::frame::Vitals;
 use quorum_raft::NodeId;
 
 named! {
@@ -11,5 +11,5 @@ named! {
 }
 
 quorum_base::deprecated_aliases! {
-    "lost_message_label" => pub fn loss_label(loss: &crate::frame::LossView) -> String { lost_message_label(loss) }
+    "lost_message_label" => pub fn loss_label(loss: &crate::model::frame::LossView) -> String { lost_message_label(loss) }
 }

@@ -1,8 +1,8 @@
 //! Deprecated items of [`crate::stage::geometry`].
 
 use super::small_ring::{CORNER_CONTROLS_SIZE, LABEL_HEIGHT};
-use crate::stage::geometry::placement::total_overlap;
-use crate::stage::geometry::{
+use crate::diagrams::stage::geometry::placement::total_overlap;
+use crate::diagrams::stage::geometry::{
     KubernetesLayout, LABEL_OFFSET_PX, LabelInterval, LabelPlace, LabelSide, MemberPlace, POD_SIZE,
     Point, Rect, StageLayout, StageMarker, Trajectory, distance_to_segment, elapsed_fraction,
     format_coord, message_path, svg_translate, wavy_line_path,
@@ -249,15 +249,15 @@ quorum_base::deprecated_aliases! {
     "KubernetesLayout" => pub type ShopLayout = KubernetesLayout;
     "LABEL_OFFSET_PX" => pub const NAME_OFF: f64 = LABEL_OFFSET_PX;
     "LabelInterval" => pub type Shown = LabelInterval;
-    "LabelSide" => pub use crate::stage::geometry::LabelSide as Side;
+    "LabelSide" => pub use crate::diagrams::stage::geometry::LabelSide as Side;
     "POD_SIZE" => pub const POD: (f64, f64) = POD_SIZE;
     "Rect" => pub type Area = Rect;
     "StageMarker" => pub type Mark = StageMarker;
     "Trajectory" => pub type Course = Trajectory;
-    "distance_to_segment" => pub fn off_the_way(point: crate::stage::geometry::Point, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> f64 { distance_to_segment(point, from, to) }
+    "distance_to_segment" => pub fn off_the_way(point: crate::diagrams::stage::geometry::Point, from: crate::diagrams::stage::geometry::Point, to: crate::diagrams::stage::geometry::Point) -> f64 { distance_to_segment(point, from, to) }
     "elapsed_fraction" => pub fn timer_fraction(started: u64, now: u64, scale: u64) -> f64 { elapsed_fraction(started, now, scale) }
     "format_coord" => pub fn tenths(value: f64) -> String { format_coord(value) }
-    "message_path" => pub fn lane(arg0: (crate::stage::geometry::Point, f64), arg1: (crate::stage::geometry::Point, f64), card: (f64, f64)) -> (crate::stage::geometry::Point, crate::stage::geometry::Point) { message_path(arg0, arg1, card) }
-    "svg_translate" => pub fn translate(at: crate::stage::geometry::Point) -> String { svg_translate(at) }
-    "wavy_line_path" => pub fn wave(from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> String { wavy_line_path(from, to) }
+    "message_path" => pub fn lane(arg0: (crate::diagrams::stage::geometry::Point, f64), arg1: (crate::diagrams::stage::geometry::Point, f64), card: (f64, f64)) -> (crate::diagrams::stage::geometry::Point, crate::diagrams::stage::geometry::Point) { message_path(arg0, arg1, card) }
+    "svg_translate" => pub fn translate(at: crate::diagrams::stage::geometry::Point) -> String { svg_translate(at) }
+    "wavy_line_path" => pub fn wave(from: crate::diagrams::stage::geometry::Point, to: crate::diagrams::stage::geometry::Point) -> String { wavy_line_path(from, to) }
 }

@@ -1,11 +1,11 @@
 //! Deprecated items of [`crate::image_export`].
 
-use crate::image_export::storyboard::{NotableEventKind, notable_events};
-use crate::image_export::{
+use crate::diagrams::timeline::Window;
+use crate::sharing::image_export::storyboard::{NotableEventKind, notable_events};
+use crate::sharing::image_export::{
     BoundingBox, StoryboardPanel, SvgFragment, TimeRange, notable_event_positions,
     single_image_svg, storyboard_svg, storyboard_times,
 };
-use crate::timeline::Window;
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
@@ -37,11 +37,11 @@ quorum_base::deprecated_aliases! {
     "StoryboardPanel" => pub type Panel = StoryboardPanel;
     "SvgFragment" => pub type Drawing = SvgFragment;
     "TimeRange" => pub type Stretch = TimeRange;
-    "default_time_range" => pub fn first_stretch(session: &quorum_timeline::Session, window: crate::timeline::Window) -> crate::image_export::TimeRange { default_time_range(session, window) }
+    "default_time_range" => pub fn first_stretch(session: &quorum_timeline::Session, window: crate::diagrams::timeline::Window) -> crate::sharing::image_export::TimeRange { default_time_range(session, window) }
     "notable_event_positions" => pub fn turns(session: &quorum_timeline::Session, limit: usize) -> Vec<quorum_timeline::Position> { notable_event_positions(session, limit) }
-    "single_image_svg" => pub fn single(drawing: &crate::image_export::SvgFragment, title: &str) -> String { single_image_svg(drawing, title) }
-    "storyboard_svg" => pub fn strip(panels: &[crate::image_export::StoryboardPanel]) -> Option<String> { storyboard_svg(panels) }
-    "storyboard_times" => pub fn strip_moments(session: &quorum_timeline::Session, range: crate::image_export::TimeRange) -> [quorum_sim::SimTime; 4] { storyboard_times(session, range) }
+    "single_image_svg" => pub fn single(drawing: &crate::sharing::image_export::SvgFragment, title: &str) -> String { single_image_svg(drawing, title) }
+    "storyboard_svg" => pub fn strip(panels: &[crate::sharing::image_export::StoryboardPanel]) -> Option<String> { storyboard_svg(panels) }
+    "storyboard_times" => pub fn strip_moments(session: &quorum_timeline::Session, range: crate::sharing::image_export::TimeRange) -> [quorum_sim::SimTime; 4] { storyboard_times(session, range) }
 }
 
 #[cfg(test)]

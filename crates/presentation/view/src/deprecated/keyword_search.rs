@@ -1,6 +1,6 @@
 //! Keyword search over the built-in scenarios. The app no longer uses it; it remains for API compatibility.
 
-use crate::scenarios::translate_comment;
+use crate::guided::scenarios::translate_comment;
 use quorum_script::{SCENARIOS, Scenario, Theme};
 use quorum_words::tr;
 

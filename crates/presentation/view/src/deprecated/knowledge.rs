@@ -1,6 +1,6 @@
 //! Deprecated items of [`crate::knowledge`].
 
-use crate::knowledge::{
+use crate::scenes::knowledge::{
     InboxHistory, OwnStateRow, ReceivedMessage, TermColorText, seek_member_event,
     vote_timeline_position,
 };

@@ -1,8 +1,8 @@
 //! Deprecated items of [`crate::log`].
 
-use crate::frame::LogMatrix;
-use crate::log::build_matrix;
-use crate::member_names::Names;
+use crate::logs::log::build_matrix;
+use crate::model::frame::LogMatrix;
+use crate::model::member_names::Names;
 use quorum_cluster::World;
 use quorum_raft::Index;
 

@@ -1,11 +1,11 @@
 //! Deprecated items of [`crate::wording::names`].
 
-use crate::member_names::Names;
-use crate::wording::names::{
+use crate::model::member_names::Names;
+use crate::text::wording::names::{
     ascii_monogram, ascii_monograms, default_member_name, format_duration, format_match_and_next,
     format_seconds, outcome_class, role_and_term_text,
 };
-use crate::wording::thread_names::{KNOWN, known};
+use crate::text::wording::thread_names::{KNOWN, known};
 use quorum_raft::NodeId;
 
 /// Calls the members like this from now on, in this thread, in the order of their ids. With an empty list they have their own
@@ -23,7 +23,7 @@ macro_rules! named {
             #[doc = concat!("Now [`Names::", stringify!($method), "`](crate::Names::", stringify!($method), ").")]
             #[deprecated(note = "now a method of `view::Names`, which each frame has")]
             pub fn $name($($argument: $type),*) -> $result {
-                $crate::wording::thread_names::known().$method($($argument),*)
+                $crate::text::wording::thread_names::known().$method($($argument),*)
             }
         )*
     };
@@ -63,6 +63,6 @@ quorum_base::deprecated_aliases! {
     "format_seconds" => pub fn seconds(time: quorum_sim::SimTime) -> String { format_seconds(time) }
     "monogram" => pub fn sign(name: &str) -> String { monogram(name) }
     "monograms" => pub fn signs(names: &[&str]) -> Vec<String> { monograms(names) }
-    "outcome_class" => pub fn outcome(outcome: &crate::frame::OutcomeView) -> &'static str { outcome_class(outcome) }
+    "outcome_class" => pub fn outcome(outcome: &crate::model::frame::OutcomeView) -> &'static str { outcome_class(outcome) }
     "role_and_term_text" => pub fn role(role: crate::RoleView, term: quorum_raft::Term) -> String { role_and_term_text(role, term) }
 }

@@ -1,7 +1,7 @@
 //! Deprecated items of [`crate::narrator`].
 
-use crate::inspector::why::Topic;
-use crate::narrator::{Answer, EntryNaming, answer_for_commit_with};
+use crate::explanations::inspector::why::Topic;
+use crate::explanations::narrator::{Answer, EntryNaming, answer_for_commit_with};
 use quorum_timeline::Session;
 
 /// Explains why an entry or a write is committed. Returns `None` for any other topic.

@@ -2,7 +2,7 @@
 
 pub use super::slowest::{Cause, Slow, slowest};
 
-use crate::inspector::operations::{
+use crate::explanations::inspector::operations::{
     MIN_SPAN_US, OperationChartOptions, OperationDetails, active_range,
     conflicting_and_linearized_ops, draw_chart, operation_details,
 };
@@ -13,6 +13,6 @@ quorum_base::deprecated_aliases! {
     "OperationDetails" => pub type OperationPage = OperationDetails;
     "active_range" => pub fn span(session: &quorum_timeline::Session, prefix: &str) -> Option<(quorum_sim::SimTime, quorum_sim::SimTime)> { active_range(session, prefix) }
     "conflicting_and_linearized_ops" => pub fn contradiction(violation: &quorum_cluster::Violation) -> (&[quorum_cluster::OperationId], &[quorum_cluster::OperationId]) { conflicting_and_linearized_ops(violation) }
-    "draw_chart" => pub fn clients(session: &quorum_timeline::Session, options: &crate::inspector::operations::OperationChartOptions) -> crate::sequence::Diagram { draw_chart(session, options) }
-    "operation_details" => pub fn operation_page(session: &quorum_timeline::Session, id: quorum_cluster::OperationId) -> Option<crate::inspector::operations::OperationDetails> { operation_details(session, id) }
+    "draw_chart" => pub fn clients(session: &quorum_timeline::Session, options: &crate::explanations::inspector::operations::OperationChartOptions) -> crate::diagrams::sequence::Diagram { draw_chart(session, options) }
+    "operation_details" => pub fn operation_page(session: &quorum_timeline::Session, id: quorum_cluster::OperationId) -> Option<crate::explanations::inspector::operations::OperationDetails> { operation_details(session, id) }
 }

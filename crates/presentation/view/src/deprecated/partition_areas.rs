@@ -1,10 +1,10 @@
 //! Deprecated items of [`crate::stage::partition_areas`].
 
-use crate::stage::geometry::{Point, Rect, StageLayout};
-use crate::stage::partition_areas::labels::{link_segments, quorum_meter_outer_size};
-use crate::stage::partition_areas::position_search::{best_position, contains_box};
-use crate::stage::partition_areas::{ClientRectAndEndpoint, PartitionLayout};
-use crate::stage::playground_layout::layout_partition_avoiding;
+use crate::diagrams::stage::geometry::{Point, Rect, StageLayout};
+use crate::diagrams::stage::partition_areas::labels::{link_segments, quorum_meter_outer_size};
+use crate::diagrams::stage::partition_areas::position_search::{best_position, contains_box};
+use crate::diagrams::stage::partition_areas::{ClientRectAndEndpoint, PartitionLayout};
+use crate::diagrams::stage::playground_layout::layout_partition_avoiding;
 use quorum_raft::NodeId;
 
 /// Divides the stage into one region for each of the partition's `sides`, avoiding the client `cards` and the

@@ -1,7 +1,7 @@
 //! Deprecated items of [`crate::stage::partition_lines`].
 
-use crate::stage::geometry::{CLIENT_CARD_SIZE, MemberPlace, Point, Rect, StageLayout};
-use crate::stage::partition_lines::{
+use crate::diagrams::stage::geometry::{CLIENT_CARD_SIZE, MemberPlace, Point, Rect, StageLayout};
+use crate::diagrams::stage::partition_lines::{
     Cut, adjacent_member_runs, cut_crossing_fraction, groups_after_drag, has_partial_cuts,
     is_pair_separated, isolated_groups, points_after_drag, split_by_stroke,
 };
@@ -227,15 +227,15 @@ fn catmull_rom(points: &[Point]) -> Vec<Point> {
 }
 
 quorum_base::deprecated_aliases! {
-    "cuts_avoiding" => pub fn cuts_beside(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], cards: &[crate::stage::geometry::Point]) -> Vec<crate::stage::partition_lines::Cut> { cuts_avoiding(layout, groups, cards) }
-    "cut_crossing_fraction" => pub fn meets_cut(cuts: &[crate::stage::partition_lines::Cut], from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Option<f64> { cut_crossing_fraction(cuts, from, to) }
+    "cuts_avoiding" => pub fn cuts_beside(layout: &crate::diagrams::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], cards: &[crate::diagrams::stage::geometry::Point]) -> Vec<crate::diagrams::stage::partition_lines::Cut> { cuts_avoiding(layout, groups, cards) }
+    "cut_crossing_fraction" => pub fn meets_cut(cuts: &[crate::diagrams::stage::partition_lines::Cut], from: crate::diagrams::stage::geometry::Point, to: crate::diagrams::stage::geometry::Point) -> Option<f64> { cut_crossing_fraction(cuts, from, to) }
     "groups_after_drag" => pub fn regrouped(groups: &[Vec<quorum_raft::NodeId>], run: &[quorum_raft::NodeId], behind: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { groups_after_drag(groups, run, behind) }
-    "has_partial_cuts" => pub fn has_single_links(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> bool { has_partial_cuts(groups, links) }
+    "has_partial_cuts" => pub fn has_single_links(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::model::frame::LinkView]) -> bool { has_partial_cuts(groups, links) }
     "is_pair_separated" => pub fn separates(isolated: &[Vec<quorum_raft::NodeId>], a: quorum_raft::NodeId, b: quorum_raft::NodeId) -> bool { is_pair_separated(isolated, a, b) }
-    "isolated_groups" => pub fn cut_off(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> Vec<Vec<quorum_raft::NodeId>> { isolated_groups(groups, links) }
-    "place_cuts_and_clients" => pub fn cuts_and_cards(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], endpoints: &[quorum_raft::NodeId]) -> (Vec<crate::stage::partition_lines::Cut>, Vec<crate::stage::geometry::Point>) { place_cuts_and_clients(layout, groups, endpoints) }
-    "points_after_drag" => pub fn dragged(points: &[crate::stage::geometry::Point], grabbed: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Vec<crate::stage::geometry::Point> { points_after_drag(points, grabbed, to) }
-    "split_by_stroke" => pub fn sides(layout: &crate::stage::geometry::StageLayout, stroke: &[crate::stage::geometry::Point]) -> Option<(Vec<quorum_raft::NodeId>, Vec<quorum_raft::NodeId>)> { split_by_stroke(layout, stroke) }
+    "isolated_groups" => pub fn cut_off(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::model::frame::LinkView]) -> Vec<Vec<quorum_raft::NodeId>> { isolated_groups(groups, links) }
+    "place_cuts_and_clients" => pub fn cuts_and_cards(layout: &crate::diagrams::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], endpoints: &[quorum_raft::NodeId]) -> (Vec<crate::diagrams::stage::partition_lines::Cut>, Vec<crate::diagrams::stage::geometry::Point>) { place_cuts_and_clients(layout, groups, endpoints) }
+    "points_after_drag" => pub fn dragged(points: &[crate::diagrams::stage::geometry::Point], grabbed: crate::diagrams::stage::geometry::Point, to: crate::diagrams::stage::geometry::Point) -> Vec<crate::diagrams::stage::geometry::Point> { points_after_drag(points, grabbed, to) }
+    "split_by_stroke" => pub fn sides(layout: &crate::diagrams::stage::geometry::StageLayout, stroke: &[crate::diagrams::stage::geometry::Point]) -> Option<(Vec<quorum_raft::NodeId>, Vec<quorum_raft::NodeId>)> { split_by_stroke(layout, stroke) }
     "split_off_members" => pub fn refined(groups: &[Vec<quorum_raft::NodeId>], far: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { split_off_members(groups, far) }
 }
 

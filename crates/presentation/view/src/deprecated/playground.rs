@@ -1,17 +1,17 @@
 //! Deprecated items of [`crate::playground`].
 
+use crate::diagrams::replication::ReplicationView;
+use crate::explanations::inspector::why::Topic;
+use crate::explanations::narrator::{answer, narrate};
 use crate::facts::entries::written_value;
-use crate::frame::TextSpan;
-use crate::inspector::why::Topic;
-use crate::narrator::{answer, narrate};
-use crate::playground::clients::letter;
-use crate::playground::outcomes::MAX_LISTED_REQUESTS;
-use crate::playground::track_segments::track_segments;
-use crate::playground::{
+use crate::guided::playground::track_segments::track_segments;
+use crate::guided::playground::{
     CLIENT_IDS, ClientCard, ClientCommand, ClientSettings, KEY, RequestHeader, RequestView,
     TrackSegment, WriteTone, WriteTracker, WriteView,
 };
-use crate::replication::ReplicationView;
+use crate::model::frame::TextSpan;
+use crate::requests::client_cards::letter;
+use crate::requests::outcomes::MAX_LISTED_REQUESTS;
 use quorum_cluster::{Action, ClientId, World};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
@@ -98,7 +98,9 @@ impl WriteTracker {
                 .write_views(session, vec![operation])
                 .pop()
                 .map(RequestView::Write),
-            _ => crate::playground::ReadView::new(session, operation).map(RequestView::Read),
+            _ => {
+                crate::guided::playground::ReadView::new(session, operation).map(RequestView::Read)
+            }
         });
         views.collect()
     }

@@ -1,9 +1,9 @@
 //! The poster as an SVG file.
 
-use crate::frame::{Frame, MemberView, RoleView};
-use crate::sequence::term_colour;
-use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, svg_translate};
-use crate::stage::partition_lines::polyline;
+use crate::diagrams::sequence::term_colour;
+use crate::diagrams::stage::geometry::{LabelPlace, StageLayout, format_coord, svg_translate};
+use crate::diagrams::stage::partition_lines::polyline;
+use crate::model::frame::{Frame, MemberView, RoleView};
 use quorum_raft::{NodeId, Term};
 
 /// The width and height of the poster.

@@ -1,13 +1,13 @@
 //! Deprecated items of [`crate::replication`].
 
+use crate::diagrams::replication::OverwrittenEntry;
+use crate::explanations::narrator::narrate;
 use crate::facts::entries::PutEntry;
-use crate::frame::Frame;
-use crate::frame::{CellState, LogCell, LogRow};
-use crate::log::build_cell;
-use crate::member_names::Names;
-use crate::narrator::narrate;
-use crate::replication::OverwrittenEntry;
-use crate::replication::ValueLabeller;
+use crate::logs::log::build_cell;
+use crate::model::frame::Frame;
+use crate::model::frame::{CellState, LogCell, LogRow};
+use crate::model::member_names::Names;
+use crate::scenes::message_labels::ValueLabeller;
 use quorum_cluster::Member;
 use quorum_raft::{Entry, Index, Payload};
 use quorum_timeline::Session;

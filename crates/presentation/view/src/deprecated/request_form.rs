@@ -2,8 +2,8 @@
 
 pub use super::responses::{ResponseList, ResponseRow};
 
-use crate::playground::{RequestView, WriteView};
-use crate::request_form::RequestRow;
+use crate::guided::playground::{RequestView, WriteView};
+use crate::requests::request_form::RequestRow;
 use quorum_kv::KvError;
 use quorum_words::tr;
 
@@ -39,7 +39,7 @@ impl RequestRow {
 }
 
 quorum_base::deprecated_aliases! {
-    "ResponseList" => pub use crate::request_form::ResponseList as Answers;
+    "ResponseList" => pub use crate::requests::request_form::ResponseList as Answers;
     "ResponseRow" => pub type Answer = ResponseRow;
     "kv_error_text" => pub fn request_error(error: quorum_kv::KvError) -> String { kv_error_text(error) }
 }

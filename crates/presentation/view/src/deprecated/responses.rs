@@ -1,9 +1,9 @@
 //! The list of recent client operations and their responses.
 
-use crate::client::operation_view;
-use crate::frame::OperationView;
-use crate::request_form::recent_operations;
-use crate::wording::labels::client_name;
+use crate::facts::client::operation_view;
+use crate::model::frame::OperationView;
+use crate::requests::request_form::recent_operations;
+use crate::text::wording::labels::client_name;
 use quorum_cluster::Operation;
 use quorum_raft::NodeId;
 use quorum_timeline::Operations;

@@ -7,10 +7,10 @@ pub use quorum_cluster::Address as ActorView;
 pub use super::log::log_matrix;
 
 use super::names::named;
-use crate::frame::TextSpan;
-use crate::stage::{LookAhead, look_ahead};
-use crate::wording::describe::EventDescription;
-use crate::wording::labels::MessageLabel;
+use crate::diagrams::stage::{LookAhead, look_ahead};
+use crate::model::frame::TextSpan;
+use crate::text::wording::describe::EventDescription;
+use crate::text::wording::labels::MessageLabel;
 use quorum_cluster::{Address, Packet, TraceEvent};
 use quorum_raft::{Entry, Envelope, NodeId, Term, VoteRefusal};
 use quorum_timeline::Session;
@@ -38,41 +38,41 @@ named! {
 /// Now [`view::inspector::checks`](crate::inspector::checks).
 #[deprecated(note = "now `view::inspector::checks`")]
 pub mod checks {
-    pub use crate::inspector::checks::*;
+    pub use crate::explanations::inspector::checks::*;
 }
 
 /// Now [`view::inspector::operations`](crate::inspector::operations).
 #[deprecated(note = "now `view::inspector::operations`")]
 pub mod clients {
-    pub use crate::inspector::operations::*;
+    pub use crate::explanations::inspector::operations::*;
 }
 
 /// Now [`view::stage::geometry`](crate::stage::geometry).
 #[deprecated(note = "now `view::stage::geometry`")]
 pub mod geometry {
-    pub use crate::stage::geometry::*;
+    pub use crate::diagrams::stage::geometry::*;
 }
 
 /// Now [`view::inspector::keys`](crate::inspector::keys).
 #[deprecated(note = "now `view::inspector::keys`")]
 pub mod keys {
-    pub use crate::inspector::keys::*;
+    pub use crate::explanations::inspector::keys::*;
 }
 
 /// Now [`view::scenarios`](crate::scenarios).
 #[deprecated(note = "now `view::scenarios`")]
 pub mod scenario {
-    pub use crate::scenarios::*;
+    pub use crate::guided::scenarios::*;
 }
 
 /// Now [`view::stage::partition_lines`](crate::stage::cut).
 #[deprecated(note = "now `view::stage::partition_lines`")]
 pub mod wall {
-    use crate::frame::LinkView;
-    use crate::stage::geometry::{Point, StageLayout};
+    use crate::diagrams::stage::geometry::{Point, StageLayout};
+    use crate::model::frame::LinkView;
     use quorum_raft::NodeId;
 
-    pub use crate::stage::partition_lines::*;
+    pub use crate::diagrams::stage::partition_lines::*;
 
     /// Now [`Cut`].
     pub type Wall = Cut;
@@ -96,18 +96,18 @@ pub mod wall {
 /// Now [`view::inspector::why`](crate::inspector::why).
 #[deprecated(note = "now `view::inspector::why`")]
 pub mod why {
-    pub use crate::inspector::why::*;
+    pub use crate::explanations::inspector::why::*;
 }
 
 /// Now [`view::commands`](crate::commands).
 #[deprecated(note = "now `view::commands`")]
 pub mod deeds {
-    use crate::commands::{self, Command, CommandTarget, Direction, NumberSpec, Parameter};
+    use crate::forms::commands::{self, Command, CommandTarget, Direction, NumberSpec, Parameter};
     use quorum_cluster::{Action, World};
     use quorum_words::Key;
 
     #[expect(deprecated, reason = "released names")]
-    pub use crate::commands::{Knob, KnobError, Target, Unit, Way, is_isolated, parse_knob};
+    pub use crate::forms::commands::{Knob, KnobError, Target, Unit, Way, is_isolated, parse_knob};
 
     const COUNT: usize = Parameter::ALL.len();
 
@@ -267,18 +267,18 @@ pub mod deeds {
 }
 
 quorum_base::deprecated_aliases! {
-    "EventDescription" => pub type Described = crate::wording::describe::EventDescription;
-    "TextSpan" => pub use crate::frame::TextSpan as Span;
-    "TimedFaultView" => pub type FaultView = crate::frame::TimedFaultView;
-    "WriteAvailability" => pub use crate::frame::WriteAvailability as WritesView;
-    "cluster_export" => pub mod real { pub use crate::cluster_export::*; }
-    "format_etcdctl_command" => pub fn command_line(request: &quorum_kv::Request) -> String { crate::wording::labels::format_etcdctl_command(request) }
-    "image_export" => pub mod picture { pub use crate::image_export::*; }
-    "kubernetes" => pub mod shop { pub use crate::kubernetes::*; }
-    "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::wording::labels::lossy_text(bytes) }
-    "request_form" => pub mod write { pub use crate::request_form::*; }
-    "text_span" => pub fn word(value: impl std::fmt::Display) -> crate::frame::TextSpan { crate::wording::spans::text_span(value) }
-    "topology" => pub mod places { pub use crate::topology::*; }
-    "tr_spans" => pub fn phrase(key: quorum_words::Key, args: &[(&str, crate::frame::TextSpan)]) -> Vec<crate::frame::TextSpan> { crate::wording::spans::tr_spans(key, args) }
-    "worker_tasks" => pub mod aside { pub use crate::worker_tasks::*; }
+    "EventDescription" => pub type Described = crate::text::wording::describe::EventDescription;
+    "TextSpan" => pub use crate::model::frame::TextSpan as Span;
+    "TimedFaultView" => pub type FaultView = crate::model::frame::TimedFaultView;
+    "WriteAvailability" => pub use crate::model::frame::WriteAvailability as WritesView;
+    "cluster_export" => pub mod real { pub use crate::workbench::cluster_export::*; }
+    "format_etcdctl_command" => pub fn command_line(request: &quorum_kv::Request) -> String { crate::text::wording::labels::format_etcdctl_command(request) }
+    "image_export" => pub mod picture { pub use crate::sharing::image_export::*; }
+    "kubernetes" => pub mod shop { pub use crate::facts::kubernetes::*; }
+    "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::text::wording::labels::lossy_text(bytes) }
+    "request_form" => pub mod write { pub use crate::requests::request_form::*; }
+    "text_span" => pub fn word(value: impl std::fmt::Display) -> crate::model::frame::TextSpan { crate::text::wording::spans::text_span(value) }
+    "topology" => pub mod places { pub use crate::workbench::topology::*; }
+    "tr_spans" => pub fn phrase(key: quorum_words::Key, args: &[(&str, crate::model::frame::TextSpan)]) -> Vec<crate::model::frame::TextSpan> { crate::text::wording::spans::tr_spans(key, args) }
+    "worker_tasks" => pub mod aside { pub use crate::workbench::worker_tasks::*; }
 }

@@ -1,6 +1,6 @@
 //! Deprecated items of [`crate::rules`].
 
-use crate::rules::{
+use crate::text::rules::{
     consequence_if_off, description, property_citation, property_description, property_name,
     protected_property, rule_citation,
 };

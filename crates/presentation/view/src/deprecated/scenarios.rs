@@ -2,7 +2,7 @@
 
 pub use super::keyword_search::found;
 
-use crate::scenarios::{
+use crate::guided::scenarios::{
     ScriptProgress, ScriptTimeline, listed_by_theme, load_recording, script_progress,
     script_timeline, translate_comment,
 };
@@ -11,8 +11,8 @@ quorum_base::deprecated_aliases! {
     "ScriptProgress" => pub type Reached = ScriptProgress;
     "ScriptTimeline" => pub type Played = ScriptTimeline;
     "listed_by_theme" => pub fn listed() -> impl Iterator<Item = (quorum_script::Theme, Vec<&'static quorum_script::Scenario>)> { listed_by_theme() }
-    "load_recording" => pub fn open(scenario: &quorum_script::Scenario) -> Result<(quorum_timeline::Session, crate::scenarios::ScriptTimeline), String> { load_recording(scenario) }
-    "script_progress" => pub fn reached(timeline: &crate::scenarios::ScriptTimeline, session: &quorum_timeline::Session, branch: quorum_timeline::BranchId) -> crate::scenarios::ScriptProgress { script_progress(timeline, session, branch) }
-    "script_timeline" => pub fn played(scenario: &quorum_script::Scenario) -> crate::scenarios::ScriptTimeline { script_timeline(scenario) }
+    "load_recording" => pub fn open(scenario: &quorum_script::Scenario) -> Result<(quorum_timeline::Session, crate::guided::scenarios::ScriptTimeline), String> { load_recording(scenario) }
+    "script_progress" => pub fn reached(timeline: &crate::guided::scenarios::ScriptTimeline, session: &quorum_timeline::Session, branch: quorum_timeline::BranchId) -> crate::guided::scenarios::ScriptProgress { script_progress(timeline, session, branch) }
+    "script_timeline" => pub fn played(scenario: &quorum_script::Scenario) -> crate::guided::scenarios::ScriptTimeline { script_timeline(scenario) }
     "translate_comment" => pub fn comment(scenario: &quorum_script::Scenario, line: usize, english: &'static str) -> &'static str { translate_comment(scenario, line, english) }
 }

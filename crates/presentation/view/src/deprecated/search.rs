@@ -1,6 +1,6 @@
 //! Deprecated items of [`crate::search`].
 
-use crate::search::{
+use crate::workbench::search::{
     CounterexampleView, LOST_WRITE_CONDITION, MAX_RUNS, PRESET_CONDITIONS, SearchProgress,
     SearchQuery, SearchShard, ShardReport, parse_condition,
 };

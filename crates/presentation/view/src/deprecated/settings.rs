@@ -1,14 +1,14 @@
 //! Deprecated items of [`crate::settings`].
 #![deprecated(note = "each item in this module names its replacement")]
 
-use crate::settings::{
+use crate::forms::settings::{
     Field, OneWayLatencies, Preset, Section, disabled_rule_names, warnings_with_latencies,
 };
 use quorum_cluster::WorldOptions;
 use quorum_words::Key;
 
 // Another name, and no type of its own, so that its variants can be imported as before.
-pub use crate::settings::FieldInput as Setting;
+pub use crate::forms::settings::FieldInput as Setting;
 
 /// Now [`Section`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -88,8 +88,8 @@ pub fn warnings(options: &WorldOptions) -> Vec<String> {
 }
 
 quorum_base::deprecated_aliases! {
-    "FieldInput" => pub use crate::settings::FieldInput as Input;
+    "FieldInput" => pub use crate::forms::settings::FieldInput as Input;
     "OneWayLatencies" => pub type Distances = OneWayLatencies;
     "disabled_rule_names" => pub fn modified(options: &quorum_cluster::WorldOptions) -> Vec<&'static str> { disabled_rule_names(options) }
-    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::settings::OneWayLatencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
+    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::forms::settings::OneWayLatencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
 }

@@ -1,6 +1,8 @@
 //! The ring of small members behind [`StageLayout::new`].
 
-use crate::stage::geometry::{LabelPlace, MemberPlace, Point, Rect, StageLayout, ring_angle};
+use crate::diagrams::stage::geometry::{
+    LabelPlace, MemberPlace, Point, Rect, StageLayout, ring_angle,
+};
 use quorum_raft::NodeId;
 
 /// The width of a member's label in pixels, enough for the status note of a stale leader.

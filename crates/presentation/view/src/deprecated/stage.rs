@@ -1,8 +1,8 @@
 //! Deprecated items of [`crate::stage`].
 
-use crate::flights::default_label;
-use crate::stage::look_ahead::look_ahead_with;
-use crate::stage::{CutDraft, LookAhead};
+use crate::diagrams::stage::look_ahead::look_ahead_with;
+use crate::diagrams::stage::{CutDraft, LookAhead};
+use crate::facts::flights::default_label;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
@@ -32,6 +32,6 @@ impl CutDraft {
 }
 
 quorum_base::deprecated_aliases! {
-    "aria_labels" => pub mod wording { pub use crate::stage::aria_labels::*; }
-    "partition_lines" => pub mod cut { pub use crate::stage::partition_lines::*; }
+    "aria_labels" => pub mod wording { pub use crate::diagrams::stage::aria_labels::*; }
+    "partition_lines" => pub mod cut { pub use crate::diagrams::stage::partition_lines::*; }
 }

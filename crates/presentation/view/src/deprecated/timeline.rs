@@ -1,15 +1,15 @@
 //! Deprecated items of [`crate::timeline`].
 
 use super::names::named;
-use crate::member_names::Names;
-use crate::timeline::outages::outage_bands;
-use crate::timeline::{
+use crate::diagrams::timeline::outages::outage_bands;
+use crate::diagrams::timeline::{
     EventTickView, OutageView, TimelineFormatter, TimelineView, Window, describe_hover,
     describe_last_action, describe_playhead, is_partitioned, is_time_dependent, lay_out,
     leaderless_text, markers_near, outage_texts, seek_target,
 };
-use crate::wording::names::format_duration;
-use crate::wording::thread_names::known;
+use crate::model::member_names::Names;
+use crate::text::wording::names::format_duration;
+use crate::text::wording::thread_names::known;
 use quorum_sim::SimTime;
 use quorum_timeline::{Comparison, MarkerKind, Outage, RunSummary, Session};
 use quorum_words::tr;
@@ -85,6 +85,6 @@ quorum_base::deprecated_aliases! {
     "describe_last_action" => pub fn last_action_words(session: &quorum_timeline::Session) -> Option<String> { describe_last_action(session) }
     "is_partitioned" => pub fn is_cut(summary: &quorum_timeline::RunSummary, time: quorum_sim::SimTime) -> bool { is_partitioned(summary, time) }
     "leaderless_text" => pub fn vacancy_words(duration_us: u64) -> String { leaderless_text(duration_us) }
-    "markers_near" => pub fn under(summary: &quorum_timeline::RunSummary, window: crate::timeline::Window, width: u32, x: u32) -> Vec<quorum_timeline::Marker> { markers_near(summary, window, width, x) }
-    "seek_target" => pub fn landing(summary: &quorum_timeline::RunSummary, window: crate::timeline::Window, width: u32, x: u32) -> Result<quorum_timeline::Position, quorum_sim::SimTime> { seek_target(summary, window, width, x) }
+    "markers_near" => pub fn under(summary: &quorum_timeline::RunSummary, window: crate::diagrams::timeline::Window, width: u32, x: u32) -> Vec<quorum_timeline::Marker> { markers_near(summary, window, width, x) }
+    "seek_target" => pub fn landing(summary: &quorum_timeline::RunSummary, window: crate::diagrams::timeline::Window, width: u32, x: u32) -> Result<quorum_timeline::Position, quorum_sim::SimTime> { seek_target(summary, window, width, x) }
 }

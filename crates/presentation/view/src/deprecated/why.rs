@@ -1,13 +1,13 @@
 //! Deprecated items of [`crate::inspector::why`].
 
-use crate::inspector::why::context::Context;
-use crate::inspector::why::suggestions::{entry_topic, violation_topic};
-use crate::inspector::why::{
+use crate::explanations::inspector::why::context::Context;
+use crate::explanations::inspector::why::suggestions::{entry_topic, violation_topic};
+use crate::explanations::inspector::why::{
     EntryCopy, EntryHistory, Explanation, SuggestedQuestion, Topic, entry_history, explain,
     suggest_questions,
 };
-use crate::members::leader_node;
-use crate::wording::describe::HEADLINE_VISIBLE_US;
+use crate::model::members::leader_node;
+use crate::text::wording::describe::HEADLINE_VISIBLE_US;
 use quorum_cluster::{Member, TraceEvent, TraceEventKind};
 use quorum_raft::Event;
 use quorum_timeline::Session;
@@ -34,10 +34,10 @@ quorum_base::deprecated_aliases! {
     "EntryCopy" => pub type Copy = EntryCopy;
     "EntryHistory" => pub type Life = EntryHistory;
     "Explanation" => pub type Why = Explanation;
-    "OutcomeTone" => pub use crate::inspector::why::OutcomeTone as Tone;
+    "OutcomeTone" => pub use crate::explanations::inspector::why::OutcomeTone as Tone;
     "SuggestedQuestion" => pub type Offer = SuggestedQuestion;
-    "default_topic" => pub fn present(session: &quorum_timeline::Session) -> crate::inspector::why::Topic { default_topic(session) }
-    "entry_history" => pub fn life(session: &quorum_timeline::Session, index: quorum_raft::Index, term: quorum_raft::Term) -> crate::inspector::why::EntryHistory { entry_history(session, index, term) }
-    "explain" => pub fn why(session: &quorum_timeline::Session, topic: crate::inspector::why::Topic) -> crate::inspector::why::Explanation { explain(session, topic) }
-    "suggest_questions" => pub fn offers(session: &quorum_timeline::Session) -> Vec<crate::inspector::why::SuggestedQuestion> { suggest_questions(session) }
+    "default_topic" => pub fn present(session: &quorum_timeline::Session) -> crate::explanations::inspector::why::Topic { default_topic(session) }
+    "entry_history" => pub fn life(session: &quorum_timeline::Session, index: quorum_raft::Index, term: quorum_raft::Term) -> crate::explanations::inspector::why::EntryHistory { entry_history(session, index, term) }
+    "explain" => pub fn why(session: &quorum_timeline::Session, topic: crate::explanations::inspector::why::Topic) -> crate::explanations::inspector::why::Explanation { explain(session, topic) }
+    "suggest_questions" => pub fn offers(session: &quorum_timeline::Session) -> Vec<crate::explanations::inspector::why::SuggestedQuestion> { suggest_questions(session) }
 }

@@ -1,7 +1,7 @@
 //! Helpers that find the puts of a key in Raft log entries, and the past commits, elections and crashes.
 
-use crate::members::{last_index, log_entry};
-use crate::wording::labels::lossy_text;
+use crate::model::members::{last_index, log_entry};
+use crate::text::wording::labels::lossy_text;
 use quorum_cluster::{Command, Member, OperationId};
 use quorum_kv::Request;
 use quorum_raft::{Entry, Index, NodeId, Payload, Term};

@@ -1,6 +1,6 @@
 //! Checks whether a member can currently reach a quorum over the network.
 
-use crate::members::{is_running_unpaused, leader_node};
+use crate::model::members::{is_running_unpaused, leader_node};
 use quorum_cluster::World;
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;

@@ -2,9 +2,9 @@
 
 use super::entries::committed_index_before;
 use super::write_state::EntryId;
-use crate::members::log_entry;
-use crate::operation_lookup::single_key_read;
-use crate::wording::labels::lossy_text;
+use crate::model::members::log_entry;
+use crate::model::operation_lookup::single_key_read;
+use crate::text::wording::labels::lossy_text;
 use quorum_cluster::{CallResponseBody, Operation, Outcome};
 use quorum_kv::{Request, ResponseBody};
 use quorum_timeline::{EntryOutcome, Session};

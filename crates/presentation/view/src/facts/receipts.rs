@@ -1,6 +1,6 @@
 //! Raft messages that were recently delivered, each with the events that it caused in its receiver.
 
-use crate::packets::event_timeline_position;
+use crate::model::packets::event_timeline_position;
 use quorum_cluster::{Packet, TraceEventKind};
 use quorum_raft::{Envelope, Event, Index, VoteVerdict};
 use quorum_sim::FlightId;

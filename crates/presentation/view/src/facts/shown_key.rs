@@ -1,6 +1,6 @@
 //! Chooses the etcd key whose value is shown inside each member on the stage (cluster diagram).
 
-use crate::operation_lookup::single_key_read;
+use crate::model::operation_lookup::single_key_read;
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::{Request, RequestOp};
 use quorum_sim::SimTime;

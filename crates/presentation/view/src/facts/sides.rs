@@ -2,7 +2,7 @@
 
 use crate::facts::reachability::{active_nodes, could_lead, has_standard_quorums, is_quorum};
 use crate::facts::readiness::will_commit_writes;
-use crate::members::is_running_unpaused;
+use crate::model::members::is_running_unpaused;
 use quorum_cluster::World;
 use quorum_raft::{NodeId, Role};
 use quorum_words::{key, tr};

@@ -3,7 +3,7 @@
 use crate::facts::entries::{committed_index, find_commit};
 use crate::facts::quorum_meter::{acked_members, can_reach_ack_quorum};
 use crate::facts::reachability::{active_nodes, could_lead, is_quorum, reachable_members};
-use crate::members::{log_entry, node_of, persisted_index, running_nodes};
+use crate::model::members::{log_entry, node_of, persisted_index, running_nodes};
 use quorum_cluster::{
     Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
     TraceEventKind, World,

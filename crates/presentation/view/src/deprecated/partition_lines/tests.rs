@@ -1,7 +1,7 @@
 //! Tests of partition lines at several stage sizes.
 
 use super::*;
-use crate::stage::partition_lines::tests::{group, layout};
+use crate::diagrams::stage::partition_lines::tests::{group, layout};
 
 /// Returns every way to split `count` members into two groups, larger group first.
 fn all_bipartitions(count: u64) -> Vec<Vec<Vec<NodeId>>> {

@@ -6,8 +6,8 @@
 
 use super::Cause;
 use super::breakdown::LatencyBreakdown;
-use crate::members::unsynced_write_event;
-use crate::packets::carries_operation;
+use crate::model::members::unsynced_write_event;
+use crate::model::packets::carries_operation;
 use quorum_cluster::{Address, Operation, Packet, TraceEvent, TraceEventKind, WaitReason};
 use quorum_raft::{Event, NodeId};
 use quorum_sim::{FlightId, SimTime};

@@ -3,11 +3,11 @@
 mod breakdown;
 mod critical_path;
 
-use crate::inspector::operations::lanes::{recent_operations, touches_prefix};
-use crate::member_names::Names;
-use crate::sequence::TimeWindow;
-use crate::wording::labels::{client_name, format_call};
-use crate::wording::names::format_duration;
+use crate::diagrams::sequence::TimeWindow;
+use crate::explanations::inspector::operations::lanes::{recent_operations, touches_prefix};
+use crate::model::member_names::Names;
+use crate::text::wording::labels::{client_name, format_call};
+use crate::text::wording::names::format_duration;
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::NodeId;

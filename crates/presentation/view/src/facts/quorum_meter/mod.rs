@@ -10,10 +10,10 @@ use crate::facts::attempts::attempt_number;
 use crate::facts::reachability::{
     has_standard_quorums, is_quorum, reachable_members, reaches_quorum, voter_sets,
 };
-use crate::frame::{BallotView, MemberView, TextSpan};
-use crate::members::{node_of, running_nodes};
-use crate::operation_lookup::find_operation;
-use crate::wording::spans::{text_span, tr_spans};
+use crate::model::frame::{BallotView, MemberView, TextSpan};
+use crate::model::members::{node_of, running_nodes};
+use crate::model::operation_lookup::find_operation;
+use crate::text::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{OperationId, Packet, TraceEventKind, World};
 use quorum_raft::quorum::majority;

@@ -4,7 +4,7 @@ use super::{
     MAX_SCAN_EVENTS, MeterState, MeterSubject, QuorumMeter, RESULT_SHOWN_US, tally_voter_sets,
 };
 use crate::facts::reachability::{is_quorum, reaches_quorum};
-use crate::operation_lookup::single_key_read;
+use crate::model::operation_lookup::single_key_read;
 use quorum_cluster::{Operation, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Event, Message, Node, NodeId, ReadRound};
 use quorum_sim::SimTime;

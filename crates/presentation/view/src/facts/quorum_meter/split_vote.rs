@@ -3,7 +3,7 @@
 use super::{MeterState, MeterSubject, QuorumMeter, Tally, granted_voters};
 use crate::facts::entries::latest_election;
 use crate::facts::reachability::is_quorum;
-use crate::members::{running_nodes, term_of};
+use crate::model::members::{running_nodes, term_of};
 use quorum_cluster::{Member, World};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Node, NodeId, Role, Term};

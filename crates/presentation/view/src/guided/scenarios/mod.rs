@@ -1,0 +1,369 @@
+//! The built-in scenarios: pre-recorded simulation runs, with the position at which each script statement starts.
+//!
+//! A scenario opens as an ordinary recording with the playhead at the start. Playing and rewinding it changes nothing;
+//! a user action creates a new branch.
+//!
+//! The app replays these recordings and never runs their scripts. The tests run each script, check its expectations and
+//! compare the result with the recording. An author's script is recorded in the same way when it opens.
+
+mod captioned;
+#[cfg(test)]
+mod captioned_tests;
+mod examples;
+mod loader;
+mod outline;
+mod paper;
+mod problem;
+mod recorder;
+mod step_end;
+
+pub use crate::deprecated::scenarios::*;
+#[doc(hidden)]
+pub use captioned::{CaptionedRun, ScriptUsage, opening_position};
+#[doc(hidden)]
+pub use examples::{EXAMPLES, Example, code_block};
+#[doc(hidden)]
+pub use loader::{ScriptLoader, parse_block};
+#[doc(hidden)]
+pub use outline::Outline;
+pub use paper::PaperOpening;
+#[doc(hidden)]
+pub use paper::{FIGURE_8_PANELS, figure_caption, find_panel, follows_script, is_figure_8};
+#[doc(hidden)]
+pub use problem::ScriptProblem;
+
+use crate::text::wording::Wording;
+use quorum_script::{SCENARIOS, Scenario, Theme};
+use quorum_timeline::{BranchId, Position, Saved, Session};
+use quorum_words::{Key, key, translation_or_english};
+
+/// The names of the scenarios that the app lists. The others are unlisted because lessons and FAQ pages cover their
+/// topics. They open only when a saved simulation run refers to them.
+const LISTED_NAMES: [&str; 13] = [
+    "first-election",
+    "split-vote",
+    "figure-7",
+    "figure-8",
+    "figure-8e",
+    "slow-disk-power-failure",
+    "one-disk-lost",
+    "removed-member",
+    "mistyped-url",
+    "old-images",
+    "disk-full",
+    "old-certificates",
+    "kubeadm",
+];
+
+/// Returns the scenarios that the app lists, grouped by theme. Omits themes without any.
+pub fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)> {
+    let themes = Theme::ALL.into_iter().map(|theme| {
+        let all = SCENARIOS.iter().filter(|scenario| scenario.theme == theme);
+        let listed = all.filter(|scenario| LISTED_NAMES.contains(&scenario.name));
+        (theme, listed.collect())
+    });
+    themes.filter(|(_, listed): &(_, Vec<_>)| !listed.is_empty())
+}
+
+/// Returns the headings and scenarios of the app's list: those from the Raft paper, and then the others by theme.
+pub fn listed_groups() -> Vec<(Key, Vec<&'static Scenario>)> {
+    let mut groups = vec![(key!("scenario.theme.paper"), paper::paper_scenarios())];
+    for (theme, mut scenarios) in listed_by_theme() {
+        scenarios.retain(|it| !groups[0].1.contains(it));
+        groups.extend((!scenarios.is_empty()).then_some((theme.name(), scenarios)));
+    }
+    groups
+}
+
+/// A statement of a scenario's script, and the position in the run at which it starts.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Step {
+    /// The statement's line number in the script, starting at 1.
+    pub line: usize,
+    /// The position of the simulation run when the statement started.
+    #[doc(alias = "start")]
+    pub from: Position,
+}
+
+/// The mapping from a scenario's script statements to positions in its recorded run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ScriptTimeline {
+    /// The script's statements in order, excluding the initial `start` statement.
+    pub steps: Vec<Step>,
+    /// The position of the simulation run when the script finished.
+    pub end: Position,
+}
+
+/// Loads a scenario's recorded run, with the playhead at the start.
+///
+/// # Errors
+/// Returns a message if the recording cannot be decoded or replayed.
+pub fn load_recording(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
+    let (code, _) = scenario.played.split_once('\n').unwrap_or_default();
+    let saved = Saved::from_text(code).map_err(|error| error.wording())?;
+    let session = saved.replay().map_err(|error| error.wording())?;
+    Ok((session, script_timeline(scenario)))
+}
+
+/// Parses the positions at which a scenario's script statements start, from its `.played` file.
+pub fn script_timeline(scenario: &Scenario) -> ScriptTimeline {
+    let (_, numbers) = scenario.played.split_once('\n').unwrap_or_default();
+    let numbers = numbers.split_ascii_whitespace();
+    let numbers: Vec<u64> = numbers.map_while(|number| number.parse().ok()).collect();
+    let mut end = Position::START;
+    let mut positions: Vec<Position> = Vec::new();
+    for [steps, time_us] in numbers.as_chunks().0 {
+        end.step += steps;
+        end.time.0 += time_us;
+        positions.push(end);
+    }
+    let steps = statement_lines(scenario.script).zip(positions);
+    let steps = steps.map(|(line, from)| Step { line, from });
+    let steps = steps.collect();
+    ScriptTimeline { steps, end }
+}
+
+/// Returns the 1-based line numbers of a script's statements, excluding the initial `start` statement.
+fn statement_lines(script: &str) -> impl Iterator<Item = usize> {
+    let lines = script.lines().enumerate();
+    let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
+    lines.map(|(index, _)| index + 1).skip(1)
+}
+
+/// Translates the English comment on `line` (1-based) of a scenario's script into the current UI language.
+pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
+    translation_or_english(&format!("script.{}.{line}", scenario.name), english)
+}
+
+impl ScriptTimeline {
+    /// Returns the translated comment that applies once `done` steps have completed.
+    #[doc(hidden)]
+    pub fn caption(&self, scenario: &Scenario, done: usize) -> Option<&'static str> {
+        let current = self.steps.get(done).or(self.steps.last())?;
+        let lines = scenario.script.lines().zip(1..=current.line);
+        let (english, line) = lines
+            .filter_map(|(text, line)| Some((text.strip_prefix("# ")?, line)))
+            .last()?;
+        Some(translate_comment(scenario, line, english))
+    }
+
+    /// Returns a coarser timeline in which all statements under the same script comment are merged into one step.
+    pub fn grouped_by_comment(&self, scenario: &Scenario) -> ScriptTimeline {
+        let lines: Vec<&str> = scenario.script.lines().collect();
+        let mut steps: Vec<Step> = Vec::new();
+        for step in &self.steps {
+            let mut before = lines[..step.line].iter();
+            let comment = before.rposition(|line| line.starts_with('#'));
+            let line = comment.map_or(step.line, |index| index + 1);
+            if steps.last().is_none_or(|last| last.line != line) {
+                steps.push(Step { line, ..*step });
+            }
+        }
+        ScriptTimeline { steps, ..*self }
+    }
+
+    /// Returns the number of script statements that have completed at `position`.
+    pub fn completed_steps(&self, position: Position) -> usize {
+        let started = self.steps.partition_point(|step| step.from <= position);
+        // A statement completes where the next one starts.
+        started.saturating_sub(usize::from(position < self.end))
+    }
+
+    /// Returns the last position before `position` at which a script statement starts.
+    pub fn previous_boundary(&self, position: Position) -> Option<Position> {
+        let mut earlier = self.steps.iter().rev().map(|step| step.from);
+        earlier.find(|boundary| *boundary < position)
+    }
+
+    /// Returns the first position after `position` at which a script statement starts or the script ends.
+    pub fn next_boundary(&self, position: Position) -> Option<Position> {
+        let mut later = self.steps.iter().map(|step| step.from).chain([self.end]);
+        later.find(|boundary| *boundary > position)
+    }
+}
+
+/// The playhead's progress through a scenario's script.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct ScriptProgress {
+    /// The number of completed script statements. If the user has branched off the scenario's recorded run, only the
+    /// statements before the branch point count.
+    pub done: usize,
+    /// Whether the user has intervened, so that the run is on a branch other than the scenario's.
+    #[doc(alias = "has_branched")]
+    pub is_own: bool,
+    /// Whether there is a previous statement boundary to seek to, and whether there is a next one.
+    #[doc(alias = "can_seek")]
+    pub ends: (bool, bool),
+}
+
+/// Returns the playhead's progress through a scenario's script. `branch` is the timeline branch on which the scenario's
+/// recording was loaded; passing a branch that has since been deleted is allowed.
+pub fn script_progress(
+    timeline: &ScriptTimeline,
+    session: &Session,
+    branch: BranchId,
+) -> ScriptProgress {
+    let position = position_on_branch(session, branch);
+    let back = timeline.previous_boundary(position).is_some();
+    let forward = timeline.next_boundary(position).is_some();
+    ScriptProgress {
+        done: timeline.completed_steps(position),
+        is_own: session.current_branch() != branch,
+        ends: (back, forward),
+    }
+}
+
+/// Returns the playhead's position, or the position at which the current branch has left `branch` if that is earlier.
+#[doc(hidden)]
+pub fn position_on_branch(session: &Session, branch: BranchId) -> Position {
+    let mut position = session.position();
+    let mut current = session.current_branch();
+    while current != branch {
+        let parent = session.branches().find(|info| info.id == current);
+        let Some((parent, fork)) = parent.and_then(|info| Some((info.parent?, info.fork))) else {
+            break;
+        };
+        position = position.min(fork);
+        current = parent;
+    }
+    position
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorum_cluster::Action;
+    use quorum_raft::NodeId;
+    use quorum_script::Script;
+    use std::fmt::Write;
+    use std::path::Path;
+
+    /// Runs a script, and returns the session and the contents of its `.played` file.
+    fn record_script(script: &str) -> (Session, String) {
+        let mut recorder = recorder::Recorder::new(Script::parse(script).unwrap()).unwrap();
+        while !recorder.step().unwrap() {}
+        let (timeline, mut session) = (recorder.timeline(), recorder.session);
+        let (mut numbers, mut before) = (String::new(), Position::START);
+        let starts = timeline.steps.iter().map(|step| step.from);
+        for position in starts.chain([timeline.end]) {
+            let (steps, time) = (position.step - before.step, position.time.0 - before.time.0);
+            write!(numbers, "{steps} {time} ").unwrap();
+            before = position;
+        }
+        assert!(statement_lines(script).eq(timeline.steps.iter().map(|step| step.line)));
+        session.seek_step(0);
+        let code = session.save_branch().to_base64url();
+        (session, format!("{code}\n{}\n", numbers.trim_end()))
+    }
+
+    fn open_by_name(name: &str) -> (Session, ScriptTimeline) {
+        let mut all = SCENARIOS.iter();
+        load_recording(all.find(|scenario| scenario.name == name).unwrap()).unwrap()
+    }
+
+    /// `UPDATE_GOLDEN=1` regenerates the `.played` files, which is needed whenever a script produces a different run.
+    #[test]
+    fn stored_recordings_match_scripts() {
+        for scenario in SCENARIOS {
+            let name = scenario.name;
+            let (mut session, written) = record_script(scenario.script);
+            let file = format!("crates/scenarios/script/src/scenarios/{name}.played");
+            let file = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")).join(file);
+            if std::env::var_os("UPDATE_GOLDEN").is_some() {
+                std::fs::write(file, written).unwrap();
+                continue;
+            }
+            assert_eq!(std::fs::read_to_string(file).unwrap(), written);
+            let (mut shown, timeline) = load_recording(scenario).unwrap();
+            assert_eq!(shown.position(), Position::START);
+            assert!(!shown.is_live(), "the playhead is at the start");
+            shown.go_live();
+            session.go_live();
+            assert_eq!(timeline.end, session.position());
+            assert_eq!(shown.trace_hash(), session.trace_hash(), "{name}");
+            assert_eq!(shown.recording(), session.recording(), "{name}");
+        }
+    }
+
+    #[test]
+    fn every_boundary_is_seekable_and_counts_completed_steps() {
+        for scenario in SCENARIOS {
+            let name = scenario.name;
+            let (mut session, timeline) = load_recording(scenario).unwrap();
+            let mut position = Position::START;
+            while let Some(boundary) = timeline.next_boundary(position) {
+                session.seek_position(boundary);
+                assert_eq!(session.position(), boundary, "{name}");
+                let previous = timeline.previous_boundary(boundary);
+                assert!(previous.is_some_and(|before| before < boundary));
+                let started = timeline.steps.iter().filter(|step| step.from < boundary);
+                let completed = timeline.completed_steps(boundary);
+                assert!(completed >= started.count(), "{name}");
+                position = boundary;
+            }
+            assert!(session.is_live(), "{name}");
+            let steps = timeline.steps.len();
+            assert_eq!(timeline.completed_steps(position), steps, "{name}");
+            assert_eq!(steps, statement_lines(scenario.script).count(), "{name}");
+        }
+    }
+
+    #[test]
+    fn every_listed_scenario_exists() {
+        let scenarios = listed_by_theme().flat_map(|(_, all)| all);
+        let listed: Vec<&str> = scenarios.map(|scenario| scenario.name).collect();
+        assert_eq!(listed, LISTED_NAMES);
+    }
+
+    #[test]
+    fn statement_completes_when_playhead_reaches_its_end() {
+        let (mut session, timeline) = open_by_name("leader-crash");
+        let branch = session.current_branch();
+        assert_eq!(script_progress(&timeline, &session, branch).done, 0);
+        let next = session
+            .branch_trace()
+            .iter()
+            .find_map(|event| match &event.fact {
+                quorum_cluster::TraceEventKind::Acted(action)
+                    if matches!(**action, Action::Crash { .. }) =>
+                {
+                    Some(event.step)
+                }
+                _ => None,
+            });
+        let mut steps = timeline.steps.iter();
+        let crash = steps.rposition(|step| step.from.step < next.unwrap());
+        let crash = crash.unwrap();
+        session.seek_position(timeline.steps[crash].from);
+        let done = script_progress(&timeline, &session, branch).done;
+        assert_eq!(done, crash, "the crash is the next statement");
+        session.step();
+        assert_eq!(script_progress(&timeline, &session, branch).done, crash + 1);
+        assert!(script_progress(&timeline, &session, branch).ends.0);
+    }
+
+    #[test]
+    fn user_action_branches_off_the_scenario() {
+        let (mut session, timeline) = open_by_name("leader-crash");
+        let branch = session.current_branch();
+        session.seek_position(timeline.steps[2].from);
+        let before = script_progress(&timeline, &session, branch);
+        assert!(!before.is_own);
+        session.act(Action::Crash { member: NodeId(1) }).unwrap();
+        session.advance(5_000_000);
+        let branched = script_progress(&timeline, &session, branch);
+        assert!(branched.is_own);
+        assert_eq!(branched.done, before.done, "progress stops at the fork");
+        session.switch_branch(branch).unwrap();
+        assert!(!script_progress(&timeline, &session, branch).is_own);
+    }
+
+    #[test]
+    fn invalid_recording_is_an_error() {
+        let broken = Scenario {
+            played: "nonsense\n1 2 3",
+            ..SCENARIOS[0]
+        };
+        assert!(load_recording(&broken).is_err());
+    }
+}

@@ -1,0 +1,229 @@
+//! Builds the [`Frame`] (view model) for the current moment of a session.
+
+use crate::diagrams::stage::{fault_views, partition_side_order::ordered_sides};
+use crate::explanations::inspector::member::first_keys;
+use crate::explanations::narrator::{Narration, narrate};
+use crate::facts::ballots::ballot_views;
+use crate::facts::client::client_views;
+use crate::facts::flights::{MessageLabeller, default_label, labelled_flight, recent_loss_views};
+use crate::facts::recent_events::recent_events;
+use crate::logs::log::build_matrix;
+use crate::model::fault_tolerance::{best_connected_voters, fault_tolerance};
+use crate::model::frame::*;
+use crate::model::member_names::{Names, display_name};
+use crate::model::members::{
+    connected_groups, last_index, leader_node, main_cluster_leader, persisted_index, voters,
+};
+use crate::text::wording::thread_names::remember;
+use quorum_cluster::{Member, Server, World};
+use quorum_raft::quorum::majority;
+use quorum_raft::{Index, Role};
+use quorum_timeline::Session;
+use quorum_words::tr;
+
+/// The maximum number of columns in the grid of members' Raft logs. The grid shows the latest indexes, one per column.
+pub const LOG_COLUMNS: u64 = 100;
+
+/// Builds the view model of the cluster at the playhead. Unlike [`Scene::frame`](crate::Scene::frame), this also stores
+/// the member names in a thread-local, which deprecated functions such as [`plain`](crate::plain) read.
+pub fn frame(session: &Session) -> Frame {
+    let frame = build_frame(session);
+    remember(&frame.names);
+    frame
+}
+
+pub(crate) fn build_frame(session: &Session) -> Frame {
+    build_frame_with_labeller(session, &default_label, &narrate(session))
+}
+
+pub(crate) fn build_frame_with_labeller(
+    session: &Session,
+    label: MessageLabeller,
+    narration: &Narration,
+) -> Frame {
+    let world = session.world();
+    let groups = connected_groups(world);
+    let last_indexes = world.visible_members().map(last_index);
+    let last = last_indexes.max().unwrap_or_default();
+    let removed = world.removed_members();
+    let unstarted = world.unstarted_members();
+    let names = Names::from_world(world);
+    let first = Index(last.0.saturating_sub(LOG_COLUMNS - 1).max(1));
+    Frame {
+        time: world.now(),
+        step: world.steps(),
+        vitals: Vitals {
+            writes: write_availability(session),
+            violated: session.checker().is_violated()
+                && session.checker().discarding_recovery().is_none(),
+            ..cluster_vitals(world)
+        },
+        members: world
+            .visible_members()
+            .map(|member| {
+                let mut view = member_view(world, member);
+                if removed.contains(&member.id()) {
+                    view.note = tr!("label.removed");
+                }
+                let node = member.server().map(Server::node);
+                view.ballots = node.map_or_else(Vec::new, |node| ballot_views(session, node));
+                view
+            })
+            .collect(),
+        sides: ordered_sides(session, &groups),
+        groups,
+        links: fault_views::faulty_links(world),
+        unstarted,
+        faults: fault_views::timed_fault_views(world, &names),
+        flights: world
+            .messages_in_flight()
+            .map(|flight| labelled_flight(flight, world, &names, label))
+            .collect(),
+        losses: recent_loss_views(session, &names, label),
+        clients: client_views(session),
+        sentence: narration.without_emphasis(),
+        log: LogMatrix {
+            certain: session.summary().certain_index_at(session.position()),
+            ..build_matrix(world, (first, last), &names)
+        },
+        recent: recent_events(session, &names),
+        names,
+    }
+}
+
+fn write_availability(session: &Session) -> WriteAvailability {
+    match session.summary().outage_at(session.position()) {
+        None => WriteAvailability::Possible,
+        Some(outage) if outage.is_startup() => WriteAvailability::Starting,
+        Some(outage) => WriteAvailability::NoneFor(outage.duration_us(session.now())),
+    }
+}
+
+fn cluster_vitals(world: &World) -> Vitals {
+    let cluster = world.main_cluster();
+    let running = || {
+        let members = cluster.into_iter().flat_map(|id| world.members_of(id));
+        members.filter_map(Member::server)
+    };
+    let leader = main_cluster_leader(world);
+    let furthest = running().max_by_key(|server| server.node().applied_index());
+    let informed = leader.and_then(Member::server).or(furthest);
+    let voters = informed.map_or_else(
+        || voters(world),
+        |server| server.node().conf().voters.clone(),
+    );
+    // Use the worst-case fault tolerance, since a cut link can make one particular member indispensable.
+    let quorum = majority(voters.len());
+    let reachable = match fault_tolerance(world, &voters) {
+        Some(more) => quorum + more,
+        None => best_connected_voters(world, &voters).len(),
+    };
+    let terms = running().map(|server| server.node().term());
+    let revisions = running().map(|server| server.store().revision().0);
+    Vitals {
+        writes: WriteAvailability::default(),
+        term: terms.max().unwrap_or_default(),
+        leader: leader.map(Member::id),
+        quorum,
+        voters: voters.len(),
+        reachable,
+        revision: revisions.max().unwrap_or(1),
+        modified: crate::forms::settings::modified_rule_names(world),
+        violated: false,
+    }
+}
+
+fn member_view(world: &World, member: &Member) -> MemberView {
+    let id = member.id();
+    let mut view = MemberView {
+        id,
+        name: display_name(world, member),
+        address: strip_scheme(member.client_url()),
+        role: RoleView::Crashed,
+        term: member.persistent_state().hard_state.term,
+        voted_for: member.persistent_state().hard_state.vote,
+        commit: member.commit_index(),
+        synced: persisted_index(member),
+        revision: 1,
+        note: tr!("state.crashed"),
+        learner: is_learner(world, member),
+        machine: fault_views::machine_fault_view(world, member),
+        ..MemberView::default()
+    };
+    if member.failure().is_some() {
+        view.note = tr!("state.refuses-to-start");
+    } else if member.is_shut_down() {
+        view.note = tr!("state.shut-down");
+    }
+    let last = last_index(member);
+    if last > Index(0) {
+        let stored = &member.persistent_state().entries;
+        let first = match member.server() {
+            Some(server) => server.node().first_index(),
+            None => stored.first().map_or(last, |entry| entry.index),
+        };
+        view.log = Some((first, last));
+    }
+    view.progress = leader_node(world)
+        .filter(|leader| leader.id() != id)
+        .and_then(|leader| leader.progress(id))
+        .map(|progress| (progress.match_index, progress.next_index));
+    if let Some(server) = member.server() {
+        fill_from_server(world, member, server, &mut view);
+    }
+    view
+}
+
+/// Returns whether `member` is a learner, according to the leader or, if there is no leader, to `member` itself.
+fn is_learner(world: &World, member: &Member) -> bool {
+    let node = leader_node(world).or(member.server().map(Server::node));
+    node.is_some_and(|node| node.conf().learners.contains(&member.id()))
+}
+
+fn fill_from_server(world: &World, member: &Member, server: &Server, view: &mut MemberView) {
+    let node = server.node();
+    view.term = node.term();
+    view.voted_for = node.vote();
+    view.leader = node.leader();
+    view.commit = node.commit_index();
+    view.applied = node.applied_index();
+    view.revision = server.store().revision().0;
+    view.keys = first_keys(server.store());
+    // Compare terms rather than ids: with a Raft rule disabled, one term can have two leaders.
+    let cluster = member.data_dir_owner().cluster;
+    let newest = world.leader_of(cluster).and_then(Member::server);
+    let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
+    (view.role, view.note) = match node.role() {
+        Role::Follower if view.learner => (RoleView::Follower, tr!("role.learner")),
+        Role::Follower => (RoleView::Follower, tr!("role.follower")),
+        Role::PreCandidate => (RoleView::PreCandidate, tr!("role.asks-pre-votes")),
+        Role::Candidate => (RoleView::Candidate, tr!("role.candidate")),
+        Role::Leader if is_replaced => (RoleView::Leader, tr!("role.believes")),
+        Role::Leader => (RoleView::Leader, tr!("role.leader")),
+    };
+    if member.settings().paused {
+        view.note = tr!("state.paused");
+    } else if view.role != RoleView::Leader {
+        view.timer = election_timer_view(world, member, server);
+    }
+}
+
+pub(crate) fn election_timer_view(
+    world: &World,
+    member: &Member,
+    server: &Server,
+) -> Option<TimerView> {
+    let timer = server.node().election_timer()?;
+    let started = server.tick_count().saturating_sub(timer.elapsed);
+    Some(TimerView {
+        started: member.time_of_tick(started)?,
+        fires: member.time_of_tick(started + timer.timeout)?,
+        scale_us: world.options().raft.election_timeout_max * quorum_cluster::TICK_US,
+    })
+}
+
+/// Removes the scheme from a URL: `http://127.0.0.1:2379` becomes `127.0.0.1:2379`.
+fn strip_scheme(url: &str) -> String {
+    let after = url.split_once("://").map_or(url, |(_, address)| address);
+    after.to_owned()
+}

@@ -1,0 +1,7 @@
+//! Localized text that several panels share: labels, descriptions of trace events and of Raft's rules, and lesson
+//! links. Text for a single panel is in that panel's module.
+
+pub(crate) mod course;
+pub mod recovery;
+pub mod rules;
+pub mod wording;

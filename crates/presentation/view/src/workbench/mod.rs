@@ -1,0 +1,9 @@
+//! The tools that only the workbench has: *Planner*, regions and zones, *What if*, the counterexample search, and the
+//! export to real etcd.
+
+pub mod cluster_export;
+pub mod planner;
+pub mod search;
+pub mod topology;
+pub mod what_if;
+pub mod worker_tasks;
