@@ -14,4 +14,5 @@ mod names;
 mod program;
 mod proofs;
 mod stored;
+mod story;
 mod timeline;

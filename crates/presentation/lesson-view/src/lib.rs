@@ -15,7 +15,9 @@ mod terms;
 mod timeline;
 mod url;
 
-pub use animation::{SCENE_HEADER, animation_rows};
+pub use animation::story::{SCENE_HEADER, animation_rows};
+#[doc(hidden)]
+pub use animation::{recorder::faq_scenes, scene::*};
 pub use deprecated::*;
 pub use faq_lints::lint_faq;
 pub use file_table::{FileRow, file_rows};

@@ -1,18 +1,22 @@
-//! Tests of the animation rows that FAQ pages play.
+//! Tests of the scenes that FAQ pages play, and of their text rows.
 
-use quorum_lesson_view::animation_rows;
+use quorum_lesson_view::{ClientOutcome, FaqRole, KeyframeContent, animation_rows, faq_scenes};
 use quorum_lessons::Lesson;
 use quorum_timeline::Saved;
 use quorum_view::{RoleView, frame};
 
-/// Returns the animation rows of each scene of a lesson with the setup script `start` and one step per script in
-/// `steps`.
-fn scenes(start: &str, steps: &[&str]) -> Vec<Vec<String>> {
+/// Returns a lesson with the setup script `start` and one step per script in `steps`.
+fn lesson(start: &str, steps: &[&str]) -> Lesson {
     let mut text = format!("---\ntitle: T\nminutes: 1\nlearn: L\n---\n```quorum\n{start}\n```\n");
     for step in steps {
         text += &format!("## Step\n\nText.\n\n```quorum\n{step}\n```\n");
     }
-    let lesson = Lesson::parse(&text).unwrap_or_else(|errors| panic!("{}", errors.render("test")));
+    Lesson::parse(&text).unwrap_or_else(|errors| panic!("{}", errors.render("test")))
+}
+
+/// Returns the animation rows of each scene of that lesson.
+fn scenes(start: &str, steps: &[&str]) -> Vec<Vec<String>> {
+    let lesson = lesson(start, steps);
     let text = animation_rows(&lesson).unwrap();
     let scenes = text.split("0 scene\n").skip(1);
     let rows = |scene: &str| scene.lines().map(str::to_owned).collect();
@@ -83,4 +87,43 @@ fn scene_link_opens_run_at_scene_end_without_later_actions() {
     session.advance(3_000_000);
     let role = frame(&session).members[1].role;
     assert_eq!(role, RoleView::Crashed, "the link omits the restart");
+}
+
+#[test]
+fn scene_continues_from_the_end_of_the_previous_one() {
+    let steps = [
+        "put name joe via infra1\nwait until answer is OK",
+        "crash infra2 infra3\nwait 1ms",
+    ];
+    let scenes = faq_scenes(&lesson(THREE_MEMBERS, &steps)).unwrap();
+    let [write, crash] = &scenes[..] else {
+        panic!("{scenes:?}")
+    };
+    assert_eq!(write.last_answered_client.as_deref(), Some("A"));
+    let client = &write.end_state.clients["A"];
+    assert_eq!(client.outcome, ClientOutcome::Ok("OK".to_owned()));
+    assert!(!client.was_answered_earlier && crash.end_state.clients["A"].was_answered_earlier);
+    assert_eq!(crash.last_answered_client, None);
+    assert_eq!(
+        crash.end_state.leader().unwrap().latest_writes,
+        [("joe".to_owned(), true)]
+    );
+    let crashed_counts = crash
+        .keyframes
+        .iter()
+        .filter_map(|keyframe| match &keyframe.content {
+            KeyframeContent::State(state) => Some(
+                state
+                    .members
+                    .values()
+                    .filter(|member| member.role == FaqRole::Crashed)
+                    .count(),
+            ),
+            _ => None,
+        });
+    assert_eq!(
+        crashed_counts.collect::<Vec<_>>(),
+        [0, 2],
+        "simultaneous changes share a keyframe"
+    );
 }

@@ -3,8 +3,10 @@
 use super::diagram::{DiagramLayout, term_color_class, view_client_cards};
 use crate::lessons::Step;
 use crate::ui::components::render_to_string;
-use crate::ui::prerender::content::{FaqMessage, FaqQuestion, Scene, SceneEvent};
+use crate::ui::prerender::content::FaqQuestion;
 use crate::ui::prerender::markup::HtmlInterner;
+use crate::view::MessageShape;
+use crate::view::lesson::{FaqMessage, FaqScene, KeyframeContent};
 use crate::view::stage::geometry::format_coord;
 use serde_json::{Value, json};
 use yew::prelude::*;
@@ -16,15 +18,16 @@ pub(super) async fn to_json(question: &FaqQuestion, steps: &[Step]) -> String {
     for (scene, step) in question.scenes.iter().zip(steps) {
         let mut keyframes = Vec::new();
         for frame in &scene.keyframes {
-            keyframes.push(match &frame.event {
-                SceneEvent::StateChanged(state) => {
+            keyframes.push(match &frame.content {
+                KeyframeContent::State(state) => {
                     let picture = parts.split_and_intern(&render_to_string(layout.draw_cluster(state)).await);
                     let clients = parts.split_and_intern(&render_to_string(view_client_cards(question, state)).await);
                     json!({ "ms": frame.at_ms, "picture": picture, "clients": clients })
                 }
-                SceneEvent::MessageSent(message) => {
+                KeyframeContent::Message(message) => {
                     json!({ "ms": frame.at_ms, "message": message_json(message, &layout, &mut parts).await })
                 }
+                _ => continue,
             });
         }
         scenes.push(json!({ "ms": scene_duration_ms(scene, step), "keyframes": keyframes }));
@@ -37,10 +40,10 @@ async fn message_json(
     layout: &DiagramLayout,
     parts: &mut HtmlInterner,
 ) -> Value {
-    let path = layout.message_ends(&message.from, &message.to);
+    let path = layout.message_ends(message.from, message.to);
     let [from, to] = path.map(|at| [at.x.round() as i64, at.y.round() as i64]);
     let width = message.label.chars().count() as f64 * 7.2 + 14.0;
-    let corner = if message.status == "granted" {
+    let corner = if message.shape == Some(MessageShape::Granted) {
         "11"
     } else {
         "4"
@@ -51,10 +54,12 @@ async fn message_json(
             <text y="4">{message.label.clone()}</text>
         </>
     };
-    let is_response = ["granted", "refused"].contains(&message.status.as_str());
+    let is_response = message
+        .shape
+        .is_some_and(|shape| shape != MessageShape::Request);
     let classes = term_color_class(message.term) + if is_response { " answer" } else { "" };
     let mut flight = json!({ "from": from, "to": to, "ms": message.duration_ms, "part": parts.intern(&render_to_string(card).await), "classes": classes });
-    if message.status == "lost" {
+    if message.shape.is_none() {
         let cross = html! { <path class="loss" d="M-6 -6l12 12m0 -12l-12 12" /> };
         flight["loss"] = parts.intern(&render_to_string(cross).await).into();
     }
@@ -67,10 +72,6 @@ pub(super) fn caption_chars(step: &Step) -> u64 {
 }
 
 /// Returns a scene's duration: long enough for its last message to arrive and for the user to read its caption.
-pub(super) fn scene_duration_ms(scene: &Scene, step: &Step) -> u64 {
-    let ends = scene.keyframes.iter().map(|frame| match &frame.event {
-        SceneEvent::MessageSent(message) => frame.at_ms + message.duration_ms,
-        SceneEvent::StateChanged(_) => frame.at_ms,
-    });
-    (ends.max().unwrap_or_default() + 1_200).max(1_500 + 45 * caption_chars(step))
+pub(super) fn scene_duration_ms(scene: &FaqScene, step: &Step) -> u64 {
+    (scene.end_ms() + 1_200).max(1_500 + 45 * caption_chars(step))
 }

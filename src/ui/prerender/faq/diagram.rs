@@ -1,13 +1,13 @@
 //! SVG diagrams for the FAQ pages: a simplified, fixed-size version of the stage (cluster diagram). Members and
 //! partitions have the stage's classes, and are styled by `styles/stage/members.css` and `values.css`.
 
+use crate::cluster::{Address, ClientId};
 use crate::raft::quorum::majority;
 use crate::ui::components::{
     crash_cross, customer_icon, leader_crown, member_shape, pod_icon, view_centred_rect,
 };
-use crate::ui::prerender::content::{
-    ClientOutcome, ClusterState, FaqMember, FaqQuestion, FaqRole, NonCrashFault, SceneEvent,
-};
+use crate::ui::prerender::content::FaqQuestion;
+use crate::view::lesson::{ClientOutcome, ClusterState, FaqMember, FaqRole, KeyframeContent};
 use crate::view::replication::{display_width, truncate, truncate_key};
 use crate::view::stage::geometry::{MemberMetrics, Point, format_coord, ring_angle, svg_translate};
 use crate::view::stage::partition_lines::polyline;
@@ -82,7 +82,7 @@ impl DiagramLayout {
         // `occupants` maps each ring slot to its latest member, and `slots` maps each member to its slot.
         let (mut occupants, mut slots) = (Vec::new(), BTreeMap::new());
         for keyframe in question.scenes.iter().flat_map(|scene| &scene.keyframes) {
-            let SceneEvent::StateChanged(state) = &keyframe.event else {
+            let KeyframeContent::State(state) = &keyframe.content else {
                 continue;
             };
             for id in state.members.keys() {
@@ -106,17 +106,18 @@ impl DiagramLayout {
         }
     }
 
-    /// Returns the centre and radius of a member (named by its id) or a client (`A` or `B`, in the top corners).
-    fn center_and_radius(&self, name: &str) -> (Point, f64) {
-        match name.parse().ok().and_then(|id| self.positions.get(&id)) {
-            Some(at) => (*at, self.member_radius + 8.0),
-            None if name == "A" => (Point::new(WIDTH - 40.0, 40.0), 30.0),
-            None => (Point::new(40.0, 40.0), 30.0),
+    /// Returns the centre and radius of a member or a client.
+    fn center_and_radius(&self, address: Address) -> (Point, f64) {
+        match address {
+            Address::Member(id) if let Some(at) = self.positions.get(&id.0) => {
+                (*at, self.member_radius + 8.0)
+            }
+            _ => (client_center(address == Address::Client(ClientId(0))), 30.0),
         }
     }
 
     /// Returns the start and end points of a message's path, at the edges of its sender and recipient.
-    pub fn message_ends(&self, from: &str, to: &str) -> [Point; 2] {
+    pub fn message_ends(&self, from: Address, to: Address) -> [Point; 2] {
         let ((from, from_radius), (to, to_radius)) =
             (self.center_and_radius(from), self.center_and_radius(to));
         [
@@ -157,7 +158,7 @@ impl DiagramLayout {
         let wires: Vec<[Point; 2]> = active
             .filter_map(|(name, client)| {
                 let member = *self.positions.get(&client.member)?;
-                Some([self.center_and_radius(name).0, member])
+                Some([client_center(name == "A"), member])
             })
             .collect();
         let peer_ports = links.iter().map(|line| (line, 2380));
@@ -193,7 +194,7 @@ impl DiagramLayout {
                 }
                 <g class="member-label" data-quorum={side.map(|side| has_quorum(state, side).to_string())} font-size={format_coord(sizes.name_font_size)}>
                     <text class="name" y={format_coord(sizes.name_baseline)}>{format!("infra{id}")}</text>
-                    <text class="note" y={format_coord(sizes.role_baseline)}>{member_caption(member)}</text>
+                    <text class="note" y={format_coord(sizes.role_baseline)}>{member.caption()}</text>
                 </g>
             </g>
         }
@@ -229,6 +230,11 @@ impl DiagramLayout {
     }
 }
 
+/// Returns the centre of client A or B, each in a top corner.
+fn client_center(is_a: bool) -> Point {
+    Point::new(if is_a { WIDTH - 40.0 } else { 40.0 }, 40.0)
+}
+
 fn role_attribute(role: FaqRole) -> &'static str {
     match role {
         FaqRole::Candidate => "candidate",
@@ -242,27 +248,6 @@ fn draw_lines(class: &'static str, lines: &[[Point; 2]]) -> Html {
     html! { if !lines.is_empty() { <path {class} d={lines.iter().map(|line| polyline(line)).collect::<String>()} /> } }
 }
 
-/// Returns the line below a member's name: its fault, or its role and term.
-fn member_caption(member: &FaqMember) -> String {
-    let state = match (member.fault, member.role) {
-        (Some(NonCrashFault::Paused), _) => tr!("state.paused"),
-        (Some(NonCrashFault::ExpiredCertificate), _) => tr!("state.expired"),
-        (Some(NonCrashFault::SlowDisk), _) => tr!("question.slow-disk"),
-        (_, FaqRole::Leader) => tr!("role.leader"),
-        (_, FaqRole::StaleLeader) => tr!("value.stale-leader"),
-        (_, FaqRole::Follower) => tr!("role.follower"),
-        (_, FaqRole::Candidate) => tr!("role.candidate"),
-        (_, FaqRole::Learner) => tr!("role.learner"),
-        (_, FaqRole::Crashed) => tr!("role.crashed"),
-        (_, FaqRole::RefusesToStart) => tr!("state.refuses-to-start"),
-        (_, FaqRole::Unstarted) => tr!("question.new-member"),
-    };
-    if member.fault.is_some() || !member.role.is_running() {
-        return state.to_owned();
-    }
-    format!("{state} · {}", tr!("value.term", term = member.term))
-}
-
 /// Renders a card for each client, with its command and response. Skips clients that were answered in an earlier scene.
 pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) -> Html {
     let mut scenes = question.scenes.iter();
@@ -274,9 +259,9 @@ pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) ->
         .filter(|(_, client)| !client.was_answered_earlier);
     let cards = active.map(|(name, client)| {
         let (outcome, response) = match &client.outcome {
-            ClientOutcome::Pending => ("pending", "…".to_owned()),
             ClientOutcome::Ok(value) => ("ok", format!("✓ {value}")),
-            ClientOutcome::Error(error) => ("error", error.clone()),
+            ClientOutcome::Failed(error) | ClientOutcome::Unknown(error) => ("error", error.clone()),
+_ => ("pending", "…".to_owned()),
         };
         html! {
             <p class="client" data-client={name.clone()} data-outcome={outcome}>
@@ -325,20 +310,7 @@ pub fn draw_plain_cluster(count: usize) -> Html {
         positions: (1..).zip(points).collect(),
         ..DiagramLayout::default()
     };
-    let member = FaqMember {
-        role: FaqRole::Follower,
-        term: 1,
-        granted_by_voter: Vec::new(),
-        fault: None,
-        latest_writes: Vec::new(),
-    };
-    let ids: Vec<u64> = layout.positions.keys().copied().collect();
-    let members = ids.iter().map(|id| (*id, member.clone())).collect();
-    wrap_in_svg(layout.draw_cluster(&ClusterState {
-        members,
-        partition_sides: vec![ids],
-        ..ClusterState::default()
-    }))
+    wrap_in_svg(layout.draw_cluster(&ClusterState::of_followers(count as u64)))
 }
 
 /// Draws three Kubernetes worker nodes with their Pods, the API server, and its etcd members.
@@ -351,10 +323,8 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
         positions: (1..).zip(points).collect(),
         ..DiagramLayout::default()
     };
-    let mut state = ClusterState {
-        clients: BTreeMap::new(),
-        ..state.clone()
-    };
+    let mut state = state.clone();
+    state.clients.clear();
     let members = &mut state.members;
     members.retain(|id, _| layout.positions.contains_key(id));
     // Hide the latest writes, which are only the kubelets' Lease renewals.
@@ -481,7 +451,6 @@ fn draw_partition_sides(state: &ClusterState, positions: &BTreeMap<u64, Point>) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::prerender::content::FaqMember;
 
     fn render(html: Html) -> String {
         futures::executor::block_on(crate::ui::components::render_to_string(html))
@@ -503,18 +472,9 @@ mod tests {
             (FaqRole::Follower, "3 of 5", 1),
             (FaqRole::Crashed, "2 of 5", 0),
         ] {
-            let member = |id| FaqMember {
-                role: if id == 3 { third } else { FaqRole::Follower },
-                term: 1,
-                granted_by_voter: Vec::new(),
-                fault: None,
-                latest_writes: Vec::new(),
-            };
-            let state = ClusterState {
-                members: (1..=5).map(|id| (id, member(id))).collect(),
-                partition_sides: vec![vec![1, 2, 3], vec![4, 5]],
-                ..ClusterState::default()
-            };
+            let mut state = ClusterState::of_followers(5);
+            state.members.insert(3, FaqMember::new(third, 1));
+            state.partition_sides = vec![vec![1, 2, 3], vec![4, 5]];
             let positions = (1..=5).map(|id| (id, Point::new(id as f64, 0.0))).collect();
             let (tints, labels) = draw_partition_sides(&state, &positions);
             assert_eq!(render(tints).matches("quorum=\"true").count(), green);

@@ -3,13 +3,14 @@
 use super::animation;
 use super::diagram::{draw_initial_state, draw_thumbnail, term_color_class, view_client_cards};
 use crate::lessons::Step;
-use crate::ui::prerender::content::{ClientOutcome, FaqQuestion, Scene, SceneEvent, SiteContent};
+use crate::ui::prerender::content::{FaqQuestion, SiteContent};
 use crate::ui::prerender::markup::raw_html;
 use crate::ui::prerender::rich_text::{
     nowrap_cli_options, split_first_sentence, tr_html, view_backticked, view_blocks, view_inline,
 };
 use crate::ui::prerender::static_page::PageDraft;
 use crate::ui::prerender::urls::{app_url, page_url_suffix};
+use crate::view::lesson::{ClientOutcome, FaqScene, KeyframeContent};
 use crate::words::{key, language, tr};
 use yew::prelude::*;
 
@@ -150,7 +151,7 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
 
 /// Summarizes a scene of an FAQ animation as `(is_success, text)`. The text describes the last client response or a
 /// pending request. If the scene has neither, the text names the leader.
-fn scene_outcome(scene: &Scene) -> (bool, String) {
+fn scene_outcome(scene: &FaqScene) -> (bool, String) {
     const MAX_CHARS: usize = 12;
     let (clients, members) = (&scene.end_state.clients, &scene.end_state.members);
     let mut outcomes = clients.values().map(|client| &client.outcome);
@@ -161,12 +162,14 @@ fn scene_outcome(scene: &Scene) -> (bool, String) {
             return (true, format!("✓ {start}…"));
         }
         Some(ClientOutcome::Ok(value)) => return (true, format!("✓ {value}")),
-        Some(ClientOutcome::Error(error))
+        Some(ClientOutcome::Failed(error) | ClientOutcome::Unknown(error))
             if error.contains("deadline") || error.contains("timed out") =>
         {
             return (false, tr!("question.no-answer").to_owned());
         }
-        Some(ClientOutcome::Error(_)) => return (false, tr!("question.refused").to_owned()),
+        Some(ClientOutcome::Failed(_) | ClientOutcome::Unknown(_)) => {
+            return (false, tr!("question.refused").to_owned());
+        }
         _ if outcomes.any(|outcome| *outcome == ClientOutcome::Pending) => {
             return (false, tr!("question.waits").to_owned());
         }
@@ -184,12 +187,12 @@ fn scene_outcome(scene: &Scene) -> (bool, String) {
 }
 
 /// Renders the animation's timeline bar, coloured by the leader's term at each point.
-fn leader_timeline_bar(scenes: &[Scene], durations_ms: &[u64]) -> Html {
+fn leader_timeline_bar(scenes: &[FaqScene], durations_ms: &[u64]) -> Html {
     // The start of each segment as a percentage of the bar, and its CSS class.
     let mut starts: Vec<(f64, String)> = Vec::new();
     for (i, (scene, duration_ms)) in scenes.iter().zip(durations_ms).enumerate() {
         for keyframe in &scene.keyframes {
-            let SceneEvent::StateChanged(state) = &keyframe.event else {
+            let KeyframeContent::State(state) = &keyframe.content else {
                 continue;
             };
             let leader = state.leader();

@@ -1,17 +1,11 @@
 //! The course and the FAQ, parsed from the files of `lessons/` and `questions/` and checked for consistency.
 
 use crate::lessons::{Lesson, compare_translation};
-use crate::view::lesson::{animation_rows, lint_faq};
+use crate::view::lesson::{ClusterState, FaqScene, faq_scenes, lint_faq};
 use crate::words::{Language, language};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
-
-mod scenes;
-
-pub(super) use scenes::{
-    ClientOutcome, ClusterState, FaqMember, FaqMessage, FaqRole, NonCrashFault, Scene, SceneEvent,
-};
 
 /// File contents by path.
 pub(super) type Files = BTreeMap<String, String>;
@@ -135,7 +129,7 @@ pub(super) struct FaqQuestion {
     pub config: QuestionConfig,
     pub document: LessonDocument,
     /// The scenes of the answer's animation: `scenes[i]` illustrates step `i` of the answer. Later steps are text only.
-    pub scenes: Vec<Scene>,
+    pub scenes: Vec<FaqScene>,
     /// The index of the scene whose end state the page shows first.
     pub initial_scene_index: usize,
     /// The URL fragment that opens the simulation run in the app, at the end of `scenes[initial_scene_index]`.
@@ -155,10 +149,8 @@ impl FaqQuestion {
                 return Err(format!("{folder}/{code}.md:{line}: {message}"));
             }
         }
-        let rows = animation_rows(english)
+        let scenes = faq_scenes(english)
             .map_err(|failure| format!("{folder}/en.md does not play: {failure}"))?;
-        let scenes = scenes::parse(&rows)
-            .map_err(|row| format!("{folder}: the FAQ cannot show this event: {row}"))?;
         let initial_scene = config.moment.wrapping_sub(1);
         let run_fragment = scenes.get(initial_scene).and_then(|scene| scene.run_fragment.clone()).ok_or_else(|| {
             let (name, count) = (&config.name, scenes.len());
