@@ -1,8 +1,8 @@
 // The route that a URL names, which the loader needs before the app can tell it. `Location::parse` in src/ui/router decides the same,
-// and tests/routes.txt tests both.
+// and tests/routes.txt tests both. The tests in src/ui/router also check this file's lists against the table of parameters.
 
 /** The parameters that configure a run. Without a route, they open the workbench. */
-const RUN_PARAMETERS = 'answers step at speed play view experiment paper scenario compare poster title allow alone host'.split(' ');
+const RUN_PARAMETERS = 'answers step at speed play view experiment paper compare poster title allow alone host'.split(' ');
 
 /** @param {string} fragment */
 export const hasRun = (fragment) => /[#&]r=/.test(fragment) && !/^#[lns]=/.test(fragment);

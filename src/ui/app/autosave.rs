@@ -2,6 +2,7 @@
 
 use super::{App, AppMessage, send_after};
 use crate::ui::browser::{Listener, now_ms, set_root_attribute, window};
+use crate::ui::router::Parameter;
 use crate::ui::storage::RunSlot;
 use gloo_timers::callback::Timeout;
 use yew::Context;
@@ -62,7 +63,11 @@ impl App {
 
     /// Tells the crash dialog (`start/crash.js`) where the run is in browser storage, if it is there.
     pub(super) fn publish_slot(&mut self) {
-        let of_lesson = self.page.location.get("lesson").map(|_| RunSlot::Lesson);
+        let of_lesson = self
+            .page
+            .location
+            .get(Parameter::Lesson)
+            .map(|_| RunSlot::Lesson);
         let slot = of_lesson.or(self.page.player.policy.storage);
         if std::mem::replace(&mut self.autosave.published_slot, slot) != slot {
             let slot = slot.filter(|it| self.page.is_persistent(*it));

@@ -18,7 +18,7 @@ use super::browser::{
 use super::layout;
 use super::pages::{Page, ReportedState, route_for};
 use super::player::{Chunk, dispatcher};
-use super::router::{Location, RouteId};
+use super::router::{Location, Parameter, RouteId};
 use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
 use super::storage::RunStore;
 use super::tools::{self, Message, share};
@@ -120,7 +120,7 @@ impl Component for App {
         page.frame_schedule = FrameSchedule::new_throttled(reduced);
         preferences::restore(&mut page);
         // A standalone lesson belongs to no course.
-        let standalone = page.location.get("alone");
+        let standalone = page.location.get(Parameter::Alone);
         page.tools.lesson.is_lms_graded = standalone == Some("marked");
         if standalone.is_none() {
             page.tools.lesson.course = Shared::new(listed_lessons());
@@ -129,7 +129,7 @@ impl Component for App {
         let on_visible = ctx.link().callback(AppMessage::SetVisible);
         let on_call = ctx.link().callback(AppMessage::HostCall);
         tools::set_dispatcher(ctx.link().callback(AppMessage::Page));
-        let allowed_host = page.location.get("host").map(str::to_owned);
+        let allowed_host = page.location.get(Parameter::Host).map(str::to_owned);
         let mut app = App {
             page: Box::leak(Box::new(page)),
             loading_chunks: Vec::new(),

@@ -4,7 +4,7 @@ use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::components::{PlaybackBar, button, full_screen_button};
 use crate::ui::layout;
 use crate::ui::player::{CardPlacement, Chunk, Policy, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{help, log, scenario_bar, share};
 use crate::words::tr;
@@ -112,12 +112,12 @@ impl Route for EmbedRoute {
     }
 
     fn describe(&self, page: &Page, mut location: Location) -> Location {
-        if location.get("show").is_none() {
+        if location.get(Parameter::Show).is_none() {
             let shown = ViewId::EMBEDDABLE
                 .iter()
                 .filter(|it| page.layout.embed_views.contains(&it.1));
             location.set(
-                "show",
+                Parameter::Show,
                 Some(&shown.map(|it| it.0).collect::<Vec<_>>().join(",")),
             );
         }

@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::ui::components::{LegendButton, PlaybackBar};
 use crate::ui::layout::{Section, TopBar};
 use crate::ui::player::{CardPlacement, Chunk, Exports, Navigation, Policy, ViewId, WhyPlacement};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{Message, help, knowledge, lesson, log, share, stage, status_line};
 use crate::words::tr;
@@ -81,8 +81,10 @@ impl Route for LessonRoute {
             .lesson
             .guide()
             .map(|it| (it.step_index() + 1).to_string());
-        if page.resumes_from_storage() && open.is_some_and(|it| location.get("step") != Some(&it)) {
-            location.set("step", None);
+        if page.resumes_from_storage()
+            && open.is_some_and(|it| location.get(Parameter::Step) != Some(&it))
+        {
+            location.set(Parameter::Step, None);
         }
         location
     }

@@ -4,7 +4,7 @@ use super::workbench::view_stage_switch;
 use super::{Page, Route, TargetRoute, chunks};
 use crate::ui::layout::{Section, TopBar};
 use crate::ui::player::{Chunk, Exports, PageArea, Policy, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::tools::{log_editor, share};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
@@ -53,8 +53,12 @@ impl Route for LogEditorRoute {
     }
 
     fn open(&self, page: &mut Page) {
-        let logs = page.location.get("logs").unwrap_or_default().to_owned();
-        let hides_answers = page.location.get("answers") == Some("hidden");
+        let logs = page
+            .location
+            .get(Parameter::Logs)
+            .unwrap_or_default()
+            .to_owned();
+        let hides_answers = page.location.get(Parameter::Answers) == Some("hidden");
         page.update(
             log_editor::Message::OpenUrl {
                 logs,
@@ -73,8 +77,8 @@ impl Route for LogEditorRoute {
             .as_ref()
             .filter(|_| !page.is_embedded)
         {
-            for name in ["logs", "answers"] {
-                location.set(name, link.get(name));
+            for parameter in [Parameter::Logs, Parameter::Answers] {
+                location.set(parameter, link.get(parameter));
             }
         }
         location

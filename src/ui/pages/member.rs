@@ -1,11 +1,12 @@
 //! The member view (*Be this member*): a route that shows only what the selected member knows about the cluster.
 
+use super::url_parameters::invalid_value_error;
 use super::{Page, Route, TargetRoute, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
 use crate::ui::components::{PlaybackBar, on_click};
 use crate::ui::layout::{self, Section, TopBar};
 use crate::ui::player::{Chunk, Effect, Navigation, Policy, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::tools::{Message, help, knowledge, timeline};
 use crate::view::commands::CommandTarget;
 use crate::words::tr;
@@ -56,24 +57,27 @@ impl Route for MemberRoute {
 
     fn on_arrival(&self, page: &mut Page) {
         WorkbenchRoute.on_arrival(page);
-        let value = page.location.get("member").unwrap_or_default().to_owned();
+        let value = page
+            .location
+            .get(Parameter::Member)
+            .unwrap_or_default()
+            .to_owned();
         if !value
             .parse()
             .is_ok_and(|id| page.player.select(CommandTarget::Member(NodeId(id))))
         {
             let expected = format!("member={}", page.player.selected_member().0);
-            page.url_errors.push(tr!(
-                "embed.mistake",
-                name = "member",
-                value = value,
-                expected = expected
-            ));
+            page.url_errors
+                .push(invalid_value_error("member", &value, &expected));
         }
         page.set_route(&MemberRoute);
     }
 
     fn describe(&self, page: &Page, location: Location) -> Location {
-        location.with("member", &page.player.selected_member().0.to_string())
+        location.with(
+            Parameter::Member,
+            &page.player.selected_member().0.to_string(),
+        )
     }
 
     fn css_classes(&self, _: &Page) -> Classes {

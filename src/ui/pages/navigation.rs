@@ -2,15 +2,16 @@
 //! app only changes its state, and [`Page::settle`] derives the URL from it.
 
 use super::saved_position::decode_stored_run;
+use super::url_parameters::invalid_value_error;
 use super::{
     EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, NotesRoute, Page,
     PlaygroundRoute, Route, SubmissionsRoute, TargetRoute, WorkbenchRoute,
 };
 use crate::ui::player::{Chunk, Effect, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{lesson, share};
-use crate::words::{Language, language, tr};
+use crate::words::{Language, language};
 
 /// The values of `view`, besides the default `ring`.
 const STAGE_VIEWS: [(&str, ViewId); 2] = [("logs", ViewId::Logs), ("sequence", ViewId::Sequence)];
@@ -117,7 +118,7 @@ impl Page {
         if let Some(source) = self.location.scenario() {
             return self.open_scenario(source);
         }
-        match self.location.get("lesson").map(str::to_owned) {
+        match self.location.get(Parameter::Lesson).map(str::to_owned) {
             Some(name)
                 if self.tools.lesson.url_id() == Some(&name)
                     && self.tools.lesson.error().is_none() => {}
@@ -132,7 +133,7 @@ impl Page {
     }
 
     fn show_view_of_location(&mut self) {
-        let wanted = self.location.get("view").map(str::trim);
+        let wanted = self.location.get(Parameter::View).map(str::trim);
         if wanted != self.view_parameter() {
             let view = STAGE_VIEWS
                 .into_iter()
@@ -151,14 +152,10 @@ impl Page {
     /// Adds a notice if the location asks for a view that only the workbench has.
     pub(super) fn report_unavailable_view(&mut self) {
         for (value, view) in STAGE_VIEWS {
-            if self.location.get("view") == Some(value) && !self.has_stage_view(view) {
+            if self.location.get(Parameter::View) == Some(value) && !self.has_stage_view(view) {
                 let expected = format!("workbench&view={value}");
-                self.url_errors.push(tr!(
-                    "embed.mistake",
-                    name = "view",
-                    value = value,
-                    expected = expected
-                ));
+                self.url_errors
+                    .push(invalid_value_error("view", value, &expected));
             }
         }
     }
@@ -176,7 +173,7 @@ impl Page {
         let lesson = &self.tools.lesson;
         let requested = self
             .location
-            .get("lesson")
+            .get(Parameter::Lesson)
             .filter(|_| lesson.error().is_some() && !lesson.is_editing);
         requested
             .or(lesson.url_id())
@@ -187,15 +184,15 @@ impl Page {
     /// Makes the URL name the screen. If the app `has_arrived` from that URL, a difference is only a correction.
     fn update_url(&mut self, has_arrived: bool) {
         let (route, lesson) = (self.route.url_route(self), self.lesson_parameter());
-        let has_moved =
-            !has_arrived && (route, lesson) != (self.location.route, self.location.get("lesson"));
+        let has_moved = !has_arrived
+            && (route, lesson) != (self.location.route, self.location.get(Parameter::Lesson));
         let mut next = if has_moved {
             self.location.moved_to(route)
         } else {
             self.location.clone()
         };
         next.route = route;
-        next.set("lesson", lesson);
+        next.set(Parameter::Lesson, lesson);
         if self.resumes_from_storage() {
             // A link whose opening was cancelled stays until the user acts.
             if next.run().is_some()
@@ -208,14 +205,17 @@ impl Page {
         }
         // These override the stored preferences, so they follow the buttons.
         if next
-            .get("lang")
+            .get(Parameter::Lang)
             .and_then(Language::of_tag)
             .is_some_and(|it| it != language())
         {
-            next.set("lang", Some(language().code()));
+            next.set(Parameter::Lang, Some(language().code()));
         }
-        if matches!(next.get("theme"), Some("light" | "dark")) {
-            next.set("theme", Some(if self.is_dark { "dark" } else { "light" }));
+        if matches!(next.get(Parameter::Theme), Some("light" | "dark")) {
+            next.set(
+                Parameter::Theme,
+                Some(if self.is_dark { "dark" } else { "light" }),
+            );
         }
         let next = route_for(route).describe(self, next);
         if next != self.location {

@@ -7,7 +7,7 @@ use crate::ui::layout;
 use crate::ui::player::{
     Chunk, Navigation, PlaybackHold, Policy, StageCorners, ViewId, WhyPlacement,
 };
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::{
     Message, cards, client, experiments, log, playground, scenario_bar, share, stage, status_line,
@@ -82,19 +82,19 @@ impl Route for PlaygroundRoute {
         if self.slot == RunSlot::Home && location.run().is_none() {
             location.clear_start();
         }
-        location.set("view", page.view_parameter());
+        location.set(Parameter::View, page.view_parameter());
         location
     }
 
     fn share_location(&self, page: &Page) -> Location {
         let mut location = Location::new(RouteId::Home);
         location.set(
-            "play",
+            Parameter::Play,
             (!page.player.playback.appears_playing()).then_some("no"),
         );
-        location.set("view", page.view_parameter());
+        location.set(Parameter::View, page.view_parameter());
         location.set(
-            "experiment",
+            Parameter::Experiment,
             page.tools.experiments.active_name(&page.player),
         );
         location

@@ -1,14 +1,14 @@
 //! Moves runs into and out of the playground: links, files, experiments, and the run that is saved for this tab.
 
+use super::url_parameters::invalid_value_error;
 use super::{Page, chunks};
 use crate::timeline::Session;
 use crate::ui::player::{Chunk, Lifecycle, ViewId};
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::experiments;
 use crate::ui::tools::playground::{Notice, SavedState};
 use crate::view::playground::{TOUR_CLUSTER_SIZE, new_paper_cluster, supports_session};
-use crate::words::tr;
 
 impl Page {
     /// Returns the encoded current branch, and the rest of the playground's state.
@@ -43,8 +43,8 @@ impl Page {
                 self.location.run().is_some()
                     || self
                         .location
-                        .get("experiment")
-                        .or(self.location.get("paper"))
+                        .get(Parameter::Experiment)
+                        .or(self.location.get(Parameter::Paper))
                         .is_none()
             }
             _ => Location::parse(
@@ -123,17 +123,13 @@ impl Page {
     /// Starts the experiment that the URL names, or reports why it can't. A linked run of that experiment continues.
     pub(super) fn open_experiment(&mut self, name: String) {
         // `start/chunks.js` loads the chunk first for such a URL.
-        let error = if self.is_playground() && Chunk::Controls.is_loaded() {
-            chunks::controls::experiment_url_error(&name, &self.player)
-        } else {
-            let expected = format!("playground&experiment={name}");
-            Some(tr!(
-                "embed.mistake",
-                name = "experiment",
-                value = name,
-                expected = expected
-            ))
-        };
+        let error =
+            if Parameter::Experiment.applies_to(self.route.id()) && Chunk::Controls.is_loaded() {
+                chunks::controls::experiment_url_error(&name, &self.player)
+            } else {
+                let expected = format!("playground&experiment={name}");
+                Some(invalid_value_error("experiment", &name, &expected))
+            };
         match error {
             Some(error) => self.url_errors.push(error),
             None if self.location.run().is_some() => {

@@ -3,7 +3,7 @@
 use super::{Page, SavedPosition};
 use crate::raft::NodeId;
 use crate::ui::player::{Chunk, Policy, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::Message;
 use crate::words::Key;
@@ -46,14 +46,14 @@ pub trait Route: Sync {
 
     /// Adds the state that a reload needs to `location`.
     fn describe(&self, page: &Page, mut location: Location) -> Location {
-        location.set("view", page.view_parameter());
+        location.set(Parameter::View, page.view_parameter());
         location
     }
 
     /// Returns the location of a link to the current run, without the run itself.
     fn share_location(&self, page: &Page) -> Location {
         let mut location = Location::new(RouteId::Workbench);
-        location.set("view", page.view_parameter());
+        location.set(Parameter::View, page.view_parameter());
         location
     }
 

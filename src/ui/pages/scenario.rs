@@ -3,7 +3,7 @@
 
 use super::{EmbedRoute, Page, PlaygroundRoute, Route, chunks};
 use crate::ui::player::{Effect, Lifecycle, ViewId};
-use crate::ui::router::{RouteId, ScenarioSource};
+use crate::ui::router::{Parameter, RouteId, ScenarioSource};
 use crate::ui::tools::{scenario_bar, scenarios};
 use crate::view::scenarios::CaptionedRun;
 use crate::words::tr;
@@ -25,12 +25,12 @@ impl Page {
         if self.location.route != RouteId::Workbench || self.location.run().is_some() {
             return;
         }
-        let name = self.location.get("scenario");
+        let name = self.location.get(Parameter::Scenario);
         let Some(scenario) = name.and_then(chunks::workbench::find_scenario) else {
             return;
         };
         self.update(scenarios::Message::Open(scenario).into());
-        self.location.set("scenario", None);
+        self.location.set(Parameter::Scenario, None);
         self.effects
             .push(Effect::ReplaceUrl(self.location.to_url()));
     }
@@ -50,7 +50,7 @@ impl Page {
         });
         self.tools.client.start(&self.player);
         self.tools.playground.init_for_session(&self.player, false);
-        if run.shows_logs && self.location.get("view").is_none() {
+        if run.shows_logs && self.location.get(Parameter::View).is_none() {
             self.layout.stage_view = ViewId::Logs;
         }
         self.layout.close(ViewId::Why);

@@ -4,7 +4,7 @@ use super::image_frame::ImageDrawings;
 use super::{Page, chunks};
 use crate::ui::browser::base_url;
 use crate::ui::player::{Chunk, Exports, ViewId};
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::ui::tools::image_export::{
     self, Drawings as _, ImageKind, ImageView, PanelInputs, ScreenState, StillSource,
 };
@@ -171,10 +171,13 @@ impl Page {
         }
         let mut location = self.route.share_location(self);
         if image.kind() != ImageKind::Still {
-            location.set("play", None);
+            location.set(Parameter::Play, None);
         }
         if image.view() != self.screen_view() {
-            location.set("view", (image.view() == ImageView::Logs).then_some("logs"));
+            location.set(
+                Parameter::View,
+                (image.view() == ImageView::Logs).then_some("logs"),
+            );
         }
         let session = image
             .linked_session()

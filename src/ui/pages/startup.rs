@@ -1,12 +1,12 @@
 //! App startup: creates the page for the first URL, and applies its parameters.
 
 use super::navigation::{Transition, route_for};
-use super::url_parameters::invalid_step_error;
-use super::{Page, TargetRoute, UrlParameters};
+use super::url_parameters::invalid_value_error;
+use super::{Page, UrlParameters};
 use crate::cluster::EtcdVersion;
 use crate::timeline::Session;
 use crate::ui::player::{FastForwardTarget, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunStore;
 use crate::ui::tools::{lesson, what_if};
 use crate::view::settings::Preset;
@@ -24,7 +24,7 @@ pub(super) fn default_cluster(version: EtcdVersion) -> Session {
 /// Returns the etcd version of the default cluster. An embed keeps the older one: the page around it may tell readers
 /// which commands to type.
 pub(super) fn etcd_version(location: &Location, is_framed: bool) -> EtcdVersion {
-    if is_framed || location.get("show").is_some() {
+    if is_framed || location.has(Parameter::Show) {
         EtcdVersion::default()
     } else {
         EtcdVersion::LATEST
@@ -78,7 +78,7 @@ impl Page {
             return;
         };
         if parameters.uses_paper_preset && !self.player.session.world().uses_paper_preset() {
-            if self.is_playground()
+            if Parameter::Paper.applies_to(self.route.id())
                 && self.player.run_generation() == 0
                 && parameters.experiment.is_none()
             {
@@ -100,8 +100,9 @@ impl Page {
         let position = self.tools.lesson.name_step_and_count();
         if let (Some(step), Some((_, resumed, steps))) = (parameters.step, position) {
             // `step == steps` is valid: it is the lesson's end screen.
-            self.url_errors
-                .extend((step > steps).then(|| invalid_step_error(step, steps)));
+            self.url_errors.extend((step > steps).then(|| {
+                invalid_value_error("step", &(step + 1).to_string(), &format!("step={steps}"))
+            }));
             // Opening the step again would restart its task.
             if step != resumed {
                 self.update(lesson::Message::GoToStep(step).into());
@@ -124,7 +125,7 @@ impl Page {
         }
         if let Some(code) = parameters
             .what_if_code
-            .filter(|_| self.route.route_for_view(self, ViewId::WhatIf) != TargetRoute::Unavailable)
+            .filter(|_| Parameter::Compare.applies_to(self.route.id()))
         {
             self.update(what_if::Message::OpenEncoded(code).into());
         }

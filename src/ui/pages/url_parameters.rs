@@ -1,10 +1,10 @@
-//! The values of the query parameters that configure the app, as listed in `docs/embedding.md`. An invalid
+//! The values of the query parameters that configure the app, parsed as the types in their table. An invalid
 //! parameter is reported without affecting the others. An unknown one is reported only if it looks like a typo.
 
 use crate::script::closest_match;
 use crate::sim::SimTime;
 use crate::ui::player::{Permission, Permissions, Speed, ViewId};
-use crate::ui::router::KNOWN_PARAMETERS;
+use crate::ui::router::{ALWAYS_ON_WORDS, Parameter, ValueType};
 use crate::words::{Language, tr};
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -35,84 +35,106 @@ impl UrlParameters {
         let mut parameters = UrlParameters::default();
         for (name, value) in pairs {
             if let Err(expected) = parameters.parse_parameter(&name, value.trim()) {
-                let error = tr!(
-                    "embed.mistake",
-                    name = name,
-                    value = value,
-                    expected = expected
-                );
-                parameters.errors.push(error);
+                parameters
+                    .errors
+                    .push(invalid_value_error(&name, &value, &expected));
             }
         }
         parameters
     }
 
     /// Parses one parameter. The error is an example of valid input.
-    fn parse_parameter(&mut self, name: &str, value: &str) -> Result<(), String> {
-        match name {
-            "step" => {
-                let step = value.parse::<usize>().ok();
-                let step = step.and_then(|step| step.checked_sub(1));
-                self.step = Some(step.ok_or("step=2")?);
-            }
-            "at" => self.seek_to = Some(parse_seconds(value).ok_or("at=1.5")?),
-            "speed" => {
-                let all = (0..=Speed::MAX_INDEX).map(Speed::from_index);
-                let labels = all.map(|speed| speed.label().replace('×', ""));
-                let expected = || format!("speed={}", labels.collect::<Vec<_>>().join(", "));
-                self.speed = Some(Speed::from_label(value).ok_or_else(expected)?);
-            }
-            "play" => {
-                self.autoplay = Some(match value {
-                    "yes" | "true" | "1" | "" => true,
-                    "no" | "false" | "0" => false,
-                    _ => return Err("play=yes, play=no".to_owned()),
-                });
-            }
-            "poster" => self.started_from_poster = true,
-            "workbench" => self.opens_scenarios = value == "scenarios",
-            "experiment" => self.experiment = Some(value.to_owned()),
-            "paper" if ["", "yes", "true", "1"].contains(&value) => self.uses_paper_preset = true,
-            "paper" => return Err("playground&paper".to_owned()),
-            "view" if !["ring", "logs", "sequence"].contains(&value) => {
-                return Err("view=ring, view=logs, workbench&view=sequence".to_owned());
-            }
-            "answers" if !["hidden", "shown"].contains(&value) => {
-                return Err("answers=hidden, answers=shown".to_owned());
-            }
-            "compare" => self.what_if_code = Some(value.to_owned()),
-            "show" => self.embedded_views = Some(parse_list(name, value, &ViewId::EMBEDDABLE)?),
-            "allow" if value == "all" => self.permissions = Permissions::default(),
-            "allow" => {
-                self.permissions = Permissions::only(parse_list(name, value, &Permission::ALL)?)
-            }
-            "theme" if !["light", "dark"].contains(&value) => {
-                return Err("theme=light, theme=dark".to_owned());
-            }
-            "lang" if Language::of_tag(value).is_none() => {
-                let examples = Language::ALL.map(|language| format!("lang={}", language.code()));
-                return Err(examples.join(", "));
-            }
-            known if KNOWN_PARAMETERS.contains(&known) || is_tracking_parameter(known) => {}
-            other => {
-                // `members=3` is meant as a cluster size, which `member` doesn't set.
-                let names = KNOWN_PARAMETERS.into_iter().filter(|it| *it != "member");
-                if let Some(suggestion) = closest_match(other, names) {
-                    return Err(suggestion.to_owned());
-                }
-            }
+    fn parse_parameter(&mut self, name: &str, text: &str) -> Result<(), String> {
+        let Some(parameter) = Parameter::named(name) else {
+            return suggest_parameter(name).map_or(Ok(()), |name| Err(name.to_owned()));
+        };
+        match (parameter, parse_value(parameter, text)?) {
+            (Parameter::Step, Value::StepIndex(step)) => self.step = Some(step),
+            (Parameter::At, Value::Time(time)) => self.seek_to = Some(time),
+            (Parameter::Speed, Value::Speed(speed)) => self.speed = Some(speed),
+            (Parameter::Play, Value::Bool(plays)) => self.autoplay = Some(plays),
+            (Parameter::Show, Value::Panels(views)) => self.embedded_views = Some(views),
+            (Parameter::Allow, Value::Permissions(permissions)) => self.permissions = permissions,
+            (Parameter::Poster, _) => self.started_from_poster = true,
+            (Parameter::Workbench, _) => self.opens_scenarios = text == "scenarios",
+            (Parameter::Experiment, _) => self.experiment = Some(text.to_owned()),
+            (Parameter::Paper, _) => self.uses_paper_preset = true,
+            (Parameter::Compare, _) => self.what_if_code = Some(text.to_owned()),
+            // The others are read from the `Location` whenever they are needed.
+            _ => {}
         }
         Ok(())
     }
 }
 
-/// Returns the error message for a zero-based `step` beyond the end of a lesson with `steps` steps.
-pub fn invalid_step_error(step: usize, steps: usize) -> String {
+/// A valid value of a [`ValueType`].
+enum Value {
+    Text,
+    Bool(bool),
+    /// A zero-based lesson step.
+    StepIndex(usize),
+    Time(SimTime),
+    Speed(Speed),
+    Panels(Vec<ViewId>),
+    Permissions(Permissions),
+}
+
+/// Parses `text` as the type of `parameter`. The error is an example of valid input.
+fn parse_value(parameter: Parameter, text: &str) -> Result<Value, String> {
+    let name = parameter.name();
+    match parameter.info().value_type {
+        ValueType::Text => Ok(Value::Text),
+        ValueType::OneOf(words, _) if words.contains(&text) => Ok(Value::Text),
+        ValueType::OneOf(_, examples) => Err(examples.to_owned()),
+        ValueType::YesOrNo => match text {
+            "yes" | "true" | "1" | "" => Ok(Value::Bool(true)),
+            "no" | "false" | "0" => Ok(Value::Bool(false)),
+            _ => Err(format!("{name}=yes, {name}=no")),
+        },
+        ValueType::StepNumber => {
+            let index = text
+                .parse::<usize>()
+                .ok()
+                .and_then(|step| step.checked_sub(1));
+            index
+                .map(Value::StepIndex)
+                .ok_or_else(|| format!("{name}=2"))
+        }
+        ValueType::Seconds => parse_seconds(text)
+            .map(Value::Time)
+            .ok_or_else(|| format!("{name}=1.5")),
+        ValueType::Speed => Speed::from_label(text).map(Value::Speed).ok_or_else(|| {
+            let all = (0..=Speed::MAX_INDEX).map(Speed::from_index);
+            let labels: Vec<String> = all.map(|speed| speed.label().replace('×', "")).collect();
+            format!("{name}={}", labels.join(", "))
+        }),
+        ValueType::Panels => parse_list(name, text, &ViewId::EMBEDDABLE).map(Value::Panels),
+        ValueType::Permissions if text == "all" => Ok(Value::Permissions(Permissions::default())),
+        ValueType::Permissions => parse_list(name, text, &Permission::ALL)
+            .map(|list| Value::Permissions(Permissions::only(list))),
+        ValueType::Language if Language::of_tag(text).is_some() => Ok(Value::Text),
+        ValueType::Language => Err(Language::ALL
+            .map(|language| format!("{name}={}", language.code()))
+            .join(", ")),
+    }
+}
+
+/// Returns the parameter of which the unknown `name` may be a typo.
+fn suggest_parameter(name: &str) -> Option<&'static str> {
+    // `members=3` is meant as a cluster size, which `member` doesn't set.
+    let known = Parameter::ALL
+        .iter()
+        .filter(|known| **known != Parameter::Member);
+    closest_match(name, known.map(|known| known.name())).filter(|_| !is_tracking_parameter(name))
+}
+
+/// Returns the notice that the parameter `name` can't have `value`. `expected` is an example of valid input.
+pub fn invalid_value_error(name: &str, value: &str, expected: &str) -> String {
     tr!(
         "embed.mistake",
-        name = "step",
-        value = step + 1,
-        expected = format!("step={steps}")
+        name = name,
+        value = value,
+        expected = expected
     )
 }
 
@@ -121,9 +143,9 @@ fn is_tracking_parameter(name: &str) -> bool {
     name.len() == 1 || name.contains('_') || name.ends_with("id") || name == "ref"
 }
 
-/// Parses a comma- or space-separated list of `known` names. Ignores `play` and `stage`: those features are always on.
+/// Parses a comma- or space-separated list of `known` names.
 fn parse_list<T: Copy>(name: &str, value: &str, known: &[(&str, T)]) -> Result<Vec<T>, String> {
-    let needs_lookup = |word: &&str| !["", "play", "stage"].contains(word);
+    let needs_lookup = |word: &&str| !ALWAYS_ON_WORDS.contains(word);
     let words = value.split([',', ' ']).filter(needs_lookup);
     let find = |word: &str| known.iter().find(|(name, _)| *name == word);
     let found: Option<Vec<T>> = words.map(|word| Some(find(word)?.1)).collect();

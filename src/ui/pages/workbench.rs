@@ -7,7 +7,7 @@ use crate::ui::player::{
     CardPlacement, Chunk, Navigation, PageArea, Policy, StageCorners, StepMode, ViewId,
     WhyPlacement,
 };
-use crate::ui::router::RouteId;
+use crate::ui::router::{Parameter, RouteId};
 use crate::ui::scheduler::Slot;
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{
@@ -83,7 +83,7 @@ impl Route for WorkbenchRoute {
     }
 
     fn on_arrival(&self, page: &mut Page) {
-        if page.location.get("lesson").is_some() {
+        if page.location.has(Parameter::Lesson) {
             page.show_lesson_in_sidebar();
         }
     }

@@ -2,55 +2,13 @@
 //!
 //! `start/route.js` selects the same route before the Wasm module has loaded. Both are tested with `tests/routes.txt`.
 
+mod parameters;
 mod query;
 #[cfg(test)]
 mod tests;
 
-/// The parameters that the app knows, in the order in which a URL lists them.
-pub const KNOWN_PARAMETERS: [&str; 26] = [
-    "playground",
-    "workbench",
-    "incident",
-    "proofs",
-    "notes",
-    "logs",
-    "answers",
-    "lesson",
-    "step",
-    "at",
-    "speed",
-    "play",
-    "member",
-    "show",
-    "view",
-    "scenario",
-    "experiment",
-    "paper",
-    "compare",
-    "poster",
-    "title",
-    "lang",
-    "theme",
-    "allow",
-    "alone",
-    "host",
-];
-/// The parameters that last when the user moves to another route.
-const VISIT_PARAMETERS: [&str; 6] = ["lang", "theme", "allow", "alone", "host", "show"];
-/// The parameters that describe the start of a run or a lesson.
-const START_PARAMETERS: [&str; 9] = [
-    "step",
-    "at",
-    "speed",
-    "play",
-    "experiment",
-    "paper",
-    "compare",
-    "poster",
-    "title",
-];
-/// The valid words in `show`.
-const SHOW_WORDS: [&str; 7] = ["log", "write", "console", "timeline", "stage", "play", ""];
+pub use parameters::{ALWAYS_ON_WORDS, Lifetime, Opens, PANEL_NAMES, Parameter, ValueType};
+
 const LESSON_PREFIX: &str = "#l=";
 const SCRIPT_PREFIX: &str = "#s=";
 const INCIDENT_PREFIX: &str = "#n=";
@@ -143,7 +101,7 @@ impl Location {
 
     /// Returns the location of a lesson, given its name, its path or the fragment that contains it.
     pub fn of_lesson(lesson: &str) -> Location {
-        Location::new(RouteId::Lesson).with("lesson", lesson)
+        Location::new(RouteId::Lesson).with(Parameter::Lesson, lesson)
     }
 
     /// Returns the location at which the playground plays `script`.
@@ -157,60 +115,75 @@ impl Location {
         let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
         let mut location = Location::new(RouteId::Home);
         for (name, value) in query::parse(url.split_once('?').map_or("", |it| it.1)) {
-            location.set(&name, Some(&value));
+            location.set_by_name(&name, Some(&value));
         }
         if fragment.starts_with(LESSON_PREFIX) {
-            location.set("lesson", Some(fragment));
+            location.set(Parameter::Lesson, Some(fragment));
         } else if fragment != "#" {
             location.fragment = fragment.to_owned();
         }
         let (route, has_run) = (location.select_route(is_framed), location.run().is_some());
         location.route = route;
-        location.parameters.retain(|(name, value)| match &name[..] {
-            "playground" | "incident" | "proofs" | "notes" => false,
-            "workbench" => value == "scenarios",
-            "lesson" => !has_run,
-            "logs" => route == RouteId::LogEditor && !value.is_empty(),
-            "member" => route == RouteId::Member,
-            _ => true,
-        });
+        location
+            .parameters
+            .retain(|(name, value)| match Parameter::named(name) {
+                Some(
+                    Parameter::Playground
+                    | Parameter::Incident
+                    | Parameter::Proofs
+                    | Parameter::Notes,
+                ) => false,
+                Some(Parameter::Workbench) => value == "scenarios",
+                Some(Parameter::Lesson) => !has_run,
+                Some(Parameter::Logs) => Parameter::Logs.applies_to(route) && !value.is_empty(),
+                Some(Parameter::Member) => Parameter::Member.applies_to(route),
+                _ => true,
+            });
         location
     }
 
     fn select_route(&self, is_framed: bool) -> RouteId {
-        let (has, has_run) = (|name| self.get(name).is_some(), self.run().is_some());
+        let (has, has_run) = (|parameter| self.has(parameter), self.run().is_some());
         let is_panel_list = |list: &str| {
             list.trim()
                 .split([',', ' '])
-                .all(|it| SHOW_WORDS.contains(&it))
+                .all(|it| PANEL_NAMES.contains(&it) || ALWAYS_ON_WORDS.contains(&it))
         };
-        let workbench = if has("workbench") && has("member") {
+        let workbench = if has(Parameter::Workbench) && has(Parameter::Member) {
             RouteId::Member
         } else {
             RouteId::Workbench
         };
-        if has("lesson") && !has_run {
-            if self.get("workbench") == Some("lesson") {
+        if has(Parameter::Lesson) && !has_run {
+            if self.get(Parameter::Workbench) == Some("lesson") {
                 workbench
             } else {
                 RouteId::Lesson
             }
-        } else if has("logs") && !has_run {
+        } else if has(Parameter::Logs) && !has_run {
             RouteId::LogEditor
-        } else if has("incident") {
+        } else if has(Parameter::Incident) {
             RouteId::Incident
-        } else if has("proofs") {
+        } else if has(Parameter::Proofs) {
             RouteId::Submissions
-        } else if has("notes") {
+        } else if has(Parameter::Notes) {
             RouteId::Notes
-        } else if self.get("show").is_some_and(is_panel_list) {
+        } else if self.get(Parameter::Show).is_some_and(is_panel_list) {
             RouteId::Embed
-        } else if ["workbench", "show", "lesson", "logs"].into_iter().any(has) {
+        } else if [
+            Parameter::Workbench,
+            Parameter::Show,
+            Parameter::Lesson,
+            Parameter::Logs,
+        ]
+        .into_iter()
+        .any(has)
+        {
             workbench
         } else if self.names_scenario() {
             RouteId::Playground
         } else {
-            match self.get("playground") {
+            match self.get(Parameter::Playground) {
                 Some("home") if !is_framed => RouteId::Home,
                 Some(_) => RouteId::Playground,
                 None if is_framed || self.describes_run() => RouteId::Workbench,
@@ -221,39 +194,40 @@ impl Location {
 
     /// Returns whether the location has a run or a setting for one. Without a route, such a URL opens the workbench.
     fn describes_run(&self) -> bool {
-        let mut names = KNOWN_PARAMETERS
-            .into_iter()
-            .filter(|it| !["lang", "theme", "member"].contains(it));
-        self.run().is_some() || names.any(|name| self.get(name).is_some())
+        let is_about_run =
+            |parameter: &Parameter| parameter.info().opens != Opens::Home && self.has(*parameter);
+        self.run().is_some() || Parameter::ALL.iter().any(is_about_run)
     }
 
     /// Returns the query and the fragment, to be appended to the app's base URL.
     pub fn to_url(&self) -> String {
         let mut url = self.clone();
         let selector = match self.route {
-            RouteId::Home => self.describes_run().then_some(("playground", "home")),
-            RouteId::Playground => Some(("playground", "")),
-            RouteId::Workbench | RouteId::Member if self.get("lesson").is_some() => {
-                Some(("workbench", "lesson"))
+            RouteId::Home => self
+                .describes_run()
+                .then_some((Parameter::Playground, "home")),
+            RouteId::Playground => Some((Parameter::Playground, "")),
+            RouteId::Workbench | RouteId::Member if self.has(Parameter::Lesson) => {
+                Some((Parameter::Workbench, "lesson"))
             }
             RouteId::Workbench if self.run().is_some() => None,
-            RouteId::Workbench | RouteId::Member => Some(("workbench", "")),
-            RouteId::Embed => Some(("show", "stage")),
-            RouteId::Lesson => Some(("lesson", "")),
-            RouteId::LogEditor => Some(("logs", "")),
-            RouteId::Incident => Some(("incident", "")),
-            RouteId::Submissions => Some(("proofs", "")),
-            RouteId::Notes => Some(("notes", "")),
+            RouteId::Workbench | RouteId::Member => Some((Parameter::Workbench, "")),
+            RouteId::Embed => Some((Parameter::Show, "stage")),
+            RouteId::Lesson => Some((Parameter::Lesson, "")),
+            RouteId::LogEditor => Some((Parameter::Logs, "")),
+            RouteId::Incident => Some((Parameter::Incident, "")),
+            RouteId::Submissions => Some((Parameter::Proofs, "")),
+            RouteId::Notes => Some((Parameter::Notes, "")),
         };
-        if let Some((name, value)) = selector {
-            url.set(name, self.get(name).or(Some(value)));
+        if let Some((parameter, value)) = selector {
+            url.set(parameter, self.get(parameter).or(Some(value)));
         }
         // A lesson's text goes in the fragment, which is never sent to a server.
         if let Some(text) = self
-            .get("lesson")
+            .get(Parameter::Lesson)
             .filter(|it| it.starts_with(LESSON_PREFIX))
         {
-            url.set("lesson", Some(""));
+            url.set(Parameter::Lesson, Some(""));
             url.fragment = text.to_owned();
         }
         query::format(&url.parameters) + &url.fragment
@@ -263,23 +237,27 @@ impl Location {
         &self.parameters
     }
 
-    pub fn get(&self, name: &str) -> Option<&str> {
-        self.parameters
-            .iter()
-            .find(|it| it.0 == name)
-            .map(|it| &it.1[..])
+    pub fn get(&self, parameter: Parameter) -> Option<&str> {
+        let mut pairs = self.parameters.iter();
+        let (_, value) = pairs.find(|(name, _)| name == parameter.name())?;
+        Some(value)
+    }
+
+    pub fn has(&self, parameter: Parameter) -> bool {
+        self.get(parameter).is_some()
     }
 
     /// Sets a parameter, or removes it for `None`.
-    pub fn set(&mut self, name: &str, value: Option<&str>) {
+    pub fn set(&mut self, parameter: Parameter, value: Option<&str>) {
+        self.set_by_name(parameter.name(), value);
+    }
+
+    /// Keeps the parameters in the order of their table, with unknown ones last.
+    fn set_by_name(&mut self, name: &str, value: Option<&str>) {
         self.parameters.retain(|it| it.0 != name);
         if let Some(value) = value {
-            let rank = |name: &str| {
-                KNOWN_PARAMETERS
-                    .iter()
-                    .take_while(|it| **it != name)
-                    .count()
-            };
+            let rank =
+                |name: &str| Parameter::named(name).map_or(usize::MAX, |known| known as usize);
             let index = self
                 .parameters
                 .partition_point(|it| rank(&it.0) <= rank(name));
@@ -288,8 +266,8 @@ impl Location {
         }
     }
 
-    pub fn with(mut self, name: &str, value: &str) -> Location {
-        self.set(name, Some(value));
+    pub fn with(mut self, parameter: Parameter, value: &str) -> Location {
+        self.set(parameter, Some(value));
         self
     }
 
@@ -309,7 +287,7 @@ impl Location {
 
     fn names_scenario(&self) -> bool {
         self.fragment.starts_with(SCRIPT_PREFIX)
-            || self.get("scenario").is_some() && self.run().is_none()
+            || self.has(Parameter::Scenario) && self.run().is_none()
     }
 
     /// Returns whether the location has a scenario, and a route that plays it.
@@ -322,9 +300,12 @@ impl Location {
         let script = self.fragment.strip_prefix(SCRIPT_PREFIX);
         self.has_scenario().then(|| match script {
             Some(text) => ScenarioSource::Script(query::decode(text)),
-            None => {
-                ScenarioSource::BuiltIn(self.get("scenario").unwrap_or_default().trim().to_owned())
-            }
+            None => ScenarioSource::BuiltIn(
+                self.get(Parameter::Scenario)
+                    .unwrap_or_default()
+                    .trim()
+                    .to_owned(),
+            ),
         })
     }
 
@@ -345,7 +326,7 @@ impl Location {
         let lasting = self
             .parameters
             .iter()
-            .filter(|it| VISIT_PARAMETERS.contains(&&it.0[..]));
+            .filter(|(name, _)| lifetime_of(name) == Lifetime::Visit);
         Location {
             parameters: lasting.cloned().collect(),
             ..Location::new(route)
@@ -355,7 +336,7 @@ impl Location {
     /// Removes the run and the parameters that describe its start, so that a reload resumes the saved run.
     pub fn clear_start(&mut self) {
         self.parameters
-            .retain(|it| !START_PARAMETERS.contains(&&it.0[..]));
+            .retain(|(name, _)| lifetime_of(name) != Lifetime::Start);
         if self.run().is_some() {
             self.fragment.clear();
         }
@@ -363,9 +344,14 @@ impl Location {
 
     /// Returns whether both locations start the same run, with the same permissions.
     pub fn has_same_start(&self, other: &Location) -> bool {
-        START_PARAMETERS
-            .iter()
-            .chain(&["allow"])
-            .all(|name| self.get(name) == other.get(name))
+        let mut compared = Parameter::ALL.iter().filter(|parameter| {
+            parameter.info().lifetime == Lifetime::Start || **parameter == Parameter::Allow
+        });
+        compared.all(|parameter| self.get(*parameter) == other.get(*parameter))
     }
+}
+
+/// Returns the lifetime of the parameter `name`. An unknown one stays until the user moves on.
+fn lifetime_of(name: &str) -> Lifetime {
+    Parameter::named(name).map_or(Lifetime::Screen, |parameter| parameter.info().lifetime)
 }

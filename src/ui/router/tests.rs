@@ -1,7 +1,9 @@
 //! Tests of both directions of the router.
 
 use super::*;
+use crate::ui::player::{Chunk, ViewId};
 use proptest::prelude::*;
+use std::collections::BTreeSet;
 
 fn table() -> impl Iterator<Item = [&'static str; 4]> {
     let lines = include_str!("../../../tests/routes.txt").lines();
@@ -24,10 +26,9 @@ fn each_url_has_the_route_and_the_canonical_form_in_the_table() {
     }
 }
 
-/// The loader has its own list of names, which only the table checks.
 #[test]
 fn table_has_every_known_parameter() {
-    for name in KNOWN_PARAMETERS {
+    for name in names_where(|_| true) {
         assert!(
             table().any(|[url, ..]| url.split(['?', '&', '=']).any(|it| it == name)),
             "{name}"
@@ -35,10 +36,100 @@ fn table_has_every_known_parameter() {
     }
 }
 
+fn names_where(is_wanted: impl Fn(&parameters::ParameterInfo) -> bool) -> BTreeSet<&'static str> {
+    let infos = Parameter::ALL.iter().map(|parameter| parameter.info());
+    infos
+        .filter(|info| is_wanted(info))
+        .map(|info| info.name)
+        .collect()
+}
+
+/// Returns the words between `start` and the next `end`.
+fn words_between<'a>(text: &'a str, start: &str, end: &str) -> BTreeSet<&'a str> {
+    let (_, rest) = text.split_once(start).expect(start);
+    let (list, _) = rest.split_once(end).expect(end);
+    list.split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect()
+}
+
+#[test]
+fn parameter_alone_opens_the_route_in_its_row() {
+    for parameter in Parameter::ALL {
+        let (info, url) = (parameter.info(), format!("?{}", parameter.name()));
+        let route = Location::parse(&url, false).route;
+        match info.opens {
+            Opens::OwnRoute => assert!(
+                parameter.applies_to(route) && route != RouteId::Home,
+                "{url}"
+            ),
+            Opens::Workbench => assert_eq!(route, RouteId::Workbench, "{url}"),
+            Opens::Home => assert_eq!(route, RouteId::Home, "{url}"),
+        }
+    }
+}
+
+#[test]
+fn loader_has_the_parameters_and_panels_of_the_table() {
+    let loader = include_str!("../../../start/route.js");
+    assert_eq!(
+        words_between(loader, "const RUN_PARAMETERS = '", "'"),
+        names_where(|info| info.opens == Opens::Workbench)
+    );
+    let words = PANEL_NAMES.into_iter().chain(ALWAYS_ON_WORDS);
+    assert_eq!(
+        words_between(loader, "=> /^(", ")"),
+        words.filter(|word| !word.is_empty()).collect()
+    );
+    assert_eq!(ViewId::EMBEDDABLE.map(|(name, _)| name), PANEL_NAMES);
+}
+
+#[test]
+fn chunks_are_preloaded_for_known_parameters_and_values() {
+    let conditions = Chunk::ALL
+        .iter()
+        .flat_map(|chunk| chunk.preload_parameters());
+    for condition in conditions.filter(|condition| !condition.starts_with('#')) {
+        let (name, value) = condition.split_once('=').unwrap_or((condition, ""));
+        let words = match Parameter::named(name).expect(condition).info().value_type {
+            ValueType::OneOf(words, _) => words,
+            ValueType::Panels => &PANEL_NAMES,
+            _ => &[""][..],
+        };
+        assert!(words.contains(&value), "{condition}");
+    }
+}
+
+#[test]
+fn custom_element_has_the_attributes_of_the_table() {
+    let element = include_str!("../../../embed/quorum-cluster.js");
+    assert_eq!(
+        words_between(element, "const PARAMETERS = [", "]"),
+        names_where(|info| info.is_attribute)
+    );
+}
+
+#[test]
+fn manual_describes_each_parameter() {
+    let manual = include_str!("../../../docs/embedding.md");
+    for parameter in Parameter::ALL {
+        let start = format!("| `{}` |", parameter.name());
+        let row = manual
+            .lines()
+            .find(|line| line.starts_with(&start))
+            .expect(&start);
+        assert_eq!(
+            row.contains("URL only"),
+            !parameter.info().is_attribute,
+            "{row}"
+        );
+    }
+}
+
 proptest! {
     #[test]
     fn any_location_survives_a_round_trip(
-        parameters in prop::collection::vec((prop::sample::select(&KNOWN_PARAMETERS[..]), "|home|lesson|log|scenarios|[^#]{1,5}"), 0..5),
+        parameters in prop::collection::vec((prop::sample::select(Vec::from_iter(names_where(|_| true))), "|home|lesson|log|scenarios|[^#]{1,5}"), 0..5),
         fragment in "|#|#course|#[rln]=AA",
         is_framed: bool,
     ) {

@@ -7,7 +7,7 @@ mod scorm;
 mod tests;
 
 use crate::ui::player::{Chunk, Permission, Player, Tool, ViewId};
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::view::embed::{
     EmbedContent, EmbedFormat, EmbedOptions, ShareableLesson, cut_links_url_value, roles_url_value,
 };
@@ -177,9 +177,9 @@ impl State {
     /// Builds the `EmbedOptions` from the dialog's options, or returns the message that says why embedding is impossible.
     fn build_embedding(&self) -> Result<EmbedOptions, String> {
         if let Some(logs) = &self.logs {
-            let parameters = ["logs", "answers"]
+            let parameters = [Parameter::Logs, Parameter::Answers]
                 .into_iter()
-                .filter_map(|name| Some((name, logs.get(name)?.to_owned())));
+                .filter_map(|parameter| Some((parameter.name(), logs.get(parameter)?.to_owned())));
             let parameters = parameters.chain(self.appearance_parameters()).collect();
             return Ok(self.with_size(
                 EmbedContent::Run(String::new()),

@@ -3,7 +3,7 @@
 use super::{Message, State};
 use crate::ui::components::{button, close_button, on_click, view_markup};
 use crate::ui::player::{Permissions, Player};
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::view::playground::experiments::{EXPERIMENTS, Experiment};
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub fn view(state: &State, player: &Player, link_target: Option<&'static str>) -
     };
     let lesson = experiment.lesson();
     let url = Location::of_lesson(lesson.name)
-        .with("lang", language().code())
+        .with(Parameter::Lang, language().code())
         .to_url();
     html! {
         <section class="pg-experiment" key={experiment.name} tabindex="-1" aria-label={experiment.title()} data-step={prompt.step.to_string()}>

@@ -3,7 +3,7 @@
 use super::rich_text::plain_text;
 use super::{Message, OpenLesson, State};
 use crate::ui::components::button;
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::view::lesson::{AnswerState, MissedQuestion, linked_lesson_name};
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -63,7 +63,7 @@ fn view_taught_in(missed: &MissedQuestion, open: &OpenLesson, state: &State) -> 
         Some(lesson) => tr!("lesson.taught-in", title = lesson.title(), n = taught.step),
         None => tr!("lesson.taught-elsewhere").to_owned(),
     };
-    let location = Location::of_lesson(&name).with("step", &taught.step.to_string());
-    let href = location.with("lang", language().code()).to_url();
+    let location = Location::of_lesson(&name).with(Parameter::Step, &taught.step.to_string());
+    let href = location.with(Parameter::Lang, language().code()).to_url();
     html! { <a {href} target="_blank" rel="noopener">{label}</a> }
 }

@@ -5,7 +5,7 @@ use crate::cluster::Address;
 use crate::lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
 use crate::ui::components::{CopyableCommand, on_click};
 use crate::ui::player::Navigation;
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::view::commands::CommandTarget;
 use crate::view::lesson::{LessonPage, Passage, linked_lesson_name};
 use yew::prelude::*;
@@ -90,7 +90,7 @@ fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
             let (name, step) = Link::split_lesson_target(target);
             let mut lesson = Location::of_lesson(&linked_lesson_name(from, name));
             if let Some(step) = step {
-                lesson = lesson.with("step", &step.to_string());
+                lesson = lesson.with(Parameter::Step, &step.to_string());
             }
             html! { <a href={lesson.to_url()}>{text}</a> }
         }

@@ -17,7 +17,7 @@ use crate::raft_logs::{
 };
 use crate::timeline::Position;
 use crate::ui::player::{Chunk, Effect, Player, RefreshFrequency, Tool, ViewId};
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::view::image_export::animation::CaptionedScript;
 use crate::view::replication::display_width;
 use crate::words::tr;
@@ -170,8 +170,8 @@ impl Tool for State {
         }
         self.link = self.answers.as_ref().map(|it| {
             let mut link = Location::new(RouteId::LogEditor)
-                .with("logs", &it.input.to_url_value().replace('+', " "));
-            link.set("answers", self.hides_answers.then_some("hidden"));
+                .with(Parameter::Logs, &it.input.to_url_value().replace('+', " "));
+            link.set(Parameter::Answers, self.hides_answers.then_some("hidden"));
             link
         });
     }

@@ -8,7 +8,7 @@ use crate::ui::components::{
     AutoCopyField, button, copy_status_text, on_input, segment_button, source_editor,
 };
 use crate::ui::player::dispatcher;
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::view::embed::iframe_snippet;
 use crate::view::scenarios::{EXAMPLES, ScriptProblem, code_block};
 use crate::words::{key, language, tr};
@@ -40,7 +40,7 @@ pub fn view(state: &State, view_problems: fn(&[ScriptProblem]) -> Html) -> Html 
             <div class="notes-result">
                 // The key gives each example a new document, which starts at the first step.
                 if let Some(script) = &state.previewed {
-                    <Preview key={state.example} url={base_url() + &Location::of_script(script).with("lang", language().code()).to_url()} height={state.height()} />
+                    <Preview key={state.example} url={base_url() + &Location::of_script(script).with(Parameter::Lang, language().code()).to_url()} height={state.height()} />
                 }
                 {state.view_copy()}
             </div>

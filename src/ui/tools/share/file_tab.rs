@@ -5,7 +5,7 @@ use crate::base::escape_markup;
 use crate::ui::browser::{download_text, fetch_text, is_single_file};
 use crate::ui::components::{button, file_button};
 use crate::ui::player::dispatcher;
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::view::embed::ShareableLesson;
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -44,7 +44,9 @@ fn view_save_lesson_button(state: &State) -> Html {
     else {
         return Html::default();
     };
-    let url = Location::of_lesson(name).with("alone", "").to_url();
+    let url = Location::of_lesson(name)
+        .with(Parameter::Alone, "")
+        .to_url();
     let title = title.clone();
     let onclick = Callback::from(move |_: MouseEvent| save_standalone_lesson(&title, &url));
     html! { <button type="button" class="btn" disabled={is_single_file()} {onclick}>{tr!("share.page")}</button> }

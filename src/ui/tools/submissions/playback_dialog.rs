@@ -5,7 +5,7 @@ use super::{CellPosition, Message};
 use crate::ui::browser::base_url;
 use crate::ui::components::{Dialog, close_button};
 use crate::ui::player::dispatcher;
-use crate::ui::router::{Location, RouteId};
+use crate::ui::router::{Location, Parameter, RouteId};
 use crate::view::submissions::{GradeTable, TaskGrade};
 use crate::words::{language, tr};
 use yew::prelude::*;
@@ -20,18 +20,18 @@ pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Ht
     };
     let at = format!("{}.{:06}", start.0 / 1_000_000, start.0 % 1_000_000);
     let parameters = [
-        ("show", "log"),
-        ("allow", "time"),
-        ("speed", "1/10"),
-        ("play", "yes"),
-        ("at", &at),
-        ("lang", language().code()),
+        (Parameter::Show, "log"),
+        (Parameter::Allow, "time"),
+        (Parameter::Speed, "1/10"),
+        (Parameter::Play, "yes"),
+        (Parameter::At, &at),
+        (Parameter::Lang, language().code()),
     ];
     let embed = Location::new(RouteId::Embed).with_fragment(format!("#r={code}"));
     let src = base_url()
         + &parameters
             .iter()
-            .fold(embed, |it, (name, value)| it.with(name, value))
+            .fold(embed, |it, (parameter, value)| it.with(*parameter, value))
             .to_url();
     let title = tr!("proofs.play-of", who = row.name, task = column.title);
     Some(html! {

@@ -1,7 +1,7 @@
 //! Renders the short answer to *Why?*: the question, a few sentences, the rule and the lesson.
 
 use crate::ui::components::view_spans;
-use crate::ui::router::Location;
+use crate::ui::router::{Location, Parameter};
 use crate::view::Names;
 use crate::view::narrator::{Answer, QuorumOverlap};
 use crate::words::{language, tr};
@@ -13,7 +13,7 @@ const MAX_NAME_CHARS: usize = 6;
 
 pub fn view(answer: &Answer, names: &Names) -> Html {
     let lesson_url = Location::of_lesson(answer.lesson.name)
-        .with("lang", language().code())
+        .with(Parameter::Lang, language().code())
         .to_url();
     html! {
         <div class="why-answer">
