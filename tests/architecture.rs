@@ -1,5 +1,5 @@
-//! Checks the rules that the compiler does not: the modules of a crate have no import cycles, crates and `src/ui` import
-//! only what the tables of layers in `ARCHITECTURE.md` allow, and exported type names are specific.
+//! Checks the rules that the compiler does not: the modules of a crate have no import cycles, crates, `view` and `src/ui`
+//! import only what the tables of layers in `ARCHITECTURE.md` allow, and exported type names are specific.
 
 mod support {
     pub mod crate_layers;
@@ -33,7 +33,7 @@ fn file_path_maps_to_module_path() {
             vec!["ui", "scheduler", "frame"],
         ),
         ("crates/presentation/view/src/lib.rs", vec![]),
-        ("crates/presentation/view/src/stage/mod.rs", vec!["stage"]),
+        ("crates/presentation/view/src/logs/mod.rs", vec!["logs"]),
     ] {
         assert_eq!(module_path(Path::new(file)), expected, "{file}");
     }
@@ -171,17 +171,156 @@ fn crates_have_no_import_cycles() {
 
 /// A folder counts as one module here, so that a cycle through two of its files is found too.
 #[test]
-fn facts_and_narrator_have_no_cycles_between_their_modules() {
-    let files = without_tests(module_files("crates/presentation/view/src"));
-    let edges = import_edges(&files);
-    for parent in ["facts::", "narrator::"] {
-        let child = |path: &str| Some(path.strip_prefix(parent)?.split("::").next()?.to_owned());
+fn view_has_no_cycles_between_the_modules_of_a_layer_or_of_the_narrator() {
+    let edges = import_edges(&without_tests(module_files(VIEW)));
+    let layers = view_layers(&sources::read("ARCHITECTURE.md"));
+    let edges_within = |parent: &str| -> ImportEdges {
+        let child = |path: &str| {
+            Some(
+                path.strip_prefix(parent)?
+                    .strip_prefix("::")?
+                    .split("::")
+                    .next()?
+                    .to_owned(),
+            )
+        };
         let inner = edges
             .iter()
             .filter_map(|(from, to)| child(from).zip(child(to)));
-        let inner: ImportEdges = inner.filter(|(from, to)| from != to).collect();
-        assert!(!inner.is_empty());
-        assert_eq!(find_cycles(inner), [""; 0]);
+        inner.filter(|(from, to)| from != to).collect()
+    };
+    let narrator = "explanations::narrator";
+    assert!(!edges_within("facts").is_empty() && !edges_within(narrator).is_empty());
+    for parent in layers.iter().map(String::as_str).chain([narrator]) {
+        assert_eq!(find_cycles(edges_within(parent)), [""; 0], "{parent}");
+    }
+}
+
+const VIEW: &str = "crates/presentation/view/src";
+
+/// Parses the folders of `view` from their table in `ARCHITECTURE.md`, which lists the lowest layer first.
+fn view_layers(markdown: &str) -> Vec<String> {
+    let rows = markdown.lines().map(first_and_last_cell);
+    let table = rows.skip_while(|row| *row != Some(("folder of `view`", "contents")));
+    let rows = table.skip(2).map_while(|row| row);
+    rows.map(|(folder, _)| folder.trim_matches('`').to_owned())
+        .collect()
+}
+
+/// Returns a message for each import in a file of `view` from a later layer, or one if the file is in no layer.
+fn view_layer_violations((modules, text): &ModuleFile, layers: &[String]) -> Vec<String> {
+    let rank = |folder: &String| layers.iter().position(|layer| layer == folder);
+    let name = modules.join("::");
+    // The root and `deprecated` have the released paths of all layers.
+    if modules.is_empty()
+        || is_deprecated(modules)
+        || name == "test_support"
+        || name.ends_with("_tests")
+    {
+        return Vec::new();
+    }
+    let Some(own_rank) = rank(&modules[0]) else {
+        return vec![format!("{name} is in no layer of ARCHITECTURE.md")];
+    };
+    let imports = imports::collect(&name, modules, text).into_iter();
+    let forbidden = imports.filter(|path| match &path.target {
+        ImportTarget::BelowRoot(to) => {
+            !is_deprecated(to) && rank(&to[0]).is_none_or(|rank| rank > own_rank)
+        }
+        _ => true,
+    });
+    forbidden
+        .map(|path| format!("{name} must not import {}", path.segments.join("::")))
+        .collect()
+}
+
+#[test]
+fn folders_of_view_use_only_those_above() {
+    let layers = view_layers(&sources::read("ARCHITECTURE.md"));
+    let files = without_tests(module_files(VIEW));
+    let found: Vec<String> = files
+        .iter()
+        .flat_map(|file| view_layer_violations(file, &layers))
+        .collect();
+    assert!(found.is_empty(), "\n{}\n", found.join("\n"));
+    let root = sources::read(&format!("{VIEW}/lib.rs"));
+    for layer in layers {
+        assert!(
+            root.contains(&format!("\nmod {layer};")),
+            "{layer} must be private"
+        );
+        assert!(
+            sources::read(&format!("{VIEW}/{layer}/mod.rs")).starts_with("//! "),
+            "{layer} must say what belongs there"
+        );
+    }
+}
+
+#[test]
+fn backward_import_in_view_is_reported() {
+    let layers = view_layers(
+        "| folder of `view` | contents |\n|---|---|\n| `model` | a |\n| `facts` | b |\n",
+    );
+    for (modules, text, expected) in [
+        (
+            "facts::reads",
+            "use crate::model::frame::Frame; use super::sides;",
+            0,
+        ),
+        ("model::frame", "pub use crate::deprecated::frame::*;", 0),
+        ("deprecated::frame", "use crate::facts::reads;", 0),
+        ("model::frame", "use crate::facts::reads;", 1),
+        (
+            "model::frame",
+            "fn f() { super::super::facts::reads::f() }",
+            1,
+        ),
+        // A released path hides the layer.
+        ("facts::reads", "use crate::narrator::narrate;", 1),
+        ("loose", "", 1),
+    ] {
+        let found = view_layer_violations(&module_file(modules, text), &layers);
+        assert_eq!(found.len(), expected, "{modules}: {text}\n{found:?}");
+    }
+}
+
+/// Views only read the page, and the types that it owns don't know it.
+#[test]
+fn page_has_methods_only_in_its_folder_and_its_parts_do_not_depend_on_it() {
+    let files = without_tests(module_files("src/ui"));
+    let files_with = |needle: &str| -> Vec<String> {
+        let found = files.iter().filter(|(_, text)| text.contains(needle));
+        found.map(|(modules, _)| modules.join("::")).collect()
+    };
+    let with_methods = files_with("\nimpl Page {");
+    assert!(!with_methods.is_empty());
+    assert!(
+        with_methods
+            .iter()
+            .all(|name| name.starts_with("ui::pages::page")),
+        "{with_methods:#?}"
+    );
+    let may_change = ["ui::pages::routes", "ui::pages::chunks", "ui::app"];
+    let changing = files_with("&mut Page");
+    assert!(
+        changing
+            .iter()
+            .all(|name| may_change.iter().any(|folder| name.starts_with(folder))),
+        "{changing:#?}"
+    );
+    for part in [
+        "navigation/navigator",
+        "runs/keeper",
+        "chunks/queue",
+        "host/api",
+    ] {
+        let text = sources::read(&format!("src/ui/pages/{part}.rs"));
+        assert!(
+            !text
+                .split(|c: char| !c.is_alphanumeric())
+                .any(|word| word == "Page"),
+            "{part}"
+        );
     }
 }
 
@@ -209,7 +348,7 @@ fn crate_source_dirs() -> Vec<String> {
 #[test]
 fn files_do_not_import_from_the_root_of_their_crate() {
     let mut found: Vec<String> = Vec::new();
-    for folder in ["crates/engine/cluster/src", "crates/presentation/view/src"] {
+    for folder in ["crates/engine/cluster/src", VIEW] {
         let files = without_tests(module_files(folder));
         let is_module = |name: &String| files.iter().any(|(other, _)| other.first() == Some(name));
         for (modules, text) in files.iter().filter(|(modules, _)| !modules.is_empty()) {

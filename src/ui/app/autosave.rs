@@ -39,7 +39,7 @@ impl App {
     pub(super) fn autosave(&mut self, ctx: &Context<Self>) -> bool {
         self.publish_slot();
         let (state, start_ms) = (&mut self.autosave, now_ms());
-        let due_ms = if self.page.has_unsaved_actions() {
+        let due_ms = if self.page.runs.has_unsaved_actions(&self.page.player) {
             state.next_action_save_ms
         } else {
             state.next_state_save_ms
@@ -65,12 +65,12 @@ impl App {
     pub(super) fn publish_slot(&mut self) {
         let of_lesson = self
             .page
-            .location
+            .location()
             .get(Parameter::Lesson)
             .map(|_| RunSlot::Lesson);
         let slot = of_lesson.or(self.page.player.policy.storage);
         if std::mem::replace(&mut self.autosave.published_slot, slot) != slot {
-            let slot = slot.filter(|it| self.page.is_persistent(*it));
+            let slot = slot.filter(|it| self.page.runs.is_persistent(*it));
             set_root_attribute("data-slot", slot.map_or("", RunSlot::prefix));
         }
     }

@@ -4,6 +4,7 @@
 use super::{App, AppMessage, send_after};
 use crate::ui::browser::{self, HostPage, download_text, fetch_text, focus};
 use crate::ui::pages::ReportedState;
+use crate::ui::pages::chunks::needs::chunks_to_load;
 use crate::ui::player::Effect;
 use crate::ui::tools::lesson;
 use crate::words::tr;
@@ -81,7 +82,7 @@ impl App {
 
     /// Starts loading the Wasm chunks that the page needs. Each sends [`AppMessage::ChunkLoaded`] when it settles.
     pub(super) fn load_chunks(&mut self, ctx: &Context<Self>) {
-        for chunk in self.page.chunks_to_load() {
+        for chunk in chunks_to_load(self.page) {
             if !self.loading_chunks.contains(&chunk) {
                 self.loading_chunks.push(chunk);
                 ctx.link().send_future(async move {

@@ -37,7 +37,7 @@ impl App {
     }
 
     pub(super) fn remove_static_home(&mut self) {
-        if !self.page.route.needs_static_html()
+        if !self.page.route.info().needs_static_html
             && !std::mem::replace(&mut self.has_removed_home, true)
         {
             browser::remove_static_home();

@@ -63,7 +63,7 @@ fn is_enabled(page: &Page, key: &str, message: &Message) -> bool {
         _ => true,
     };
     is_available
-        && page.route.has_shortcuts()
+        && page.route.info().has_shortcuts
         && page.shows_run_or_incident()
         // Keys that are meant for the console must not crash a member.
         && !page.is_console_loading()

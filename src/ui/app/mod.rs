@@ -16,7 +16,7 @@ use super::browser::{
     listed_lessons, open_dialog, query_selector,
 };
 use super::layout;
-use super::pages::{Page, ReportedState, route_for};
+use super::pages::{Page, ReportedState, document_title, route_for, view_page};
 use super::player::{Chunk, dispatcher};
 use super::router::{Location, Parameter, RouteId};
 use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
@@ -103,7 +103,7 @@ impl Component for App {
         let is_framed = browser::is_in_iframe();
         let mut location = current_location();
         // The URL has changed while the app was loading, and the loader has removed the playground's static HTML.
-        if route_for(location.route).needs_static_html()
+        if route_for(location.route).info().needs_static_html
             && browser::query_selector("html[data-opens]:not([data-playground])").is_some()
         {
             location.route = RouteId::Workbench;
@@ -120,16 +120,17 @@ impl Component for App {
         page.frame_schedule = FrameSchedule::new_throttled(reduced);
         preferences::restore(&mut page);
         // A standalone lesson belongs to no course.
-        let standalone = page.location.get(Parameter::Alone);
-        page.tools.lesson.is_lms_graded = standalone == Some("marked");
-        if standalone.is_none() {
+        let standalone = page.location().get(Parameter::Alone);
+        let (is_in_course, is_lms_graded) = (standalone.is_none(), standalone == Some("marked"));
+        page.tools.lesson.is_lms_graded = is_lms_graded;
+        if is_in_course {
             page.tools.lesson.course = Shared::new(listed_lessons());
         }
         layout::restore_pane_sizes();
         let on_visible = ctx.link().callback(AppMessage::SetVisible);
         let on_call = ctx.link().callback(AppMessage::HostCall);
         tools::set_dispatcher(ctx.link().callback(AppMessage::Page));
-        let allowed_host = page.location.get(Parameter::Host).map(str::to_owned);
+        let allowed_host = page.location().get(Parameter::Host).map(str::to_owned);
         let mut app = App {
             page: Box::leak(Box::new(page)),
             loading_chunks: Vec::new(),
@@ -282,7 +283,7 @@ impl Component for App {
         self.schedule_height_report(ctx);
         self.load_chunks(ctx);
         open_dialog("dialog.help");
-        if let Some(title) = self.page.document_title()
+        if let Some(title) = document_title(self.page)
             && self.title.as_ref() != Some(&title)
         {
             browser::set_title(&title);
@@ -302,7 +303,7 @@ impl Component for App {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        self.page.view()
+        view_page(self.page)
     }
 }
 
@@ -393,7 +394,7 @@ impl App {
     /// Schedules [`AppMessage::Announce`], which makes screen readers read the status line.
     fn schedule_announcement(&mut self, ctx: &Context<Self>) {
         let playing = self.page.player.playback.is_playing;
-        if !self.page.route.announces_status(self.page) {
+        if !self.page.announces_status() {
             return;
         }
         let is_pending = |(_, was_playing): &(Timeout, bool)| playing || !was_playing;

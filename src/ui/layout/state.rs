@@ -146,6 +146,13 @@ impl Layout {
         (self.overlay, self.sheet_area) = (None, None);
     }
 
+    /// Closes the overlays and the explanation of the previous run. `stage_view` is the view that the new run asks for.
+    pub fn show_new_run(&mut self, stage_view: Option<ViewId>) {
+        self.stage_view = stage_view.unwrap_or(self.stage_view);
+        self.close(ViewId::Why);
+        self.close_overlays();
+    }
+
     /// Returns whether the *Share* dialog is open, on any of its tabs.
     pub fn is_sharing(&self) -> bool {
         self.overlay.is_some_and(ViewId::is_share_tab)

@@ -1,59 +1,33 @@
-//! The app's routes (workbench, lesson, playground, embed, …) and [`Page`], the root state that handles every message.
-//! `Page` queues browser side effects instead of performing them, so it can be tested without a browser.
+//! The app's routes, and [`Page`], the root state that passes each message to its owner. `Page` queues browser side
+//! effects instead of performing them, so it can be tested without a browser.
+//!
+//! | folder | contents |
+//! |---|---|
+//! | `page` | `Page` and all its methods |
+//! | `routes` | the screens: workbench, lesson, playground, embed, … |
+//! | `views` | the markup that several routes share |
+//! | `navigation` | `Navigator`: the URL, and the values of its parameters |
+//! | `runs` | `RunKeeper`: the saving of the current run |
+//! | `chunks` | `ChunkQueue`, and the entry points into the Wasm chunks |
+//! | `host` | `HostApi`: calls from the page that embeds the app, and events for it |
 
-mod card_placement;
-mod chunk_loading;
 pub mod chunks;
-mod common_views;
-mod controls;
-mod embedded;
-mod files;
 mod hidden_scene;
-mod host_api;
-mod image_frame;
-mod incident;
-mod lesson;
-mod log_editor;
-mod logs_view;
-mod member;
+mod host;
 mod navigation;
-mod notes;
 mod page;
-mod playground;
-mod playground_runs;
-mod printout;
-mod refresh;
-mod resuming;
-mod route;
-mod routing;
-mod saved_position;
-mod saving;
-mod scenario;
-mod sharing;
+mod routes;
+mod runs;
 mod shortcuts;
-mod startup;
 mod static_buttons;
-mod submissions;
 #[cfg(test)]
 mod tests;
-mod title;
-mod url_parameters;
-mod workbench;
+mod views;
 
-pub use embedded::EmbedRoute;
-pub use host_api::ReportedState;
-pub use incident::IncidentRoute;
-pub use lesson::LessonRoute;
-pub(crate) use log_editor::LogEditorRoute;
-pub use member::MemberRoute;
-pub(crate) use navigation::route_for;
-pub(crate) use notes::NotesRoute;
+pub use host::events::ReportedState;
 pub use page::Page;
-pub use playground::PlaygroundRoute;
-pub use route::{Route, TargetRoute};
-pub use saved_position::{SavedPosition, decode_saved_run};
+pub use routes::*;
 pub use shortcuts::{FocusKind, key_combo, shortcut_message};
 pub use static_buttons::button_message;
-pub use submissions::SubmissionsRoute;
-pub use url_parameters::UrlParameters;
-pub use workbench::WorkbenchRoute;
+pub use views::root::view_page;
+pub use views::title::document_title;

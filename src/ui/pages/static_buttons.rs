@@ -1,6 +1,5 @@
 //! Buttons in prerendered HTML. Each has a name in its `data-press` attribute, which the app turns into a message.
 
-use super::Page;
 use crate::ui::layout;
 use crate::ui::player::{Control, Navigation, ViewId};
 use crate::ui::tools::{Message, client, experiments, lesson, playground};
@@ -38,20 +37,4 @@ pub fn button_message(name: &str) -> Option<Message> {
         "theme" => layout::Message::ToggleTheme.into(),
         _ => return None,
     })
-}
-
-impl Page {
-    /// Handles a click on a prerendered button. `previewed_step` is the zero-based lesson step that was on screen.
-    pub(crate) fn press_static_button(&mut self, name: &str, previewed_step: Option<usize>) {
-        // The lesson opens at a different step if another tab has changed the saved progress in the meantime.
-        let open_step = self.tools.lesson.guide().map(|guide| guide.step_index());
-        if let Some((previewed, open)) = previewed_step.zip(open_step)
-            && previewed != open
-        {
-            self.update(lesson::Message::GoToStep(previewed).into());
-        }
-        if let Some(message) = button_message(name) {
-            self.update(message);
-        }
-    }
 }

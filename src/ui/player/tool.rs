@@ -33,6 +33,9 @@ pub trait Tool: Default {
     /// Clears the per-run state when the simulation run is replaced, but keeps the user's settings.
     fn reset(&mut self) {}
 
+    /// Prepares the tool for the player's new run, after [`Tool::reset`].
+    fn start_run(&mut self, _player: &Player) {}
+
     /// Drops cached translated text after the UI language has changed.
     fn language_changed(&mut self) {}
 
@@ -66,8 +69,8 @@ pub struct CachedTool<T> {
 pub enum Lifecycle<'a> {
     /// Calls [`Tool::refresh`] on stale tools.
     Refresh(&'a Player),
-    /// Calls [`Tool::reset`], because the simulation run was replaced.
-    Reset,
+    /// Calls [`Tool::reset`] and [`Tool::start_run`], because the simulation run was replaced.
+    NewRun(&'a Player),
     /// Calls [`Tool::language_changed`].
     LanguageChanged,
 }
@@ -76,7 +79,10 @@ impl<T: Tool> CachedTool<T> {
     pub fn apply(&mut self, event: Lifecycle) {
         match event {
             Lifecycle::Refresh(player) => self.refresh(player),
-            Lifecycle::Reset => self.reset(),
+            Lifecycle::NewRun(player) => {
+                self.reset();
+                self.start_run(player);
+            }
             Lifecycle::LanguageChanged => self.language_changed(),
         }
     }

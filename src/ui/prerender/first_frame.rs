@@ -3,7 +3,7 @@
 use super::markup::{disable_controls, raw_html, remove_attributes, remove_between};
 use super::stage_placeholder::layout_table_json;
 use crate::ui::components::render_to_string;
-use crate::ui::pages::Page;
+use crate::ui::pages::{Page, PlaygroundRoute};
 use crate::ui::player::{Player, StageCorners};
 use crate::ui::scheduler::FrozenAt;
 use crate::ui::tools::stage;
@@ -32,7 +32,7 @@ pub(super) async fn render_first_frame() -> String {
     for (class, size) in STAGE_SIZES {
         stages += &render_static_stage(&page.player, class, size).await;
     }
-    let playground = page.view_playground(raw_html(stages), None);
+    let playground = PlaygroundRoute::view_around_stage(&page, raw_html(stages), None);
     let html = render_to_string(html! { <div class="page playground">{playground}</div> }).await;
     // The Content Security Policy forbids `style` attributes, and ids would be duplicated.
     let html = remove_attributes(&html, &["style", "id", "data-testid", "tabindex"]);

@@ -6,7 +6,10 @@ use super::markup::{HtmlInterner, disable_controls, map_tags, remove_attributes}
 use super::{set_language, stage_placeholder};
 use crate::ui::browser::{ListedLesson, base_url};
 use crate::ui::components::render_to_string;
-use crate::ui::pages::{IncidentRoute, LessonRoute, Page, Route, SubmissionsRoute, WorkbenchRoute};
+use crate::ui::pages::{
+    IncidentRoute, LessonRoute, Page, Route, SubmissionsRoute, WorkbenchRoute, document_title,
+    view_page,
+};
 use crate::ui::scheduler::Shared;
 use crate::ui::tools::lesson;
 use crate::view::embed::roles_url_value;
@@ -95,7 +98,7 @@ async fn lesson_step_previews(
 /// The stage (cluster diagram) has no size at build time, so a placeholder replaces it. Adds a file to `files` that
 /// gives the placeholder's geometry for a range of sizes.
 async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
-    let html = render_to_string(page.view()).await;
+    let html = render_to_string(view_page(page)).await;
     let html = html.replace(&base_url(), "./");
     // Ids would be duplicated while the app takes over, so remove them and the attributes that refer to them.
     let html = remove_attributes(
@@ -111,13 +114,13 @@ async fn render_page_preview(page: &Page, parts: &mut HtmlInterner, files: &mut 
     );
     // The Content Security Policy allows inline styles only if they are set through the DOM.
     let html = map_tags(&html, |tag| tag.replace(" style=\"", " data-style=\""));
-    let mut preview = json!({ "title": page.document_title(), "html": parts.split_and_intern(&disable_controls(&html)) });
+    let mut preview = json!({ "title": document_title(page), "html": parts.split_and_intern(&disable_controls(&html)) });
     let members = page.player.frame().members.iter();
     let members: Vec<_> = members.map(|member| (**member).clone()).collect();
     if page.player.kubernetes().is_some() || members.len() > stage_placeholder::MAX_MEMBERS {
         let note = html! { <p class="stage-loading">{tr!("playground.loading")}</p> };
         preview["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();
-    } else if page.route.shows_run() {
+    } else if page.route.info().shows_run {
         let table = format!(
             "previews/ring-{}-{}.json",
             page.route.id().name(),

@@ -12,7 +12,7 @@ pub fn preloads() -> Preloads {
     let for_route = |id: RouteId| {
         (
             format!("route:{}", id.name()),
-            route_for(id).required_chunk().name(),
+            route_for(id).info().chunk.name(),
         )
     };
     let mut preloads = Vec::from(RouteId::ALL.map(for_route));

@@ -1,6 +1,5 @@
 //! The code that loads each chunk of `chunk_table!`, and that calls into it through tables of function pointers.
 
-use crate::ui::pages::Page;
 use crate::ui::player::{Chunk, Lifecycle, Player, chunk_table};
 use crate::ui::tools::{Message, Tools};
 use std::cell::Cell;
@@ -124,19 +123,20 @@ pub(crate) fn apply_lifecycle(tools: &mut Tools, event: Lifecycle) {
     }
 }
 
-impl Page {
-    /// Passes a message to the tool (UI panel) that handles it. Returns `Some(message)` if no tool handles it.
-    pub(in crate::ui::pages) fn update_tool(&mut self, message: Message) -> Option<Message> {
-        match message.chunk().loaded_tools() {
-            Some(hooks) => (hooks.update)(&mut self.tools, message, &mut self.player),
-            None => panic_not_loaded(message.chunk().name()),
-        }
+/// Passes a message to the tool (UI panel) that handles it. Returns `Some(message)` if no tool handles it.
+pub(crate) fn update_tool(
+    tools: &mut Tools,
+    message: Message,
+    player: &mut Player,
+) -> Option<Message> {
+    match message.chunk().loaded_tools() {
+        Some(hooks) => (hooks.update)(tools, message, player),
+        None => panic_not_loaded(message.chunk().name()),
     }
+}
 
-    /// Returns the message that continues a UI panel's background work (such as a search), and the milliseconds to wait
-    /// before sending it. Returns `None` if there is no such work.
-    pub fn next_tool_work_message(&self) -> Option<(Message, u32)> {
-        let mut loaded = Chunk::ALL.iter().filter_map(|chunk| chunk.loaded_tools());
-        loaded.find_map(|hooks| (hooks.background_work)(&self.tools))
-    }
+/// Returns the first result of `Tool::next_background_message` among the tools of all loaded chunks.
+pub(crate) fn next_background_message(tools: &Tools) -> Option<(Message, u32)> {
+    let mut loaded = Chunk::ALL.iter().filter_map(|chunk| chunk.loaded_tools());
+    loaded.find_map(|hooks| (hooks.background_work)(tools))
 }

@@ -5,13 +5,15 @@
 //! route download that code, so add an entry point here instead. Without the feature, all chunks are always loaded.
 //!
 //! An entry point panics if its chunk is not loaded. Messages are deferred until their chunks load (see
-//! `chunk_loading.rs`). Other callers check `Chunk::is_loaded` if they can do without the chunk.
+//! `needs.rs`). Other callers check `Chunk::is_loaded` if they can do without the chunk.
 
 mod loaders;
+pub(crate) mod needs;
+pub(super) mod queue;
 
 use super::{
     EmbedRoute, IncidentRoute, LessonRoute, LogEditorRoute, MemberRoute, NotesRoute, Page,
-    SubmissionsRoute, WorkbenchRoute,
+    SubmissionsRoute, WorkbenchRoute, views,
 };
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
@@ -20,14 +22,14 @@ use crate::ui::player::{Player, ViewId};
 use crate::ui::tools::{self, Tools};
 use crate::view::inspector::why::Topic;
 use crate::words::Language;
-pub(super) use loaders::apply_lifecycle;
 use loaders::entry_points;
 pub(crate) use loaders::install_all;
+pub(super) use loaders::{apply_lifecycle, next_background_message, update_tool};
 use yew::Html;
 
 entry_points! { controls {
-    fn view_card(page: &Page) -> Option<Html> { page.view_card() }
-    fn view_latest_checks(page: &Page) -> Html { page.view_latest_checks() }
+    fn view_card(page: &Page) -> Option<Html> { views::cards::view_card(page) }
+    fn view_latest_checks(page: &Page) -> Html { views::logs::view_latest_checks(page) }
     fn view_embed(page: &Page) -> Html { EmbedRoute::view(page) }
     fn view_experiments(page: &Page) -> Html {
         tools::experiments::view(&page.tools.experiments, &page.player, page.is_embedded.then_some("_blank"))
@@ -37,7 +39,7 @@ entry_points! { controls {
     }
     fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
     fn experiment_url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
-    fn view_logs(page: &Page, has_question: bool) -> Html { page.view_logs(has_question) }
+    fn view_logs(page: &Page, has_question: bool) -> Html { views::logs::view_logs(page, has_question) }
     fn figure_caption(player: &Player) -> Option<&'static str> { crate::view::scenarios::figure_caption(&player.session) }
     fn view_still_logs(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
         tools::log::enlarged::view_still(state, player, size, has_question)
@@ -65,15 +67,15 @@ entry_points! { lesson {
 entry_points! { workbench {
     fn view(page: &Page) -> Html { WorkbenchRoute::view(page) }
     fn view_member_page(page: &Page) -> Html { MemberRoute::view(page) }
-    fn view_open_panel(page: &Page) -> Html { page.view_overlay_panel() }
+    fn view_open_panel(page: &Page) -> Html { views::root::view_overlay_panel(page) }
     fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
     fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
     fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
     fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
     fn view_notes(page: &Page) -> Html { NotesRoute::view(page) }
-    fn view_share_dialog(page: &Page) -> Html { page.view_share_dialog() }
-    fn render_printout(page: &Page) -> Option<Html> { page.view_printout() }
+    fn view_share_dialog(page: &Page) -> Html { views::sharing::view_share_dialog(page) }
+    fn render_printout(page: &Page) -> Option<Html> { views::printout::view_printout(page) }
 
     fn on_share_open(page: &mut Page) { page.on_share_open() }
     fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }
@@ -96,8 +98,8 @@ entry_points! { incident {
 
 entry_points! { export {
     fn prepare_tab(page: &mut Page) { page.prepare_export_tab() }
-    fn view_tab(page: &Page) -> Html { page.view_export_tab() }
-    fn view_printed_storyboard(page: &Page) -> Html { page.view_printed_storyboard() }
+    fn view_tab(page: &Page) -> Html { views::sharing::view_export_tab(page) }
+    fn view_printed_storyboard(page: &Page) -> Html { views::sharing::view_printed_storyboard(page) }
 }}
 
 entry_points! { console {

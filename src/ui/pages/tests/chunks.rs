@@ -80,11 +80,11 @@ fn lesson_plays_the_same_without_other_chunks() {
 fn only_workbench_and_console_chunks_are_prefetched() {
     let mut page = cold_lesson("leader-crashes");
     for chunk in [Chunk::Workbench, Chunk::Console] {
-        assert_eq!(page.chunks_to_load(), [chunk], "one after the other");
+        assert_eq!(chunks_to_load(&page), [chunk], "one after the other");
         assert!(page.loading_note().is_empty(), "prefetching is silent");
         page.load_chunk(chunk);
     }
-    assert_eq!(page.chunks_to_load(), []);
+    assert_eq!(chunks_to_load(&page), []);
 }
 
 #[test]
@@ -121,13 +121,13 @@ fn an_embedded_cluster_loads_only_what_it_shows() {
     Chunk::unload_all();
     let mut page = new_page(3);
     page.set_route(&EmbedRoute);
-    assert_eq!(page.chunks_to_load(), [Chunk::Controls]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Controls]);
     page.load_chunk(Chunk::Controls);
-    assert_eq!(page.chunks_to_load(), []);
+    assert_eq!(chunks_to_load(&page), []);
     page.layout.embed_views = vec![ViewId::Log, ViewId::Console];
-    assert_eq!(page.chunks_to_load(), [Chunk::Console]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Console]);
     page.layout.embed_views = vec![ViewId::Branches];
-    assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Workbench]);
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn tool_message_is_deferred_until_its_chunk_loads() {
     let mut page = cold_lesson("leader-crashes");
     page.send(tools::console::Message::SetInput("etcdctl".into()));
     page.send(tools::planner::Message::SetMembers(7));
-    assert_eq!(page.chunks_to_load(), [Chunk::Console, Chunk::Workbench]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Console, Chunk::Workbench]);
     Chunk::PREFETCHED
         .iter()
         .for_each(|chunk| page.load_chunk(*chunk));
@@ -178,11 +178,11 @@ fn lesson_stays_until_the_workbench_loads_which_does_not_wait_for_the_console() 
     for message in messages {
         let mut page = cold_lesson("leader-crashes");
         page.send(message);
-        assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
+        assert_eq!(chunks_to_load(&page), [Chunk::Workbench]);
         assert_eq!(page.route.id().name(), "lesson");
         page.load_chunk(Chunk::Workbench);
         assert!(page.dom().has("#new-cluster"));
-        assert_eq!(page.chunks_to_load(), [Chunk::Console]);
+        assert_eq!(chunks_to_load(&page), [Chunk::Console]);
     }
 }
 
@@ -210,18 +210,18 @@ fn failed_chunk_is_retried_only_on_user_request() {
     let mut page = cold_lesson("leader-crashes");
     page.on_chunk_settled(Chunk::Workbench);
     page.on_chunk_settled(Chunk::Console);
-    assert_eq!(page.chunks_to_load(), []);
+    assert_eq!(chunks_to_load(&page), []);
     assert!(page.loading_note().is_empty());
     page.send(toggle(ViewId::Share));
-    assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Workbench]);
     page.on_chunk_settled(Chunk::Workbench);
     let note = page.loading_note();
     assert_contains(&note[0], "Could not load");
     let buttons = ["Try again", "Reload and keep this run", "Cancel"];
     assert_eq!(note[1..], buttons);
-    assert!(!page.chunks_to_load().contains(&Chunk::Workbench));
+    assert!(!chunks_to_load(&page).contains(&Chunk::Workbench));
     page.send(layout::Message::RetryChunks);
-    assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Workbench]);
     assert_eq!(page.loading_note(), LOADING_NOTE);
     page.load_chunk(Chunk::Workbench);
     assert!(page.layout.is_open(ViewId::Share));
@@ -240,7 +240,7 @@ fn chunk_needed_by_a_step_loads_first_behind_a_placeholder() {
             page.dom().has(".chunk-place")
         });
         assert!(has_placeholder, "{name}");
-        assert_eq!(page.chunks_to_load(), [chunk]);
+        assert_eq!(chunks_to_load(&page), [chunk]);
         page.load_chunk(chunk);
         let dom = page.dom();
         assert!(dom.has(selector) && !dom.has(".chunk-place"), "{name}");
@@ -267,7 +267,7 @@ fn language_changes_once_the_translations_load() {
     let mut page = cold_lesson("leader-crashes");
     page.send(layout::Message::SetLanguage(Language::Portuguese));
     assert_eq!(language(), Language::English);
-    assert_eq!(page.chunks_to_load(), [Chunk::Translations]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Translations]);
     page.load_chunk(Chunk::Translations);
     assert_eq!(page.text("#lesson-back"), "Voltar");
 }
@@ -296,8 +296,8 @@ fn a_cluster_plays_prints_and_changes_language_without_the_lesson_chunk() {
     page.send(layout::Message::SetLanguage(Language::Portuguese));
     page.load_chunk(Chunk::Translations);
     assert_eq!(language(), Language::Portuguese);
-    assert!(page.document_title().is_some());
-    assert_eq!(page.chunks_to_load(), []);
+    assert!(document_title(&page).is_some());
+    assert_eq!(chunks_to_load(&page), []);
     assert!(page.loading_note().is_empty());
 }
 
@@ -313,7 +313,7 @@ fn a_dropped_lesson_or_script_waits_for_the_lesson_chunk() {
         let mut page = cold_embed();
         page.send(file);
         assert_eq!(page.loading_note(), LOADING_NOTE);
-        assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
+        assert_eq!(chunks_to_load(&page), [Chunk::Lesson]);
         page.load_chunk(Chunk::Lesson);
         assert!(page.dom().has("#lesson-next") && page.loading_note().is_empty());
     }
@@ -327,7 +327,7 @@ fn a_saved_run_opens_without_the_lesson_chunk() {
     assert_eq!(page.player.frame().members.len(), 5);
     page.call_from_host("load", &link);
     assert_eq!(page.take_call_errors(), [None]);
-    assert_eq!(page.chunks_to_load(), []);
+    assert_eq!(chunks_to_load(&page), []);
 }
 
 #[test]
@@ -336,7 +336,7 @@ fn act_and_later_calls_wait_for_the_lesson_chunk() {
     page.call_from_host("act", "crash leader");
     page.call_from_host("seek", "soon");
     assert_eq!(page.take_call_errors(), []);
-    assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Lesson]);
     page.load_chunk(Chunk::Lesson);
     assert!(matches!(page.take_call_errors()[..], [None, Some(_)]));
     assert!(page.dom().has(".member[data-role=crashed]"));
@@ -346,7 +346,7 @@ fn act_and_later_calls_wait_for_the_lesson_chunk() {
 fn load_is_answered_after_the_lesson_chunk_and_the_lesson_have_arrived() {
     let mut page = cold_embed();
     page.call_from_host("load", "leader-crashes");
-    assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Lesson]);
     page.load_chunk(Chunk::Lesson);
     assert_eq!(page.take_call_errors(), []);
     page.fetch_files();
@@ -362,9 +362,9 @@ fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
     page.on_chunk_settled(Chunk::Lesson);
     let errors = page.take_call_errors();
     assert!(matches!(&errors[..], [Some(error), None] if error.contains("Could not load")));
-    assert_eq!(page.chunks_to_load(), []);
+    assert_eq!(chunks_to_load(&page), []);
     page.call_from_host("act", "crash leader");
-    assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Lesson]);
     page.load_chunk(Chunk::Lesson);
     assert_eq!(page.take_call_errors(), [None]);
 }
@@ -397,9 +397,9 @@ fn embedded_log_editor_needs_only_the_lesson_chunk() {
         logs: "1/1/-".to_owned(),
         hides_answers: false,
     });
-    assert_eq!(page.chunks_to_load(), [Chunk::Lesson]);
+    assert_eq!(chunks_to_load(&page), [Chunk::Lesson]);
     page.load_chunk(Chunk::Lesson);
-    assert_eq!(page.chunks_to_load(), []);
+    assert_eq!(chunks_to_load(&page), []);
     page.send(Run(RunKind::History));
     assert!(page.dom().has(".embedded .logs-view") && page.player.playback.is_playing);
 }

@@ -250,7 +250,7 @@ fn list_has_console_requests_and_hides_progress_during_a_question() {
     page.advance(500_000);
     assert_eq!(page.dom().texts(".request-state"), ["✓ OK", "Committed"]);
     assert_eq!(page.dom().texts(".request-output"), ["name joe"]);
-    assert!(!dom::render(page.view_client(true, true)).contains("Committed"));
+    assert!(!dom::render(view_client(&page, true, true)).contains("Committed"));
 }
 
 #[test]

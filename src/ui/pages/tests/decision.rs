@@ -3,7 +3,7 @@
 use super::lesson::lesson_page;
 use super::*;
 use crate::lessons::StepPhase;
-use crate::ui::pages::{ReportedState, UrlParameters};
+use crate::ui::pages::ReportedState;
 use crate::ui::tools::lesson;
 use crate::words::set_language;
 use std::fs;
@@ -200,10 +200,10 @@ fn page_ignores_time_and_keys_during_a_decision() {
         page.frame_after(3_000_000);
         assert_eq!(page.html(), before, "{key}");
     }
-    page.url_parameters = Some(UrlParameters {
+    page.navigator.set_pending_parameters(Some(UrlParameters {
         autoplay: Some(true),
         ..UrlParameters::default()
-    });
+    }));
     page.apply_url_parameters();
     page.frame_after(3_000_000);
     assert_eq!(page.html(), before);
@@ -241,7 +241,7 @@ fn run_changed_by_the_student_can_be_restored() {
     let mut page = at_decision(4);
     page.decide(false);
     page.send(lesson::Message::Next);
-    assert_eq!(page.runs.store.recent(), [], "the student has not acted");
+    assert_eq!(page.runs.recent(), [], "the student has not acted");
     page.decide(false);
     page.press_keys(&["1", "c"]);
     let explored = page.player.session.save().to_base64url();

@@ -13,7 +13,9 @@ pub fn render(html: Html) -> String {
 
 impl Page {
     pub fn dom(&self) -> Dom {
-        Dom(scraper::Html::parse_fragment(&render(self.view())))
+        Dom(scraper::Html::parse_fragment(&render(super::view_page(
+            self,
+        ))))
     }
 
     /// Renders the page and returns the text of the first element that matches `selector`.

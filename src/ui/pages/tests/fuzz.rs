@@ -658,7 +658,7 @@ proptest! {
         for choice in &choices[1..] {
             let mut fuzzer = Fuzzer(*choice);
             match fuzzer.below(20) {
-                0 => if let Some(chunk) = page.chunks_to_load().pop() {
+                0 => if let Some(chunk) = chunks_to_load(&page).pop() {
                     load(chunk);
                     page.on_chunk_settled(chunk);
                 },
@@ -673,7 +673,7 @@ proptest! {
                 10 | 11 => page.send(fuzzer.layout_message()),
                 _ => page.send(fuzzer.any_message(&page)),
             }
-            _ = (page.view(), page.next_tool_work_message(), page.document_title());
+            _ = (view_page(&page), page.next_tool_work_message(), document_title(&page));
         }
         set_language(Language::English);
     }

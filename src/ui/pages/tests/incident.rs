@@ -166,8 +166,8 @@ fn viewing_an_incident_does_not_change_the_run() {
     assert_eq!(chosen, (CommandTarget::Member(NodeId(1)), ViewId::Stage));
     assert_eq!(page.layout.overlay, None, "the partition panel closes");
     assert_eq!(
-        page.simulation_playback_state().speed,
-        before.0,
+        page.run_encoder().position("").speed_index,
+        Some(before.0.index()),
         "the run's speed"
     );
     page.send(Time::Slower);

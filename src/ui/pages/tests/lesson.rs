@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::lessons::{StepPhase, UiPart};
-use crate::ui::pages::{ReportedState, decode_saved_run};
+use crate::ui::pages::ReportedState;
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
 use serde_json::json;

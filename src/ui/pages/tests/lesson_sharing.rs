@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::lessons::{Homework, SharedLesson, StepPhase};
-use crate::ui::pages::UrlParameters;
 use crate::ui::tools::lesson::{self, FormMessage};
 use crate::ui::tools::share;
 use crate::view::embed::ShareableLesson;
@@ -113,7 +112,11 @@ fn lesson_with_an_error_gets_no_link() {
 fn out_of_range_step_parameter_shows_a_note() {
     for (step, notes) in [("2", 0), ("3", 0), ("9", 1)] {
         let mut page = new_page(5);
-        page.url_parameters = Some(UrlParameters::parse([("step".to_owned(), step.to_owned())]));
+        page.navigator
+            .set_pending_parameters(Some(UrlParameters::parse([(
+                "step".to_owned(),
+                step.to_owned(),
+            )])));
         page.send(lesson::Message::Open(SharedLesson::new(SOURCE).to_link()));
         let texts = page.dom().texts(".address-note p");
         assert_eq!(texts.len(), notes, "{texts:?}");

@@ -111,7 +111,7 @@ fn stored_figure_8_of_release_551ebc13_plays_without_captions() {
     );
     assert_eq!(terms(&page), "135 135 135 135 135");
     assert_eq!(page.text(".logs-caption"), "Basic Raft (Figure 2)");
-    assert_eq!(page.figure_caption(), None);
+    assert_eq!(figure_caption(&page), None);
     assert!(!page.tools.scenarios.is_scenario_open() && !page.dom().has(".figure-panels"));
 }
 
@@ -148,7 +148,7 @@ fn each_panel_of_figure_8_is_one_click_from_any_other() {
             page.send(scenarios::Message::ShowPanel(label));
             assert_eq!(terms(&page), logs, "{from} to {label}");
             assert_eq!(page.text(".figure-panels [aria-current]"), label);
-            assert!(page.figure_caption().unwrap().starts_with(label));
+            assert!(figure_caption(&page).unwrap().starts_with(label));
         }
     }
     assert!(!open("figure-7").dom().has(".figure-panels"));

@@ -1,7 +1,6 @@
 //! Tests of how the workbench, lessons and embeds show a majority: each member's applied value, the quorum meter, the
 //! sides of a partition, and automatic playback speed.
 
-use super::super::{SavedPosition, UrlParameters};
 use super::rendering::page_after_put;
 use super::*;
 use crate::cluster::{Action, ClientId, Workload};
@@ -42,7 +41,8 @@ impl Page {
             .split('&')
             .map(|pair| pair.split_once('=').unwrap_or((pair, "")));
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned()));
-        self.url_parameters = Some(UrlParameters::parse(pairs));
+        self.navigator
+            .set_pending_parameters(Some(UrlParameters::parse(pairs)));
         self.send(share::Message::OpenRun(link));
     }
 
@@ -214,7 +214,7 @@ fn speed_is_automatic_unless_a_url_or_a_stored_position_names_one() {
     for (query, speed) in [("workbench", None), ("speed=1/50", Some(4))] {
         let mut page = Page::default_workbench();
         page.open_url(query, link.clone());
-        let stored = SavedPosition::capture(&page, &link).to_text();
+        let stored = page.run_encoder().position(&link).to_text();
         assert_eq!(
             SavedPosition::from_text(&stored).unwrap().speed_index,
             speed
@@ -278,7 +278,7 @@ fn embedded_playground_continues_a_recording_and_resets_to_it() {
     let (link, moment) = (teacher.player.share_fragment().unwrap(), teacher.position());
     let mut page = Page::new_playground(true, false);
     page.open_url("playground", link);
-    assert!(page.is_playground() && page.player.playback.is_playing);
+    assert!(page.is_on(RouteId::Home) && page.player.playback.is_playing);
     assert_eq!(page.position(), moment);
     page.send(Client::PartitionOrHeal);
     page.play_until("[data-testid=status]", "All logs match");

@@ -53,10 +53,13 @@ fn every_screen_of_a_visit_returns_with_back_and_forward_wherever_the_document_s
 #[test]
 fn unknown_parameters_change_nothing_and_typos_get_a_hint() {
     let tab = Tab::open("?source=newsletter&campaign=raft&members=3");
-    assert!(tab.is_on(RouteId::Home) && tab.url_errors.is_empty());
-    assert_contains(&Tab::open("?lessons=keys").url_errors[0], "Try lesson");
+    assert!(tab.is_on(RouteId::Home) && tab.navigator.errors().is_empty());
     assert_contains(
-        &Tab::open("?workbench&member=9").url_errors[0],
+        &Tab::open("?lessons=keys").navigator.errors()[0],
+        "Try lesson",
+    );
+    assert_contains(
+        &Tab::open("?workbench&member=9").navigator.errors()[0],
         "Try member=1",
     );
 }
@@ -197,7 +200,7 @@ fn view_that_the_screen_lacks_is_reported() {
         "?workbench&view=chart",
     ] {
         assert_contains(
-            &Tab::open(url).url_errors.concat(),
+            &Tab::open(url).navigator.errors().concat(),
             "workbench&view=sequence",
         );
     }
@@ -206,7 +209,7 @@ fn view_that_the_screen_lacks_is_reported() {
         "?playground&view=logs",
         "?show=log&view=ring",
     ] {
-        assert!(Tab::open(url).url_errors.is_empty(), "{url}");
+        assert!(Tab::open(url).navigator.errors().is_empty(), "{url}");
     }
 }
 

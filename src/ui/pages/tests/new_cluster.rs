@@ -46,7 +46,7 @@ fn a_partition_from_the_planner_accepts_writes_only_with_a_majority() {
 #[test]
 fn first_cluster_is_unedited_and_uses_etcd_3_6_except_in_an_embed() {
     let workbench = Page::default_workbench();
-    assert!(workbench.is_initial_run());
+    assert!(workbench.runs.is_initial_run(&workbench.player));
     for (page, version) in [
         (workbench, EtcdVersion::V3_6),
         (Page::new_playground(false, false), EtcdVersion::V3_6),

@@ -91,7 +91,7 @@ fn every_replacement_has_a_notice_that_reopens_the_run_at_its_last_moment() {
         let mut untouched = Tab::open(url);
         untouched.send(message.clone());
         assert!(
-            !untouched.has_notice() && untouched.runs.store.recent().is_empty(),
+            !untouched.has_notice() && untouched.runs.recent().is_empty(),
             "{url}"
         );
         let mut tab = tab_with_write(url);
@@ -313,7 +313,8 @@ fn iframe_resumes_a_lesson_and_touches_no_other_key() {
         load_iframe(&mut tab, url);
         write_in_iframe(&mut tab);
         assert_eq!(
-            tab.is_persistent(tab.claimed_slot().unwrap()),
+            tab.runs
+                .is_persistent(tab.runs.claimed_slot(&tab.player).unwrap()),
             is_stored,
             "{url}"
         );
@@ -344,7 +345,7 @@ fn embedded_lesson_warns_once_about_full_storage_and_never_offers_reopen() {
     assert!(!tab.shows("framed"));
     assert_eq!(tab.text(".run-notice"), "");
     write_in_iframe(&mut tab);
-    assert!(tab.has_user_actions());
+    assert!(tab.runs.has_user_actions(&tab.player));
     assert_eq!(tab.text(".run-notice"), "");
 }
 

@@ -2,14 +2,13 @@
 
 use super::*;
 use crate::script::SCENARIOS;
-use crate::ui::pages::SavedPosition;
 use crate::ui::storage::{RunSlot, StoredRun};
 use crate::ui::tools::{scenarios, share};
 
 /// Returns the state that the app keeps in browser storage: the run's recording in Base64, and the playback position.
 pub(super) fn saved_state(page: &Page) -> (String, Option<SavedPosition>) {
     let code = page.player.session.save().to_base64url();
-    let at = SavedPosition::capture(page, &code).to_text();
+    let at = page.run_encoder().position(&code).to_text();
     (code, SavedPosition::from_text(&at))
 }
 

@@ -360,9 +360,9 @@ fn export_chunk_loads_with_the_dialog_and_the_link_does_not_wait_for_it() {
     let mut tab = home_with_write("ann");
     Chunk::unload_all();
     futures::executor::block_on(Chunk::Workbench.load());
-    assert!(!tab.chunks_to_load().contains(&Chunk::Export));
+    assert!(!chunks_to_load(&tab).contains(&Chunk::Export));
     tab.press("share");
-    assert!(tab.dom().has("#share-link") && tab.chunks_to_load() == [Chunk::Export]);
+    assert!(tab.dom().has("#share-link") && chunks_to_load(&tab) == [Chunk::Export]);
     tab.send(Navigation::OpenView(ViewId::Image));
     assert_contains(&tab.text(".share .chunk-place"), "Loading");
     futures::executor::block_on(Chunk::Export.load());

@@ -17,7 +17,7 @@ fn open_lesson(name: &str, text: &str) -> Page {
 }
 
 fn title(page: &Page) -> String {
-    page.document_title().expect("the tab has a title")
+    document_title(page).expect("the tab has a title")
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn title_starts_with_the_open_route_or_scenario() {
 fn lesson_title_shows_the_step_in_the_ui_language() {
     let mut loading = new_page(5);
     loading.send(lesson::Message::Open("keys".to_owned()));
-    assert_eq!(loading.document_title(), None, "the static title stays");
+    assert_eq!(document_title(&loading), None, "the static title stays");
     let mut page = open_lesson("keys", &SOURCE.replace("Who leads?", "One leads"));
     assert_eq!(title(&page), "One leads, 1 of 2");
     page.send(lesson::Message::GoToStep(1));

@@ -105,6 +105,24 @@ impl Tool for State {
     const CHUNK: Chunk = Chunk::Core;
     const REFRESH_FREQUENCY: RefreshFrequency = RefreshFrequency::EveryFrame;
 
+    /// Sets the clients up for a new run or a new policy. They start with the key that the run last used.
+    fn start_run(&mut self, player: &Player) {
+        let before = self.settings.key(FIRST).to_owned();
+        let mut last_used = ShownKey::default();
+        last_used.update_from_start(&player.session);
+        let key = Some(last_used.get())
+            .filter(|it| !it.is_empty())
+            .unwrap_or(&before);
+        *self = State {
+            settings: ClientSettings::from_session(&player.session),
+            revision: self.revision,
+            ..State::default()
+        };
+        for client in CLIENT_IDS {
+            self.settings.set_key(client, key.to_owned());
+        }
+    }
+
     fn update(&mut self, message: Message, player: &mut Player) {
         player.error = None;
         match message {
@@ -157,24 +175,6 @@ impl Tool for State {
 }
 
 impl State {
-    /// Sets the clients up for a new run or a new policy. They start with the key that the run last used.
-    pub fn start(&mut self, player: &Player) {
-        let before = self.settings.key(FIRST).to_owned();
-        let mut last_used = ShownKey::default();
-        last_used.update_from_start(&player.session);
-        let key = Some(last_used.get())
-            .filter(|it| !it.is_empty())
-            .unwrap_or(&before);
-        *self = State {
-            settings: ClientSettings::from_session(&player.session),
-            revision: self.revision,
-            ..State::default()
-        };
-        for client in CLIENT_IDS {
-            self.settings.set_key(client, key.to_owned());
-        }
-    }
-
     /// Fills in the key and value that a lesson's task needs.
     pub fn prefill(&mut self, key: String, value: String) {
         self.settings.set_key(FIRST, key.clone());

@@ -80,7 +80,7 @@ fn run_without_requests_keeps_the_input_and_clears_the_responses() {
     write.update(Message::Send(FIRST, ClientCommand::Delete), &mut player);
     player.sync_side_panels();
     write.refresh(&player);
-    write.start(&new_fixture().0);
+    write.start_run(&new_fixture().0);
     assert_eq!(write.settings.key(FIRST), "colour");
     assert_eq!(write.rows.len(), 0);
 }

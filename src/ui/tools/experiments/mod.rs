@@ -84,6 +84,15 @@ impl Tool for State {
 }
 
 impl State {
+    /// Records that the player's new run belongs to the experiment `name`, or to none.
+    pub fn begin(&mut self, name: Option<String>, player: &mut Player) {
+        if name.is_some() {
+            // At a fixed speed, the moments that a prompt is about can pass between two frames.
+            player.playback.enable_auto_speed();
+        }
+        self.started = name.map(|name| (name, player.run_generation()));
+    }
+
     /// Returns the name of the experiment to which the current run belongs.
     pub fn active_name(&self, player: &Player) -> Option<&str> {
         let (name, generation) = self.started.as_ref()?;

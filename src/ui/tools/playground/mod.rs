@@ -99,6 +99,13 @@ impl Tool for State {
             player.error = Some((ViewId::Stage, error));
         }
     }
+
+    /// Ends the tour for a scenario, whose captions take its place.
+    fn start_run(&mut self, player: &Player) {
+        if player.script.is_some() {
+            self.init_for_session(player, false);
+        }
+    }
 }
 
 impl State {

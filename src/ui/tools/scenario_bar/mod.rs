@@ -63,6 +63,9 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         player.error = None;
+        if matches!(message, Message::OpenScript(_) | Message::OpenBuiltIn(_)) {
+            player.playback.is_playing = false;
+        }
         match message {
             Message::OpenScript(text) => match ScriptLoader::new(&text) {
                 Ok(loader) => self.record_slice(Box::new(loader), player),

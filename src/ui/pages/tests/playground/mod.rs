@@ -8,7 +8,7 @@ mod playback;
 mod saved_runs;
 mod scenarios;
 
-use super::super::{UrlParameters, button_message};
+use super::super::button_message;
 use super::*;
 use crate::cluster::{Action, ClientId};
 use crate::ui::player::{Chunk, PlaybackHold};
@@ -31,7 +31,7 @@ fn embed(pairs: &[(&str, &str)]) -> Page {
     assert_eq!(parameters.errors, [""; 0]);
     let mut page = Page::new_playground(true, false);
     page.player.permissions = parameters.permissions.clone();
-    page.url_parameters = Some(parameters);
+    page.navigator.set_pending_parameters(Some(parameters));
     page.apply_url_parameters();
     page
 }
@@ -398,7 +398,7 @@ fn first_write_needs_no_other_chunk_and_respects_url_parameters() {
     let mut visit = Harness::new();
     visit.click("write-a");
     visit.wait_for(".pg-response", "OK");
-    assert_eq!(visit.page.chunks_to_load(), [Chunk::Controls]);
+    assert_eq!(chunks_to_load(&visit.page), [Chunk::Controls]);
 
     let dom = embed(&[("playground", ""), ("speed", "1/20"), ("allow", "write")]).dom();
     assert_eq!(dom.attribute(".play-button", "data-speed"), "1/20×");

@@ -59,7 +59,7 @@ fn repeated_elections_of_a_minority_dont_delay_a_timeout() {
 #[test]
 fn paper_with_an_experiment_is_an_error() {
     let page = embed(&[("paper", ""), ("experiment", "unknown")]);
-    assert_contains(&page.url_errors[0], "Try ?playground&paper.");
+    assert_contains(&page.navigator.errors()[0], "Try ?playground&paper.");
 }
 
 #[test]

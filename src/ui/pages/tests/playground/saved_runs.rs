@@ -9,7 +9,7 @@ fn restored(run: String, state: String) -> Page {
     tab.session.insert("quorum.playground.home.run", &run);
     tab.session.insert("quorum.playground.home.at", &state);
     tab.reload();
-    assert!(tab.is_playground() && !tab.has_notice());
+    assert!(tab.is_on(RouteId::Home) && !tab.has_notice());
     tab.page
 }
 
@@ -26,9 +26,12 @@ fn restored_run_has_its_playhead_clients_pause_and_prompt() {
         page.send(PlayerMessage::SetSpeed(Some(Speed::from_index(2))));
         page.advance(60_000_000);
         page.send(Play::Seek(crate::sim::SimTime(5_000_000)));
-        let (run, state) = page.encode_playground();
+        let (run, state) = page.run_encoder().encode(None);
         let again = restored(run, state);
-        assert_eq!(again.encode_playground(), page.encode_playground());
+        assert_eq!(
+            again.run_encoder().encode(None),
+            page.run_encoder().encode(None)
+        );
         assert_eq!(again.position(), page.position());
         let shown = ".pg-tour, .pg-experiment, .requests, option[selected], [data-testid=speed]";
         assert_eq!(again.dom().texts(shown), page.dom().texts(shown));
@@ -43,7 +46,7 @@ fn restored_run_has_its_playhead_clients_pause_and_prompt() {
 fn damaged_state_keeps_the_run_and_a_damaged_run_is_reported() {
     let mut page = Page::new_playground(false, false);
     page.send(Play::CrashOrRestart);
-    let (run, _) = page.encode_playground();
+    let (run, _) = page.run_encoder().encode(None);
     let state = String::from("via-a 99\nvia-b x\nspeed 9999\ntour -1\nexperiment ?\n\0");
     let dom = restored(run.clone(), state).dom();
     assert_eq!(dom.text("option[selected]"), "via infra5");
@@ -94,7 +97,7 @@ fn any_sequence_of_controls_gives_a_run_that_is_restored_exactly() {
             page.frame_after(FRAME_US);
             if turn % 10 == 9 {
                 page.refresh();
-                let (run, saved) = page.encode_playground();
+                let (run, saved) = page.run_encoder().encode(None);
                 let again = restored(run, saved);
                 assert_eq!(
                     again.player.session.trace_hash(),

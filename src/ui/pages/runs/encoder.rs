@@ -1,0 +1,85 @@
+//! Encodes the run on screen in the format of its route.
+
+use super::keeper::ShownRun;
+use super::playground_state;
+use super::saved_position::SavedPosition;
+use crate::ui::layout::Layout;
+use crate::ui::pages::hidden_scene::HiddenScene;
+use crate::ui::pages::{Persistence, Route};
+use crate::ui::player::{Playback, Player};
+use crate::ui::router::Location;
+use crate::ui::storage::run_checksum;
+use crate::ui::tools::Tools;
+
+/// The parts of the page that are saved with a run.
+pub struct RunEncoder<'a> {
+    persistence: Persistence,
+    player: &'a Player,
+    /// The run's playback state, even while an incident is shown instead.
+    playback: &'a Playback,
+    tools: &'a Tools,
+    layout: &'a Layout,
+    location: &'a Location,
+}
+
+impl<'a> RunEncoder<'a> {
+    pub fn new(
+        route: &dyn Route,
+        player: &'a Player,
+        hidden_scene: &'a HiddenScene,
+        tools: &'a Tools,
+        layout: &'a Layout,
+        location: &'a Location,
+    ) -> RunEncoder<'a> {
+        RunEncoder {
+            persistence: route.info().persistence,
+            player,
+            playback: match player.incident {
+                Some(_) => &hidden_scene.parked.playback,
+                None => &player.playback,
+            },
+            tools,
+            layout,
+            location,
+        }
+    }
+
+    /// Returns the run's position. `code` is the encoded run, or just its checksum.
+    pub fn position(&self, code: &str) -> SavedPosition {
+        let (session, playback) = (&self.player.session, self.playback);
+        let current = session.current_branch();
+        let branch_index = session.branches().position(|branch| branch.id == current);
+        let scenario = self.tools.scenarios.to_saved(self.player);
+        SavedPosition {
+            run_checksum: run_checksum(code).to_owned(),
+            branch_index: branch_index.unwrap_or_default(),
+            playhead: session.position(),
+            branch_end: session.end(),
+            is_playing: playback.is_playing,
+            speed_index: (!playback.is_auto_speed()).then(|| playback.speed.index()),
+            scenario: scenario.map(|watched| (watched, self.layout.sidebar_open)),
+        }
+    }
+}
+
+impl ShownRun for RunEncoder<'_> {
+    fn player(&self) -> &Player {
+        self.player
+    }
+
+    fn encode(&self, last_code: Option<&str>) -> (String, String) {
+        let session = &self.player.session;
+        match self.persistence {
+            Persistence::WholeRun(_) => {
+                let code = last_code.map_or_else(|| session.save().to_base64url(), str::to_owned);
+                let state = self.position(&code).to_text();
+                (code, state)
+            }
+            Persistence::Playground => {
+                let state =
+                    playground_state::encode(self.tools, self.layout, self.player, self.location);
+                (session.save_branch().to_base64url(), state)
+            }
+        }
+    }
+}

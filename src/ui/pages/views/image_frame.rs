@@ -1,0 +1,68 @@
+//! Composes a frame of an exported image from the stage, the *Logs* view, the status line and a scenario's caption.
+
+use crate::ui::components::{status_color_class, view_text_lines};
+use crate::ui::player::Player;
+use crate::ui::tools::image_export::{Drawings, FrameOptions, LAYOUT_SIZE};
+use crate::ui::tools::{log, stage};
+use crate::view::image_export::animation::MessageMotion;
+use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
+use crate::view::stage::geometry::format_coord;
+use yew::prelude::*;
+
+/// The height of the caption and of the status line, which have room for two lines each.
+const BAR_HEIGHT: f64 = 50.0;
+const FONT_SIZE: f64 = 17.0;
+/// The width of the log beside the ring: the members' names, and four entries with their values.
+const LOG_WIDTH: f64 = 344.0;
+const LOG_MARGIN: f64 = 8.0;
+
+pub struct ImageDrawings;
+
+impl Drawings for ImageDrawings {
+    fn frame(player: &Player, options: FrameOptions) -> Html {
+        let (width, height) = LAYOUT_SIZE;
+        let top = options.caption.map_or(0.0, |_| BAR_HEIGHT);
+        let inner_height = height - top - BAR_HEIGHT;
+        let log_left = if options.shows_logs_view {
+            0.0
+        } else {
+            width - LOG_WIDTH
+        };
+        let log_size = (width - log_left, inner_height - LOG_MARGIN);
+        let place =
+            |x: f64, y: f64| format!("left:{}px;top:{}px", format_coord(x), format_coord(y));
+        let status = StyledText::of_status_line(player.narration(), &player.frame().names);
+        html! {
+            <div class="image-frame" style={format!("width:{}px;height:{}px", format_coord(width), format_coord(height))}>
+                if !options.shows_logs_view {
+                    <div style={place(0.0, top)}>{stage::view_for_image(player, (log_left, inner_height), options.motion)}</div>
+                }
+                // The panels cover anything that reaches beyond the stage.
+                <svg width={format_coord(width)} height={format_coord(height)}>
+                    if !options.shows_logs_view { {view_panel((log_left, top), (LOG_WIDTH, inner_height))} }
+                    if let Some(caption) = options.caption { <g class="frame-caption">{view_bar(0.0, &StyledText::plain(caption))}</g> }
+                    <g class="frame-status" data-tone={status_color_class(player.narration().tone)}>{view_bar(top + inner_height, &status)}</g>
+                </svg>
+                <div style={place(log_left, top + LOG_MARGIN)}>
+                    {log::enlarged::view_for_image(player, log_size, options.motion, !options.shows_logs_view)}
+                </div>
+            </div>
+        }
+    }
+
+    fn ring(player: &Player, size: (f64, f64)) -> Html {
+        stage::view_for_image(player, size, MessageMotion::Resting)
+    }
+}
+
+fn view_panel((x, y): (f64, f64), (width, height): (f64, f64)) -> Html {
+    html! { <rect class="frame-panel" x={format_coord(x)} y={format_coord(y)} width={format_coord(width)} height={format_coord(height)} /> }
+}
+
+/// Renders a bar across the frame, with centred text.
+fn view_bar(top: f64, text: &StyledText) -> Html {
+    let width = LAYOUT_SIZE.0;
+    let (font_size, lines) = text.fit((width - 24.0, BAR_HEIGHT - 4.0), FONT_SIZE);
+    let margin = (BAR_HEIGHT - lines.len() as f64 * font_size * LINE_HEIGHT_EM) / 2.0;
+    html! { <>{view_panel((0.0, top), (width, BAR_HEIGHT))}{view_text_lines(&lines, (width / 2.0, top + margin), font_size)}</> }
+}

@@ -1,0 +1,156 @@
+//! Fills the tabs of the *Share* dialog for the current screen.
+
+use super::image_frame::ImageDrawings;
+use super::loading::view_when_loaded;
+use crate::ui::browser::base_url;
+use crate::ui::pages::{Page, chunks};
+use crate::ui::player::{Chunk, Exports, ViewId};
+use crate::ui::router::{Location, Parameter};
+use crate::ui::tools::image_export::{
+    self, Drawings as _, ImageKind, ImageView, PanelInputs, ScreenState, StillSource,
+};
+use crate::ui::tools::{embed, log, log_editor, recent_runs, sequence, share, stage};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The width and the height of an image of only the ring.
+const RING_IMAGE_SIZE: (f64, f64) = (840.0, 540.0);
+/// The width and the row height of an image of only the logs.
+const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
+
+pub fn view_share_dialog(page: &Page) -> Html {
+    let (tab, state) = (
+        page.layout.overlay.unwrap_or(ViewId::Share),
+        &page.tools.share,
+    );
+    let is_logs = page.player.policy.exports == Exports::GivenLogs;
+    let content = match (tab, shared_logs(page)) {
+        (ViewId::File, _) => share::view_file_tab(
+            state,
+            !is_logs,
+            recent_runs::view_list(&page.tools.recent_runs),
+        ),
+        (_, None) if is_logs => {
+            html! { <p class="error" role="alert">{tr!("share.invalid-logs")}</p> }
+        }
+        (ViewId::Share, Some(logs)) => share::view_logs_link_tab(state, logs),
+        (ViewId::Share, None) => share::view_link_tab(state, page.route.share_location(page)),
+        _ => view_when_loaded(page, Chunk::Export, chunks::export::view_tab),
+    };
+    let options = match (tab, is_logs) {
+        (ViewId::File, true) | (ViewId::Image, false) => Html::default(),
+        (ViewId::Image, true) => {
+            log_editor::view_hide_checkbox(&page.tools.log_editor, tr!("sheet.hide"))
+        }
+        (_, true) => log_editor::view_hide_checkbox(&page.tools.log_editor, tr!("given.hide")),
+        (_, false) => share::view_subject_switch(state),
+    };
+    share::view_dialog(tab, options, content)
+}
+
+pub fn view_export_tab(page: &Page) -> Html {
+    if page.layout.is_open(ViewId::Embed) {
+        return embed::view(&page.tools.embed);
+    }
+    let inputs = PanelInputs {
+        bare_still: bare_still(page),
+        own_alt: shared_logs(page).and_then(|_| page.tools.log_editor.alt_text()),
+        link: &|| image_link(page),
+        prints_lesson: matches!(page.player.policy.exports, Exports::Lesson { .. }),
+    };
+    image_export::view::<ImageDrawings>(&page.tools.image_export, inputs)
+}
+
+pub fn view_printed_storyboard(page: &Page) -> Html {
+    image_export::view_printed_storyboard::<ImageDrawings>(&page.tools.image_export)
+}
+
+/// Returns the view that a printout or an image shows, unless the *Image* tab has another one.
+pub fn screen_view(page: &Page) -> ImageView {
+    match page.layout.stage_view {
+        _ if page.shows_logs_view() => ImageView::Logs,
+        _ if page.player.policy.exports != Exports::Run => ImageView::Ring,
+        ViewId::Sequence => ImageView::Sequence,
+        ViewId::SideBySide => ImageView::SideBySide,
+        _ => ImageView::Ring,
+    }
+}
+
+/// Returns the link to the typed logs, if the screen shows valid ones.
+pub fn shared_logs(page: &Page) -> Option<&Location> {
+    let is_logs = page.player.policy.exports == Exports::GivenLogs;
+    page.tools.log_editor.link.as_ref().filter(|_| is_logs)
+}
+
+pub fn screen_state(page: &Page) -> ScreenState {
+    let (tools, player) = (&page.tools, &page.player);
+    let script = tools
+        .scenario_bar
+        .script()
+        .or_else(|| tools.scenarios.script());
+    ScreenState {
+        view: screen_view(page),
+        is_dark: page.is_dark,
+        offers_only_bare_still: has_open_question(page) || shared_logs(page).is_some(),
+        script: script.or_else(|| tools.log_editor.script(player)),
+    }
+}
+
+fn has_open_question(page: &Page) -> bool {
+    matches!(page.player.policy.exports, Exports::Lesson { .. })
+        && page.tools.lesson.is_asking(&page.player)
+}
+
+/// Returns the still of the chosen view, without the log and the status line.
+fn bare_still(page: &Page) -> Option<StillSource> {
+    let (tools, has_question) = (&page.tools, has_open_question(page));
+    let player = tools.image_export.still_player()?;
+    Some(
+        match (page.player.policy.exports, tools.image_export.view()) {
+            (Exports::None | Exports::Lesson { has_image: false }, _) => return None,
+            (Exports::GivenLogs, _) => StillSource::Drawing(chunks::lesson::view_exam_sheet(page)?),
+            (_, ImageView::Sequence) => {
+                StillSource::Svg(sequence::export_svg(&tools.sequence, &page.player))
+            }
+            (_, ImageView::SideBySide) => StillSource::OnPage("#app .page .stagewrap"),
+            (_, ImageView::Logs) => StillSource::Drawing(log::enlarged::view_still(
+                &tools.log,
+                player,
+                LOGS_IMAGE_SIZE,
+                has_question,
+            )),
+            (_, ImageView::Ring) if has_question => {
+                StillSource::Drawing(stage::view_static_step(player, RING_IMAGE_SIZE, true))
+            }
+            (_, ImageView::Ring) => {
+                StillSource::Drawing(ImageDrawings::ring(player, RING_IMAGE_SIZE))
+            }
+        },
+    )
+}
+
+/// Returns the URL of what the image shows: the typed logs, the lesson's step, or the run from the image's first moment.
+fn image_link(page: &Page) -> Result<String, String> {
+    let image = &page.tools.image_export;
+    if let Some(logs) = shared_logs(page) {
+        return Ok(base_url() + &logs.to_url());
+    }
+    if let Some(lesson) = page.tools.share.lesson_to_share() {
+        return Ok(lesson.content_at_step(lesson.step)?.url(&base_url(), &[]));
+    }
+    let mut location = page.route.share_location(page);
+    if image.kind() != ImageKind::Still {
+        location.set(Parameter::Play, None);
+    }
+    if image.view() != screen_view(page) {
+        location.set(
+            Parameter::View,
+            (image.view() == ImageView::Logs).then_some("logs"),
+        );
+    }
+    let session = image
+        .linked_session()
+        .unwrap_or_else(|| page.player.session.clone());
+    let fragment = page.player.copy_for_image(session).share_fragment()?;
+    Ok(base_url() + &location.with_fragment(fragment).to_url())
+}
