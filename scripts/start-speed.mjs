@@ -67,16 +67,15 @@ const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.le
 
 /**
  * Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with.
- * `isBrief` skips the workbench without a network, and compares only the English pages on a network.
+ * Only the English pages on a network are compared.
  */
-export async function measureStart(browser, url, other, print, isBrief = false) {
+export async function measureStart(browser, url, other, print) {
   const before = other && await serve(other);
   const gzipOnly = await serve();
   gzipOnly.server.prependListener('request', ({ headers }) => { headers['accept-encoding'] = 'gzip'; });
   const visits = [
     ['an empty page', 'data:text/html,<p class="disc">nothing', laptop],
     ['first picture', '', laptop],
-    ...isBrief ? [] : [['the workbench, usable', '?workbench', laptop]],
     ...Object.keys(networks).flatMap((network) => [
       [`first picture on ${network}`, '', phone, network],
       [`the playground on ${network}`, '', phone, network, playgroundMarks],
@@ -90,7 +89,7 @@ export async function measureStart(browser, url, other, print, isBrief = false) 
   ];
   for (const [name, address, ...how] of visits) {
     const [own, others] = [[], []];
-    const compares = before && !address.startsWith(gzipOnly.url) && (!isBrief || /^(the playground|a lesson|the workbench) on /.test(name));
+    const compares = before && !address.startsWith(gzipOnly.url) && /^(the playground|a lesson|the workbench) on /.test(name);
     for (let turn = 0; turn < TURNS; turn++) {
       own.push(await visit(browser, new URL(address, url).href, ...how));
       if (compares) others.push(await visit(browser, new URL(address, before.url).href, ...how));
