@@ -33,6 +33,7 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
+      - uses: ./.github/actions/cache
       - uses: actions/configure-pages@v6
         id: pages
       - run: make build SITE="$SITE"

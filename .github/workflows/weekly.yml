@@ -30,6 +30,9 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal --component clippy
           rustup default "$version"
+      - uses: ./.github/actions/cache
+        with:
+          key: ${{ matrix.suites }}
       - run: scripts/test ${{ matrix.suites }}
         env:
           QUORUM_LINTS: deny
@@ -43,5 +46,6 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal
           rustup default stable
+      - uses: ./.github/actions/cache
       - name: Build the site for publishing, and test it and the native code
         run: scripts/test native browser
