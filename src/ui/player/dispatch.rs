@@ -47,7 +47,7 @@ pub enum Navigation {
     ShowOperation(OperationId),
 }
 
-/// A button that every screen has. `pages/controls.rs` passes it to the tool that handles it on the current route.
+/// A button that every screen has. `pages/page/input.rs` passes it to the tool that handles it on the current route.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Control {

@@ -115,7 +115,7 @@ parameters! {
     Play       "play"       YesOrNo,     RouteId::ALL,                    Start,   Workbench, true;
     Member     "member"     Text,        [Member],                        Screen,  Home,      false;
     Show       "show"       Panels,      RouteId::ALL,                    Visit,   OwnRoute,  true;
-    View       "view"       VIEW,        [Home, Playground, Workbench, Member, Embed, Lesson], Screen, Workbench, true;
+    View       "view"       VIEW,        [Home, Playground, Workbench, Embed], Screen, Workbench, true;
     Scenario   "scenario"   Text,        [Playground, Embed, Workbench],  Screen,  OwnRoute,  true;
     Experiment "experiment" Text,        [Home, Playground],              Start,   Workbench, true;
     Paper      "paper"      PAPER,       [Home, Playground],              Start,   Workbench, true;

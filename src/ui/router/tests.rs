@@ -1,7 +1,6 @@
 //! Tests of both directions of the router.
 
 use super::*;
-use crate::ui::player::{Chunk, ViewId};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
@@ -81,23 +80,6 @@ fn loader_has_the_parameters_and_panels_of_the_table() {
         words_between(loader, "=> /^(", ")"),
         words.filter(|word| !word.is_empty()).collect()
     );
-    assert_eq!(ViewId::EMBEDDABLE.map(|(name, _)| name), PANEL_NAMES);
-}
-
-#[test]
-fn chunks_are_preloaded_for_known_parameters_and_values() {
-    let conditions = Chunk::ALL
-        .iter()
-        .flat_map(|chunk| chunk.preload_parameters());
-    for condition in conditions.filter(|condition| !condition.starts_with('#')) {
-        let (name, value) = condition.split_once('=').unwrap_or((condition, ""));
-        let words = match Parameter::named(name).expect(condition).info().value_type {
-            ValueType::OneOf(words, _) => words,
-            ValueType::Panels => &PANEL_NAMES,
-            _ => &[""][..],
-        };
-        assert!(words.contains(&value), "{condition}");
-    }
 }
 
 #[test]

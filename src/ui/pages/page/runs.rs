@@ -99,13 +99,14 @@ impl Page {
 
     /// Continues the run that has just been opened in the playground, if that is its place. Returns whether it is.
     fn adopt_in_playground(&mut self, stored: Option<&StoredRun>) -> bool {
+        let is_standalone = self.is_embedded;
         // The run may be in a link to another route.
         let is_adopted = self.route.info().persistence == Persistence::Playground
             && self.is_on(self.location().route)
-            && playground_state::can_adopt(&self.player.session, stored, self.is_embedded);
+            && playground_state::can_adopt(&self.player.session, stored, is_standalone);
         if is_adopted {
             let (tools, layout) = (&mut self.tools, &mut self.layout);
-            playground_state::restore(stored, self.is_embedded, tools, layout, &mut self.player);
+            playground_state::restore(stored, is_standalone, tools, layout, &mut self.player);
         }
         is_adopted
     }

@@ -278,7 +278,7 @@ fn embedded_playground_continues_a_recording_and_resets_to_it() {
     let (link, moment) = (teacher.player.share_fragment().unwrap(), teacher.position());
     let mut page = Page::new_playground(true, false);
     page.open_url("playground", link);
-    assert!(page.is_on(RouteId::Home) && page.player.playback.is_playing);
+    assert!(page.is_on(RouteId::Playground) && page.player.playback.is_playing);
     assert_eq!(page.position(), moment);
     page.send(Client::PartitionOrHeal);
     page.play_until("[data-testid=status]", "All logs match");

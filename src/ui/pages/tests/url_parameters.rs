@@ -1,7 +1,8 @@
-//! The routes to which each URL parameter applies.
+//! The table of URL parameters, compared with the routes, the chunks and the panels.
 
 use super::*;
-use crate::ui::router::Parameter;
+use crate::ui::player::Chunk;
+use crate::ui::router::{PANEL_NAMES, Parameter, ValueType};
 
 /// Returns the screen at `location`, without the notices about its parameters.
 fn screen_at(location: &Location) -> (RouteId, String) {
@@ -38,4 +39,25 @@ fn parameter_changes_nothing_on_other_routes() {
             }
         }
     }
+}
+
+#[test]
+fn chunks_are_preloaded_for_known_parameters_and_values() {
+    let conditions = Chunk::ALL
+        .iter()
+        .flat_map(|chunk| chunk.preload_parameters());
+    for condition in conditions.filter(|condition| !condition.starts_with('#')) {
+        let (name, value) = condition.split_once('=').unwrap_or((condition, ""));
+        let words = match Parameter::named(name).expect(condition).info().value_type {
+            ValueType::OneOf(words, _) => words,
+            ValueType::Panels => &PANEL_NAMES,
+            _ => &[""][..],
+        };
+        assert!(words.contains(&value), "{condition}");
+    }
+}
+
+#[test]
+fn each_panel_name_has_a_view() {
+    assert_eq!(ViewId::EMBEDDABLE.map(|(name, _)| name), PANEL_NAMES);
 }
