@@ -1,4 +1,4 @@
-// Selects the Wasm chunks that load beside the first module. The app requests the others: see src/ui/pages/chunk_loading.rs.
+// Selects the Wasm chunks that load beside the first module. The app requests the others: see src/ui/pages/chunks/needs.rs.
 
 /**
  * Returns the names of the chunks that a page starts with.
