@@ -1,16 +1,10 @@
 //! Checks the rules that the compiler does not: the modules of a crate have no import cycles, crates, `view` and `src/ui`
 //! import only what the tables of layers in `ARCHITECTURE.md` allow, and exported type names are specific.
 
-mod support {
-    pub mod crate_layers;
-    pub mod imports;
-    pub mod sources;
-}
-
+use crate::support::imports::{self, ImportTarget};
+use crate::support::{crate_layers, sources};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use support::imports::{self, ImportTarget};
-use support::{crate_layers, sources};
 
 /// Map from each layer of `src/ui` to the layers that it may import.
 type AllowedImports = BTreeMap<String, BTreeSet<String>>;
@@ -243,14 +237,14 @@ fn folders_of_view_use_only_those_above() {
         .flat_map(|file| view_layer_violations(file, &layers))
         .collect();
     assert!(found.is_empty(), "\n{}\n", found.join("\n"));
-    let root = sources::read(&format!("{VIEW}/lib.rs"));
+    let root = sources::read(format!("{VIEW}/lib.rs"));
     for layer in layers {
         assert!(
             root.contains(&format!("\nmod {layer};")),
             "{layer} must be private"
         );
         assert!(
-            sources::read(&format!("{VIEW}/{layer}/mod.rs")).starts_with("//! "),
+            sources::read(format!("{VIEW}/{layer}/mod.rs")).starts_with("//! "),
             "{layer} must say what belongs there"
         );
     }
@@ -314,7 +308,7 @@ fn page_has_methods_only_in_its_folder_and_its_parts_do_not_depend_on_it() {
         "chunks/queue",
         "host/api",
     ] {
-        let text = sources::read(&format!("src/ui/pages/{part}.rs"));
+        let text = sources::read(format!("src/ui/pages/{part}.rs"));
         assert!(
             !text
                 .split(|c: char| !c.is_alphanumeric())

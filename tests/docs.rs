@@ -1,5 +1,4 @@
 //! Checks that the relative links, anchors and repository paths in the documentation exist.
-#![cfg(not(target_arch = "wasm32"))]
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use std::fs;

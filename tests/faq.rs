@@ -1,8 +1,6 @@
 //! The FAQ's repair advice, in every language. Commands that the console supports are run. Advice for k3s, RKE2 and
 //! kubeadm can't be run here, so these tests check that it includes the steps without which a real repair fails.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use quorum::headless::run_etcdctl_session;
 use quorum::lessons::{Block, Lesson, StyledSpan};
 use std::fs;

@@ -1,23 +1,16 @@
 //! Generates the reference pages `docs/cli.md` and `docs/rules.md` from the code, and compares them with the checked-in
-//! files. `UPDATE_GOLDEN=1 cargo test --test reference` rewrites them.
-#![cfg(not(target_arch = "wasm32"))]
+//! files. `UPDATE_GOLDEN=1 cargo test --test integration reference::` rewrites them.
 
-mod support {
-    #[allow(dead_code, reason = "each test binary uses some of the helpers")]
-    pub mod files;
-}
-
+use crate::support::files;
 use clap::{Arg, Command, CommandFactory};
 use quorum::chaos::Profile;
 use quorum::cluster::Property;
 use quorum::headless::Arguments;
 use quorum::raft::rules::Rule;
 use quorum::script::Script;
-use support::files;
 
 /// Separates the hand-written introduction of a page from its generated part.
-const GENERATED_MARKER: &str =
-    "<!-- Generated below this line by `UPDATE_GOLDEN=1 cargo test --test reference`. -->\n";
+const GENERATED_MARKER: &str = "<!-- Generated below this line by `UPDATE_GOLDEN=1 cargo test --test integration reference::`. -->\n";
 
 fn assert_page_matches(name: &str, generated: &str) {
     let path = files::path("../docs").join(name);

@@ -1,9 +1,6 @@
 //! Tests of the i18n message catalogues: no missing or unused keys, and the same placeholders in every language.
 
-mod support {
-    pub mod sources;
-}
-
+use crate::support::sources;
 use quorum::cluster::Property;
 use quorum::raft::rules::Rule;
 use quorum::script::SCENARIOS;
@@ -12,7 +9,6 @@ use quorum::view::scenarios::translate_comment;
 use quorum::view::{Wording, rules};
 use quorum::words::{self, Key, Language, catalogue_entries, glossary, translation_or_english};
 use std::collections::{BTreeMap, BTreeSet};
-use support::sources;
 
 fn catalogue(language: Language) -> BTreeMap<&'static str, &'static str> {
     let mut found = BTreeMap::new();

@@ -1,5 +1,5 @@
 // The stage and its panels stay legible when they are crowded or small. The geometry is tested without a browser, in
-// crates/presentation/view/src/stage/playground_layout/tests.rs.
+// crates/presentation/view/src/diagrams/stage/playground_layout/tests.rs.
 
 import { readFile } from 'node:fs/promises';
 

@@ -1,4 +1,4 @@
-// The Logs view and the small log. Their contents are tested in crates/presentation/view/src/logs_view/tests.rs.
+// The Logs view and the small log. Their contents are tested in crates/presentation/view/src/logs/logs_view/tests.rs.
 
 import { readFile } from 'node:fs/promises';
 

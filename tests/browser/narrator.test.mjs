@@ -1,4 +1,4 @@
-// The answer to Why? and the meters in a browser. The sentences themselves are tested in crates/presentation/view/src/narrator.
+// The answer to Why? and the meters in a browser. The sentences themselves are tested in crates/presentation/view/src/explanations/narrator.
 
 import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';

@@ -1,4 +1,4 @@
-// Step, and the Why? of a request, in a browser. The stops themselves are tested in crates/presentation/view/src/narrator.
+// Step, and the Why? of a request, in a browser. The stops themselves are tested in crates/presentation/view/src/explanations/narrator.
 
 import { tools } from '../../scripts/tools.mjs';
 import { stepTo } from './steps.mjs';

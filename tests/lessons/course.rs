@@ -1,6 +1,6 @@
 //! Reads the course's lessons in the order of `course.json`.
 
-use super::support::files;
+use crate::support::files;
 use quorum::words::Language;
 
 pub struct Part {

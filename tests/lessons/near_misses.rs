@@ -1,6 +1,6 @@
 //! Plays an attempt for each near miss (`almost` line) in the course's puzzles, and checks that its message is shown.
 
-use super::support::files;
+use crate::support::files;
 use quorum::lessons::{Guide, Lesson, StepPhase, play};
 use quorum::script::{Progress, Runner, Verdict};
 use quorum::sim::SimTime;

@@ -1,7 +1,7 @@
 //! Checks the course's quiz questions, and the lesson "True or false?".
 
 use super::course::{course_parts, course_sources};
-use super::support::files;
+use crate::support::files;
 use quorum::lessons::{Choice, Lesson, Link, Question};
 use quorum::words::Language;
 

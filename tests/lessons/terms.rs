@@ -1,8 +1,8 @@
 //! Checks the course's lessons against the glossary and the syllabus.
 
 use super::course::{course_parts, course_sources};
-use super::support::files;
 use super::{run_lesson_command, utf8};
+use crate::support::files;
 use quorum::lessons::Lesson;
 use quorum::view::lesson::{introduced_terms, introductions};
 use quorum::words::{Language, glossary, set_language};

@@ -1,7 +1,7 @@
 //! The restore commands that readers are told to copy. Without `--bump-revision` and `--mark-compacted`, a restore
 //! leaves the caches of a real Kubernetes stale, while all its health checks pass.
 
-use super::support::files;
+use crate::support::files;
 use quorum::etcdctl::{LineResult, Shell};
 use quorum::headless::run_etcdctl_session;
 use quorum::lessons::{Guide, Lesson, StepPhase, Submission, play};

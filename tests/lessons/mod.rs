@@ -2,7 +2,7 @@
 //! lessons.
 //!
 //! To update the expected messages after a change that you can explain:
-//! `UPDATE_GOLDEN=1 cargo test --test lessons`.
+//! `UPDATE_GOLDEN=1 cargo test --test integration lessons::`.
 
 mod course;
 mod near_misses;
@@ -10,15 +10,10 @@ mod package;
 mod quizzes;
 mod terms;
 
-#[path = "../support"]
-mod support {
-    pub mod files;
-}
-
+use crate::support::files;
 use quorum::lessons::{self, Lesson};
 use std::path::Path;
 use std::process::{Command, Output};
-use support::files;
 
 fn run_lesson_command(folder: &Path, path: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
