@@ -29,7 +29,7 @@ export async function watch(page, name) {
   const [run, numbers] = readFileSync(file, 'utf8').split('\n');
   // How many steps and microseconds each statement takes.
   const sum = (which) => numbers.split(' ').filter((_, i) => i % 2 === which).reduce((all, one) => all + Number(one), 0);
-  // As `SavedPosition` of src/ui/pages/saved_position.rs writes it.
+  // As `SavedPosition` of src/ui/pages/runs/saved_position.rs writes it.
   const at = `${run.slice(-6)} 0 0 0 ${sum(0)} ${sum(1)} 0 4 ${name} 1 1 0`;
   // The first page stores no run of its own.
   await page.goto(new URL('./', page.url()).href);

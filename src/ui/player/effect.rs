@@ -58,7 +58,7 @@ pub enum Effect {
     OpenCard(CommandTarget),
     /// Fetches a URL relative to the page, and emits the text or an error to the callback.
     Fetch(String, Callback<Result<String, String>>),
-    /// Pushes a history entry with the given query and fragment. Only `Page::settle` changes the URL.
+    /// Pushes a history entry with the given query and fragment. Only the `Navigator` changes the URL.
     PushUrl(String),
     ReplaceUrl(String),
     /// Reloads the document with the given query and fragment.

@@ -41,6 +41,7 @@ pub use workbench::{cluster_export, planner, search, topology, what_if, worker_t
 
 /// The replication of one key, as the stage (cluster diagram) shows it: each member's value, the counts of votes and
 /// acknowledgements, and the sides of a partition.
+// The labeller builds a whole frame, so it is in a later layer than the rest.
 pub mod replication {
     pub use crate::diagrams::replication::*;
     pub use crate::scenes::message_labels::ValueLabeller;

@@ -9,6 +9,7 @@ mod panels;
 mod queries;
 mod refresh;
 mod runs;
+mod saving;
 mod startup;
 
 use super::chunks::needs::chunk_for_message;

@@ -158,7 +158,7 @@ impl Page {
     }
 
     /// Adds a notice if the location asks for a view that only the workbench has.
-    pub(in crate::ui::pages) fn report_unavailable_view(&mut self) {
+    pub(super) fn report_unavailable_view(&mut self) {
         for (value, view) in STAGE_VIEWS {
             if self.location().get(Parameter::View) == Some(value) && !self.has_stage_view(view) {
                 let expected = format!("workbench&view={value}");

@@ -32,7 +32,7 @@ impl Page {
         }
     }
 
-    /// Returns the route that [`Navigation::ToggleMemberView`] leads to, if any, and the element to focus there.
+    /// Returns the route that `Navigation::ToggleMemberView` leads to, if any, and the element to focus there.
     pub(crate) fn member_view_toggle(&self) -> Option<(&'static dyn Route, &'static str)> {
         match self.route.id() {
             RouteId::Workbench => Some((&MemberRoute, "#know-leave")),

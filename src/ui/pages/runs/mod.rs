@@ -1,4 +1,5 @@
-//! The saving of the current run: its times, and the formats of its state. `ui::storage` has the slots.
+//! The rules for saving the current run, and the formats of its state. `ui::storage` has the slots, and
+//! `app/autosave.rs` limits the rate of writes.
 
 pub mod encoder;
 pub mod keeper;

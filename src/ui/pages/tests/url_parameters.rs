@@ -61,3 +61,17 @@ fn chunks_are_preloaded_for_known_parameters_and_values() {
 fn each_panel_name_has_a_view() {
     assert_eq!(ViewId::EMBEDDABLE.map(|(name, _)| name), PANEL_NAMES);
 }
+
+#[test]
+fn each_value_of_view_selects_a_view_of_its_own() {
+    let ValueType::OneOf(words, _) = Parameter::View.info().value_type else {
+        panic!("view is one of some words")
+    };
+    let open = |word| {
+        Tab::open(&format!("?workbench&view={word}"))
+            .layout
+            .stage_view
+    };
+    let views: Vec<ViewId> = words.iter().map(open).collect();
+    assert_eq!(views, [ViewId::Stage, ViewId::Logs, ViewId::Sequence]);
+}

@@ -1,4 +1,4 @@
-//! The playground's two clients: their endpoints, the values in their input fields, and failover.
+//! The user's two clients: their endpoints, the values in their input fields, and failover.
 
 use super::request_views::{ClientCommand, RequestView};
 use super::writes::{Response, WriteState, WriteTone};

@@ -1,4 +1,4 @@
-//! The rows of the playground's list of requests: reads, and the writes of [`super::writes`].
+//! The rows of the list of requests: reads, and the writes of [`super::writes`].
 
 use super::writes::{Response, WriteTone, WriteView};
 use crate::facts::reads::{ReadResult, read_result};

@@ -1,4 +1,4 @@
-//! The rows of the playground's list of writes: each write's state in the cluster, and the client's response.
+//! The rows of the list of writes: each write's state in the cluster, and the client's response.
 
 use crate::facts::shown_key::is_clear_without_key;
 pub use crate::facts::write_state::{DropCause, WriteState, WriteTone};
