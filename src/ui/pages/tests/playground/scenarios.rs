@@ -3,6 +3,7 @@
 use super::*;
 use crate::ui::browser::HostCall;
 use crate::ui::pages::ReportedState;
+use crate::ui::player::Tool as _;
 use crate::ui::tools::scenario_bar::Message as Bar;
 use crate::view::scenarios::EXAMPLES;
 
@@ -336,4 +337,32 @@ fn only_an_embedded_playground_has_the_layout_for_a_text_column() {
             2 * usize::from(is_docked)
         );
     }
+}
+
+#[test]
+fn only_a_scenarios_run_ends_the_tour() {
+    let mut page = Page::new_playground(false, false);
+    page.tools.playground.start_run(&page.player);
+    page.refresh();
+    assert!(
+        page.tools
+            .playground
+            .suggested_button(&page.player)
+            .is_some()
+    );
+    let run = crate::view::scenarios::CaptionedRun::built_in("figure-7");
+    page.player.script = run.ok().map(|run| run.usage);
+    page.tools.playground.start_run(&page.player);
+    page.player.script = None;
+    page.refresh();
+    assert_eq!(page.tools.playground.suggested_button(&page.player), None);
+}
+
+#[test]
+fn previous_run_pauses_while_a_long_script_is_recorded() {
+    let mut page = Page::new_playground(true, false);
+    assert!(page.player.playback.is_playing);
+    let script = "start 5 members\n\n# Wait.\nwait 60s\n".to_owned();
+    page.send(tools::scenario_bar::Message::OpenScript(script));
+    assert!(page.tools.scenario_bar.is_opening() && !page.player.playback.is_playing);
 }
