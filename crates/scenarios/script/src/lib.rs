@@ -69,6 +69,7 @@
 
 mod backup;
 mod block;
+mod block_view;
 mod comparison;
 mod deprecated;
 mod edition;
@@ -96,6 +97,8 @@ mod waits;
 pub use backup::Backup;
 #[doc(hidden)]
 pub use block::{Block, BlockError, BlockRunner, StatementStart};
+#[doc(hidden)]
+pub use block_view::BlockView;
 pub use comparison::{Comparison, MemberMetric, NumericPredicate};
 pub use edition::edition_advice;
 pub use error::closest_match;
