@@ -2,13 +2,15 @@
 //! its `act` command.
 
 use super::member_names::member_name;
-use super::parser::parse_for_existing_cluster;
+use super::parser::{is_display_line, parse_for_existing_cluster};
 use super::resolver::ELECTION_HINT;
 use super::runner::{Progress, Runner, Verdict};
 use super::syntax::StatementKind;
 use quorum_cluster::MAX_MEMBERS;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
+
+const DISPLAY_HELP: &str = "act changes only the run; choose the view with the `view` attribute or URL parameter, and the controls with `show` and `allow`";
 
 /// Executes the statements in `text` at the session's playhead. They can use the names of the run's members.
 ///
@@ -19,7 +21,16 @@ pub fn run_immediately(text: &str, session: &mut Session) -> Result<(), String> 
     let count = world.members().count() + world.unstarted_members().len();
     let ids = (1..=count.min(MAX_MEMBERS) as u64).map(NodeId);
     let names: Vec<String> = ids.map(|id| member_name(world, id)).collect();
-    let script = parse_for_existing_cluster(text, &names).map_err(|errors| errors.render("act"))?;
+    let script = parse_for_existing_cluster(text, &names).map_err(|mut errors| {
+        for error in errors
+            .errors
+            .iter_mut()
+            .filter(|it| is_display_line(&it.source))
+        {
+            error.help = Some(DISPLAY_HELP.to_owned());
+        }
+        errors.render("act")
+    })?;
     for statement in &script.statements {
         match statement.kind {
             StatementKind::Wait(_) | StatementKind::WaitUntil { .. } | StatementKind::Step(_) => {

@@ -49,7 +49,7 @@
 //! # Reading order
 //!
 //! 1. `syntax`, `members`, `comparison` and `faults` define the syntax tree.
-//! 2. `lexer` and `parser` build the tree and the `outline` of its comments from text, and `error` formats parse errors.
+//! 2. `lexer` and `parser` build the tree and the `outline` of its comments and views from text, and `error` formats parse errors.
 //! 3. `resolver` resolves member expressions.
 //! 4. `evaluate` evaluates conditions, and describes the actual state when a condition is false.
 //! 5. `runner` executes statements, and `statement_actions` translates those that take no time. `kubernetes` adds the
@@ -109,7 +109,9 @@ pub use immediate::run_immediately;
 pub use lost_writes::lost_write;
 pub use members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
 #[doc(hidden)]
-pub use outline::{Comment, Outline, OutlineStep};
+pub use outline::{Comment, Outline, OutlineStep, ViewLine};
+#[doc(hidden)]
+pub use parser::is_display_line;
 pub use parser::{FragmentParser, LineParser};
 pub use parser::{MAX_SCRIPT_BYTES, MAX_STATEMENTS};
 pub use quorum_cluster::{LinkFault, MemberFault, MessageFault};

@@ -2,7 +2,7 @@
 
 use super::super::error::ScriptError;
 use super::cursor::Cursor;
-use super::statement_keywords;
+use super::{display, statement_keywords};
 
 const NO_LEASES: &str = "scripts have no leases, so no key expires; write `delete KEY` where it would, or see the lesson “Leases and watches” (`?lesson=leases-and-watches`)";
 const NO_WATCHES: &str = "scripts have no watches or locks; see the lesson “Leases and watches” (`?lesson=leases-and-watches`)";
@@ -42,6 +42,7 @@ pub(super) fn unknown_statement_error(cursor: &Cursor<'_>) -> ScriptError {
         help: etcdctl_advice(cursor)
             .or(suggestion)
             .or(error.help)
+            .or_else(|| display::keyword_advice(cursor))
             .or_else(|| Some(all())),
         ..error
     }

@@ -6,7 +6,7 @@ use super::super::lexer::{LineKind, line_kind, tokenize};
 use super::super::members::{Members, Target};
 use super::super::syntax::{Condition, Script, Start, Statement, StatementKind};
 use super::cursor::{Cursor, ParseResult};
-use super::{ParseContext, conditions, kubernetes, members, parse_statement, start};
+use super::{ParseContext, conditions, display, kubernetes, members, parse_statement, start};
 use quorum_cluster::{ClientId, EDITION, MAX_MEMBERS, WorldOptions};
 use quorum_raft::rules::Rule;
 use std::collections::BTreeSet;
@@ -66,11 +66,17 @@ impl LineParser {
     /// Blank lines and comments are skipped.
     ///
     /// # Errors
-    /// Returns the first error in the line. The parser can still continue with the next line.
+    /// Returns the first error in the line. The parser can still continue with the next line. `view` and `hide` are
+    /// errors here, because they apply only to a whole script that plays as a code block.
     pub fn parse_line(&mut self, number: usize, source: &str) -> Result<(), ScriptError> {
         let context = &mut self.context;
         if line_kind(source) != LineKind::Statement {
             return Ok(());
+        }
+        if display::is_display_line(source) {
+            let tokens = tokenize(number, source)?;
+            let cursor = Cursor::new(number, source, &tokens);
+            return Err(display::misplaced_line_error(&cursor));
         }
         // Set the flag before any error is returned, so that an invalid first line causes only one error.
         let is_first = !std::mem::replace(&mut context.has_start_statement, true);
@@ -82,6 +88,7 @@ impl LineParser {
                 let mut error = cursor.unexpected_token();
                 error.message =
                     "the first statement must start a cluster: start 5 members seed 7".to_owned();
+                error.help = error.help.or_else(|| display::keyword_advice(&cursor));
                 return Err(error);
             }
             let (start, setup_statements) = start::parse_start(

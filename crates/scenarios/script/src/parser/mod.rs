@@ -8,6 +8,7 @@ mod advice;
 mod backup;
 mod conditions;
 mod cursor;
+mod display;
 mod faults;
 mod kubernetes;
 mod line_parser;
@@ -23,7 +24,7 @@ mod tests;
 use super::comparison::Comparison;
 use super::error::{ScriptError, ScriptErrors};
 use super::faults::{Fault, Side};
-use super::lexer::{TokenKind, line_kind};
+use super::lexer::TokenKind;
 use super::members::{MembersItem, Target};
 use super::outline::Outline;
 use super::syntax::{Condition, Predicate, Script, StatementKind};
@@ -37,6 +38,8 @@ use quorum_timeline::is_recording;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+pub use display::is_display_line;
+pub(crate) use display::{DisplayLine, parse_display_line};
 pub use line_parser::{FragmentParser, LineParser};
 
 /// The maximum size of a script, in bytes (4 MiB). This leaves room for a few values near etcd's 1.5 MiB request limit.
@@ -187,9 +190,9 @@ impl Script {
 /// Parses `text`, with cleanup if necessary. Errors and comments refer to the lines of `source`, from which `text` was
 /// derived.
 pub(super) fn parse_pasted(text: &str, source: &str) -> Result<(Script, Outline), ScriptErrors> {
-    let parse = |text: &str| parse_script(text, LineParser::new(EDITION));
+    let parse = |text: &str| parse_script(text, LineParser::new(EDITION), true);
     let (cleaned, script) = pasted::parse_with_cleanup(text, parse);
-    let outline = || Outline::of_lines(cleaned.lines().map(line_kind), source);
+    let outline = || Outline::of_cleaned_script(&cleaned, source);
     script.map(|script| (script, outline())).map_err(|errors| {
         if is_recording(source) {
             ScriptErrors::for_whole_script(
@@ -206,7 +209,7 @@ pub(super) fn parse_for_existing_cluster(
     text: &str,
     names: &[String],
 ) -> Result<Script, ScriptErrors> {
-    let parse = |text: &str| parse_script(text, LineParser::for_existing_cluster(names));
+    let parse = |text: &str| parse_script(text, LineParser::for_existing_cluster(names), false);
     let (_, script) = pasted::parse_with_cleanup(text, parse);
     script.map_err(|errors| remap_errors_to_source(errors, text))
 }
@@ -245,7 +248,11 @@ fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors 
     errors
 }
 
-fn parse_script(text: &str, mut parser: LineParser) -> Result<Script, ScriptErrors> {
+fn parse_script(
+    text: &str,
+    mut parser: LineParser,
+    allows_display_lines: bool,
+) -> Result<Script, ScriptErrors> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(ScriptErrors::for_whole_script(format!(
             "this script has {} bytes; the limit is {MAX_SCRIPT_BYTES}",
@@ -254,6 +261,10 @@ fn parse_script(text: &str, mut parser: LineParser) -> Result<Script, ScriptErro
     }
     let mut errors = Vec::new();
     for (number, source) in (1..).zip(text.lines()) {
+        if allows_display_lines && is_display_line(source) {
+            errors.extend(parse_display_line(number, source).err());
+            continue;
+        }
         errors.extend(parser.parse_line(number, source).err());
         if parser.statement_count() > MAX_STATEMENTS {
             return Err(ScriptErrors::for_whole_script(format!(

@@ -1,7 +1,7 @@
 //! A script's outline, placed on the timeline of its run.
 
 use super::{ScriptTimeline, Step};
-use quorum_script::{Comment, Outline};
+use quorum_script::{BlockView, Comment, Outline};
 use quorum_timeline::Position;
 
 /// A script's run, divided into steps by the script's comments.
@@ -17,6 +17,9 @@ pub struct CaptionedTimeline {
     pub has_conclusion: bool,
     /// Whether a caption describes the state in which its step starts, as in a figure, instead of the step's events.
     pub(super) describes_states: bool,
+    /// The view of each step in `timeline`.
+    views: Vec<Option<BlockView>>,
+    hides_controls: bool,
 }
 
 impl CaptionedTimeline {
@@ -26,27 +29,29 @@ impl CaptionedTimeline {
         statements: &ScriptTimeline,
         text: &dyn Fn(&Comment) -> &'a str,
     ) -> CaptionedTimeline {
-        let (mut steps, mut captions) = (Vec::new(), Vec::new());
-        for step in &outline.steps {
-            steps.extend(
-                statements
-                    .steps
-                    .iter()
-                    .find(|it| it.line == step.line)
-                    .cloned(),
-            );
-            captions.push(join_comments(&step.caption, text));
-        }
+        let (mut steps, mut captions, mut views) = (Vec::new(), Vec::new(), Vec::new());
         let end = statements.end;
+        for (step, number) in outline.steps.iter().zip(1..) {
+            // A step without statements begins and ends where the next statement begins.
+            let next = statements.steps.iter().find(|it| it.line >= step.line);
+            steps.push(Step {
+                line: step.line,
+                from: next.map_or(end, |it| it.from),
+            });
+            captions.push(join_comments(&step.caption, text));
+            views.push(outline.view_of(number));
+        }
         let at_end = Step { line: 0, from: end };
         if steps.is_empty() {
             steps.push(statements.steps.first().unwrap_or(&at_end).clone());
             captions.push(String::new());
+            views.push(outline.view_of(0));
         }
         let has_conclusion = !outline.conclusion.is_empty();
         if has_conclusion {
             steps.push(at_end);
             captions.push(join_comments(&outline.conclusion, text));
+            views.push(outline.view_of(outline.steps.len() + 1));
         }
         CaptionedTimeline {
             title: join_comments(&outline.title, text),
@@ -54,6 +59,8 @@ impl CaptionedTimeline {
             captions,
             has_conclusion,
             describes_states: false,
+            views,
+            hides_controls: outline.hides_controls,
         }
     }
 
@@ -64,6 +71,23 @@ impl CaptionedTimeline {
         let skipped = skipped.min(steps.len() - 1);
         steps.drain(..skipped);
         self.captions.drain(..skipped);
+        self.views.drain(..skipped);
+    }
+
+    /// Returns the view of a step, which is an index into `captions`. Returns `None` if no `view` line applies yet.
+    pub fn view_of(&self, step: usize) -> Option<BlockView> {
+        *self.views.get(step)?
+    }
+
+    /// Returns each view that a `view` line gives to some step, once.
+    pub fn views(&self) -> impl Iterator<Item = BlockView> {
+        let all = BlockView::ALL.into_iter();
+        all.filter(|view| self.views.contains(&Some(*view)))
+    }
+
+    /// Returns whether the script has a line `hide controls`.
+    pub fn hides_controls(&self) -> bool {
+        self.hides_controls
     }
 
     /// Returns the position at which the setup ends.

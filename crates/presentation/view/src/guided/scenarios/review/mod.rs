@@ -35,7 +35,7 @@ pub struct BlockReview {
 pub struct StepReview {
     /// The step's number, starting at 1. The setup has 0.
     pub number: usize,
-    /// The line of the step's first statement.
+    /// The line of the step's first statement, or of its `view` line if it has none.
     pub line: usize,
     /// A few sentences on what happens.
     pub outcome: String,
@@ -127,6 +127,7 @@ impl Reviewer {
                 Ok(true) => {
                     self.warnings.observe_end(runner.session());
                     self.review.trace_hash = Some(runner.session().trace_hash());
+                    self.begin_steps_up_to(usize::MAX);
                 }
                 Err(problem) => {
                     self.warnings.observe_failure(runner);
@@ -163,11 +164,18 @@ impl Reviewer {
         {
             self.facts.observe_needless_election(session.world());
         }
-        let next = runner.outline().steps.get(self.number);
-        if let Some(next) = next.filter(|it| it.line == line) {
+        self.begin_steps_up_to(line);
+    }
+
+    /// Moves on to the step that has `line`, past any steps without statements.
+    fn begin_steps_up_to(&mut self, line: usize) {
+        while let Some(next) = self.loader.runner.outline().steps.get(self.number)
+            && next.line <= line
+        {
+            let first_line = next.line;
             self.caption = join_comments(&next.caption, &|it| it.text(&self.loader.text));
             self.finish_step();
-            (self.number, self.line) = (self.number + 1, line);
+            (self.number, self.line) = (self.number + 1, first_line);
         }
     }
 
