@@ -153,3 +153,16 @@ fn partition_script(members: u32, side: u32) -> String {
     let lines: Vec<&str> = script.lines().map(str::trim).collect();
     lines.join("\n")
 }
+
+#[test]
+fn display_lines_leave_the_trace_hash_unchanged() {
+    let hash = |text: &str| {
+        let output = crate::support::cli::run_cli("run - --strict --quiet", text);
+        assert_eq!(output.status, 0, "{text}\n{}", output.err);
+        assert!(output.out.contains("trace hash "), "{}", output.out);
+        output.out
+    };
+    let plain = include_str!("../scripts/chosen-elections.quorum");
+    let shown = plain.replace('\n', "\nview states\nhide controls\n");
+    assert_eq!(hash(&format!("view logs\n{shown}")), hash(plain));
+}

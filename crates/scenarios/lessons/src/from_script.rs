@@ -1,7 +1,8 @@
 //! Converts a `.quorum` script into a lesson that can be played step by step. Each comment becomes a step, and the
-//! statements below it become that step's script.
+//! statements below it become that step's script. `view` and `hide` lines are left out, since lessons refuse them.
 
 use quorum_base::pasted;
+use quorum_script::is_display_line;
 use std::borrow::Cow;
 
 /// Returns whether `text` is a `.quorum` script rather than Markdown: it begins with `start` and has no code fence.
@@ -23,16 +24,20 @@ fn is_blank_or_comment(line: &&str) -> bool {
     line.is_empty() || line.starts_with('#')
 }
 
+fn lesson_lines(script: &str) -> impl Iterator<Item = &str> {
+    let lines = script.lines().map(str::trim);
+    lines.filter(|line| !is_display_line(line))
+}
+
 fn first_statement(script: &str) -> Option<&str> {
-    let mut lines = script.lines().map(str::trim);
-    lines.find(|line| !is_blank_or_comment(line))
+    lesson_lines(script).find(|line| !is_blank_or_comment(line))
 }
 
 /// Converts a `.quorum` script into the Markdown source of a lesson. Returns `None` if the input is not a script.
 pub fn script_to_lesson_markdown(script: &str) -> Option<String> {
     let script = clean_pasted_script(script)?;
     let start = first_statement(&script)?;
-    let mut lines = script.lines().map(str::trim);
+    let mut lines = lesson_lines(&script);
     let header = lines.by_ref().take_while(is_blank_or_comment);
     let comment = header.map(|line| line.trim_start_matches('#').trim());
     let summary = comment.collect::<Vec<_>>().join(" ");
@@ -83,6 +88,16 @@ mod tests {
             assert_eq!(lesson.steps.len(), body.filter(is_comment).count());
             play(&lesson).unwrap_or_else(|failure| panic!("{}: {failure}", scenario.name));
         }
+    }
+
+    #[test]
+    fn display_lines_are_left_out() {
+        let script = "view logs\n# T\nhide controls\nstart 3\n# One\nview ring\nput a 1";
+        assert!(is_script(script));
+        assert_eq!(
+            script_to_lesson_markdown(script),
+            script_to_lesson_markdown("# T\nstart 3\n# One\nput a 1")
+        );
     }
 
     #[test]

@@ -280,11 +280,23 @@ impl<'a> Parser<'a> {
 
     /// Parses a `quorum` block and appends its statements to the lesson's script.
     fn parse_script(&mut self, fence: &Fence) {
+        const LATE_START_HELP: &str =
+            "start a new cluster in a step's first `quorum` block, above its question or task";
+        const DISPLAY_HELP: &str = "in a lesson, write `logs-view`, `states-view` or `quorum-table` in a step's `look` block, and choose a task's controls with `show` in its `do` block";
         for number in self.line_numbers(&fence.body_range) {
             let line = self.source.line(number);
             let is_late =
                 self.script_parser.has_started() && line.trim_start().starts_with("start ");
-            let result = self.script_parser.parse_line(number, line).map_err(|error| if is_late { error.with_help("start a new cluster in a step's first `quorum` block, above its question or task") } else { error });
+            let result = self.script_parser.parse_line(number, line);
+            let result = result.map_err(|error| {
+                if is_late {
+                    error.with_help(LATE_START_HELP)
+                } else if quorum_script::is_display_line(line) {
+                    error.with_help(DISPLAY_HELP)
+                } else {
+                    error
+                }
+            });
             self.ok_or_report(result);
             if self.script_parser.statement_count() == MAX_STATEMENTS + 1 {
                 let message = format!("a lesson can have at most {MAX_STATEMENTS} statements");

@@ -1,4 +1,4 @@
-//! Tests of custom member names and requests without `via` in lessons.
+//! Tests of custom member names, requests without `via` and display lines in lessons.
 
 use crate::{Lesson, check, play, play_with_edition_fallback};
 
@@ -62,5 +62,22 @@ fn lesson_with_newer_syntax_keeps_the_current_edition() {
             play_with_edition_fallback(&mut lesson, &text).is_ok(),
             passes
         );
+    }
+}
+
+#[test]
+fn display_lines_are_refused_with_the_syntax_of_lessons() {
+    for (setup, line, help) in [
+        ("view states\nstart 3 members", 7, "`states-view`"),
+        ("start 3 members\nview logs", 8, "`logs-view`"),
+        ("start 3 members\nhide controls", 8, "`show`"),
+    ] {
+        let text = source(setup, "## One\nText.\n");
+        let errors = Lesson::parse(&text).unwrap_err().errors;
+        let [error] = &errors[..] else {
+            panic!("{errors:?}");
+        };
+        assert_eq!(error.place.line, line);
+        assert!(error.help.as_ref().unwrap().contains(help), "{error}");
     }
 }

@@ -8,10 +8,9 @@ use crate::error::{ScriptError, closest_match};
 use crate::lexer::tokenize;
 
 /// Words that authors try after `view`, each with the view that they mean.
-const VIEW_SUGGESTIONS: [(&str, &str); 8] = [
+const VIEW_SUGGESTIONS: [(&str, &str); 7] = [
     ("cluster", "ring"),
     ("stage", "ring"),
-    ("log", "logs"),
     ("terms", "states"),
     ("roles", "states"),
     ("messages", "sequence"),
@@ -38,7 +37,10 @@ pub(crate) fn parse_display_line(number: usize, source: &str) -> ParseResult<Dis
     let tokens = tokenize(number, source)?;
     let mut cursor = Cursor::new(number, source, &tokens);
     let line = if cursor.eat_keyword("view") {
-        DisplayLine::View(parse_view(&mut cursor)?)
+        let view = parse_view(&mut cursor)?;
+        let end = cursor.expect_end();
+        end.map_err(|error| error.with_help("name one view; it applies from this step on"))?;
+        DisplayLine::View(view)
     } else if cursor.eat_keyword("hide") {
         let help = "write `hide controls`, which leaves only the caption, the picture and the step buttons";
         let controls = cursor.expect_keyword("controls");
@@ -65,7 +67,8 @@ fn parse_view(cursor: &mut Cursor<'_>) -> ParseResult<BlockView> {
 
 /// Returns the advice for an author who has asked for the view `name`.
 fn view_advice(name: Option<&str>) -> String {
-    let name = name.unwrap_or_default().trim_end_matches("-view");
+    // Lessons have longer names, such as `logs-view` and `quorum-table`.
+    let name = name.and_then(|it| it.split('-').next()).unwrap_or_default();
     let known = VIEW_SUGGESTIONS.iter().map(|it| it.0);
     let closest = closest_match(name, BlockView::NAMES.into_iter().chain(known));
     let meant = VIEW_SUGGESTIONS.iter().find(|it| Some(it.0) == closest);

@@ -2,6 +2,7 @@
 
 mod blocking_requests;
 mod code_blocks;
+mod display_lines;
 mod elect;
 mod member_names;
 mod partition_sizes;

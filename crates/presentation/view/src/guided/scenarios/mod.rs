@@ -10,6 +10,8 @@ mod captioned;
 #[cfg(test)]
 mod captioned_tests;
 mod captioned_timeline;
+#[cfg(test)]
+mod display_tests;
 mod examples;
 mod loader;
 mod markdown;

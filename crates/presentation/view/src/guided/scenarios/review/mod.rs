@@ -6,6 +6,7 @@ mod collector;
 mod end_state;
 mod fact;
 mod outcome;
+mod replaced_views;
 #[cfg(test)]
 mod tests;
 mod warnings;
@@ -15,6 +16,7 @@ use super::{ScriptLoader, ScriptProblem};
 use collector::FactCollector;
 use quorum_script::StatementKind;
 use quorum_words::tr;
+use replaced_views::replaced_views;
 use warnings::WarningCollector;
 
 /// The result of playing a code block, as far as it plays.
@@ -200,6 +202,13 @@ impl Reviewer {
             let steps = &mut self.review.steps;
             if let Some(step) = steps.iter_mut().rfind(|it| it.line <= warning.line) {
                 step.warnings.push(warning.describe(&self.loader.text));
+            }
+        }
+        for (number, warning) in replaced_views(self.loader.runner.outline(), &self.loader.text) {
+            // The conclusion has no review, so the last step gets its warnings.
+            let steps = &mut self.review.steps;
+            if let Some(step) = steps.iter_mut().rfind(|it| it.number <= number.max(1)) {
+                step.warnings.push(warning);
             }
         }
     }
