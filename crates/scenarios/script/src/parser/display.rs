@@ -19,7 +19,7 @@ const VIEW_SUGGESTIONS: [(&str, &str); 7] = [
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum DisplayLine {
+pub(super) enum DisplayLine {
     View(BlockView),
     HideControls,
 }
@@ -33,7 +33,7 @@ pub fn is_display_line(source: &str) -> bool {
 }
 
 /// Parses a line for which [`is_display_line`] holds. `number` is its line number.
-pub(crate) fn parse_display_line(number: usize, source: &str) -> ParseResult<DisplayLine> {
+pub(super) fn parse_display_line(number: usize, source: &str) -> ParseResult<DisplayLine> {
     let tokens = tokenize(number, source)?;
     let mut cursor = Cursor::new(number, source, &tokens);
     let line = if cursor.eat_keyword("view") {

@@ -16,6 +16,7 @@ mod maintenance;
 mod member_names;
 mod members;
 mod membership;
+mod outline_builder;
 mod partition_sizes;
 mod start;
 #[cfg(test)]
@@ -39,7 +40,6 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 pub use display::is_display_line;
-pub(crate) use display::{DisplayLine, parse_display_line};
 pub use line_parser::{FragmentParser, LineParser};
 
 /// The maximum size of a script, in bytes (4 MiB). This leaves room for a few values near etcd's 1.5 MiB request limit.
@@ -262,7 +262,7 @@ fn parse_script(
     let mut errors = Vec::new();
     for (number, source) in (1..).zip(text.lines()) {
         if allows_display_lines && is_display_line(source) {
-            errors.extend(parse_display_line(number, source).err());
+            errors.extend(display::parse_display_line(number, source).err());
             continue;
         }
         errors.extend(parser.parse_line(number, source).err());
