@@ -5,6 +5,7 @@ mod svg;
 mod viewport;
 
 pub use gesture::{Gesture, use_gestures};
+pub use svg::view_still;
 pub use viewport::{ChartViewport, GestureResult};
 
 use super::term_style;

@@ -42,6 +42,24 @@ impl Memo for ChartSvgProps {
     }
 }
 
+/// Renders a diagram with its lane names as one `<svg>` of the given size, without animation or controls.
+pub fn view_still(diagram: &Diagram, (width, height): (f64, f64)) -> Html {
+    let axis = diagram.axis.iter().map(|(x, time)| {
+        html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
+    });
+    let names = diagram.lanes.iter().map(|lane| {
+        html! {
+            <text class="sq-lane-name" style={term_style(lane.term)} x={format_coord(GUTTER_WIDTH - 6.0)}
+                y={format_coord(lane.y + 4.0)}>{lane.name.clone()}</text>
+        }
+    });
+    html! {
+        <svg class="sequence sq-still" width={format_coord(width)} height={format_coord(height)}>
+            {for axis.chain(diagram.shapes.iter().map(view_shape)).chain(names)}
+        </svg>
+    }
+}
+
 fn view_shape(shape: &Shape) -> Html {
     let class = classes!(shape.look.class(), shape.selected.then_some("selected"));
     let style = shape.term.map_or("", term_style);

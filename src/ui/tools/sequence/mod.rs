@@ -6,6 +6,7 @@ use crate::sim::{FlightId, SimTime};
 use crate::timeline::{BranchId, Position};
 use crate::ui::components::chart::{
     Chart, ChartConfig, ChartProps, ChartViewport, Gesture, GestureResult, HIT_RADIUS_PX,
+    view_still,
 };
 use crate::ui::player::{Effect, Navigation, Player, RefreshFrequency, Tool, ViewId, dispatcher};
 use crate::ui::scheduler::Shared;
@@ -41,6 +42,8 @@ pub struct State {
     /// The laid-out sequence diagram, or `None` until the chart has been measured.
     pub diagram: Option<Shared<Diagram>>,
     pub viewport: ChartViewport,
+    /// The start and end of a code block's current step, to which the diagram is fitted. The page sets it.
+    pub step: Option<(Position, Position)>,
     /// The cache key of `diagram`: the history branch, simulation step, member names and diagram options.
     cache_key: Option<(BranchId, u64, Names, DiagramOptions)>,
     /// The playhead time when `diagram` was computed.
@@ -52,6 +55,7 @@ impl Default for State {
         State {
             diagram: None,
             viewport: ChartViewport::new(TimeWindow::default(), 0),
+            step: None,
             cache_key: None,
             drawn_at_playhead: SimTime::ZERO,
         }
@@ -101,6 +105,10 @@ impl Tool for State {
         let (scene, Position { step, time: now }) = (player.scene(), player.scene().position());
         self.viewport.max_span_us = scene.longest_view_us();
         self.viewport.follow_playhead(now);
+        if self.step.is_some() {
+            self.viewport.time_window = fitted_window(now, self.step);
+            self.viewport.follows_playhead = false;
+        }
         let options = DiagramOptions {
             view: self.viewport.time_window,
             size: self.viewport.size,
@@ -214,6 +222,29 @@ pub fn view(state: &State, player: &Player) -> Html {
         lane_focuses_commands: false,
     };
     html! { <Chart ..props /> }
+}
+
+fn fitted_window(now: SimTime, step: Option<(Position, Position)>) -> TimeWindow {
+    match step.filter(|(from, to)| from.time < to.time) {
+        Some((from, to)) => TimeWindow::covering(from.time, to.time, 10_000),
+        None => TimeWindow::default().following_playhead(now),
+    }
+}
+
+/// Renders the fitted diagram at the playhead without controls, for an exported image or a frame of an animation.
+pub fn view_for_image(
+    player: &Player,
+    size: (f64, f64),
+    step: Option<(Position, Position)>,
+) -> Html {
+    let options = DiagramOptions {
+        view: fitted_window(player.session.now(), step),
+        size,
+        member: None,
+        message: None,
+        entry: None,
+    };
+    view_still(&sequence(&player.session, &options), size)
 }
 
 #[cfg(test)]
