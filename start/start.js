@@ -116,7 +116,7 @@ addEventListener('click', ({ target }) => {
 const firstFrame = document.getElementById('first-frame');
 // The same query as TEXT_COLUMN_QUERY in src/ui/app/preferences.rs. The first frame doesn't have that layout.
 const isTextColumn = playground === 'alone' && matchMedia('(35em <= width <= 47.5em)').matches;
-if (!playground || isTextColumn || hasRun(location.hash) || hasScenario(location) || /[?&](paper|view=logs)\b/.test(location.search)) firstFrame.remove();
+if (!playground || isTextColumn || hasRun(location.hash) || hasScenario(location) || /[?&](paper|view=(logs|states|sequence|quorum))\b/.test(location.search)) firstFrame.remove();
 else coverApp(firstFrame);
 fitFirstFrame(firstFrame);
 // Without a preview, the loading text shows. A blank page would also keep `painted` waiting.

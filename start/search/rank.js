@@ -6,7 +6,7 @@ import { analyzer, words } from './terms.js';
 /** @import { Lookup } from './lookup.js' */
 
 /** @type {Record<SearchKind, number>} Pages that state an answer come before those that only demonstrate one. */
-const KIND_BOOSTS = { glossary: 1, faq: 1, lesson: 1, experiment: 0.8, scenario: 0.7, puzzle: 0.6 };
+const KIND_BOOSTS = { glossary: 1, faq: 1, lesson: 1, figure: 1, experiment: 0.8, scenario: 0.7, puzzle: 0.6 };
 /** A query with more terms is a pasted message. It has no typos, and most of its words are irrelevant. */
 const MAX_TYPED_TERMS = 8;
 const MAX_QUERY_LENGTH = 20_000;

@@ -37,6 +37,7 @@ function urlOf({ kind, name, step }, { folder, app, isSingleFile }, language) {
   switch (kind) {
     case 'glossary': return isSingleFile ? undefined : `${folder}glossary/${file}#${name}`;
     case 'faq': return isSingleFile ? inApp(`lesson=questions/${name}`) : `${folder}questions/${name}/${file}`;
+    case 'figure': return inApp(`playground=home&view=${name}`);
     case 'experiment': return inApp(`playground=home&experiment=${name}`);
     case 'scenario': return inApp(`workbench=scenarios&scenario=${name}`);
     default: return inApp(`lesson=${name}${step ? `&step=${step}` : ''}`);

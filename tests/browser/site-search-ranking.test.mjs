@@ -59,6 +59,12 @@ test('a topic finds its lesson, question, experiment or scenario', () => {
   ]) expect.soft(found(query).slice(0, places), query).toContain(page);
 });
 
+test('the names of the three figures find them', () => {
+  for (const [query, page, places] of [['state diagram', 'figure/states', 1], ['terms', 'figure/states', 2], ['quorum table', 'figure/quorum', 1]]) {
+    expect.soft(found(query).slice(0, places), query).toContain(page);
+  }
+});
+
 test('a keyword moves its page up, but hides no other answer', () => {
   expect(found('heartbeat interval')).toEqual(['faq/new-leader-how-long', 'faq/leader-changes', 'glossary/heartbeat']);
 });

@@ -26,6 +26,7 @@ mod svg_text;
 mod term_color;
 mod text_widgets;
 mod timeline_viewport;
+mod view_switch;
 mod violation;
 mod write_progress;
 
@@ -70,5 +71,6 @@ pub use svg_text::view_text_lines;
 pub use term_color::term_style;
 pub use text_widgets::{autoscroll_list, error_alert, name_value_row};
 pub use timeline_viewport::TimelineViewport;
+pub use view_switch::ViewSwitch;
 pub use violation::violation_item;
 pub(crate) use write_progress::{attempt_label, quorum_dots, status_color_class};

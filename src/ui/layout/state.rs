@@ -9,6 +9,10 @@ pub struct Layout {
     pub embed_views: Vec<ViewId>,
     /// The view in the central area, such as the cluster diagram or the sequence diagram.
     pub stage_view: ViewId,
+    /// The view that the scenario's step has last asked for.
+    pub scripted_view: Option<ViewId>,
+    /// Whether the URL has named a view when the scenario opened, so that its `view` lines don't apply.
+    pub overrides_script: bool,
     pub dock_view: ViewId,
     /// Whether the panel with the Raft logs is open.
     pub log_open: bool,
@@ -37,6 +41,8 @@ impl Default for Layout {
         Layout {
             embed_views: Vec::new(),
             stage_view: ViewId::Stage,
+            scripted_view: None,
+            overrides_script: false,
             dock_view: ViewId::Write,
             log_open: true,
             inspector_open: false,

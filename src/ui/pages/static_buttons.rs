@@ -1,5 +1,6 @@
 //! Buttons in prerendered HTML. Each has a name in its `data-press` attribute, which the app turns into a message.
 
+use crate::script::BlockView;
 use crate::ui::layout;
 use crate::ui::player::{Control, Navigation, ViewId};
 use crate::ui::tools::{Message, client, experiments, lesson, playground};
@@ -26,7 +27,8 @@ pub fn button_message(name: &str) -> Option<Message> {
         "fewer" => GrowOrShrinkCluster(false).into(),
         "more" => GrowOrShrinkCluster(true).into(),
         "share" => Navigation::ToggleView(ViewId::Share).into(),
-        "enlarge" => Navigation::OpenView(ViewId::Logs).into(),
+        "view" => Navigation::SwitchView(BlockView::from_name(argument)?).into(),
+        "quorum-table" => ToggleQuorumTable.into(),
         "workbench" => Navigation::OpenView(ViewId::Stage).into(),
         "next" => lesson::Message::Next.into(),
         "back" => lesson::Message::Back.into(),

@@ -11,12 +11,12 @@
 macro_rules! chunk_table {
     ($generate:ident) => {
         $generate! {
-            /// The cards, stepping, the experiments, the *Logs* view and the embed route.
-            Controls in controls, needs [], preloaded for ["experiment", "view=logs"];
+            /// The cards, stepping, the experiments, the *Logs* and *States* views, the quorum table and the embed route.
+            Controls in controls, needs [], preloaded for ["experiment", "view=logs", "view=states", "view=quorum"];
             /// Lessons, Markdown, the script language, scenarios with captions, *Edit logs* and the view of one member's knowledge.
             Lesson in lesson, needs [controls], preloaded for ["scenario", "#s="];
             /// All routes and tools that are in no other chunk.
-            Workbench in workbench, needs [lesson], preloaded for ["show=timeline"];
+            Workbench in workbench, needs [lesson], preloaded for ["show=timeline", "view=sequence"];
             /// The *Image* and *Embed* tabs of the *Share* dialog, with the GIF encoder and the fonts to embed.
             Export in export, needs [workbench], preloaded for [];
             /// The analysis of a real cluster's etcd logs.

@@ -2,6 +2,7 @@
 
 use super::ViewId;
 use crate::cluster::{ClientId, OperationId};
+use crate::script::BlockView;
 use crate::timeline::Position;
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
@@ -26,6 +27,8 @@ pub enum Navigation {
     OpenView(ViewId),
     CloseView(ViewId),
     ToggleView(ViewId),
+    /// Gives the stage to a view without leaving the route.
+    SwitchView(BlockView),
     /// Selects a member, link, client or other target. If the flag is `true`, the keyboard focus follows the selection.
     Select(CommandTarget, bool),
     /// Opens the *Why?* panel, which explains the given topic or, for `None`, lists the topics. In a `Topic::Entry`, a

@@ -132,7 +132,7 @@ impl Player {
     pub fn permits(&self, permission: Permission) -> bool {
         match self.incident {
             Some(_) => permission == Permission::ControlPlayback,
-            None => self.permissions.permits(permission),
+            None => self.policy.has_controls && self.permissions.permits(permission),
         }
     }
 
@@ -212,8 +212,8 @@ impl Player {
 
     /// Applies an action at the playhead. If it is rejected, returns `false` and shows the error in `view`.
     pub fn try_action(&mut self, action: Action, view: ViewId) -> bool {
-        // The incident route has no action buttons, but keyboard shortcuts still arrive here.
-        if self.incident.is_some() {
+        // Without action buttons, gestures and keyboard shortcuts still arrive here.
+        if self.incident.is_some() || !self.policy.has_controls {
             return false;
         }
         if !self.permissions.permits_action(&action) {

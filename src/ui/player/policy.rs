@@ -10,6 +10,8 @@ use crate::view::playground::CLIENT_IDS;
 pub struct Policy {
     /// The clients that have a form.
     pub clients: &'static [ClientId],
+    /// Whether the user may act and seek. A scenario with `hide controls` only plays its steps.
+    pub has_controls: bool,
     pub step_mode: StepMode,
     pub cards: CardPlacement,
     pub why: WhyPlacement,
@@ -33,6 +35,7 @@ impl Default for Policy {
     fn default() -> Policy {
         Policy {
             clients: &CLIENT_IDS[..1],
+            has_controls: true,
             step_mode: StepMode::Sentence,
             cards: CardPlacement::OnLargeStage,
             why: WhyPlacement::None,

@@ -2,6 +2,7 @@
 
 use super::content::{FaqQuestion, LessonDocument, SiteContent};
 use crate::lessons::{Block, Step, StyledSpan, Text, step_epilogues};
+use crate::script::BlockView;
 use crate::view::playground::experiments::EXPERIMENTS;
 use crate::view::scenarios::listed_groups;
 use crate::words::glossary::terms;
@@ -21,7 +22,7 @@ pub(super) struct SearchSource {
 
 #[derive(Default, Serialize)]
 pub(super) struct SearchPage {
-    /// `glossary`, `lesson`, `puzzle`, `faq`, `experiment` or `scenario`.
+    /// `glossary`, `lesson`, `puzzle`, `faq`, `figure`, `experiment` or `scenario`.
     pub kind: &'static str,
     /// The page's name in its URL, or a term's anchor.
     pub name: String,
@@ -55,6 +56,7 @@ pub(super) fn search_source(content: &SiteContent) -> SearchSource {
         .chain(content.questions().map(faq_page))
         .chain(lessons.map(|it| lesson_page("lesson", it)))
         .chain(puzzles.map(|it| lesson_page("puzzle", it)))
+        .chain(figure_pages())
         .chain(experiment_pages())
         .chain(scenario_pages());
     SearchSource {
@@ -83,6 +85,7 @@ fn labels() -> BTreeMap<&'static str, &'static str> {
         ("faq", tr!("site-search.faq")),
         ("lesson", tr!("site-search.lesson")),
         ("puzzle", tr!("site-search.puzzle")),
+        ("figure", tr!("site-search.figure")),
         ("experiment", tr!("site-search.experiment")),
         ("scenario", tr!("site-search.scenario")),
     ])
@@ -136,6 +139,34 @@ fn step_section(step: &Step, epilogue: &Text) -> SearchSection {
         feedback: right.map(|it| plain_text(&it.reply)).unwrap_or_default(),
         epilogue: plain_text(epilogue),
     }
+}
+
+/// Returns the playground's figures. Each has the name of its view.
+fn figure_pages() -> impl Iterator<Item = SearchPage> {
+    let figures = [
+        (
+            BlockView::States,
+            tr!("site-search.states"),
+            tr!("site-search.states-text"),
+            tr!("site-search.states-words"),
+        ),
+        (
+            BlockView::Quorum,
+            tr!("quorum.title"),
+            tr!("site-search.quorum-text"),
+            tr!("site-search.quorum-words"),
+        ),
+    ];
+    figures
+        .into_iter()
+        .map(|(view, title, summary, keywords)| SearchPage {
+            kind: "figure",
+            name: view.name().to_owned(),
+            title: title.to_owned(),
+            summary: summary.to_owned(),
+            keywords: split_keywords(keywords),
+            ..SearchPage::default()
+        })
 }
 
 fn experiment_pages() -> impl Iterator<Item = SearchPage> {

@@ -4,6 +4,7 @@ use super::RouteId::{
     self, Embed, Home, Incident, Lesson, LogEditor, Member, Notes, Playground, Submissions,
     Workbench,
 };
+use crate::script::BlockView;
 
 /// The panels that `show` can list.
 pub const PANEL_NAMES: [&str; 4] = ["log", "write", "console", "timeline"];
@@ -95,8 +96,8 @@ const ANSWERS: ValueType = ValueType::OneOf(&["hidden", "shown"], "answers=hidde
 const PAPER: ValueType = ValueType::OneOf(&["", "yes", "true", "1"], "playground&paper");
 const THEME: ValueType = ValueType::OneOf(&["light", "dark"], "theme=light, theme=dark");
 const VIEW: ValueType = ValueType::OneOf(
-    &["ring", "logs", "sequence"],
-    "view=ring, view=logs, workbench&view=sequence",
+    &BlockView::NAMES,
+    "view=ring, view=logs, view=states, view=sequence, view=quorum",
 );
 
 parameters! {

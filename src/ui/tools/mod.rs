@@ -25,6 +25,7 @@ pub mod cluster_export;
 pub mod console;
 pub mod embed;
 pub mod experiments;
+pub mod figures;
 pub mod help;
 pub mod image_export;
 pub mod incident;
@@ -56,6 +57,7 @@ use super::player::{
     CachedTool, Chunk, Dispatch, Lifecycle, Navigation, PageArea, Player, PlayerMessage, Tool as _,
     ViewId, ViewInfo, impl_dispatch,
 };
+use crate::script::BlockView;
 use crate::words::key;
 use register_macro::{is_in_chunk, register_tools};
 use std::cell::RefCell;
@@ -83,6 +85,7 @@ register_tools! {
         Cards(cards)
         Experiments(experiments)
         Sequence(sequence)
+        Figures(figures)
         Knowledge(knowledge)
         Log(log)
         LogEditor(log_editor)
@@ -102,7 +105,10 @@ register_tools! {
         /// The cluster diagram, with the members arranged in a ring.
         Stage      Stage     "sequence.ring"    ""             ""                 ""
         /// The members' logs, enlarged.
-        Logs       Stage     "logs.title"       ""             ":focus, #show-ring" "[data-press=enlarge], .pg"
+        Logs       Stage     "logs.title"       ""             ""                 ""
+        /// The state diagram and the timeline of terms.
+        States     Stage     "states.title"     ""             ""                 ""
+        QuorumTable Stage    "quorum.title"     ""             ""                 ""
         /// The sequence diagram of messages over time.
         Sequence   Stage     "sequence.title"   ""             ""                 ""
         /// Two cluster diagrams side by side: the current run, and a what-if run with other settings.
@@ -148,6 +154,23 @@ impl ViewId {
     ];
 
     pub const SHARE_TABS: [ViewId; 4] = [ViewId::Share, ViewId::Image, ViewId::Embed, ViewId::File];
+
+    /// Returns the view that scripts and URLs call `view`.
+    pub fn of(view: BlockView) -> ViewId {
+        match view {
+            BlockView::Logs => ViewId::Logs,
+            BlockView::States => ViewId::States,
+            BlockView::Sequence => ViewId::Sequence,
+            BlockView::Quorum => ViewId::QuorumTable,
+            _ => ViewId::Stage,
+        }
+    }
+
+    pub fn block_view(self) -> Option<BlockView> {
+        BlockView::ALL
+            .into_iter()
+            .find(|it| ViewId::of(*it) == self)
+    }
 
     pub fn is_share_tab(self) -> bool {
         ViewId::SHARE_TABS.contains(&self)

@@ -90,6 +90,8 @@ pub use session::{
 };
 pub use setup::Setup;
 pub use step_filter::StepFilter;
+#[doc(hidden)]
+pub use summary::{ElectionEvent, ElectionEventKind};
 pub use summary::{
     EntryOutcome, LatencyBucket, Marker, MarkerKind, MemberStatus, MemberTimeline,
     OccupiedLatencyBuckets, Outage, PartitionInterval, RemovalInterval, Request, RequestClass,

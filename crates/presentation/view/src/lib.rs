@@ -27,6 +27,8 @@ mod test_support;
 mod text;
 mod workbench;
 
+#[doc(hidden)]
+pub use diagrams::{figure, quorum_table, states};
 pub use diagrams::{sequence, stage, timeline};
 pub use explanations::{certainty, inspector, narrator};
 pub use facts::{auto_speed, kubernetes};

@@ -35,6 +35,10 @@ pub enum UiPart {
     WriteMilestones,
     /// `logs-view`: the *Logs* view, which takes the place of the cluster diagram and of `log`.
     LogsView,
+    /// `states-view`: the *States* view, which takes the place of the cluster diagram.
+    StatesView,
+    /// `quorum-table`: the table of quorum sizes, which takes the place of the cluster diagram.
+    QuorumTable,
 }
 
 /// An unresolved highlight target in a lesson's text. Names such as `leader` are resolved against the cluster's state

@@ -25,7 +25,7 @@ use crate::words::Language;
 use loaders::entry_points;
 pub(crate) use loaders::install_all;
 pub(super) use loaders::{apply_lifecycle, next_background_message, update_tool};
-use yew::Html;
+use yew::{Callback, Html};
 
 entry_points! { controls {
     fn view_card(page: &Page) -> Option<Html> { views::cards::view_card(page) }
@@ -39,7 +39,8 @@ entry_points! { controls {
     }
     fn step(page: &mut Page, forward: bool) { page.tools.playground.step(forward, &mut page.player) }
     fn experiment_url_error(name: &str, player: &Player) -> Option<String> { tools::experiments::url_error(name, player) }
-    fn view_logs(page: &Page, has_question: bool) -> Html { views::logs::view_logs(page, has_question) }
+    fn view_figure(page: &Page, has_question: bool) -> Html { views::figures::view_figure(page, has_question) }
+    fn view_quorum_buttons(player: &Player, on_select: &Callback<usize>) -> Html { tools::figures::view_quorum_buttons(player, on_select) }
     fn figure_caption(player: &Player) -> Option<&'static str> { crate::view::scenarios::figure_caption(&player.session) }
     fn view_still_logs(state: &tools::log::State, player: &Player, size: (f64, f64), has_question: bool) -> Html {
         tools::log::enlarged::view_still(state, player, size, has_question)
@@ -68,6 +69,7 @@ entry_points! { workbench {
     fn view(page: &Page) -> Html { WorkbenchRoute::view(page) }
     fn view_member_page(page: &Page) -> Html { MemberRoute::view(page) }
     fn view_open_panel(page: &Page) -> Html { views::root::view_overlay_panel(page) }
+    fn view_sequence(page: &Page) -> Html { tools::sequence::view(&page.tools.sequence, &page.player) }
     fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
     fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
     fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }

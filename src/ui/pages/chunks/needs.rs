@@ -1,27 +1,39 @@
 //! The Wasm chunks that a message or the current screen needs.
 
 use crate::lessons::{UiPart, is_script};
+use crate::script::BlockView;
 use crate::ui::layout;
 use crate::ui::pages::{Page, TargetRoute};
 use crate::ui::player::{Chunk, Navigation, ViewId};
-use crate::ui::tools::{Message, log_editor, share};
+use crate::ui::tools::{Message, log_editor, playground, share};
 use crate::words::Language;
 
-/// The UI panels that can open without the workbench's Wasm chunk. The console and the *Logs* view show a placeholder
+/// The UI panels that can open without the workbench's Wasm chunk. The console and the figures show a placeholder
 /// while their chunks load.
-pub const CORE_VIEWS: [ViewId; 5] = [
+pub const CORE_VIEWS: [ViewId; 7] = [
     ViewId::Stage,
     ViewId::Logs,
+    ViewId::States,
+    ViewId::QuorumTable,
     ViewId::Log,
     ViewId::Write,
     ViewId::Console,
 ];
 
+/// Returns the Wasm chunk that draws `view` in the stage's place.
+fn chunk_for_figure(view: ViewId) -> Chunk {
+    match view {
+        ViewId::Stage => Chunk::Core,
+        ViewId::Sequence | ViewId::SideBySide => Chunk::Workbench,
+        _ => Chunk::Controls,
+    }
+}
+
 /// Returns the Wasm chunk that must be loaded before `message` can be handled.
 pub fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
     let for_view = |view: ViewId| match page.route.route_for_view(page, view) {
         TargetRoute::Unavailable => Chunk::Core,
-        TargetRoute::ThisRoute if view == ViewId::Logs => Chunk::Controls,
+        TargetRoute::ThisRoute if view.block_view().is_some() => chunk_for_figure(view),
         TargetRoute::ThisRoute if CORE_VIEWS.contains(&view) => Chunk::Core,
         TargetRoute::ThisRoute | TargetRoute::Workbench => Chunk::Workbench,
     };
@@ -29,6 +41,8 @@ pub fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
         Message::Navigate(Navigation::OpenView(view) | Navigation::ToggleView(view)) => {
             for_view(*view)
         }
+        Message::Navigate(Navigation::SwitchView(view)) => chunk_for_figure(ViewId::of(*view)),
+        Message::Playground(playground::Message::ToggleQuorumTable) => Chunk::Controls,
         Message::Navigate(Navigation::Explain(_) | Navigation::ExplainStatusLine) => {
             for_view(ViewId::Why)
         }
@@ -69,11 +83,12 @@ pub fn blocking_chunks(page: &Page) -> Vec<Chunk> {
 fn visible_tool_chunks(page: &Page) -> impl Iterator<Item = Chunk> {
     let (lesson, shown) = (&page.tools.lesson, &page.layout.embed_views);
     let console = lesson.shows_ui_part(UiPart::Console) || shown.contains(&ViewId::Console);
-    let workbench = shown.contains(&ViewId::Branches);
+    let workbench =
+        shown.contains(&ViewId::Branches) || page.scripted_views().contains(&BlockView::Sequence);
     let all = [
         (console, Chunk::Console),
         (workbench, Chunk::Workbench),
-        (page.shows_logs_view(), Chunk::Controls),
+        (page.shows_figure(), chunk_for_figure(page.shown_view())),
         (page.layout.is_sharing(), Chunk::Export),
     ];
     all.into_iter()

@@ -47,7 +47,7 @@ impl Page {
             Message::Navigate(Navigation::ChooseSides) => {
                 // The members must be in view, and on a phone the card needs the inspector's place.
                 self.layout.sheet_area = None;
-                if self.layout.stage_view != ViewId::Logs {
+                if self.layout.stage_view == ViewId::SideBySide {
                     self.layout.stage_view = ViewId::Stage;
                 }
                 Toggle(CommandTarget::Network, true).into()

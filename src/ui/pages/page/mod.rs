@@ -10,6 +10,7 @@ mod queries;
 mod refresh;
 mod runs;
 mod saving;
+mod stage_view;
 mod startup;
 
 use super::chunks::needs::chunk_for_message;

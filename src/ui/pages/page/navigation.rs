@@ -5,17 +5,13 @@ use super::Page;
 use crate::ui::components::chart::Gesture;
 use crate::ui::pages::hidden_scene::HiddenScene;
 use crate::ui::pages::navigation::navigator::Screen;
-use crate::ui::pages::navigation::url_parameters::invalid_value_error;
 use crate::ui::pages::runs::saved_position::decode_stored_run;
 use crate::ui::pages::{Route, TargetRoute, route_for};
-use crate::ui::player::{Tool as _, ViewId};
+use crate::ui::player::Tool as _;
 use crate::ui::router::{Location, Parameter, RouteId, ScenarioSource};
 use crate::ui::storage::RunSlot;
 use crate::ui::tools::{lesson, scenario_bar, share};
 use crate::view::incident::IncidentPlayback;
-
-/// The values of `view`, besides the default `ring`.
-const STAGE_VIEWS: [(&str, ViewId); 2] = [("logs", ViewId::Logs), ("sequence", ViewId::Sequence)];
 
 impl Page {
     /// Shows `location`, after *Back*, *Forward* or an edit of the fragment.
@@ -138,42 +134,6 @@ impl Page {
             }
             None => self.open_saved_run(),
         }
-    }
-
-    fn show_view_of_location(&mut self) {
-        let wanted = self.location().get(Parameter::View).map(str::trim);
-        if wanted != self.view_parameter() {
-            let view = STAGE_VIEWS
-                .into_iter()
-                .find(|it| Some(it.0) == wanted)
-                .map(|it| it.1);
-            self.layout.stage_view = view
-                .filter(|it| self.has_stage_view(*it))
-                .unwrap_or(ViewId::Stage);
-        }
-    }
-
-    fn has_stage_view(&self, view: ViewId) -> bool {
-        view == ViewId::Logs || self.route.route_for_view(self, view) == TargetRoute::ThisRoute
-    }
-
-    /// Adds a notice if the location asks for a view that only the workbench has.
-    pub(super) fn report_unavailable_view(&mut self) {
-        for (value, view) in STAGE_VIEWS {
-            if self.location().get(Parameter::View) == Some(value) && !self.has_stage_view(view) {
-                let expected = format!("workbench&view={value}");
-                self.navigator
-                    .report_error(invalid_value_error("view", value, &expected));
-            }
-        }
-    }
-
-    /// Returns the value of `view` for the stage's content.
-    pub(in crate::ui::pages) fn view_parameter(&self) -> Option<&'static str> {
-        STAGE_VIEWS
-            .into_iter()
-            .find(|it| it.1 == self.layout.stage_view)
-            .map(|it| it.0)
     }
 
     /// Switches to `route`. If that swaps the simulation run for an incident (a replay of real etcd logs) or vice

@@ -24,6 +24,7 @@ impl Page {
         self.set_printing(false);
         match navigation {
             Navigation::OpenView(view) => _ = self.open_view(view),
+            Navigation::SwitchView(view) => self.switch_view(ViewId::of(view)),
             Navigation::CloseView(view) => self.close_view(view),
             Navigation::ToggleView(view) => self.toggle_view(view),
             Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
@@ -46,6 +47,16 @@ impl Page {
 
     fn focus(&mut self, selectors: Option<&'static str>) {
         self.effects.extend(selectors.map(Effect::Focus));
+    }
+
+    /// Gives the stage to `view`, on the current route.
+    fn switch_view(&mut self, view: ViewId) {
+        self.layout.open(view);
+        if !CORE_VIEWS.contains(&view) {
+            chunks::workbench::prepare_view(self, view);
+        }
+        // An embedded playground has its switch in another place for the ring.
+        self.focus(Some(":focus, .view-switch [aria-pressed=true]"));
     }
 
     fn close_view(&mut self, view: ViewId) {

@@ -1,7 +1,6 @@
 //! Questions about the whole page that routes, views and the root component ask. They change nothing.
 
 use super::Page;
-use crate::lessons::UiPart;
 use crate::ui::pages::routes::Announcements;
 use crate::ui::pages::{EmbedRoute, MemberRoute, Route, WorkbenchRoute, chunks};
 use crate::ui::player::{Chunk, ViewId};
@@ -47,16 +46,6 @@ impl Page {
     /// Returns whether a scenario or its problems are on screen.
     pub(in crate::ui::pages) fn shows_scenario(&self) -> bool {
         self.player.script.is_some() || !self.tools.scenario_bar.problems.is_empty()
-    }
-
-    /// Returns whether the *Logs* view has the stage. The ring returns while the user chooses the sides of a partition.
-    pub(in crate::ui::pages) fn shows_logs_view(&self) -> bool {
-        let is_selected = if self.route.info().lesson_chooses_view {
-            self.tools.lesson.step_mentions_ui_part(UiPart::LogsView)
-        } else {
-            self.layout.stage_view == ViewId::Logs
-        };
-        is_selected && self.route.info().shows_run && !self.tools.cards.is_choosing_sides()
     }
 
     /// Returns whether the Wasm chunk of the current route is loaded.

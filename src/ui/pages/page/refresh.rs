@@ -4,7 +4,7 @@ use super::Page;
 use crate::raft::NodeId;
 use crate::ui::pages::chunks;
 use crate::ui::player::{
-    Chunk, Lifecycle, PauseReason, Policy, StageCorners, Tool as _, ViewId, WhyQuery,
+    CardPlacement, Chunk, Lifecycle, PauseReason, Policy, StageCorners, Tool as _, ViewId, WhyQuery,
 };
 use crate::ui::scheduler::MAX_WALL_US_PER_FRAME;
 use crate::view::narrator::EntryNaming;
@@ -92,6 +92,9 @@ impl Page {
             }
         }
         self.refresh_tools();
+        if self.follow_scenario_step() {
+            return self.refresh_view_models(true);
+        }
         stage_due || side_due
     }
 
@@ -129,6 +132,9 @@ impl Page {
         let mut policy = self.route.policy(self);
         if self.shows_logs_view() {
             policy.entry_naming = EntryNaming::Index;
+        }
+        if self.hides_controls() {
+            (policy.cards, policy.has_controls) = (CardPlacement::None, false);
         }
         // The link and the images are of the moment at which the dialog opened.
         self.player

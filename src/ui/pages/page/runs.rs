@@ -2,6 +2,7 @@
 
 use super::Page;
 use super::startup::{default_cluster, etcd_version};
+use crate::script::BlockView;
 use crate::timeline::Session;
 use crate::ui::pages::routes::Persistence;
 use crate::ui::pages::runs::playground_state;
@@ -24,8 +25,12 @@ impl Page {
     /// Switches to a scenario's run, which is paused.
     pub(super) fn show_scenario(&mut self, run: CaptionedRun) {
         let in_playground = run.fits_playground && self.location().route == RouteId::Playground;
-        let view =
-            (run.shows_logs && !self.location().has(Parameter::View)).then_some(ViewId::Logs);
+        let view = self.location().get(Parameter::View);
+        let is_overridden = view
+            .and_then(|it| BlockView::from_name(it.trim()))
+            .is_some();
+        (self.layout.overrides_script, self.layout.scripted_view) = (is_overridden, None);
+        let view = (run.shows_logs && !is_overridden).then_some(ViewId::Logs);
         self.save_before_leaving();
         self.start_run(run.session, Some(run.usage), false);
         self.runs.mark_as_initial(&self.player);

@@ -60,7 +60,6 @@ impl Page {
             }
         }
         page.set_route(route_for(route));
-        page.report_unavailable_view();
         page
     }
 

@@ -3,8 +3,9 @@
 use super::{Persistence, Route, RouteInfo, TargetRoute};
 use crate::ui::components::{PlaybackBar, button, full_screen_button};
 use crate::ui::layout;
+use crate::ui::pages::views::figures::view_figure_or;
 use crate::ui::pages::views::loading::view_when_loaded;
-use crate::ui::pages::views::logs::{figure_caption, view_edit_logs_button, view_logs_or};
+use crate::ui::pages::views::logs::{figure_caption, view_edit_logs_button};
 use crate::ui::pages::views::panels::{
     view_client, view_console, view_scenario_bar, view_stage, view_stage_grid,
 };
@@ -24,6 +25,7 @@ impl EmbedRoute {
         let player = &page.player;
         let shows = |view| {
             page.layout.embed_views.contains(&view)
+                && !page.hides_controls()
                 && !(view == ViewId::Log && page.shows_logs_view())
         };
         let parts = [
@@ -50,7 +52,7 @@ impl EmbedRoute {
         let has_caption = is_exercise || caption.is_some();
         let stage = html! {
             <div class={classes!("stagewrap", has_caption.then_some("with-caption"))}>
-                {view_logs_or(page, || view_stage(page))}
+                {view_figure_or(page, || view_stage(page))}
                 if has_caption { <p class="logs-caption">{caption}</p> }
                 if is_exercise { {view_edit_logs_button()} }
             </div>
@@ -76,10 +78,10 @@ impl EmbedRoute {
                     {view_scenario_bar(page)}
                     {view_stage_grid(page, stage, classes.chain(has_caption.then_some("has-caption")).collect(), panels)}
                 </main>
-                <footer class="transport" aria-label={tr!("play.title")}>
+                if !page.hides_controls() { <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_timeline)} }
                     {PlaybackBar { end, ..PlaybackBar::default() }.view(player)}
-                </footer>
+                </footer> }
                 if has_script { <div class="height-ruler" /><div class="page-ruler" data-fixed-height="" /> }
                 {log::view_tooltip(&page.tools.log)}
                 {view_overlays(page)}

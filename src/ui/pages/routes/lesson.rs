@@ -7,8 +7,8 @@ use crate::raft::NodeId;
 use crate::ui::components::{LegendButton, PlaybackBar};
 use crate::ui::layout::{Section, TopBar};
 use crate::ui::pages::views::cards::{card_for_stage, has_docked_card, view_docked_card};
+use crate::ui::pages::views::figures::view_figure;
 use crate::ui::pages::views::loading::view_when_loaded;
-use crate::ui::pages::views::logs::view_logs;
 use crate::ui::pages::views::panels::{
     view_client, view_console, view_inline_explanation, view_run_notice,
 };
@@ -143,6 +143,7 @@ impl Route for LessonRoute {
             page.player.kubernetes().is_some().then_some("with-shop"),
             has_docked_card(page).then_some("with-card"),
             page.shows_logs_view().then_some("with-logs-view"),
+            (page.shown_view() == ViewId::States).then_some("with-states-view"),
             state.shows_rules_table().then_some("with-morals"),
         )
     }
@@ -230,8 +231,8 @@ fn view_lesson_simulation(page: &Page) -> Html {
                     {lesson::view_rules_table(state)}
                 } else {
                     <div class="stagewrap">
-                        if page.shows_logs_view() {
-                            {view_logs(page, page.tools.lesson.is_asking(&page.player))}
+                        if page.shows_figure() {
+                            {view_figure(page, page.tools.lesson.is_asking(&page.player))}
                         } else if state.guide().is_some() {
                             {stage::view(player, card_for_stage(page), state.is_asking(player))}
                         }

@@ -1,9 +1,9 @@
 //! The route of *Edit logs*. It shows typed logs instead of a run, so `?logs=` opens without the workbench's chunk.
 
 use super::{Route, RouteInfo, TargetRoute};
+use crate::ui::components::ViewSwitch;
 use crate::ui::layout::{Section, TopBar};
 use crate::ui::pages::views::root::view_overlays;
-use crate::ui::pages::views::stage_area::view_stage_switch;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Exports, PageArea, Policy, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
@@ -30,7 +30,7 @@ impl LogEditorRoute {
                     if is_whole_page {
                         <div class="given-bar">
                             // The tabs lead back to the run from which the editor was opened.
-                            if page.runs.claimed_slot(&page.player).is_some() { {view_stage_switch(ViewId::Logs, true)} }
+                            if page.runs.claimed_slot(&page.player).is_some() { {ViewSwitch::for_workbench(ViewId::Logs, true).view()} }
                             <p>{tr!("preset.basic-raft")}</p>
                         </div>
                     }

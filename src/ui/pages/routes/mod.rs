@@ -168,7 +168,7 @@ pub trait Route: Sync {
 
     /// Adds the state that a reload needs to `location`.
     fn describe(&self, page: &Page, mut location: Location) -> Location {
-        location.set(Parameter::View, page.view_parameter());
+        location.set(Parameter::View, page.own_view_parameter());
         location
     }
 

@@ -1,18 +1,20 @@
 //! The playground route: the home page's interactive cluster, which `?playground` shows on its own.
 
 use super::{Announcements, Persistence, Route, RouteInfo, TargetRoute};
-use crate::ui::components::{full_screen_button, on_click};
+use crate::script::BlockView;
+use crate::ui::components::{ViewSwitch, close_button, full_screen_button};
 use crate::ui::layout;
 use crate::ui::pages::views::cards::{card_for_stage, view_docked_card};
+use crate::ui::pages::views::figures::view_figure_or;
 use crate::ui::pages::views::loading::view_when_loaded;
-use crate::ui::pages::views::logs::{figure_caption, view_edit_logs_button, view_logs_or};
+use crate::ui::pages::views::logs::{figure_caption, view_edit_logs_button};
 use crate::ui::pages::views::panels::{
     view_inline_explanation, view_run_notice, view_scenario_bar,
 };
 use crate::ui::pages::views::root::view_overlays;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{
-    Chunk, Navigation, PlaybackHold, Policy, StageCorners, ViewId, WhyPlacement,
+    Chunk, Navigation, PlaybackHold, Policy, StageCorners, ViewId, WhyPlacement, dispatcher,
 };
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
@@ -75,7 +77,7 @@ impl PlaygroundRoute {
         };
         html! {
             <>
-                {PlaygroundRoute::view_around_stage(page, view_logs_or(page, ring), view_docked_card(page))}
+                {PlaygroundRoute::view_around_stage(page, view_figure_or(page, ring), view_docked_card(page))}
                 {view_overlays(page)}
             </>
         }
@@ -111,25 +113,43 @@ impl PlaygroundRoute {
             script.map_or(0, |it| it.other_clients.len())
         );
         let uses_paper_preset = player.session.world().uses_paper_preset();
+        let (shown, shows_figure, has_controls) = (
+            page.shown_view(),
+            page.shows_figure(),
+            !page.hides_controls(),
+        );
+        let switch = ViewSwitch::for_playground(shown, player);
+        // The height suits each of these views, so that it stays the same from step to step.
+        let views = page
+            .scripted_views()
+            .iter()
+            .copied()
+            .chain(shown.block_view());
+        let views = views.map(BlockView::name).collect::<Vec<_>>().join(" ");
+        let has_log = !(page.shows_logs_view() || is_docked && shows_figure);
         let class = classes!(
             "pg",
             is_docked.then_some("docked"),
             player.script.is_some().then_some("with-scenario"),
-            (is_docked && (members > MAX_MEMBERS_BESIDE_LOG || page.shows_logs_view()))
+            (is_docked && (members > MAX_MEMBERS_BESIDE_LOG || shows_figure))
                 .then_some("wide-stage"),
+            (members > MAX_MEMBERS_BESIDE_LOG).then_some("many-members"),
+            shows_figure.then_some("with-figure"),
             page.shows_logs_view().then_some("with-logs-view"),
+            (!has_controls).then_some("without-controls"),
             (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
         );
         html! {
-            <main {class} style={is_docked.then_some(sizes)} data-fixed-height={is_docked.then_some("")} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
+            <main {class} style={is_docked.then_some(sizes)} data-views={views} data-fixed-height={is_docked.then_some("")} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
                 if is_standalone { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 if has_guide_above { {view_guide(page)} }
                 <div class="pg-stage">
                     if is_docked { <div class="height-ruler" /> } else { {clients()} }
-                    if page.shows_logs_view() { <button type="button" class="btn" id="show-ring" onclick={on_click(Navigation::CloseView(ViewId::Logs))}>{tr!("logs.shrink")}</button> }
+                    if is_standalone && shows_figure && has_controls { {switch.view()} }
                     {stage}
                     if let Some(caption) = figure_caption(page) { <p class="logs-caption">{caption}</p> }
                 </div>
+                if has_controls {
                 {playground::view_status_line(player, &page.announcement)}
                 {playground::view_playback_bar(state, player, suggested, buttons)}
                 <div class="pg-side">
@@ -139,7 +159,7 @@ impl PlaygroundRoute {
                     {status_line::view_modified_rules(player)}
                     {playground::view_notice(state)}
                     {view_run_notice(page)}
-                    if !page.shows_logs_view() { {log::view(player, log::MatrixFrame::Playground)} } else if !is_standalone { {view_edit_logs_button()} }
+                    if has_log { {log::view(player, log::MatrixFrame::Playground { switch: (is_standalone && !shows_figure).then_some(switch) })} } else if !is_standalone { {view_edit_logs_button()} }
                     if is_docked { <div class="pg-clients">{clients()}{client::view_cards_without_form(player)}</div> }
                     {client::view_short_list(&page.tools.client, player)}
                     if page.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(page)} }
@@ -147,10 +167,13 @@ impl PlaygroundRoute {
                         <div class="pg-guides">
                             if !uses_paper_preset { {experiments::view_list_button("btn ghost", tr!("experiment.title"))} }
                             {playground::view_restart_tour_button(state)}
+                            {switch.view()}
                         </div>
                     }
-                    if player.script.is_none() { {playground::view_cluster_size(player)} }
+                    if player.script.is_none() { {playground::view_cluster_size(state, player)} }
+                    if state.shows_quorum_table && player.script.is_none() { {view_quorum_panel(page)} }
                 </div>
+                }
                 {log::view_tooltip(&page.tools.log)}
             </main>
         }
@@ -192,7 +215,7 @@ impl Route for PlaygroundRoute {
         if self.slot == RunSlot::Home && location.run().is_none() {
             location.clear_start();
         }
-        location.set(Parameter::View, page.view_parameter());
+        location.set(Parameter::View, page.own_view_parameter());
         location
     }
 
@@ -233,7 +256,9 @@ impl Route for PlaygroundRoute {
     /// includes `ViewId::Stage` (the cluster diagram), which the *Workbench* button opens in order to switch routes.
     fn route_for_view(&self, _: &Page, view: ViewId) -> TargetRoute {
         match view {
-            ViewId::Logs | ViewId::Why => TargetRoute::ThisRoute,
+            ViewId::Logs | ViewId::States | ViewId::QuorumTable | ViewId::Why => {
+                TargetRoute::ThisRoute
+            }
             _ if view.is_share_tab() => TargetRoute::ThisRoute,
             _ => self.other_views,
         }
@@ -258,6 +283,11 @@ impl Route for PlaygroundRoute {
             {
                 Some(experiments::Message::ToggleList.into())
             }
+            Message::Layout(layout::Message::Escape)
+                if page.layout.overlay.is_none() && tools.playground.shows_quorum_table =>
+            {
+                Some(playground::Message::ToggleQuorumTable.into())
+            }
             Message::Playground(playground::Message::Reset) if page.player.script.is_some() => {
                 Some(scenario_bar::Message::Reset.into())
             }
@@ -279,7 +309,7 @@ impl Route for PlaygroundRoute {
         if tools.playground.after_update(&mut page.player) {
             // The hint is about gestures on the ring.
             tools.playground.notice.take_if(|it| {
-                *it == playground::Notice::PartitionHint && page.layout.is_open(ViewId::Logs)
+                *it == playground::Notice::PartitionHint && !page.layout.is_open(ViewId::Stage)
             });
             if page.player.script.is_some() {
                 // The scenario's bar offers the way back, and says which button is next.
@@ -310,6 +340,17 @@ impl Route for PlaygroundRoute {
 /// Returns whether the playground has its clients' forms beside the stage, as in a scenario or a text column.
 fn is_docked(page: &Page) -> bool {
     page.player.policy.corners != StageCorners::Clients
+}
+
+/// Renders the quorum table that the footer opens. A row starts a cluster of its size.
+fn view_quorum_panel(page: &Page) -> Html {
+    let on_select = dispatcher().reform(playground::Message::StartCluster);
+    html! {
+        <section class="pg-quorum" id="quorum-table" tabindex="-1" aria-label={tr!("quorum.title")}>
+            {chunks::controls::view_quorum_buttons(&page.player, &on_select)}
+            {close_button("quorum-table-close", playground::Message::ToggleQuorumTable)}
+        </section>
+    }
 }
 
 /// Renders the text that guides the user: a scenario's captions, the preset's name, an experiment or the tour.

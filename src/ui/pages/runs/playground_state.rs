@@ -1,5 +1,6 @@
 //! The state that the playground saves beside its run: the clients, the tour, the experiment, the view and the URL.
 
+use crate::script::BlockView;
 use crate::timeline::Session;
 use crate::ui::layout::Layout;
 use crate::ui::player::{Player, ViewId};
@@ -14,8 +15,12 @@ pub fn encode(tools: &Tools, layout: &Layout, player: &Player, location: &Locati
     if let Some(name) = tools.experiments.active_name(player) {
         saved.set("experiment", &name);
     }
-    if layout.is_open(ViewId::Logs) {
-        saved.set("view", &"logs");
+    if let Some(view) = layout
+        .stage_view
+        .block_view()
+        .filter(|it| *it != BlockView::Ring)
+    {
+        saved.set("view", &view.name());
     }
     saved.set(
         "url",
@@ -57,7 +62,7 @@ pub fn restore(
     saved.restore(&mut tools.playground, &mut tools.client.settings, player);
     let experiment = saved.get("experiment");
     tools.experiments.started = experiment.map(|name| (name.to_owned(), player.run_generation()));
-    if saved.get("view") == Some("logs") {
-        layout.stage_view = ViewId::Logs;
+    if let Some(view) = saved.get("view").and_then(BlockView::from_name) {
+        layout.stage_view = ViewId::of(view);
     }
 }

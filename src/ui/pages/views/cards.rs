@@ -27,7 +27,7 @@ pub fn has_card(page: &Page, target: CommandTarget) -> bool {
         CommandTarget::Client(id) if id.is_kubernetes_client() => target.is_worker_node(),
         CommandTarget::Client(id) => world.has_process(id) || world.workload_of(id).is_some(),
         CommandTarget::Message(id) => {
-            page.shows_logs_view() || world.messages_in_flight().any(|it| it.0 == id)
+            page.shows_figure() || world.messages_in_flight().any(|it| it.0 == id)
         }
         _ => true,
     };
@@ -46,7 +46,7 @@ pub fn has_docked_card(page: &Page) -> bool {
         target == CommandTarget::Network
             || page.player.kubernetes().is_some()
             || page.layout.stage_view != ViewId::Stage
-            || page.shows_logs_view()
+            || page.shows_figure()
             || page.tools.cards.has_checks()
             || placement == CardPlacement::OverClient { always: true }
             || media_matches(if placement == CardPlacement::OnStage {

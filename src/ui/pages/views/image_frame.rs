@@ -1,9 +1,10 @@
-//! Composes a frame of an exported image from the stage, the *Logs* view, the status line and a scenario's caption.
+//! Composes a frame of an exported image from a view of the run, the status line and a scenario's caption.
 
+use crate::script::BlockView;
 use crate::ui::components::{status_color_class, view_text_lines};
 use crate::ui::player::Player;
 use crate::ui::tools::image_export::{Drawings, FrameOptions, LAYOUT_SIZE};
-use crate::ui::tools::{log, stage};
+use crate::ui::tools::{figures, log, sequence, stage};
 use crate::view::image_export::animation::MessageMotion;
 use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
 use crate::view::stage::geometry::format_coord;
@@ -23,28 +24,30 @@ impl Drawings for ImageDrawings {
         let (width, height) = LAYOUT_SIZE;
         let top = options.caption.map_or(0.0, |_| BAR_HEIGHT);
         let inner_height = height - top - BAR_HEIGHT;
-        let log_left = if options.shows_logs_view {
-            0.0
-        } else {
-            width - LOG_WIDTH
-        };
-        let log_size = (width - log_left, inner_height - LOG_MARGIN);
+        let has_ring = options.view == BlockView::Ring;
+        let figure_left = if has_ring { width - LOG_WIDTH } else { 0.0 };
+        let size = (width - figure_left, inner_height - LOG_MARGIN);
         let place =
             |x: f64, y: f64| format!("left:{}px;top:{}px", format_coord(x), format_coord(y));
         let status = StyledText::of_status_line(player.narration(), &player.frame().names);
         html! {
             <div class="image-frame" style={format!("width:{}px;height:{}px", format_coord(width), format_coord(height))}>
-                if !options.shows_logs_view {
-                    <div style={place(0.0, top)}>{stage::view_for_image(player, (log_left, inner_height), options.motion)}</div>
+                if has_ring {
+                    <div style={place(0.0, top)}>{stage::view_for_image(player, (figure_left, inner_height), options.motion)}</div>
                 }
                 // The panels cover anything that reaches beyond the stage.
                 <svg width={format_coord(width)} height={format_coord(height)}>
-                    if !options.shows_logs_view { {view_panel((log_left, top), (LOG_WIDTH, inner_height))} }
+                    if has_ring { {view_panel((figure_left, top), (LOG_WIDTH, inner_height))} }
                     if let Some(caption) = options.caption { <g class="frame-caption">{view_bar(0.0, &StyledText::plain(caption))}</g> }
                     <g class="frame-status" data-tone={status_color_class(player.narration().tone)}>{view_bar(top + inner_height, &status)}</g>
                 </svg>
-                <div style={place(log_left, top + LOG_MARGIN)}>
-                    {log::enlarged::view_for_image(player, log_size, options.motion, !options.shows_logs_view)}
+                <div style={place(figure_left, top + LOG_MARGIN)}>
+                    {match options.view {
+                        BlockView::States => figures::view_states_still(player, size),
+                        BlockView::Sequence => sequence::view_for_image(player, size, options.step),
+                        BlockView::Quorum => figures::view_quorum_still(player, size),
+                        _ => log::enlarged::view_for_image(player, size, options.motion, has_ring),
+                    }}
                 </div>
             </div>
         }

@@ -1,6 +1,7 @@
 //! The parts of the page that several routes share. They compose the views of tools, and only read the `Page`.
 
 pub mod cards;
+pub mod figures;
 mod image_frame;
 pub mod loading;
 pub mod logs;

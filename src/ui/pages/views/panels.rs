@@ -19,7 +19,11 @@ pub fn view_stage_grid(page: &Page, stage: Html, classes: Classes, panels: Html)
     html! {
         <div class="bench">
             <div class={classes!("bench-grid", classes, card.as_ref().map(|_| "has-card"))}>
-                <div class="stagecol">{stage}{status_line::view(&page.player, &page.announcement)}{view_run_notice(page)}</div>
+                <div class="stagecol">
+                    {stage}
+                    if !page.hides_controls() { {status_line::view(&page.player, &page.announcement)} }
+                    {view_run_notice(page)}
+                </div>
                 <div class="desk">{card}{panels}</div>
             </div>
         </div>

@@ -3,6 +3,7 @@
 
 use super::sharing::screen_view;
 use crate::lessons::UiPart;
+use crate::script::BlockView;
 use crate::ui::browser::{base_url, svg_data_url};
 use crate::ui::components::view_spans;
 use crate::ui::layout::view_brand;
@@ -11,7 +12,7 @@ use crate::ui::player::{Exports, Player, ViewId};
 use crate::ui::router::Location;
 use crate::ui::tools::image_export::{ImageKind, ImageView};
 use crate::ui::tools::lesson::PrintedStep;
-use crate::ui::tools::{knowledge, lesson, log, sequence, stage};
+use crate::ui::tools::{figures, knowledge, lesson, log, sequence, stage};
 use crate::view::image_export::notable_event_positions;
 use crate::words::tr;
 use yew::prelude::*;
@@ -62,10 +63,14 @@ fn lesson_printout(page: &Page) -> Option<Html> {
 }
 
 fn run_printout(page: &Page, view: ImageView) -> Html {
+    let view = match view {
+        ImageView::One(view) => view,
+        _ => page.shown_view().block_view().unwrap_or_default(),
+    };
     let session = &page.player.session;
     let player = Player::new_paused(session.clone());
     // The logs stand alone, as on an exam sheet.
-    let limit = if view == ImageView::Logs {
+    let limit = if view == BlockView::Logs {
         0
     } else {
         MAX_EVENTS
@@ -80,16 +85,20 @@ fn run_printout(page: &Page, view: ImageView) -> Html {
         <>
             {view_header(&tr!("picture.moment", time = session.now()), None)}
             <figure class="across">
-                if view == ImageView::Sequence {
+                if view == BlockView::Sequence {
                     <img src={svg_data_url(&sequence::export_svg(&page.tools.sequence, &page.player))} alt={tr!("sequence.title")} />
-                } else if view == ImageView::Logs {
+                } else if view == BlockView::Logs {
                     {log::enlarged::view_still(&page.tools.log, &player, FULL_LOGS_SIZE, false)}
+                } else if view == BlockView::States {
+                    {figures::view_states_still(&player, FULL_STAGE_SIZE)}
+                } else if view == BlockView::Quorum {
+                    {figures::view_quorum_still(&player, FULL_STAGE_SIZE)}
                 } else {
                     {stage::view_static(&player, FULL_STAGE_SIZE)}
                 }
                 <figcaption>{view_status_line(&player)}</figcaption>
             </figure>
-            if view != ImageView::Logs { {log::enlarged::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
+            if view != BlockView::Logs { {log::enlarged::view_still(&log::State::default(), &player, SMALL_LOGS_SIZE, false)} }
             if !events.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for events}</table></section> }
         </>
     }
@@ -120,8 +129,15 @@ fn view_step(step: &PrintedStep) -> Html {
         }
         None => {
             let (width, mut height) = STEP_STAGE_SIZE;
+            let has_part = |part| step.ui_parts.contains(&part);
+            let figure = if has_part(UiPart::StatesView) {
+                Some(figures::view_states_still(player, STEP_STAGE_SIZE))
+            } else {
+                has_part(UiPart::QuorumTable)
+                    .then(|| figures::view_quorum_still(player, STEP_STAGE_SIZE))
+            };
             // One or two members don't form a ring, so they need less height.
-            if is_small && player.kubernetes().is_none() {
+            if is_small && player.kubernetes().is_none() && figure.is_none() {
                 height /= 1.7;
             }
             let tables = html! {
@@ -134,7 +150,9 @@ fn view_step(step: &PrintedStep) -> Html {
                     }
                 </>
             };
-            let stage = stage::view_static_step(player, (width, height), step.has_question);
+            let stage = figure.unwrap_or_else(|| {
+                stage::view_static_step(player, (width, height), step.has_question)
+            });
             let style = format!("--high:{height:.0}px");
             (html! { <div class="scaled" {style}>{stage}</div> }, tables)
         }

@@ -2,6 +2,7 @@
 
 use super::image_frame::ImageDrawings;
 use super::loading::view_when_loaded;
+use crate::script::BlockView;
 use crate::ui::browser::base_url;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Exports, ViewId};
@@ -9,12 +10,14 @@ use crate::ui::router::{Location, Parameter};
 use crate::ui::tools::image_export::{
     self, Drawings as _, ImageKind, ImageView, PanelInputs, ScreenState, StillSource,
 };
-use crate::ui::tools::{embed, log, log_editor, recent_runs, sequence, share, stage};
+use crate::ui::tools::{embed, figures, log, log_editor, recent_runs, sequence, share, stage};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The width and the height of an image of only the ring.
 const RING_IMAGE_SIZE: (f64, f64) = (840.0, 540.0);
+/// The width and the height of an image of only the states, the sequence diagram or the quorum table.
+const FIGURE_IMAGE_SIZE: (f64, f64) = (1_020.0, 560.0);
 /// The width and the row height of an image of only the logs.
 const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
 
@@ -67,13 +70,9 @@ pub fn view_printed_storyboard(page: &Page) -> Html {
 
 /// Returns the view that a printout or an image shows, unless the *Image* tab has another one.
 pub fn screen_view(page: &Page) -> ImageView {
-    match page.layout.stage_view {
-        _ if page.shows_logs_view() => ImageView::Logs,
-        _ if page.player.policy.exports != Exports::Run => ImageView::Ring,
-        ViewId::Sequence => ImageView::Sequence,
-        ViewId::SideBySide => ImageView::SideBySide,
-        _ => ImageView::Ring,
-    }
+    page.shown_view()
+        .block_view()
+        .map_or(ImageView::SideBySide, ImageView::One)
 }
 
 /// Returns the link to the typed logs, if the screen shows valid ones.
@@ -92,6 +91,8 @@ pub fn screen_state(page: &Page) -> ScreenState {
         view: screen_view(page),
         is_dark: page.is_dark,
         offers_only_bare_still: has_open_question(page) || shared_logs(page).is_some(),
+        step: tools.scenario_bar.shown_step.map(|it| it.index),
+        has_scripted_views: page.scripted_views().len() > 1,
         script: script.or_else(|| tools.log_editor.script(player)),
     }
 }
@@ -109,22 +110,23 @@ fn bare_still(page: &Page) -> Option<StillSource> {
         match (page.player.policy.exports, tools.image_export.view()) {
             (Exports::None | Exports::Lesson { has_image: false }, _) => return None,
             (Exports::GivenLogs, _) => StillSource::Drawing(chunks::lesson::view_exam_sheet(page)?),
-            (_, ImageView::Sequence) => {
-                StillSource::Svg(sequence::export_svg(&tools.sequence, &page.player))
+            (_, ImageView::One(BlockView::Sequence)) => StillSource::Drawing(
+                sequence::view_for_image(player, FIGURE_IMAGE_SIZE, tools.sequence.step),
+            ),
+            (_, ImageView::One(BlockView::States)) => {
+                StillSource::Drawing(figures::view_states_still(player, FIGURE_IMAGE_SIZE))
+            }
+            (_, ImageView::One(BlockView::Quorum)) => {
+                StillSource::Drawing(figures::view_quorum_still(player, FIGURE_IMAGE_SIZE))
             }
             (_, ImageView::SideBySide) => StillSource::OnPage("#app .page .stagewrap"),
-            (_, ImageView::Logs) => StillSource::Drawing(log::enlarged::view_still(
-                &tools.log,
-                player,
-                LOGS_IMAGE_SIZE,
-                has_question,
-            )),
-            (_, ImageView::Ring) if has_question => {
+            (_, ImageView::One(BlockView::Logs)) => StillSource::Drawing(
+                log::enlarged::view_still(&tools.log, player, LOGS_IMAGE_SIZE, has_question),
+            ),
+            _ if has_question => {
                 StillSource::Drawing(stage::view_static_step(player, RING_IMAGE_SIZE, true))
             }
-            (_, ImageView::Ring) => {
-                StillSource::Drawing(ImageDrawings::ring(player, RING_IMAGE_SIZE))
-            }
+            _ => StillSource::Drawing(ImageDrawings::ring(player, RING_IMAGE_SIZE)),
         },
     )
 }
@@ -142,10 +144,10 @@ fn image_link(page: &Page) -> Result<String, String> {
     if image.kind() != ImageKind::Still {
         location.set(Parameter::Play, None);
     }
-    if image.view() != screen_view(page) {
+    if let ImageView::One(view) = image.view() {
         location.set(
             Parameter::View,
-            (image.view() == ImageView::Logs).then_some("logs"),
+            (view != BlockView::Ring).then(|| view.name()),
         );
     }
     let session = image

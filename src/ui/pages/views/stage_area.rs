@@ -1,26 +1,22 @@
 //! The central area of the workbench and of an incident's replay, with the switch between its views.
 
-use super::logs::{figure_caption, view_edit_logs_button, view_logs_or};
+use super::figures::view_figure_or;
+use super::logs::{figure_caption, view_edit_logs_button};
 use super::panels::view_stage;
-use crate::ui::components::on_click;
+use crate::ui::components::{ViewSwitch, on_click};
 use crate::ui::pages::Page;
 use crate::ui::player::{Navigation, ViewId};
-use crate::ui::tools::{scenarios, sequence, stage, what_if};
+use crate::ui::tools::{scenarios, stage, what_if};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the workbench's central area. It shows the ring, the logs, the sequence diagram or two runs side by side.
+/// Renders the workbench's central area. It shows one view of the run, or two runs side by side.
 pub fn view_stage_area(page: &Page) -> Html {
     let shown = page.layout.stage_view;
     html! {
         <div class="stagewrap">
-            // Server logs don't reveal the Raft logs.
-            {view_stage_switch(shown, page.route.info().shows_run)}
-            {match shown {
-                ViewId::Sequence => sequence::view(&page.tools.sequence, &page.player),
-                ViewId::SideBySide => view_compared_stages(page),
-                _ => view_logs_or(page, || view_stage(page)),
-            }}
+            {ViewSwitch::for_workbench(shown, page.route.info().shows_run).view()}
+            if shown == ViewId::SideBySide { {view_compared_stages(page)} } else { {view_figure_or(page, || view_stage(page))} }
             if page.shows_logs_view() {
                 <p class="logs-caption">{logs_caption(page)}</p>
                 {view_edit_logs_button()}
@@ -58,15 +54,6 @@ fn view_compared_stages(page: &Page) -> Html {
     };
     let variant = stage::view_variant(other, &page.player.policy);
     what_if::view_side_by_side(current, variant, other)
-}
-
-/// Renders the buttons that choose between the ring, the logs and the sequence diagram.
-pub fn view_stage_switch(shown: ViewId, has_logs: bool) -> Html {
-    let views = [ViewId::Stage, ViewId::Logs, ViewId::Sequence]
-        .into_iter()
-        .filter(|view| *view != ViewId::Logs || has_logs);
-    let buttons = views.map(|view| view_panel_button(view, view == shown, "btn"));
-    html! { <div class="switch" role="group" aria-label={tr!("sequence.views")}>{for buttons}</div> }
 }
 
 /// Renders a toggle button that opens `view` (a panel or tab). The button appears pressed if `shown` is set.

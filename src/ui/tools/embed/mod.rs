@@ -6,6 +6,7 @@ mod scorm;
 #[cfg(test)]
 mod tests;
 
+use crate::script::BlockView;
 use crate::ui::player::{Chunk, Permission, Player, Tool, ViewId};
 use crate::ui::router::{Location, Parameter};
 use crate::view::embed::{
@@ -37,7 +38,7 @@ pub enum Message {
     /// Sets whether the embed shows a static poster image until the visitor clicks it.
     SetPosterEnabled(bool),
     SetStartsPaused(bool),
-    SetShowsLogsView(bool),
+    SetView(BlockView),
     SetIncludesExperiment(bool),
     /// Selects the snippet's format: iframe or custom element.
     SetFormat(EmbedFormat),
@@ -81,7 +82,7 @@ pub struct State {
     theme: String,
     skips_poster: bool,
     starts_paused: bool,
-    shows_logs_view: bool,
+    view: BlockView,
     /// The name of the experiment to which the run belongs, if any.
     pub experiment: Option<String>,
     omits_experiment: bool,
@@ -115,7 +116,7 @@ impl Tool for State {
             Message::SetTheme(theme) => self.theme = theme,
             Message::SetPosterEnabled(poster) => self.skips_poster = !poster,
             Message::SetStartsPaused(paused) => self.starts_paused = paused,
-            Message::SetShowsLogsView(shows) => self.shows_logs_view = shows,
+            Message::SetView(view) => self.view = view,
             Message::SetIncludesExperiment(includes) => self.omits_experiment = !includes,
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
@@ -145,7 +146,11 @@ impl State {
         }
         if self.run_fragment.is_none() {
             self.run_fragment = Some(player.share_fragment());
-            self.shows_logs_view = player.open_views.contains(&ViewId::Logs);
+            self.view = player
+                .open_views
+                .iter()
+                .find_map(|it| it.block_view())
+                .unwrap_or_default();
             self.fits_playground = supports_session(&player.session);
             let members = frame(&player.session).members;
             self.poster_param =
@@ -221,7 +226,9 @@ impl State {
                 }
                 EmbedLayout::Workbench => {}
             }
-            parameters.extend(self.shows_logs_view.then(|| ("view", "logs".to_owned())));
+            parameters.extend(
+                (self.view != BlockView::Ring).then(|| ("view", self.view.name().to_owned())),
+            );
             // No `play` is needed for the playground, which autoplays, or with a poster, which plays when clicked.
             if self.skips_poster
                 && !self.starts_paused

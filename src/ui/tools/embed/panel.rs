@@ -2,6 +2,7 @@
 
 use super::{EmbedLayout, Message, State, scorm};
 use crate::lessons::PackagedLesson;
+use crate::script::BlockView;
 use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, is_single_file, window_size};
 use crate::ui::components::{copy_status_text, input_value, on_input, segment_button};
 use crate::ui::player::{Permission, ViewId, dispatcher};
@@ -89,7 +90,10 @@ impl State {
                         if self.effective_layout() == EmbedLayout::Playground && self.experiment.is_some() {
                             {checkbox(tr!("embed.experiment"), !self.omits_experiment, Message::SetIncludesExperiment(self.omits_experiment))}
                         }
-                        {checkbox(tr!("embed.logs-view"), self.shows_logs_view, Message::SetShowsLogsView(!self.shows_logs_view))}
+                    </fieldset>
+                    <fieldset>
+                        <legend>{tr!("image.view")}</legend>
+                        <div class="segments">{for BlockView::ALL.map(|it| segment_button(tr(ViewId::of(it).info().title), it == self.view, Message::SetView(it)))}</div>
                     </fieldset>
                 }
                 if self.logs.is_none() { <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset> }

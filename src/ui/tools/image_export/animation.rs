@@ -4,7 +4,8 @@
 //! drawing is copied from the DOM, turned into pixels and encoded, with a return to the browser between these steps.
 
 use super::{
-    Drawings, FRAME_SIZE_PX, FrameOptions, LAYOUT_SIZE, Message, capture_drawings, view_themed,
+    Drawings, FRAME_SIZE_PX, FrameOptions, ImageView, LAYOUT_SIZE, Message, capture_drawings,
+    view_themed,
 };
 use crate::timeline::Position;
 use crate::ui::browser::{
@@ -31,7 +32,7 @@ pub struct AnimationInputs {
     pub captions: Rc<[Caption]>,
     /// The position to show while there are no frames.
     pub placeholder: Position,
-    pub shows_logs_view: bool,
+    pub view: ImageView,
     pub is_dark: bool,
 }
 
@@ -296,11 +297,8 @@ impl<D: Drawings> AnimatedImage<D> {
                 .rposition(|it| it.from <= inputs.placeholder)
         };
         let caption = frame.map_or_else(at_placeholder, |it| it.caption);
-        FrameOptions {
-            shows_logs_view: inputs.shows_logs_view,
-            motion: frame.map_or(MessageMotion::Moving, |it| it.motion),
-            caption: caption_text(&inputs.captions, caption.unwrap_or(0)),
-        }
+        let motion = frame.map_or(MessageMotion::Moving, |it| it.motion);
+        FrameOptions::new(inputs.view, motion, &inputs.captions, caption.unwrap_or(0))
     }
 
     fn view_preview_button(&self, ctx: &Context<Self>) -> Html {
@@ -350,15 +348,6 @@ impl<D: Drawings> AnimatedImage<D> {
         };
         html! { <button type="button" id="save-gif" {class} disabled={ctx.props().inputs.frames.is_empty()} {onclick}>{label}</button> }
     }
-}
-
-/// Returns the text of a caption, or `None` if no caption has any, so that frames need no room for them.
-pub(super) fn caption_text(captions: &[Caption], index: usize) -> Option<&str> {
-    let has_text = captions.iter().any(|it| !it.text.is_empty());
-    captions
-        .get(index)
-        .filter(|_| has_text)
-        .map(|it| &it.text[..])
 }
 
 /// Copies the frame that is drawn, and returns its pixels.

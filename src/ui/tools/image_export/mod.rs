@@ -13,11 +13,14 @@ pub use panel::{PanelInputs, view};
 pub use still::StillSource;
 pub use storyboard::view_printed as view_printed_storyboard;
 
-use crate::timeline::Session;
+use crate::script::BlockView;
+use crate::timeline::{Position, Session};
 use crate::ui::browser::{capture_svgs, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::scheduler::Shared;
-use crate::view::image_export::animation::{CaptionedScript, Clip, MessageMotion, RangeHandle};
+use crate::view::image_export::animation::{
+    Caption, CaptionedScript, Clip, MessageMotion, RangeHandle,
+};
 use crate::view::image_export::{SvgFragment, TimeRange};
 use crate::view::narrator::EntryNaming;
 use crate::words::tr;
@@ -45,22 +48,26 @@ pub enum ImageKind {
     Storyboard,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ImageView {
-    #[default]
-    Ring,
-    Logs,
-    /// The sequence diagram, which is offered as a still while it is on screen.
-    Sequence,
+    One(BlockView),
+    /// The view of each step of a scenario, which is offered for an animation.
+    Scripted,
     /// The two runs of a comparison, which are offered as a still while they are on screen.
     SideBySide,
+}
+
+impl Default for ImageView {
+    fn default() -> ImageView {
+        ImageView::One(BlockView::Ring)
+    }
 }
 
 impl ImageView {
     /// Returns whether the view can be drawn at any time and in either theme.
     fn is_redrawn(self) -> bool {
-        matches!(self, ImageView::Ring | ImageView::Logs)
+        self != ImageView::SideBySide
     }
 }
 
@@ -101,9 +108,35 @@ pub enum Message {
 #[derive(Clone, Copy, PartialEq)]
 #[non_exhaustive]
 pub struct FrameOptions<'a> {
-    pub shows_logs_view: bool,
+    pub view: BlockView,
     pub motion: MessageMotion,
     pub caption: Option<&'a str>,
+    /// The start and end of a code block's step.
+    pub step: Option<(Position, Position)>,
+}
+
+impl FrameOptions<'_> {
+    /// Returns the options for a frame in the step at `index` of `captions`.
+    fn new(
+        view: ImageView,
+        motion: MessageMotion,
+        captions: &[Caption],
+        index: usize,
+    ) -> FrameOptions<'_> {
+        // If no caption has any text, frames need no room for them.
+        let has_text = captions.iter().any(|it| !it.text.is_empty());
+        let caption = captions.get(index);
+        let step = caption.and_then(|it| Some((it.from, it.step?)));
+        FrameOptions {
+            view: match view {
+                ImageView::One(view) => view,
+                _ => step.map_or(BlockView::Ring, |(_, (_, view))| view),
+            },
+            motion,
+            caption: caption.filter(|_| has_text).map(|it| &it.text[..]),
+            step: step.map(|(from, (to, _))| (from, to)),
+        }
+    }
 }
 
 /// The drawings of an image. The page supplies them, because they are those of other tools.
@@ -122,6 +155,10 @@ pub struct ScreenState {
     pub offers_only_bare_still: bool,
     /// The scenario that the run is, or has started from.
     pub script: Option<CaptionedScript>,
+    /// The index of the scenario's step whose caption is on screen, if the scenario is a code block.
+    pub step: Option<usize>,
+    /// Whether the scenario's steps choose different views.
+    pub has_scripted_views: bool,
 }
 
 /// The copy of the run that the open dialog exports.
@@ -136,6 +173,8 @@ struct OpenRun {
     has_moved_handle: bool,
     storyboard: Storyboard,
     screen_view: ImageView,
+    screen_step: Option<usize>,
+    has_scripted_views: bool,
     offers_only_bare_still: bool,
 }
 
@@ -184,7 +223,7 @@ impl Tool for State {
         if !player.open_views.iter().any(|view| view.is_share_tab()) {
             (self.run, self.shows_markdown) = (None, false);
         }
-        let naming = if self.view() == ImageView::Logs {
+        let naming = if self.view() == ImageView::One(BlockView::Logs) {
             EntryNaming::Index
         } else {
             EntryNaming::Value
@@ -221,6 +260,8 @@ impl State {
             has_moved_handle: false,
             storyboard: Storyboard::default(),
             screen_view: screen.view,
+            screen_step: screen.step,
+            has_scripted_views: screen.has_scripted_views,
             offers_only_bare_still: screen.offers_only_bare_still,
         };
         let is_animated = run.offers(ImageKind::Animation) && screen.view.is_redrawn();
@@ -229,18 +270,29 @@ impl State {
         } else {
             ImageKind::Still
         };
-        (self.run, self.view, self.is_dark) = (Some(run), screen.view, screen.is_dark);
+        let view = if run.offers_scripted_views() {
+            ImageView::Scripted
+        } else {
+            screen.view
+        };
+        (self.run, self.view, self.is_dark) = (Some(run), view, screen.is_dark);
     }
 
     pub fn kind(&self) -> ImageKind {
         self.kind
     }
 
-    /// Returns the view of the image. Only a still can have any view.
+    /// Returns the view of the image. A storyboard always has the ring.
     pub fn view(&self) -> ImageView {
         match (self.kind, self.view) {
-            (ImageKind::Still, view) | (ImageKind::Animation, view @ ImageView::Logs) => view,
-            _ => ImageView::Ring,
+            (ImageKind::Storyboard, _) | (ImageKind::Animation, ImageView::SideBySide) => {
+                ImageView::default()
+            }
+            (ImageKind::Still, ImageView::Scripted) => self
+                .run
+                .as_ref()
+                .map_or_else(ImageView::default, |it| it.screen_view),
+            (_, view) => view,
         }
     }
 
@@ -296,6 +348,11 @@ impl OpenRun {
             ImageKind::Storyboard => !self.offers_only_bare_still,
             ImageKind::Animation => !self.offers_only_bare_still && self.clip.has_actions(),
         }
+    }
+
+    /// Returns whether an animation can follow the scenario's views. It has no steps once the reader has acted.
+    fn offers_scripted_views(&self) -> bool {
+        self.has_scripted_views && !self.clip.captions().is_empty()
     }
 
     fn plan_slice(&mut self) {

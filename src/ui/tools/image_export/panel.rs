@@ -1,12 +1,13 @@
 //! Renders the *Image* tab: its options, and the preview with its buttons.
 
-use super::animation::{AnimatedImage, AnimationInputs, caption_text};
+use super::animation::{AnimatedImage, AnimationInputs};
 use super::still::{StillImage, StillSource};
 use super::{Drawings, FrameOptions, ImageKind, ImageView, Message, OpenRun, State, range};
+use crate::script::BlockView;
 use crate::ui::browser::is_localhost_or_file;
 use crate::ui::components::{AutoCopyField, button, copy_status_text, on_click, segment_button};
 use crate::ui::layout;
-use crate::ui::player::dispatcher;
+use crate::ui::player::{ViewId, dispatcher};
 use crate::view::embed::markdown_image;
 use crate::view::image_export::animation::{MAX_DURATION_MS, MessageMotion, RangeHandle};
 use crate::view::image_export::{animation_alt_text, still_alt_text};
@@ -60,14 +61,13 @@ impl Tab<'_> {
     fn frame<D: Drawings>(&self) -> StillSource {
         let (player, captions) = (&self.run.still, self.run.clip.captions());
         // At the end of a step, the image shows that step's result.
-        let step = captions
-            .iter()
-            .rposition(|it| it.from < player.session.position());
-        let options = FrameOptions {
-            shows_logs_view: self.state.view() == ImageView::Logs,
-            motion: MessageMotion::Resting,
-            caption: caption_text(captions, step.unwrap_or(0)),
+        let at_playhead = || {
+            captions
+                .iter()
+                .rposition(|it| it.from < player.session.position())
         };
+        let step = self.run.screen_step.or_else(at_playhead).unwrap_or(0);
+        let options = FrameOptions::new(self.state.view(), MessageMotion::Resting, captions, step);
         StillSource::Frame(D::frame(player, options))
     }
 
@@ -91,15 +91,13 @@ impl Tab<'_> {
         let kinds = kinds.map(|(kind, name)| html! {
             <button type="button" aria-pressed={(kind == state.kind).to_string()} disabled={!self.run.offers(kind)} onclick={on_click(Message::SetKind(kind))}>{name}</button>
         });
-        let views = [
-            (ImageView::Ring, tr!("sequence.ring")),
-            (ImageView::Logs, tr!("logs.title")),
-            (ImageView::Sequence, tr!("sequence.title")),
-            (ImageView::SideBySide, tr!("what-if.both")),
-        ];
-        let views = views.into_iter().filter(|(it, _)| {
-            it.is_redrawn() || *it == self.run.screen_view && state.kind == ImageKind::Still
-        });
+        let is_still = state.kind == ImageKind::Still;
+        let scripted = (!is_still && self.run.offers_scripted_views())
+            .then(|| (ImageView::Scripted, tr!("image.script-views")));
+        let compared = (is_still && self.run.screen_view == ImageView::SideBySide)
+            .then(|| (ImageView::SideBySide, tr!("what-if.both")));
+        let views = BlockView::ALL.map(|it| (ImageView::One(it), tr(ViewId::of(it).info().title)));
+        let views = scripted.into_iter().chain(views).chain(compared);
         let views = views.map(|(it, name)| segment_button(name, it == view, Message::SetView(it)));
         html! {
             <>
@@ -109,7 +107,7 @@ impl Tab<'_> {
                 if self.offers_details() {
                     <label>
                         <input type="checkbox" checked={!state.omits_details} onclick={on_click(Message::SetDetails(state.omits_details))} />
-                        {if view == ImageView::Logs { tr!("image.status-line") } else { tr!("image.details") }}
+                        {if view == ImageView::One(BlockView::Ring) { tr!("image.details") } else { tr!("image.status-line") }}
                     </label>
                 }
                 if state.kind == ImageKind::Storyboard { {self.run.storyboard.view_caption_fields()} }
@@ -143,7 +141,7 @@ impl Tab<'_> {
                 (Some((_, range)), _) | (None, Some(range)) => clip.position_at(range.from),
                 (None, None) => self.run.still.session.position(),
             },
-            shows_logs_view: state.view() == ImageView::Logs,
+            view: state.view(),
             is_dark: state.is_dark,
         };
         let (file_name, alt) = (self.base_name() + ".gif", animation_alt_text(clip));
@@ -180,16 +178,19 @@ impl Tab<'_> {
             _ if self.run.offers_only_bare_still => (tr!("embed.run").to_owned(), Vec::new()),
             _ => (still_alt_text(&self.run.still.session), Vec::new()),
         };
+        let view = match state.view() {
+            ImageView::One(view) => view.name(),
+            _ => "",
+        };
         let options = [
             state.kind as u8,
-            state.view() as u8,
             state.is_dark.into(),
             state.omits_details.into(),
         ]
         .map(|it| it.to_string());
         let times: String = times.iter().map(|it| format!(" {}", it.0)).collect();
         let drawing_key =
-            options.concat() + &times + self.inputs.own_alt.as_deref().unwrap_or_default();
+            options.concat() + view + &times + self.inputs.own_alt.as_deref().unwrap_or_default();
         let notes = self.view_markdown(&alt, &format!("{name}.{}", state.format.extension()));
         let prints_lesson = self.inputs.prints_lesson && self.state.kind == ImageKind::Still;
         let buttons = html! { <>{view_print_button(prints_lesson)}{view_markdown_button(true)}</> };

@@ -54,8 +54,16 @@ fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool
     let mut nodes = world.members().map(|member| Some(member.server()?.node()));
     let logs = parts.contains(&UiPart::Log);
     match symbol {
-        // The *Logs* view has its own legend.
-        _ if parts.contains(&UiPart::LogsView) => false,
+        // The views in the ring's place have their own labels.
+        _ if parts.iter().any(|it| {
+            matches!(
+                it,
+                UiPart::LogsView | UiPart::StatesView | UiPart::QuorumTable
+            )
+        }) =>
+        {
+            false
+        }
         // Beside the table of keys, the diagram has no room for terms.
         LegendSymbol::Term if parts.contains(&UiPart::Keys) && !logs => false,
         LegendSymbol::Leader | LegendSymbol::Term => world.leader().is_some(),

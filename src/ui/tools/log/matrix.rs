@@ -7,8 +7,8 @@ use super::matrix_columns::{MatrixColumns, MatrixContent};
 use super::row::LogRowProps;
 use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeObserver;
-use crate::ui::components::on_click;
-use crate::ui::player::{Navigation, Player, ViewId, WhyQuery};
+use crate::ui::components::ViewSwitch;
+use crate::ui::player::{Player, WhyQuery};
 use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
 use crate::view::log_columns::common_prefix_len;
 use crate::view::replication::Abbreviations;
@@ -74,8 +74,8 @@ struct LogMatrix {
 /// The surroundings of the log matrix.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MatrixFrame {
-    /// The playground's column, where a link opens the *Logs* view.
-    Playground,
+    /// The playground's column. In an embed, its heading has the switch between the views.
+    Playground { switch: Option<ViewSwitch> },
     /// A panel of the workbench or an embed, which underlines the indexes of durable entries.
     Panel,
     /// A lesson's figure, which underlines them once the lesson has explained that.
@@ -208,8 +208,11 @@ impl Component for LogMatrix {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (dense, selected) = (props.rows.len() > 6, props.selected_member);
-        let is_playground = props.frame == MatrixFrame::Playground;
-        let class = if is_playground { "value-log" } else { "logs" };
+        let class = if matches!(props.frame, MatrixFrame::Playground { .. }) {
+            "value-log"
+        } else {
+            "logs"
+        };
         let (columns, expand) = (
             self.columns(props),
             ctx.link().callback(MatrixMessage::Expand),
@@ -220,10 +223,10 @@ impl Component for LogMatrix {
         html! {
             <section class={classes!(class, dense.then_some("dense"), (!columns.has_values).then_some("terms-only"))} id="sheet-log"
                 style={format!("--column:{}px;--name-length:{name_length};--rows:{}", columns.column_width, props.rows.len())} aria-label={tr!("log.title")}>
-                if is_playground {
+                if let MatrixFrame::Playground { switch } = props.frame {
                     {head}
                     if !columns.has_values { <span class="legend short">{tr!("value.log-terms")}</span> }
-                    <button type="button" class="pg-link" data-press="enlarge" onclick={on_click(Navigation::OpenView(ViewId::Logs))}>{tr!("log.enlarge")}</button>
+                    {switch.map(ViewSwitch::view)}
                 } else {
                     <div class="sheet-head">{head}</div>
                 }

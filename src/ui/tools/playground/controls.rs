@@ -1,15 +1,15 @@
 //! The controls that only the playground has: *Crash the leader*, the rewind slider, *Reset* and the cluster size.
 
 use super::{Message, State};
-use crate::raft::quorum::majority;
-use crate::ui::components::{PlaybackBar, glossary_term_button, input_value, on_click, term_style};
+use crate::ui::components::{PlaybackBar, input_value, on_click, term_style};
 use crate::ui::player::{Permission, Player, dispatcher};
 use crate::view::names::format_duration;
 use crate::view::playground::{
     CLUSTER_SIZES, CrashButton, TourHighlight, TrackSegment, crashed_members,
 };
+use crate::view::quorum_table::QuorumSize;
 use crate::view::stage::geometry::format_coord;
-use crate::words::{key, tr};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The resolution of the rewind slider.
@@ -93,13 +93,18 @@ fn view_rewind_slider(state: &State, player: &Player) -> Html {
 }
 
 /// Renders the member count with its − and + buttons, the quorum, and the number of further members that can fail.
-pub fn view_cluster_size(player: &Player) -> Html {
+/// These two open the quorum table.
+pub fn view_cluster_size(state: &State, player: &Player) -> Html {
     let members = player.frame().member_ids.len();
-    let quorum = majority(members);
+    let QuorumSize {
+        quorum,
+        fault_tolerance,
+        ..
+    } = QuorumSize::of(members);
     let vitals = &player.frame().vitals;
     let tolerance = match vitals.reachable.checked_sub(quorum) {
         _ if vitals.reachable == members => {
-            html! { <>{tr!("playground.tolerance")}{" "}<b>{members - quorum}</b></> }
+            html! { <>{tr!("playground.tolerance")}{" "}<b>{fault_tolerance}</b></> }
         }
         Some(0) => html! { <b>{tr!("playground.none-can-fail")}</b> },
         Some(1) => html! { <b>{tr!("playground.one-can-fail")}</b> },
@@ -124,10 +129,12 @@ pub fn view_cluster_size(player: &Player) -> Html {
     html! {
         <section class="pg-size" aria-label={tr!("playground.size")}>
             {resize(false)}<b role="status">{count}</b>{resize(true)}
-            <p>
-                <span>{glossary_term_button(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
+            <button type="button" class="pg-quorum-button" data-press="quorum-table" title={tr!("quorum.title")}
+                aria-expanded={state.shows_quorum_table.to_string()} onclick={on_click(Message::ToggleQuorumTable)}>
+                <span>{tr!("playground.quorum")}{" "}<b>{quorum}</b></span>
+                {" "}
                 <span data-testid="tolerance">{tolerance}</span>
-            </p>
+            </button>
         </section>
     }
 }

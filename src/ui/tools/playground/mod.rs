@@ -37,6 +37,9 @@ pub enum Message {
     Reset,
     /// Starts a new cluster with one more member (`true`), or one fewer.
     GrowOrShrinkCluster(bool),
+    /// Starts a new cluster with this many members.
+    StartCluster(usize),
+    ToggleQuorumTable,
     /// Starts a new cluster and restarts the guided tour from its first step.
     RestartTour,
     PlayOrPause,
@@ -61,6 +64,7 @@ pub struct State {
     awaits_play: bool,
     pub notice: Option<Notice>,
     has_shown_partition_hint: bool,
+    pub shows_quorum_table: bool,
     /// The time that the current error has been shown, in wall-clock microseconds.
     error_age_us: u64,
     tour_prompt: Option<Prompt>,
@@ -80,6 +84,7 @@ impl Default for State {
             awaits_play: false,
             notice: None,
             has_shown_partition_hint: false,
+            shows_quorum_table: false,
             error_age_us: 0,
             tour_prompt: None,
             crash_button: CrashButton::NoLeader,

@@ -46,7 +46,16 @@ impl State {
                 self.start_new_cluster(members, with_tour, player);
             }
             Message::GrowOrShrinkCluster(grows) => {
-                let members = if grows { members + 1 } else { members - 1 };
+                self.handle(
+                    Message::StartCluster(if grows { members + 1 } else { members - 1 }),
+                    player,
+                )?;
+            }
+            Message::ToggleQuorumTable => {
+                self.shows_quorum_table = !self.shows_quorum_table;
+                player.emit(Effect::Focus("#quorum-table, [data-press=quorum-table]"));
+            }
+            Message::StartCluster(members) => {
                 if !CLUSTER_SIZES.contains(&members) {
                     return Err(tr!("playground.size-limit").to_owned());
                 }

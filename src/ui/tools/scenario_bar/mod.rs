@@ -6,7 +6,8 @@ mod view;
 
 pub use view::{view_bar, view_problems};
 
-use crate::timeline::Session;
+use crate::script::BlockView;
+use crate::timeline::{Position, Session};
 use crate::ui::player::{Chunk, Effect, Player, ScriptPlayback, Tool, script_slice};
 use crate::view::image_export::animation::{Caption, CaptionedScript};
 use crate::view::scenarios::{
@@ -45,9 +46,20 @@ struct OpenScenario {
     is_own: bool,
 }
 
+/// The step whose caption is shown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ShownStep {
+    pub index: usize,
+    pub view: BlockView,
+    /// The step's start and end, or `None` once the reader has left the script.
+    pub range: Option<(Position, Position)>,
+}
+
 #[derive(Default)]
 #[non_exhaustive]
 pub struct State {
+    pub shown_step: Option<ShownStep>,
     open: Option<OpenScenario>,
     /// The scenario that becomes `open` once the page has switched to its run.
     pending: Option<OpenScenario>,
@@ -88,9 +100,16 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
-        if let Some(open) = &mut self.open {
+        self.shown_step = self.open.as_mut().map(|open| {
             open.refresh(player);
-        }
+            let (outline, index) = (&open.outline, open.step);
+            let range = (outline.timeline.steps[index].from, outline.end_of(index));
+            ShownStep {
+                index,
+                view: outline.view_of(index).unwrap_or_default(),
+                range: (!open.is_own).then_some(range),
+            }
+        });
     }
 
     fn reset(&mut self) {
@@ -123,15 +142,20 @@ impl State {
             ..
         } = self.open.as_ref()?;
         let steps = outline.timeline.steps.iter().zip(&outline.captions);
-        let captions = steps.map(|(step, text)| {
-            Caption::new(
+        let captions = steps.enumerate().map(|(index, (step, text))| {
+            let mut caption = Caption::new(
                 step.from,
                 if text.is_empty() {
                     &outline.title
                 } else {
                     text
                 },
-            )
+            );
+            caption.step = Some((
+                outline.end_of(index),
+                outline.view_of(index).unwrap_or_default(),
+            ));
+            caption
         });
         let script =
             CaptionedScript::new(captions.collect(), playback.branch, outline.timeline.end);

@@ -27,13 +27,23 @@ pub fn view_bar(state: &State, player: &Player) -> Html {
                 // The bar is as high as its longest caption, so that the cluster never moves.
                 {for outline.captions.iter().map(|it| html! { <span aria-hidden="true" data-caption={it.clone()} /> })}
             </div>
+            if outline.hides_controls() && outline.captions.len() > 1 { {open.view_back_button()} }
             {open.view_button(player)}
         </section>
     }
 }
 
 impl OpenScenario {
-    /// Renders the bar's only button. It stays the same element, and so keeps the focus.
+    /// Renders the button that returns to the previous step's end, for a scenario without the rewind slider.
+    fn view_back_button(&self) -> Html {
+        let is_first = self.step == 0;
+        html! {
+            <button type="button" id="scenario-back" class="btn" aria-label={tr!("lesson.back")} title={tr!("lesson.back")} aria-disabled={is_first.then_some("true")}
+                onclick={(!is_first).then(|| on_click(Message::ShowStep(self.step)))}>{"←"}</button>
+        }
+    }
+
+    /// Renders the button that plays the scenario. It stays the same element, and so keeps the focus.
     fn view_button(&self, player: &Player) -> Html {
         let (outline, position) = (&self.outline, player.session.position());
         let is_at_start = self.step == 0 && position <= outline.start();

@@ -4,11 +4,13 @@
 //! long run therefore doesn't require its trace events.
 
 mod certain_entries;
+mod elections;
 mod latency;
 mod outage;
 mod request;
 
 pub use certain_entries::EntryOutcome;
+pub use elections::{ElectionEvent, ElectionEventKind};
 pub use latency::{LatencyBucket, OccupiedLatencyBuckets, RequestClass};
 pub use outage::Outage;
 pub use request::{Request, RequestEnd, RequestKind};
@@ -125,6 +127,7 @@ pub struct RunSummary {
     /// A copy of `markers` without [`MarkerKind::Committed`]. Nearly every write adds a commit marker, so filtering
     /// them out on demand would be slow.
     non_commit_markers: Vec<Marker>,
+    election_events: Vec<ElectionEvent>,
     partitions: Vec<PartitionInterval>,
     removals: Vec<RemovalInterval>,
     outages: Vec<Outage>,
@@ -215,6 +218,9 @@ impl RunSummary {
     /// Records one trace event of the current step.
     pub(super) fn record_event(&mut self, event: &TraceEvent) {
         let at = Position::after_event(event);
+        if let TraceEventKind::Learned { member, event } = &event.fact {
+            self.record_raft_event(at, *member, event);
+        }
         match &event.fact {
             TraceEventKind::Crashed { member, .. } => {
                 self.add_marker(at, MarkerKind::Crashed(*member))
@@ -286,6 +292,7 @@ impl RunSummary {
         if needs_interval_update {
             self.vacancies = OnceLock::new();
             self.update_member_statuses(at, world);
+            self.count_voters(at, world);
             self.update_removals(at, world);
             self.update_partitions(at, world);
         }
@@ -341,6 +348,9 @@ impl RunSummary {
                     term,
                     standing: status,
                 });
+                if status == MemberStatus::Crashed {
+                    self.add_election_event(at, id, term, ElectionEventKind::Stopped);
+                }
             }
         }
     }
@@ -395,6 +405,7 @@ impl RunSummary {
                 .collect(),
             markers: clone_prefix(&self.markers, |marker| before(&marker.at)),
             non_commit_markers: clone_prefix(&self.non_commit_markers, |marker| before(&marker.at)),
+            election_events: clone_prefix(&self.election_events, |event| before(&event.at)),
             partitions: clone_prefix(&self.partitions, |cut| before(&cut.from)),
             removals: clone_prefix(&self.removals, |removal| before(&removal.from)),
             outages: clone_prefix(&self.outages, |outage| before(&outage.from)),

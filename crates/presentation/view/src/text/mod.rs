@@ -4,4 +4,5 @@
 pub(crate) mod course;
 pub mod recovery;
 pub mod rules;
+pub mod text_layout;
 pub mod wording;

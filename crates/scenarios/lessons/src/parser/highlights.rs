@@ -12,7 +12,7 @@ use std::ops::Range;
 /// The maximum number of highlights that a lesson may show at once.
 pub const MAX_HIGHLIGHTS: usize = 3;
 
-const UI_PART_NAMES: [(&str, UiPart); 8] = [
+const UI_PART_NAMES: [(&str, UiPart); 10] = [
     ("write", UiPart::Write),
     ("log", UiPart::Log),
     ("keys", UiPart::Keys),
@@ -21,6 +21,8 @@ const UI_PART_NAMES: [(&str, UiPart); 8] = [
     ("futures", UiPart::Futures),
     ("milestones", UiPart::WriteMilestones),
     ("logs-view", UiPart::LogsView),
+    ("states-view", UiPart::StatesView),
+    ("quorum-table", UiPart::QuorumTable),
 ];
 
 /// The UI parts that a lesson can highlight only if it uses the Kubernetes demo. Worker nodes are parsed separately.

@@ -5,7 +5,7 @@ use crate::facts::heartbeat_steps::HeartbeatSteps;
 use crate::guided::playground::{CLIENT_IDS, CLUSTER_SIZES};
 use quorum_cluster::ClientId;
 use quorum_kv::Request;
-use quorum_script::{Outline, SCENARIOS, Scenario, closest_match};
+use quorum_script::{BlockView, Outline, SCENARIOS, Scenario, closest_match};
 use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
@@ -38,6 +38,9 @@ pub struct ScriptUsage {
     /// The key of all writes, if there is only one.
     pub only_key: Option<String>,
     pub heartbeat_steps: HeartbeatSteps,
+    /// The views of the steps, or none if the script has no `view` line.
+    pub views: Vec<BlockView>,
+    pub hides_controls: bool,
 }
 
 impl CaptionedRun {
@@ -82,7 +85,13 @@ impl CaptionedRun {
         end.go_live();
         let steps = outline.timeline.steps.iter().enumerate();
         let steps = steps.map(|(index, step)| step.from..=outline.end_of(index));
+        let mut views: Vec<BlockView> = outline.views().collect();
+        if outline.view_of(0).is_none() && views.first().is_some_and(|it| *it != BlockView::Ring) {
+            views.insert(0, BlockView::Ring);
+        }
         let usage = ScriptUsage {
+            views,
+            hides_controls: outline.hides_controls(),
             heartbeat_steps: HeartbeatSteps::new(&session, steps),
             other_clients: others
                 .filter(|id| later().any(|it| it.client == *id))

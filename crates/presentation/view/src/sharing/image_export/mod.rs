@@ -6,10 +6,12 @@ mod alt_text;
 pub mod animation;
 mod gif_writer;
 mod palette;
+mod status_line;
 pub(crate) mod storyboard;
 mod svg;
+
 #[doc(hidden)]
-pub mod text_layout;
+pub use crate::text::text_layout;
 
 pub use crate::deprecated::image_export::*;
 pub use storyboard::{TimeRange, caption, notable_event_positions, storyboard_times};

@@ -8,6 +8,7 @@ mod zones;
 pub use crate::deprecated::planner::*;
 pub use zones::{MAX_ZONES, ZoneLoss, isolated_zone_cluster_with_version, zone_losses};
 
+use crate::diagrams::quorum_table::QuorumSize;
 use crate::forms::settings::Preset;
 use quorum_cluster::{Action, EtcdVersion, Member, WorldOptionsError};
 use quorum_raft::NodeId;
@@ -33,7 +34,7 @@ const SECONDS_PER_YEAR: u128 = 31_557_600;
 
 /// Returns the number of members that can fail without the cluster losing quorum.
 pub fn fault_tolerance(members: usize) -> usize {
-    members - majority(members)
+    QuorumSize::of(members).fault_tolerance
 }
 
 /// A network partition of a cluster, described by the sizes of its sides.

@@ -6,6 +6,7 @@ use crate::facts::auto_speed::{
 };
 use crate::facts::heartbeat_steps::HeartbeatSteps;
 use crate::model::members::running_nodes;
+use quorum_script::BlockView;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 use std::rc::Rc;
@@ -34,6 +35,8 @@ const LEAD_IN_US: u64 = 500_000;
 pub struct Caption {
     pub from: Position,
     pub text: String,
+    /// The end of the step, and its view, if the caption is a code block's.
+    pub step: Option<(Position, BlockView)>,
 }
 
 impl Caption {
@@ -41,6 +44,7 @@ impl Caption {
         Caption {
             from,
             text: text.into(),
+            step: None,
         }
     }
 }

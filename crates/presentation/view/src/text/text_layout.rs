@@ -1,8 +1,5 @@
-//! Breaks text into lines for an image, because SVG doesn't wrap text.
+//! Breaks text into lines for a figure or an image, because SVG doesn't wrap text.
 
-use crate::explanations::narrator::Narration;
-use crate::model::frame::TextSpan;
-use crate::model::member_names::Names;
 use crate::text::wording::direction::{RIGHT_TO_LEFT_ISOLATE, is_right_to_left};
 use crate::text::wording::text_width::display_width;
 use quorum_raft::Term;
@@ -34,25 +31,10 @@ impl StyledText {
         styled
     }
 
-    pub fn of_status_line(narration: &Narration, names: &Names) -> StyledText {
+    /// Returns `text` with the parts between two `**` emphasized.
+    pub fn with_emphasis(text: &str) -> StyledText {
         let mut styled = StyledText::default();
-        for span in &narration.text {
-            match span {
-                TextSpan::Text(text) if narration.is_verbatim => {
-                    styled.push(text, TextStyle::Plain)
-                }
-                TextSpan::Text(text) => {
-                    let styles = [TextStyle::Plain, TextStyle::Emphasis].into_iter().cycle();
-                    text.split("**")
-                        .zip(styles)
-                        .for_each(|(part, style)| styled.push(part, style));
-                }
-                TextSpan::Member(id, term) => {
-                    styled.push(&names.member(*id), TextStyle::Member(*term))
-                }
-                TextSpan::Code(text) => styled.push(text, TextStyle::Code),
-            }
-        }
+        styled.push_with_emphasis(text);
         styled
     }
 
@@ -108,6 +90,7 @@ impl StyledText {
             let mut lines = self.wrap(width / font_size);
             if lines.len() <= max_lines {
                 let even_em = 1.15 * self.width_em() / lines.len().max(1) as f64;
+                let even_em = even_em.max(self.longest_word_em() + 0.01);
                 let balanced = self.wrap(even_em.min(width / font_size));
                 return (
                     font_size,
@@ -129,14 +112,26 @@ impl StyledText {
         }
     }
 
-    fn push(&mut self, text: &str, style: TextStyle) {
+    pub(crate) fn push_with_emphasis(&mut self, text: &str) {
+        let styles = [TextStyle::Plain, TextStyle::Emphasis].into_iter().cycle();
+        for (part, style) in text.split("**").zip(styles) {
+            self.push(part, style);
+        }
+    }
+
+    pub(crate) fn push(&mut self, text: &str, style: TextStyle) {
         self.0.extend(
             text.chars()
                 .map(|it| (if it.is_control() { ' ' } else { it }, style)),
         );
     }
 
-    fn width_em(&self) -> f64 {
+    fn longest_word_em(&self) -> f64 {
+        let words = self.0.split(|it| it.0 == ' ');
+        words.map(|word| word.iter().copied().map(char_width_em).sum()).fold(0.0, f64::max)
+    }
+
+    pub(crate) fn width_em(&self) -> f64 {
         self.0.iter().copied().map(char_width_em).sum()
     }
 }
@@ -159,7 +154,6 @@ fn char_width_em((character, style): (char, TextStyle)) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_raft::NodeId;
 
     fn texts(lines: &[StyledText]) -> Vec<String> {
         lines
@@ -178,30 +172,15 @@ mod tests {
     }
 
     #[test]
-    fn status_line_is_styled_and_a_value_stays_verbatim() {
-        let mut narration = Narration::default();
-        narration.text = vec![
-            TextSpan::Member(NodeId(2), Term(1)),
-            TextSpan::Text(" **cannot commit** ".into()),
-            TextSpan::Code("**a**\n</text>".into()),
-        ];
-        let runs: Vec<_> = StyledText::of_status_line(&narration, &Names::default())
-            .runs()
-            .collect();
-        let expected = [
-            ("infra2", TextStyle::Member(Term(1))),
-            (" ", TextStyle::Plain),
-            ("cannot commit", TextStyle::Emphasis),
-            (" ", TextStyle::Plain),
-            ("**a** </text>", TextStyle::Code),
-        ];
-        assert_eq!(runs, expected.map(|(text, style)| (text.to_owned(), style)));
-    }
-
-    #[test]
     fn lines_break_at_spaces_and_inside_a_word_that_is_too_long() {
         let lines = StyledText::plain("one bad 0123456789").wrap(4.2);
         assert_eq!(texts(&lines), ["one bad", "012345", "6789"]);
+    }
+
+    #[test]
+    fn balancing_does_not_break_a_word() {
+        let (_, lines) = StyledText::plain("timer expires again").fit((79.0, 60.0), 12.0);
+        assert_eq!(texts(&lines), ["timer", "expires", "again"]);
     }
 
     #[test]

@@ -1,0 +1,106 @@
+//! Rectangles and wrapped labels, of which the *States* view and the quorum table consist.
+
+use crate::diagrams::stage::geometry::Point;
+use crate::text::text_layout::{LINE_HEIGHT_EM, StyledText};
+
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct Rect {
+    pub x: f64,
+    pub y: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Rect {
+    pub fn new(x: f64, y: f64, width: f64, height: f64) -> Rect {
+        Rect {
+            x,
+            y,
+            width,
+            height,
+        }
+    }
+
+    /// Returns the rectangle with these edges.
+    pub fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
+        Rect::new(left, top, right - left, bottom - top)
+    }
+
+    pub fn right(self) -> f64 {
+        self.x + self.width
+    }
+
+    pub fn bottom(self) -> f64 {
+        self.y + self.height
+    }
+
+    pub fn centre(self) -> Point {
+        Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
+    }
+}
+
+/// The place of a label in its area, along one axis.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Align {
+    Start,
+    Middle,
+    End,
+}
+
+impl Align {
+    /// Returns the share of the free room that is before the label.
+    pub fn fraction(self) -> f64 {
+        f64::from(self as u8) / 2.0
+    }
+}
+
+/// Text that is broken into lines.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Label {
+    pub lines: Vec<StyledText>,
+    /// An upper estimate of the area that the lines cover.
+    pub bounds: Rect,
+    pub font_size: f64,
+    pub align: Align,
+}
+
+impl Label {
+    /// Wraps `text` in `area`, with a smaller font if necessary. The alignments are horizontal and vertical.
+    pub(crate) fn new(
+        text: &StyledText,
+        area: Rect,
+        font_size: f64,
+        (align, vertical): (Align, Align),
+    ) -> Label {
+        let (font_size, lines) = text.fit((area.width, area.height), font_size);
+        let width = lines.iter().map(StyledText::width_em).fold(0.0, f64::max) * font_size;
+        let height = lines.len() as f64 * font_size * LINE_HEIGHT_EM;
+        let x = area.x + (area.width - width) * align.fraction();
+        let y = area.y + (area.height - height) * vertical.fraction();
+        Label {
+            lines,
+            bounds: Rect::new(x, y, width, height),
+            font_size,
+            align,
+        }
+    }
+
+    /// Fits plain text in `area`, vertically centred.
+    pub(crate) fn plain(text: &str, area: Rect, font_size: f64, align: Align) -> Label {
+        Label::new(
+            &StyledText::plain(text),
+            area,
+            font_size,
+            (align, Align::Middle),
+        )
+    }
+}
+
+/// Returns an upper estimate of the width of `text` on one line.
+pub(crate) fn text_width(text: &str, font_size: f64) -> f64 {
+    // The margin keeps a rounding error from breaking the line.
+    StyledText::plain(text).width_em() * font_size + 0.5
+}

@@ -1,0 +1,246 @@
+//! The members' chips, arranged in the boxes of their roles. Chips shrink as a box fills.
+
+use super::layout::BoxPlace;
+use super::transitions::RoleHistory;
+use crate::diagrams::figure::{Align, Label, Rect, text_width};
+use crate::diagrams::replication::ReplicationView;
+use crate::model::frame::{BallotView, MemberView, RoleView};
+use crate::model::member_names::Names;
+use quorum_raft::{NodeId, Term};
+use quorum_words::tr;
+
+const GAP: f64 = 3.0;
+const MAX_HEIGHT: f64 = 40.0;
+/// The largest width of a chip in the tray.
+const MAX_CRASHED_WIDTH: f64 = 90.0;
+/// The smallest chip that has a second line.
+const TWO_LINE_SIZE: (f64, f64) = (72.0, 27.0);
+/// The smallest chip that has a name such as `infra1`, and a short term.
+const ONE_LINE_SIZE: (f64, f64) = (64.0, 17.0);
+
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Chip {
+    pub member: NodeId,
+    pub role: RoleView,
+    pub term: Term,
+    pub is_learner: bool,
+    /// Whether the member made the latest move.
+    pub has_moved: bool,
+    pub rect: Rect,
+    /// The labels, relative to the chip's top left corner.
+    pub name: Label,
+    pub term_label: Option<Label>,
+    pub note: Option<Label>,
+    pub description: String,
+}
+
+pub(super) fn place_chips(
+    boxes: &[BoxPlace],
+    members: &[&MemberView],
+    names: &Names,
+    replication: &ReplicationView,
+    history: &RoleHistory,
+) -> Vec<Chip> {
+    let place = |member: &&MemberView| {
+        let area = boxes.iter().find(|it| it.role == member.role)?.content;
+        let others = || members.iter().filter(|it| it.role == member.role);
+        let has_notes = others().any(|it| !notes(it, replication).is_empty());
+        let (columns, mut cell) = grid(area, others().count(), has_notes);
+        if member.role == RoleView::Crashed {
+            cell.0 = cell.0.min(MAX_CRASHED_WIDTH);
+        }
+        let index = others().position(|it| it.id == member.id)?;
+        let (column, row) = ((index % columns) as f64, (index / columns) as f64);
+        let rect = Rect::new(
+            area.x + column * cell.0,
+            area.y + row * cell.1,
+            cell.0 - GAP,
+            cell.1 - GAP,
+        );
+        Some(Chip::new(
+            member,
+            &notes(member, replication),
+            rect,
+            names,
+            history,
+        ))
+    };
+    members.iter().filter_map(place).collect()
+}
+
+/// Returns the number of columns for `count` chips, and the size of a cell with its gap. Prefers few columns.
+fn grid(area: Rect, count: usize, has_notes: bool) -> (usize, (f64, f64)) {
+    let grids = (1..=count).map(|columns| {
+        let height = (area.height + GAP) / count.div_ceil(columns) as f64;
+        (
+            columns,
+            ((area.width + GAP) / columns as f64, height.min(MAX_HEIGHT)),
+        )
+    });
+    let fit = |(width, height): (f64, f64), wanted: (f64, f64)| {
+        ((width - GAP) / wanted.0).min((height - GAP) / wanted.1)
+    };
+    let fitting = |wanted| grids.clone().find(|it| fit(it.1, wanted) >= 1.0);
+    // A number and a short term need less width than a name.
+    let most_readable = || {
+        grids
+            .clone()
+            .max_by(|a, b| fit(a.1, (44.0, 16.0)).total_cmp(&fit(b.1, (44.0, 16.0))))
+    };
+    let best = fitting(TWO_LINE_SIZE)
+        .filter(|_| has_notes)
+        .or_else(|| fitting(ONE_LINE_SIZE));
+    best.or_else(most_readable).unwrap_or((1, ONE_LINE_SIZE))
+}
+
+/// Returns the facts that a member's box doesn't tell, most important first.
+fn notes(member: &MemberView, replication: &ReplicationView) -> Vec<String> {
+    if member.role == RoleView::Crashed {
+        return Vec::new();
+    }
+    let mut notes = Vec::new();
+    if member.learner {
+        notes.push(tr!("role.learner").to_owned());
+    }
+    if member.machine.paused {
+        notes.push(tr!("state.paused").to_owned());
+    }
+    if member.is_stale_leader() {
+        notes.push(tr!("role.believes").to_owned());
+    }
+    if member.role != RoleView::Leader && !member.ballots.is_empty() {
+        let granted = member
+            .ballots
+            .iter()
+            .filter(|it| it.1 == BallotView::Granted)
+            .count();
+        notes.push(tr!("states.votes", n = granted, all = member.ballots.len()));
+    }
+    let mut sides = replication.partition_sides.iter();
+    if sides.any(|it| !it.has_quorum && it.members.contains(&member.id)) {
+        notes.push(tr!("states.partitioned").to_owned());
+    }
+    notes
+}
+
+impl Chip {
+    fn new(
+        member: &MemberView,
+        notes: &[String],
+        rect: Rect,
+        names: &Names,
+        history: &RoleHistory,
+    ) -> Chip {
+        let padding = (rect.width * 0.08).min(12.0);
+        let width = rect.width - 2.0 * padding;
+        let fits_below = |text: &String| {
+            rect.height >= TWO_LINE_SIZE.1 && text_width(text, 10.0) <= rect.width - 4.0
+        };
+        let note = (1..=notes.len())
+            .rev()
+            .map(|count| notes[..count].join(" · "))
+            .find(fits_below);
+        let line = Rect::new(
+            padding,
+            0.0,
+            width,
+            if note.is_some() {
+                rect.height * 0.58
+            } else {
+                rect.height
+            },
+        );
+        let font_size = (line.height * 0.68)
+            .min(rect.width / 6.2)
+            .clamp(10.0, 15.0)
+            .floor();
+        let term_size = (font_size - 2.0).max(10.0);
+        let (term, short_term) = (
+            tr!("value.term", term = member.term),
+            format!("T{}", member.term),
+        );
+        let right = match member.role {
+            RoleView::Crashed => None,
+            _ if member.learner && note.is_none() => notes.first().cloned(),
+            _ if text_width(&member.name, font_size) + text_width(&term, term_size) + 6.0
+                <= width =>
+            {
+                Some(term.clone())
+            }
+            _ => Some(short_term),
+        };
+        let name_width = width
+            - right
+                .as_ref()
+                .map_or(0.0, |it| text_width(it, term_size) + 1.0);
+        let name = short_name(member, names, name_width / font_size);
+        let role = if member.is_stale_leader() || member.learner {
+            ""
+        } else {
+            member.note
+        };
+        let facts = [&member.name, role, &term]
+            .into_iter()
+            .chain(notes.iter().map(String::as_str));
+        Chip {
+            member: member.id,
+            role: member.role,
+            term: member.term,
+            is_learner: member.learner,
+            has_moved: history.moved.contains(&member.id),
+            rect,
+            name: Label::plain(
+                &name,
+                Rect {
+                    width: rect.width,
+                    ..line
+                },
+                font_size,
+                Align::Start,
+            ),
+            term_label: right.map(|it| {
+                Label::plain(
+                    &it,
+                    Rect::between(0.0, 0.0, line.right(), line.bottom()),
+                    term_size,
+                    Align::End,
+                )
+            }),
+            note: note.map(|it| {
+                Label::plain(
+                    &it,
+                    Rect::between(2.0, rect.height * 0.5, rect.width - 2.0, rect.height - 1.0),
+                    11.0,
+                    Align::Middle,
+                )
+            }),
+            description: facts
+                .filter(|it| !it.is_empty())
+                .collect::<Vec<_>>()
+                .join(", "),
+        }
+    }
+}
+
+/// Returns the member's name, shortened to `width_em`. A default name becomes its number, as on the ring.
+fn short_name(member: &MemberView, names: &Names, width_em: f64) -> String {
+    if text_width(&member.name, 100.0) <= width_em * 100.0 {
+        return member.name.clone();
+    }
+    let number = member.id.0.to_string();
+    if member.name.strip_prefix("infra") == Some(&number) {
+        return number;
+    }
+    let ids: Vec<NodeId> = names.0.iter().map(|it| it.0).collect();
+    let names = names.abbreviate_all(&ids, ((width_em / 0.62) as usize).max(2));
+    let own = ids.iter().zip(names).find(|it| *it.0 == member.id);
+    own.map_or(number, |it| it.1)
+}
+
+impl MemberView {
+    /// Returns whether the member acts as leader although a later term has one.
+    fn is_stale_leader(&self) -> bool {
+        self.note == tr!("role.believes")
+    }
+}

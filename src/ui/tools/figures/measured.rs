@@ -1,0 +1,43 @@
+//! The place of a figure on the stage, which reports its size.
+
+use super::Message;
+use crate::ui::browser::SizeObserver;
+use crate::ui::player::dispatcher;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct MeasuredProps {
+    /// The accessible name.
+    pub name: &'static str,
+    pub children: Html,
+}
+
+#[derive(Default)]
+pub struct Measured {
+    node: NodeRef,
+    observer: Option<SizeObserver>,
+}
+
+impl Component for Measured {
+    type Message = ();
+    type Properties = MeasuredProps;
+
+    fn create(_: &Context<Self>) -> Self {
+        Measured::default()
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, first: bool) {
+        if first && let Some(element) = self.node.cast::<Element>() {
+            // Rounding must not cause a scroll bar.
+            let report = |width: f64, height: f64| {
+                dispatcher().emit(Message::Resized(width as u32, (height - 1.0) as u32))
+            };
+            self.observer = Some(SizeObserver::new(element, report));
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        html! { <section class="figure-view" ref={&self.node} aria-label={ctx.props().name}>{ctx.props().children.clone()}</section> }
+    }
+}

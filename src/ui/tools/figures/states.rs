@@ -1,0 +1,254 @@
+//! Renders the *States* view: the state diagram, and the timeline of terms.
+
+use super::Message;
+use super::shapes::{path_to, view_centred, view_label, view_optional_label, view_rect, view_svg};
+use crate::raft::NodeId;
+use crate::ui::components::{on_activation_key, on_click, role_attribute, term_style};
+use crate::ui::player::{CardPlacement, Navigation, Permission, Player, dispatcher};
+use crate::view::MemberView;
+use crate::view::commands::CommandTarget;
+use crate::view::figure::Rect;
+use crate::view::stage::geometry::{Point, format_coord};
+use crate::view::states::{
+    Arrow, Chip, RoleBox, Segment, SegmentKind, StatesView, Tail, TermsTimeline, Viewport,
+};
+use crate::words::tr;
+use web_sys::Element;
+use yew::prelude::*;
+
+const CORNER_RADIUS: f64 = 8.0;
+const ARROW_HEAD_LENGTH: f64 = 8.0;
+const HATCH_SPACING: f64 = 7.0;
+
+#[derive(Clone, Copy, Default)]
+pub struct StatesOptions {
+    /// The member whose card is open.
+    pub open_member: Option<NodeId>,
+    /// Whether the terms after the playhead are drawn.
+    pub shows_future: bool,
+}
+
+/// Renders the view with its controls.
+pub(super) fn view(player: &Player, size: (f64, f64), options: StatesOptions) -> Html {
+    let mut viewport = Viewport::default();
+    (viewport.size, viewport.can_scroll, viewport.shows_future) =
+        (size, true, options.shows_future);
+    let drawing = Drawing {
+        player,
+        open_member: options.open_member,
+        opens_cards: player.policy.cards != CardPlacement::None,
+        seeks: player.permits(Permission::ControlPlayback),
+    };
+    drawing.view(viewport)
+}
+
+/// Renders the view without controls in an area of `size`, for an image or a printout.
+pub fn view_states_still(player: &Player, size: (f64, f64)) -> Html {
+    let mut viewport = Viewport::default();
+    viewport.size = size;
+    view_centred(
+        size,
+        Drawing {
+            player,
+            open_member: None,
+            opens_cards: false,
+            seeks: false,
+        }
+        .view(viewport),
+    )
+}
+
+struct Drawing<'a> {
+    player: &'a Player,
+    open_member: Option<NodeId>,
+    opens_cards: bool,
+    seeks: bool,
+}
+
+impl Drawing<'_> {
+    fn view(&self, viewport: Viewport) -> Html {
+        let player = self.player;
+        let members: Vec<&MemberView> = player.frame().members.iter().map(|it| &**it).collect();
+        let states = StatesView::new(
+            &player.session,
+            &members,
+            player.key_replication(),
+            viewport,
+        );
+        let content = html! {
+            <>
+                <g role="group" aria-label={tr!("states.diagram")}>
+                    <g>{for states.boxes.iter().map(view_box)}</g>
+                    <g>{for states.arrows.iter().map(view_arrow)}</g>
+                    <g>{for states.chips.iter().map(|it| self.view_chip(it))}</g>
+                </g>
+                {self.view_terms(&states.terms)}
+            </>
+        };
+        view_svg("states", states.size, states.scale, content)
+    }
+
+    fn view_chip(&self, chip: &Chip) -> Html {
+        let select = |by_keyboard| {
+            self.opens_cards.then_some(Navigation::Select(
+                CommandTarget::Member(chip.member),
+                by_keyboard,
+            ))
+        };
+        let Rect {
+            x,
+            y,
+            width,
+            height,
+            ..
+        } = chip.rect;
+        // A CSS transform, so that a transition moves the chip to its next box.
+        let style = format!(
+            "{};transform:translate({}px,{}px)",
+            term_style(chip.term),
+            format_coord(x),
+            format_coord(y)
+        );
+        let corner = if chip.is_learner {
+            2.0
+        } else {
+            (height / 2.0).min(width / 6.0).min(14.0)
+        };
+        let is_highlighted = self.player.highlights().has_member(chip.member);
+        html! {
+            <g key={chip.member.0} class="member" {style} role={if self.opens_cards { "button" } else { "img" }} tabindex={self.opens_cards.then_some("0")}
+                aria-label={chip.description.clone()} aria-pressed={self.opens_cards.then(|| (self.open_member == Some(chip.member)).to_string())}
+                data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
+                data-last-selected={(self.player.selected_member() == chip.member).then_some("true")}
+                onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>
+                if is_highlighted { {view_rect("chip-highlight", Rect::new(-4.0, -3.0, width + 8.0, height + 6.0), corner + 3.0)} }
+                {view_rect("chip-shape", Rect::new(0.0, 0.0, width, height), corner)}
+                {view_label("chip-name", &chip.name)}
+                {view_optional_label("chip-term", chip.term_label.as_ref())}
+                {view_optional_label("chip-note", chip.note.as_ref())}
+            </g>
+        }
+    }
+
+    fn view_terms(&self, terms: &TermsTimeline) -> Html {
+        let bars = terms.bars.iter().map(|bar| {
+            html! {
+                <g class="term-bar" style={term_style(bar.term.unwrap_or_default())}>
+                    {view_label("term-title", &bar.title)}
+                    {for bar.segments.iter().map(|it| self.view_segment(it))}
+                </g>
+            }
+        });
+        let future = terms.future;
+        html! {
+            <g role="group" aria-label={tr!("states.terms")}>
+                {view_label("figure-title", &terms.title)}
+                {view_label("figure-note", &terms.legend)}
+                <g>{for bars}</g>
+                <g>{for terms.tails.iter().map(view_tail)}</g>
+                if !terms.bars.is_empty() {
+                    {view_rect("term-future", future, 0.0)}
+                    {view_rect("term-playhead", Rect::new(future.x - 1.0, future.y - 3.0, 2.0, future.height + 3.0), 0.0)}
+                }
+            </g>
+        }
+    }
+
+    fn view_segment(&self, segment: &Segment) -> Html {
+        let (from, duration_us) = (segment.from, segment.duration_us);
+        let onclick = self.seeks.then(|| {
+            dispatcher().reform(move |event: MouseEvent| {
+                // CSS makes the segment's ground the target.
+                let area = event
+                    .target_unchecked_into::<Element>()
+                    .get_bounding_client_rect();
+                let fraction = (f64::from(event.client_x()) - area.left()) / area.width();
+                Message::Seek(
+                    from,
+                    (duration_us.saturating_sub(1) as f64 * fraction.clamp(0.0, 1.0)) as u64,
+                )
+            })
+        });
+        let kind = match segment.kind {
+            SegmentKind::Election => "election",
+            SegmentKind::Led => "led",
+            SegmentKind::Vacant => "vacant",
+            _ => "collapsed",
+        };
+        html! {
+            <g class="term-segment" data-kind={kind} role={if self.seeks { "button" } else { "img" }} tabindex={self.seeks.then_some("0")}
+                aria-label={segment.description.clone()} {onclick} onkeydown={self.seeks.then(|| on_activation_key(Message::Seek(from, 0), true))}>
+                <title>{segment.description.clone()}</title>
+                {view_rect("segment-ground", segment.rect, 2.0)}
+                if segment.kind == SegmentKind::Election {
+                    <path class="hatch" d={hatch(segment.rect)} />
+                    if let Some(label) = &segment.label { {view_rect("label-ground", label.bounds, 2.0)} }
+                }
+                {view_optional_label("segment-label", segment.label.as_ref())}
+            </g>
+        }
+    }
+}
+
+fn view_box(role_box: &RoleBox) -> Html {
+    html! {
+        <g class="role-box" role="img" aria-label={role_box.description.clone()} data-box={role_attribute(role_box.role)}>
+            {view_rect("box-shape", role_box.rect, (role_box.rect.height / 4.0).min(12.0))}
+            {view_label("figure-title", &role_box.title)}
+        </g>
+    }
+}
+
+fn view_arrow(arrow: &Arrow) -> Html {
+    let [start, .., tip] = arrow.points[..] else {
+        return Html::default();
+    };
+    let towards =
+        |from: Point, to: Point, length: f64| from.lerp(to, (length / from.distance(to)).min(0.5));
+    let corners = arrow.points.windows(3).map(|it| {
+        path_to("L", towards(it[1], it[0], CORNER_RADIUS))
+            + &path_to("Q", it[1])
+            + &path_to(" ", towards(it[1], it[2], CORNER_RADIUS))
+    });
+    let before = arrow.points[arrow.points.len() - 2];
+    let length = ARROW_HEAD_LENGTH * if arrow.taken.is_some() { 1.4 } else { 1.0 };
+    let base = tip.lerp(before, length / tip.distance(before));
+    let (across_x, across_y) = ((tip.y - base.y) / 2.0, (base.x - tip.x) / 2.0);
+    let line = path_to("M", start) + &corners.collect::<String>() + &path_to("L", base);
+    let head = path_to("M", tip)
+        + &path_to("L", base.moved(across_x, across_y))
+        + &path_to("L", base.moved(-across_x, -across_y))
+        + "z";
+    html! {
+        <g class="transition" role="img" aria-label={arrow.description.clone()} style={arrow.taken.map(term_style)} data-taken={arrow.taken.map(|_| "")}>
+            <path class="arrow-line" d={line} />
+            <path class="arrow-head" d={head} />
+            {view_optional_label("arrow-label", arrow.label.as_ref())}
+        </g>
+    }
+}
+
+fn view_tail(tail: &Tail) -> Html {
+    let rect = tail.rect;
+    let line = path_to("M", Point::new(rect.x, rect.y))
+        + &path_to("L", Point::new(rect.x, rect.bottom()))
+        + &path_to("L", Point::new(rect.right(), rect.bottom()));
+    html! {
+        <g class="term-tail" role="img" aria-label={tail.description.clone()} style={term_style(tail.term)}>
+            <path d={line} />
+            {view_optional_label("tail-label", tail.label.as_ref())}
+        </g>
+    }
+}
+
+/// Returns diagonal lines that fill `rect`. Unlike a pattern, they need no id that is unique on the page.
+fn hatch(rect: Rect) -> String {
+    let count = ((rect.width + rect.height) / HATCH_SPACING) as u32;
+    let line = |index: u32| {
+        let offset = f64::from(index) * HATCH_SPACING;
+        let (down, across) = (offset.min(rect.height), offset.min(rect.width));
+        path_to("M", Point::new(rect.x + offset - down, rect.y + down))
+            + &path_to("L", Point::new(rect.x + across, rect.y + offset - across))
+    };
+    (1..=count).map(line).collect()
+}
