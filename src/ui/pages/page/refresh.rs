@@ -92,9 +92,6 @@ impl Page {
             }
         }
         self.refresh_tools();
-        if self.follow_scenario_step() {
-            return self.refresh_view_models(true);
-        }
         stage_due || side_due
     }
 
@@ -124,6 +121,9 @@ impl Page {
             None => self
                 .player
                 .set_highlights(self.tools.lesson.highlights.clone()),
+        }
+        if self.follow_scenario_step() {
+            self.refresh();
         }
     }
 

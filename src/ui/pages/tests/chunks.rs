@@ -413,3 +413,21 @@ fn lesson_with_start_logs_needs_no_other_chunk() {
     assert_eq!(page.player.session.options().members, 2);
     assert!(!page.tools.lesson.is_loading() && !page.dom().has(".chunk-note"));
 }
+
+#[test]
+fn only_a_block_with_view_sequence_loads_the_workbench() {
+    for name in crate::script::BlockView::NAMES {
+        let mut page = cold_embed();
+        page.load_chunk(Chunk::Lesson);
+        let script = format!("start 3 members\n# One\nput a 1\n# Two\nview {name}\nput a 2");
+        page.send(crate::ui::tools::scenario_bar::Message::OpenScript(script));
+        while let Some((message, _)) = page.next_tool_work_message() {
+            page.send(message);
+        }
+        assert!(page.dom().has(".pg-scenario"));
+        assert_eq!(
+            chunks_to_load(&page),
+            Vec::from_iter((name == "sequence").then_some(Chunk::Workbench))
+        );
+    }
+}

@@ -1,6 +1,7 @@
 //! Tests of the *Share* dialog. The browser tests cover the saved files.
 
 use super::*;
+use crate::script::BlockView;
 use crate::ui::player::Chunk;
 use crate::ui::tools::image_export::{ImageKind, ImageView, Message as Image, StillFormat};
 use crate::ui::tools::{log_editor, share};
@@ -139,7 +140,7 @@ fn image_tab_opens_on_an_animation_with_the_ring_the_log_and_the_status_line() {
     assert_contains(&dom.text(".frame-status"), "is the leader");
     assert_contains(&dom.text(".image-note"), " seconds. A GIF plays");
     assert_eq!(dom.texts(".range-marks span"), ["write ann"]);
-    tab.send(Image::SetView(ImageView::Logs));
+    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
     assert!(
         !tab.dom().has(".image-frame .stage") && tab.dom().has(".image-frame .logs-legend text")
     );
@@ -161,7 +162,7 @@ fn log_beside_the_ring_keeps_its_values_and_the_logs_view_names_entries_by_index
             && !tab.dom().has(".image-frame .row-border")
     );
     assert!(!tab.text(".frame-status").contains("entry 9"));
-    tab.send(Image::SetView(ImageView::Logs));
+    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
     assert_contains(&tab.text(".frame-status"), "entry 9");
 }
 
@@ -276,7 +277,7 @@ fn markdown_of_a_still_names_the_saved_file_and_links_to_its_moment_and_view() {
     let mut tab = home_with_write("ann");
     tab.open_image_tab();
     tab.send(Image::SetKind(ImageKind::Still));
-    tab.send(Image::SetView(ImageView::Logs));
+    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
     assert!(tab.copy_markdown().1.ends_with(".png"));
     tab.send(Image::Saved(StillFormat::Svg));
     assert!(!tab.dom().has("#image-markdown"));
@@ -332,7 +333,7 @@ fn printout_follows_the_image_tab() {
     assert!(tab.dom().has_text(".printout figcaption", "Mine"));
     assert_contains(&tab.dom().texts(".printout figcaption")[1], "ann");
     tab.send(Image::SetKind(ImageKind::Still));
-    tab.send(Image::SetView(ImageView::Logs));
+    tab.send(Image::SetView(ImageView::One(BlockView::Logs)));
     tab.send(layout::Message::Print);
     assert!(tab.dom().has(".printout .across .logs-view") && !tab.dom().has(".printout .stage"));
 }
@@ -378,7 +379,10 @@ fn every_image_of_every_built_in_scenario_renders() {
         tab.send(tools::scenarios::Message::Open(scenario));
         tab.open_image_tab();
         for (kind, drawings) in [(ImageKind::Still, 1), (ImageKind::Storyboard, 4)] {
-            for view in [ImageView::Logs, ImageView::Ring] {
+            for view in [
+                ImageView::One(BlockView::Logs),
+                ImageView::One(BlockView::Ring),
+            ] {
                 tab.send(Image::SetView(view));
                 assert!(tab.dom().has(".image-drawing svg"), "{}", scenario.name);
             }

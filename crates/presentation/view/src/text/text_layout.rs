@@ -128,7 +128,9 @@ impl StyledText {
 
     fn longest_word_em(&self) -> f64 {
         let words = self.0.split(|it| it.0 == ' ');
-        words.map(|word| word.iter().copied().map(char_width_em).sum()).fold(0.0, f64::max)
+        words
+            .map(|word| word.iter().copied().map(char_width_em).sum())
+            .fold(0.0, f64::max)
     }
 
     pub(crate) fn width_em(&self) -> f64 {

@@ -3,6 +3,7 @@
 mod cards;
 mod client;
 mod experiments;
+mod figures;
 mod paper;
 mod playback;
 mod saved_runs;

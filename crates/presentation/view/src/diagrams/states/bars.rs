@@ -160,19 +160,25 @@ impl Terms<'_> {
             is_led || [at_playhead, self.records.len()].contains(&(index + 1))
         };
         let mut kept: Vec<usize> = (0..self.records.len()).filter(is_required).collect();
+        let mut used: f64 = self
+            .drafts(&kept)
+            .iter()
+            .map(|it| it.min_width() + GAP)
+            .sum();
         for index in (0..self.records.len()).rev().filter(|it| !is_required(it)) {
             let at = kept.partition_point(|it| *it < index);
-            kept.insert(at, index);
-            if self
-                .drafts(&kept)
-                .iter()
-                .map(|it| it.min_width() + GAP)
-                .sum::<f64>()
-                > width + GAP
-            {
-                kept.remove(at);
+            // The record is the last of a collapsed range, which becomes shorter.
+            let first = at.checked_sub(1).map_or(0, |it| kept[it] + 1);
+            let rest = if first < index {
+                self.collapsed(first, index - 1).min_width() + GAP
+            } else {
+                0.0
+            };
+            used += rest + self.draft(index).min_width() - self.collapsed(first, index).min_width();
+            if used > width + GAP {
                 break;
             }
+            kept.insert(at, index);
         }
         kept
     }
@@ -422,6 +428,10 @@ fn place_bars(drafts: Vec<Draft>, track: Rect) -> Vec<Bar> {
             let has_label = segment.needs_label || segment.rect.width >= segment.label_width();
             segment.label = has_label
                 .then(|| Label::plain(&segment.text, segment.rect, FONT_SIZE, Align::Middle));
+        }
+        if text_width(&draft.title, FONT_SIZE) > x - left {
+            // The numbers must stay.
+            draft.title.retain(|it| it.is_ascii_digit() || it == '–');
         }
         let title = Label::plain(
             &draft.title,

@@ -237,7 +237,7 @@ impl Needs<'_> {
             );
         };
         let from = boxes[self.index_of(role)].rect;
-        let (forward, back) = (from.y + 50.0, from.y + 68.0);
+        let (forward, back) = (from.y + 57.0, from.y + 72.0);
         match (role, transition.to) {
             (PreCandidate, PreCandidate) | (Candidate, Candidate) => {
                 let (x, top) = (from.x + 28.0, from.y - LOOP_HEIGHT);
@@ -456,7 +456,10 @@ impl BoxPlace {
                 rect.width - 2.0 * padding,
                 title_height,
             ),
-            title_size: (title_height * 0.62).min(rect.width / 8.4).floor().max(12.0),
+            title_size: (title_height * 0.62)
+                .min(rect.width / 8.4)
+                .floor()
+                .max(12.0),
             title_align,
             content: Rect::between(
                 rect.x + padding,

@@ -139,7 +139,7 @@ impl StatesView {
 impl Arrow {
     fn new(route: &Route, history: &RoleHistory, names: &Names, font_size: f64) -> Arrow {
         let (transition, change) = (route.transition, history.latest_change(route.transition));
-        let text = transition.conditions(change.map(|it| it.reason));
+        let text = history.label(transition);
         let [from, to] = [transition.from, Some(transition.to)].map(|it| role_title(role_view(it)));
         let mut description = tr!(
             "states.arrow",

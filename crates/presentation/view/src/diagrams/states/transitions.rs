@@ -103,6 +103,8 @@ pub(super) struct RoleChange {
 pub(super) struct RoleHistory {
     /// The arrows that the run's options make usual, and any other that it has taken.
     pub transitions: Vec<Transition>,
+    /// The arrows that the run has only because a member was told to campaign, as in a leadership transfer.
+    told: Vec<Transition>,
     /// The role changes in the latest step that has moved a member.
     latest: Vec<RoleChange>,
     /// The members that this step has moved, also into the tray.
@@ -113,6 +115,7 @@ impl RoleHistory {
     pub fn new(events: &[ElectionEvent], options: &Options) -> RoleHistory {
         let mut history = RoleHistory {
             transitions: usual_transitions(options),
+            told: Vec::new(),
             latest: Vec::new(),
             moved: Vec::new(),
         };
@@ -143,12 +146,22 @@ impl RoleHistory {
             }
             history.moved.push(member);
             history.latest.extend(change);
-            let new = change
-                .map(|it| it.transition)
-                .filter(|it| !history.transitions.contains(it));
-            history.transitions.extend(new);
+            if let Some(new) = change.filter(|it| !history.transitions.contains(&it.transition)) {
+                history.transitions.push(new.transition);
+                history
+                    .told
+                    .extend((new.reason == RoleReason::ToldToCampaign).then_some(new.transition));
+            }
         }
         history
+    }
+
+    /// Returns the label of `transition`, as [`Transition::conditions`] does.
+    pub fn label(&self, transition: Transition) -> String {
+        match self.latest_change(transition) {
+            None if self.told.contains(&transition) => tr!("states.told").to_owned(),
+            change => transition.conditions(change.map(|it| it.reason)),
+        }
     }
 
     /// Returns the change that has just taken `transition`, if any.

@@ -9,6 +9,7 @@ mod oracle;
 mod random;
 mod receiver_checks;
 mod reported;
+mod states_view;
 mod step_stops;
 mod stepping;
 mod tour;

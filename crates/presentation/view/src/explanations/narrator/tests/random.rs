@@ -255,7 +255,7 @@ pub fn write_or_fault(world: &World, random: &mut Xorshift) -> Option<Action> {
     })
 }
 
-fn workbench_action(world: &World, random: &mut Xorshift) -> Option<Action> {
+pub fn workbench_action(world: &World, random: &mut Xorshift) -> Option<Action> {
     let all = Vec::from_iter(world.visible_members().map(|it| it.id()));
     let (member, other) = (random.pick(&all)?, random.pick(&all)?);
     let leader = world.leader().map_or(member, |it| it.id());
