@@ -25,7 +25,7 @@ pub enum Gesture {
     Pan(i32),
     /// Keeps the playhead visible from now on.
     FollowPlayhead,
-    /// Zooms out to show everything, up to the limit at which items are still distinguishable.
+    /// Returns to the time range that the chart chooses by itself.
     ZoomToFit,
     /// Selects the chart's next item (`true`) or previous item (`false`).
     MoveSelection(bool),
@@ -33,6 +33,8 @@ pub enum Gesture {
     SeekToSelected,
     /// Downloads the chart as an SVG file.
     SaveSvg,
+    /// Shows or hides the sequence diagram's heartbeats.
+    ToggleHeartbeats,
 }
 
 const EVENT_TYPES: [&str; 6] = [
@@ -87,8 +89,16 @@ fn from_pointer_event(kind: &str, event: &PointerEvent, plot: &Element) -> Optio
         "pointercancel" => Gesture::PointerCancel(id),
         "pointerleave" => Gesture::PointerLeave,
         "wheel" => {
-            event.prevent_default();
             let wheel: &WheelEvent = event.unchecked_ref();
+            // A reader who scrolls the host page past an embedded chart doesn't mean to zoom. A pinch has Ctrl set.
+            let is_plain = !wheel.ctrl_key() && !wheel.shift_key();
+            if is_plain
+                && wheel.delta_y() != 0.0
+                && plot.matches("[data-framed] .sq-plot") == Ok(true)
+            {
+                return None;
+            }
+            event.prevent_default();
             // Some browsers report lines instead of pixels.
             let scale = if wheel.delta_mode() == 0 { 1.0 } else { 20.0 };
             let (dx, dy) = (wheel.delta_x() * scale, wheel.delta_y() * scale);

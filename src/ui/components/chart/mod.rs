@@ -78,6 +78,8 @@ pub struct ChartProps {
     pub on_gesture: Callback<Gesture>,
     /// Whether selecting a member by clicking its lane label also moves the keyboard focus to its command buttons.
     pub lane_focuses_commands: bool,
+    /// The tool's own elements, which precede the zoom buttons.
+    pub tools: Html,
 }
 
 #[function_component]
@@ -126,6 +128,7 @@ pub fn Chart(props: &ChartProps) -> Html {
             }
             <p class="visually-hidden" role="status" data-testid={format!("{}-chosen", config.test_id)}>{selected}</p>
             <div class="sq-tools">
+                {props.tools.clone()}
                 {button("out", tr!("sequence.zoom-out"), "−", Gesture::Zoom(1_500))}
                 {button("in", tr!("sequence.zoom-in"), "+", Gesture::Zoom(667))}
                 if props.shows_zoom_to_fit { {button("fit", tr!("clients.fit"), "↔", Gesture::ZoomToFit)} }

@@ -16,14 +16,12 @@ pub struct ChartSvgProps {
 
 impl Memo for ChartSvgProps {
     fn view(&self) -> Html {
-        let axis = self.diagram.axis.iter().map(|(x, time)| {
-            html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
-        });
-        let shapes = self.diagram.shapes.iter();
-        let (playhead, fixed): (Vec<&Shape>, Vec<&Shape>) =
-            shapes.partition(|shape| shape.look.follows_playhead());
-        let content: Html = axis.chain(fixed.into_iter().map(view_shape)).collect();
-        let playhead: Html = playhead.into_iter().map(view_shape).collect();
+        // The playhead shades the lanes and arrows, but not the markers and labels.
+        let shapes = &self.diagram.shapes;
+        let is_fixed = |shape: &&Shape| !shape.look.follows_playhead();
+        let (below, rest) = shapes.split_at(shapes.iter().take_while(is_fixed).count());
+        let (playhead, above) = rest.split_at(rest.iter().take_while(|it| !is_fixed(it)).count());
+        let below = html! { <>{view_axis(&self.diagram)}{view_shapes(below)}</> };
         let animate = |inner: Html, speed: f64| {
             let motion = MotionKind::ChartScroll(self.scroll.playhead_at_render, speed);
             view_animated("g", "", motion, inner)
@@ -34,8 +32,9 @@ impl Memo for ChartSvgProps {
             <svg width="100%" height="100%" aria-hidden="true">
                 <clipPath id={clip.clone()}><rect x={format_coord(GUTTER_WIDTH)} y="0" width="100%" height="100%" /></clipPath>
                 <g clip-path={format!("url(#{clip})")}>
-                    {animate(content, if scrolls { -scale } else { 0.0 })}
-                    {animate(playhead, if scrolls { 0.0 } else { scale })}
+                    {animate(below, if scrolls { -scale } else { 0.0 })}
+                    {animate(view_shapes(playhead), if scrolls { 0.0 } else { scale })}
+                    {animate(view_shapes(above), if scrolls { -scale } else { 0.0 })}
                 </g>
             </svg>
         }
@@ -44,9 +43,6 @@ impl Memo for ChartSvgProps {
 
 /// Renders a diagram with its lane names as one `<svg>` of the given size, without animation or controls.
 pub fn view_still(diagram: &Diagram, (width, height): (f64, f64)) -> Html {
-    let axis = diagram.axis.iter().map(|(x, time)| {
-        html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
-    });
     let names = diagram.lanes.iter().map(|lane| {
         html! {
             <text class="sq-lane-name" style={term_style(lane.term)} x={format_coord(GUTTER_WIDTH - 6.0)}
@@ -55,9 +51,20 @@ pub fn view_still(diagram: &Diagram, (width, height): (f64, f64)) -> Html {
     });
     html! {
         <svg class="sequence sq-still" width={format_coord(width)} height={format_coord(height)}>
-            {for axis.chain(diagram.shapes.iter().map(view_shape)).chain(names)}
+            {view_axis(diagram)}{view_shapes(&diagram.shapes)}{for names}
         </svg>
     }
+}
+
+fn view_axis(diagram: &Diagram) -> Html {
+    let ticks = diagram.axis.iter().map(|(x, time)| {
+        html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
+    });
+    ticks.collect()
+}
+
+fn view_shapes(shapes: &[Shape]) -> Html {
+    shapes.iter().map(view_shape).collect()
 }
 
 fn view_shape(shape: &Shape) -> Html {

@@ -132,6 +132,7 @@ impl ChartViewport {
             Gesture::MoveSelection(_)
             | Gesture::SeekToSelected
             | Gesture::SaveSvg
+            | Gesture::ToggleHeartbeats
             | Gesture::ZoomToFit => {}
         }
         GestureResult::Unchanged

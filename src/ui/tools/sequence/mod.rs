@@ -12,7 +12,9 @@ use crate::ui::player::{Effect, Navigation, Player, RefreshFrequency, Tool, View
 use crate::ui::scheduler::Shared;
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
-use crate::view::sequence::{Diagram, DiagramOptions, Selectable, TimeWindow, sequence, svg};
+use crate::view::sequence::{
+    Diagram, DiagramOptions, Figure, FigureKind, Selectable, TimeWindow, fitted_window, svg,
+};
 use crate::view::stage::geometry::Point;
 use crate::view::{Names, names};
 use crate::words::{key, tr};
@@ -20,6 +22,8 @@ use yew::prelude::*;
 
 /// The width and height of the exported SVG image.
 const EXPORT_SIZE_PX: (f64, f64) = (1120.0, 520.0);
+/// The maximum length of the transcript. The arrow keys reach the messages after it.
+const MAX_TRANSCRIPT_LINES: usize = 100;
 
 const CHART_CONFIG: &ChartConfig = &ChartConfig {
     class: "stage sequence",
@@ -38,14 +42,30 @@ const INCIDENT_CHART_CONFIG: &ChartConfig = &ChartConfig {
 
 pub type Message = Gesture;
 
+/// The inputs of a diagram. The state's own inputs clear the key when they change.
+#[derive(PartialEq)]
+struct CacheKey {
+    branch: BranchId,
+    /// The number of simulation steps at the playhead.
+    steps: u64,
+    names: Names,
+    options: DiagramOptions,
+}
+
 pub struct State {
     /// The laid-out sequence diagram, or `None` until the chart has been measured.
     pub diagram: Option<Shared<Diagram>>,
     pub viewport: ChartViewport,
     /// The start and end of a code block's current step, to which the diagram is fitted. The page sets it.
     pub step: Option<(Position, Position)>,
-    /// The cache key of `diagram`: the history branch, simulation step, member names and diagram options.
-    cache_key: Option<(BranchId, u64, Names, DiagramOptions)>,
+    /// The step that the diagram shows. It stays the same when a conclusion follows it.
+    shown_step: Option<(Position, Position)>,
+    /// Whether the time range is chosen automatically. This ends when the user zooms or pans.
+    is_fitted: bool,
+    shows_heartbeats: bool,
+    /// The diagram's facts as text, for screen readers.
+    transcript: Vec<String>,
+    cache_key: Option<CacheKey>,
     /// The playhead time when `diagram` was computed.
     drawn_at_playhead: SimTime,
 }
@@ -56,6 +76,10 @@ impl Default for State {
             diagram: None,
             viewport: ChartViewport::new(TimeWindow::default(), 0),
             step: None,
+            shown_step: None,
+            is_fitted: true,
+            shows_heartbeats: false,
+            transcript: Vec::new(),
             cache_key: None,
             drawn_at_playhead: SimTime::ZERO,
         }
@@ -75,6 +99,11 @@ impl Tool for State {
                 if let Some(view) = player.scene().first_view() {
                     (self.viewport.time_window, self.viewport.follows_playhead) = (view, false);
                 }
+                (self.is_fitted, self.cache_key) = (true, None);
+                None
+            }
+            Gesture::ToggleHeartbeats => {
+                (self.shows_heartbeats, self.cache_key) = (!self.shows_heartbeats, None);
                 None
             }
             Gesture::MoveSelection(forward) => {
@@ -89,7 +118,11 @@ impl Tool for State {
                 let diagram = self.diagram.as_deref();
                 match self.viewport.handle_gesture(gesture, diagram, now, end) {
                     GestureResult::Clicked(at) => self.handle_click(at, player),
-                    GestureResult::Unchanged | GestureResult::WindowChanged => None,
+                    GestureResult::WindowChanged => {
+                        self.is_fitted = false;
+                        None
+                    }
+                    GestureResult::Unchanged => None,
                 }
             }
         };
@@ -104,33 +137,48 @@ impl Tool for State {
         }
         let (scene, Position { step, time: now }) = (player.scene(), player.scene().position());
         self.viewport.max_span_us = scene.longest_view_us();
+        self.update_shown_step();
         self.viewport.follow_playhead(now);
-        if self.step.is_some() {
-            self.viewport.time_window = fitted_window(now, self.step);
-            self.viewport.follows_playhead = false;
-        }
-        let options = DiagramOptions {
-            view: self.viewport.time_window,
-            size: self.viewport.size,
-            member: Some(player.selected_member()),
-            message: selected_message(player),
-            entry: player.explained_entry(),
+        let mut key = CacheKey {
+            branch: player.session.current_branch(),
+            steps: step,
+            names: scene.names(),
+            options: DiagramOptions {
+                view: self.viewport.time_window,
+                size: self.viewport.size,
+                member: Some(player.selected_member()),
+                message: selected_message(player),
+                entry: player.explained_entry(),
+            },
         };
-        let branch = player.session.current_branch();
-        let cache_key = Some((branch, step, scene.names(), options));
-        if self.viewport.is_measured() && self.cache_key != cache_key {
-            self.cache_key = cache_key;
-            self.drawn_at_playhead = now;
-            self.diagram = Some(Shared::new(match &player.incident {
-                Some(incident) => incident.messages(&options),
-                None => sequence(&player.session, &options),
-            }));
+        if !self.viewport.is_measured() || self.cache_key.as_ref() == Some(&key) {
+            return;
         }
+        let diagram = if let Some(incident) = &player.incident {
+            incident.messages(&key.options)
+        } else {
+            if self.is_fitted {
+                key.options.view =
+                    fitted_window(&player.session, self.viewport.size.0, self.shown_step);
+                (self.viewport.time_window, self.viewport.follows_playhead) =
+                    (key.options.view, false);
+            }
+            let figure = Figure::new(
+                &player.session,
+                &key.options,
+                self.figure_kind(FigureKind::Chart),
+            );
+            self.transcript = figure.transcript;
+            figure.diagram
+        };
+        self.diagram = Some(Shared::new(diagram));
+        (self.cache_key, self.drawn_at_playhead) = (Some(key), now);
     }
 
     fn reset(&mut self) {
         *self = State {
             viewport: self.viewport.for_new_run(),
+            shows_heartbeats: self.shows_heartbeats,
             ..State::default()
         };
     }
@@ -141,19 +189,40 @@ impl Tool for State {
 }
 
 impl State {
+    /// Fits the diagram again if the page has set a new step, unless that is a conclusion to the shown one.
+    fn update_shown_step(&mut self) {
+        let is_conclusion = self
+            .shown_step
+            .is_some_and(|(_, end)| self.step == Some((end, end)));
+        if self.step != self.shown_step && !is_conclusion {
+            // A reader who leaves the script keeps the view that they have chosen.
+            self.is_fitted |= self.step.is_some();
+            (self.shown_step, self.cache_key) = (self.step, None);
+        }
+    }
+
+    /// Returns `kind`, unless the user has asked for heartbeats.
+    fn figure_kind(&self, kind: FigureKind) -> FigureKind {
+        if self.shows_heartbeats {
+            FigureKind::WithHeartbeats
+        } else {
+            kind
+        }
+    }
+
     /// Handles a click on the diagram, and returns the clicked message for the caller to select. A click on the time
     /// axis, or on a message from a real cluster's logs, moves the playhead instead.
     fn handle_click(&mut self, at: Point, player: &mut Player) -> Option<CommandTarget> {
         let plot = self.viewport.plot_scale();
         if at.y < plot.vertical_extent().0 {
-            self.viewport.follows_playhead = false;
+            (self.is_fitted, self.viewport.follows_playhead) = (false, false);
             player.seek_time(plot.time_at(at.x));
             return None;
         }
         let hit = self.diagram.as_ref()?.hit_test(at, HIT_RADIUS_PX)?;
         if player.incident.is_some() {
             // An incident's messages have no details to inspect, only times.
-            self.viewport.follows_playhead = false;
+            (self.is_fitted, self.viewport.follows_playhead) = (false, false);
             player.seek_time(plot.time_at(hit.from.x));
             return None;
         }
@@ -177,7 +246,7 @@ pub fn export_svg(state: &State, player: &Player) -> String {
         message: selected_message(player),
         entry: player.explained_entry(),
     };
-    let diagram = sequence(session, &options);
+    let diagram = Figure::new(session, &options, state.figure_kind(FigureKind::Still)).diagram;
     let members = diagram.lanes.iter();
     let members = members.filter(|lane| matches!(lane.of, Some(Address::Member(_))));
     let name = tr!(
@@ -220,14 +289,33 @@ pub fn view(state: &State, player: &Player) -> Html {
         shows_zoom_to_fit: false,
         on_gesture: dispatcher(),
         lane_focuses_commands: false,
+        tools: view_tools(state, player),
     };
     html! { <Chart ..props /> }
 }
 
-fn fitted_window(now: SimTime, step: Option<(Position, Position)>) -> TimeWindow {
-    match step.filter(|(from, to)| from.time < to.time) {
-        Some((from, to)) => TimeWindow::covering(from.time, to.time, 10_000),
-        None => TimeWindow::default().following_playhead(now),
+/// Renders the transcript, the button that fits the diagram again, and the switch for heartbeats.
+fn view_tools(state: &State, player: &Player) -> Html {
+    let click = |gesture: Gesture| dispatcher().reform(move |_: MouseEvent| gesture);
+    let lines = state.transcript.iter().take(MAX_TRANSCRIPT_LINES);
+    html! {
+        <>
+            if !state.transcript.is_empty() {
+                <ol class="visually-hidden" data-testid="sequence-transcript" aria-label={tr!("sequence.paper.title")}>
+                    {for lines.map(|line| html! { <li>{line.clone()}</li> })}
+                </ol>
+            }
+            if !state.is_fitted {
+                <button type="button" id="sq-fit" class="btn" onclick={click(Gesture::ZoomToFit)}>{tr!("sequence.fit")}</button>
+            }
+            // Server logs have no heartbeats.
+            if player.incident.is_none() {
+                <label class="sq-heartbeats">
+                    <input type="checkbox" id="sq-heartbeats" checked={state.shows_heartbeats} onclick={click(Gesture::ToggleHeartbeats)} />
+                    {tr!("sequence.heartbeats")}
+                </label>
+            }
+        </>
     }
 }
 
@@ -238,13 +326,16 @@ pub fn view_for_image(
     step: Option<(Position, Position)>,
 ) -> Html {
     let options = DiagramOptions {
-        view: fitted_window(player.session.now(), step),
+        view: fitted_window(&player.session, size.0, step),
         size,
         member: None,
         message: None,
         entry: None,
     };
-    view_still(&sequence(&player.session, &options), size)
+    view_still(
+        &Figure::new(&player.session, &options, FigureKind::Still).diagram,
+        size,
+    )
 }
 
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! Tests of the sequence diagram tool: caching, gestures, selection and SVG export.
 
 use super::*;
-use crate::cluster::WorldOptions;
+use crate::cluster::{Action, ClientId, WorldOptions};
+use crate::kv::Request;
 use crate::raft::NodeId;
 use crate::timeline::Session;
 use crate::ui::player::WhyQuery;
@@ -12,7 +13,14 @@ struct Fixture {
     state: State,
 }
 
+/// Returns a fixture whose diagram follows the playhead.
 fn fixture() -> Fixture {
+    let mut app = fitted_fixture();
+    app.send(Gesture::FollowPlayhead);
+    app
+}
+
+fn fitted_fixture() -> Fixture {
     let session = Session::new(WorldOptions::with_members(3), 1).unwrap();
     let mut app = Fixture {
         player: Player::new(session),
@@ -37,6 +45,30 @@ impl Fixture {
         self.player.refresh(0);
         self.state.refresh(&self.player);
         effects
+    }
+
+    /// Writes a key and waits for a second. Returns the start and end of that time.
+    fn write(&mut self) -> (Position, Position) {
+        let session = &mut self.player.session;
+        let from = session.position();
+        let action = Action::Request {
+            client: ClientId(0),
+            member: NodeId(1),
+            request: Request::put("name", "joe"),
+        };
+        session.act(action).unwrap();
+        session.advance(1_000_000);
+        self.state.refresh(&self.player);
+        (from, self.player.session.position())
+    }
+
+    fn set_step(&mut self, step: (Position, Position)) {
+        self.state.step = Some(step);
+        self.state.refresh(&self.player);
+    }
+
+    fn shows(&self, at: Position) -> bool {
+        (self.view().start()..self.view().to()).contains(&at.time)
     }
 
     fn view(&self) -> TimeWindow {
@@ -198,4 +230,73 @@ fn new_run_keeps_zoom_level() {
     app.state.reset();
     assert!(app.state.diagram.is_none() && app.state.viewport.is_measured());
     assert_eq!(app.view().span_us, span_us);
+}
+
+#[test]
+fn view_stays_fitted_until_the_user_moves_it() {
+    let axis = Point::new(300.0, 6.0);
+    let click = [Gesture::PointerDown(1, axis), Gesture::PointerUp(1, axis)];
+    for gestures in [&[Gesture::Zoom(500)][..], &[Gesture::Pan(100)], &click] {
+        let mut app = fitted_fixture();
+        let (first, _) = app.write();
+        assert!(app.shows(first));
+        for gesture in gestures {
+            app.send(*gesture);
+        }
+        let moved = app.view();
+        app.player.session.advance(1_000_000);
+        let (second, _) = app.write();
+        assert_eq!(app.view(), moved);
+        app.send(Gesture::ZoomToFit);
+        assert!(app.shows(second) && !app.shows(first));
+    }
+}
+
+#[test]
+fn new_step_fits_the_view_again_and_a_conclusion_keeps_it() {
+    let mut app = fitted_fixture();
+    let (first, second) = (app.write(), app.write());
+    app.set_step(first);
+    assert!(app.shows(first.0));
+    let fitted = app.view();
+    app.set_step((first.1, first.1));
+    assert_eq!(app.view(), fitted);
+    app.send(Gesture::Pan(900));
+    app.set_step((first.1, first.1));
+    assert_ne!(app.view(), fitted);
+    app.set_step(second);
+    assert!(app.shows(second.0));
+}
+
+#[test]
+fn heartbeats_appear_when_the_user_asks_for_them() {
+    let mut app = fitted_fixture();
+    app.write();
+    app.send(Gesture::Zoom(3_000));
+    let has_heartbeats = |app: &Fixture| {
+        app.state
+            .transcript
+            .iter()
+            .any(|line| line.contains("heartbeat"))
+    };
+    assert!(!has_heartbeats(&app));
+    app.send(Gesture::ToggleHeartbeats);
+    assert!(has_heartbeats(&app));
+    assert!(export_svg(&app.state, &app.player).contains(">heartbeat<"));
+}
+
+#[test]
+fn image_is_one_svg_of_the_given_size_with_the_lane_names() {
+    let mut app = fitted_fixture();
+    let step = app.write();
+    let image = format!(
+        "{:?}",
+        view_for_image(&app.player, (832.0, 368.0), Some(step))
+    );
+    for part in [
+        "\"svg\"", "\"832\"", "\"368\"", "infra3", "client A", "append 2",
+    ] {
+        assert!(image.contains(part), "{part}");
+    }
+    assert!(!image.contains("button"));
 }

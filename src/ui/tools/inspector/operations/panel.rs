@@ -34,6 +34,7 @@ pub fn view_panel(state: &State) -> Html {
         shows_zoom_to_fit: !state.auto_zooms_to_fit,
         on_gesture: dispatcher().reform(Message::ChartGesture),
         lane_focuses_commands: true,
+        tools: Html::default(),
     };
     html! {
         <div class="clients-tab">

@@ -1,6 +1,6 @@
 //! Draws the sequence diagram's lanes, event markers, network partitions, grid lines and playhead.
 
-use super::labels::{LabelPlacer, LabelPriority};
+use super::labels::{LabelPlacer, LabelPriority, text_width};
 use super::plot::Plot;
 use super::{
     Diagram, DiagramOptions, GUTTER_WIDTH, Geometry, LaneView, MAX_LANE_NAME_CHARS, ShapeStyle,
@@ -8,7 +8,7 @@ use super::{
 use crate::diagrams::stage::geometry::{Point, format_coord};
 use crate::model::member_names::Names;
 use crate::model::members::term_of;
-use crate::text::wording::labels::{client_name, format_call};
+use crate::text::wording::labels::{client_name, clipped, format_call};
 use quorum_base::CollectByInsert;
 use quorum_cluster::{Address, ClientId, Outcome};
 use quorum_raft::{NodeId, Term};
@@ -21,18 +21,25 @@ use std::collections::BTreeSet;
 pub(crate) const OVERSCAN_PX: f64 = 400.0;
 /// Half the width in pixels of a time axis label, such as `6.0 s`.
 pub(crate) const TICK_LABEL_HALF_WIDTH: f64 = 24.0;
+/// The number of characters of a request that its label shows.
+const MAX_CALL_CHARS: usize = 30;
 
+/// Draws the lanes and their markers, and adds a line to `transcript` for each client operation. Ongoing intervals
+/// extend `overscan` pixels past the right edge.
 pub(super) fn draw(
     diagram: &mut Diagram,
     session: &Session,
     options: &DiagramOptions,
     plot: &Plot,
+    overscan: f64,
+    transcript: &mut Vec<(SimTime, String)>,
 ) {
     diagram.lanes = lay_out_lanes(session, options, plot);
-    let (summary, now) = (session.summary(), session.now());
-    draw_grid_and_lanes(diagram, summary, now, plot, TICK_LABEL_HALF_WIDTH);
-    draw_client_lanes(diagram, session, plot);
-    draw_markers(diagram, summary, session.position(), plot, true);
+    let (summary, now, edge) = (session.summary(), session.now(), plot.width + overscan);
+    draw_background(diagram, summary, now, plot, TICK_LABEL_HALF_WIDTH, edge);
+    draw_client_lanes(diagram, session, plot, edge, transcript);
+    // The annotations name these markers.
+    draw_marker_shapes(diagram, summary, session.position(), plot, true);
 }
 
 /// Draws the grid lines, network partitions, member lanes and playhead.
@@ -45,28 +52,49 @@ pub fn draw_grid_and_lanes(
     plot: &Plot,
     half_label: f64,
 ) {
+    draw_background(
+        diagram,
+        summary,
+        now,
+        plot,
+        half_label,
+        plot.width + OVERSCAN_PX,
+    );
+}
+
+/// Implements [`draw_grid_and_lanes`]. Ongoing intervals end at the x coordinate `edge`.
+fn draw_background(
+    diagram: &mut Diagram,
+    summary: &RunSummary,
+    now: SimTime,
+    plot: &Plot,
+    half_label: f64,
+    edge: f64,
+) {
     let (top, bottom) = plot.vertical_extent();
     for (x, _) in diagram.axis.clone() {
         diagram.add_shape(ShapeStyle::Grid, vertical_line(x, top, bottom), None);
     }
     diagram
         .axis
-        .retain(|(x, _)| *x >= GUTTER_WIDTH + half_label);
-    draw_partitions(diagram, summary, now, plot);
-    draw_member_lanes(diagram, summary, now, plot);
-    draw_playhead(diagram, plot);
+        .retain(|(x, _)| *x >= GUTTER_WIDTH + half_label && *x + half_label <= edge);
+    draw_partitions(diagram, summary, now, plot, edge);
+    draw_member_lanes(diagram, summary, now, plot, edge);
+    draw_playhead(diagram, plot, edge);
 }
 
 /// Draws the playhead and shades the time after it.
-fn draw_playhead(diagram: &mut Diagram, plot: &Plot) {
+fn draw_playhead(diagram: &mut Diagram, plot: &Plot, edge: f64) {
     let (top, bottom) = plot.vertical_extent();
     let x = diagram.playhead;
     if x <= plot.width {
         let left = x.max(GUTTER_WIDTH);
-        let width = plot.width + OVERSCAN_PX - left;
+        let width = edge - left;
         let future = Geometry::Rect(Point::new(left, top), width, bottom - top);
         diagram.add_shape(ShapeStyle::Future, future, None);
-        diagram.add_shape(ShapeStyle::Playhead, vertical_line(x, top, bottom), None);
+        if x >= GUTTER_WIDTH {
+            diagram.add_shape(ShapeStyle::Playhead, vertical_line(x, top, bottom), None);
+        }
     }
 }
 
@@ -78,7 +106,12 @@ fn vertical_line(x: f64, top: f64, bottom: f64) -> Geometry {
 /// Lays out the lanes: clients above members, each group sorted by ID.
 fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Vec<LaneView> {
     let world = session.world();
-    let clients = session.operations().iter().map(|op| op.client);
+    // A client that is about to send its first request already has a lane, so that the others don't move then.
+    let until = plot.view.to().max(session.now());
+    let operations = session.branch_operations().iter();
+    let clients = operations
+        .take_while(|op| op.called <= until)
+        .map(|op| op.client);
     let clients: BTreeSet<ClientId> = clients.collect_by_insert();
     let members: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let names = Names::from_world(world).abbreviate_all(&members, MAX_LANE_NAME_CHARS);
@@ -101,11 +134,11 @@ fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Ve
     all.into_iter().enumerate().map(lane).collect()
 }
 
-/// Returns the x coordinate of the end of an interval, or a point beyond the right edge if it hasn't ended by `now`.
-fn interval_end_x(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
+/// Returns the x coordinate of the end of an interval, or `edge` if it hasn't ended by `now`.
+fn interval_end_x(now: SimTime, plot: &Plot, to: Option<SimTime>, edge: f64) -> f64 {
     match to.filter(|to| *to <= now) {
         Some(to) => plot.clamped_x(to),
-        None => plot.width + OVERSCAN_PX,
+        None => edge,
     }
 }
 
@@ -115,21 +148,33 @@ fn is_interval_visible(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimT
     from <= plot.view.to().min(now) && !ended_before
 }
 
-fn draw_partitions(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, plot: &Plot) {
+fn draw_partitions(
+    diagram: &mut Diagram,
+    summary: &RunSummary,
+    now: SimTime,
+    plot: &Plot,
+    edge: f64,
+) {
     let (top, bottom) = plot.vertical_extent();
     for cut in summary.partitions() {
         let (from, to) = (cut.from.time, cut.to.map(|to| to.time));
         if !is_interval_visible(now, plot, from, to) || to == Some(from) {
             continue;
         }
-        let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to));
+        let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to, edge));
         let band = Geometry::Rect(Point::new(left, top), right - left, bottom - top);
         diagram.add_shape(ShapeStyle::Cut, band, None);
     }
 }
 
 /// Draws each member's lane as line segments styled by role and term.
-fn draw_member_lanes(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, plot: &Plot) {
+fn draw_member_lanes(
+    diagram: &mut Diagram,
+    summary: &RunSummary,
+    now: SimTime,
+    plot: &Plot,
+    edge: f64,
+) {
     for lane in summary.member_timelines() {
         let Some(y) = member_lane_y(diagram, lane.member) else {
             continue;
@@ -145,7 +190,7 @@ fn draw_member_lanes(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, 
                 break;
             }
             let left = plot.clamped_x(from);
-            let right = interval_end_x(now, plot, next);
+            let right = interval_end_x(now, plot, next, edge);
             let style = match interval.standing {
                 MemberStatus::Follower => ShapeStyle::Follower,
                 MemberStatus::Candidate => ShapeStyle::Candidate,
@@ -165,11 +210,17 @@ pub(crate) fn horizontal_line(left: f64, right: f64, y: f64) -> Geometry {
 }
 
 /// Draws each client's lane: a line, with a bar from the invocation to the completion of each operation.
-fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
+fn draw_client_lanes(
+    diagram: &mut Diagram,
+    session: &Session,
+    plot: &Plot,
+    edge: f64,
+    transcript: &mut Vec<(SimTime, String)>,
+) {
     let mut labels = LabelPlacer::default();
     for lane in diagram.lanes.clone() {
         if let Some(Address::Client(_)) = lane.of {
-            let line = horizontal_line(GUTTER_WIDTH, plot.width + OVERSCAN_PX, lane.y);
+            let line = horizontal_line(GUTTER_WIDTH, edge, lane.y);
             diagram.add_shape(ShapeStyle::Client, line, None);
         }
     }
@@ -183,7 +234,7 @@ fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
         let Some(y) = diagram.lane(Address::Client(operation.client)).map(|l| l.y) else {
             continue;
         };
-        let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to));
+        let (left, right) = (plot.clamped_x(from), interval_end_x(now, plot, to, edge));
         let bar = Geometry::Rect(Point::new(left, y - 4.0), (right - left).max(1.0), 8.0);
         diagram.add_shape(ShapeStyle::Operation, bar, None);
         let sign = match returned.map(|(_, outcome)| outcome) {
@@ -192,9 +243,12 @@ fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
             Some(Outcome::Failed(error)) if error.is_definite_failure() => "✕",
             Some(Outcome::Failed(_)) => "?",
         };
-        let text = format!("{} {sign}", format_call(&operation.call));
-        let half = text.chars().count() as f64 * 3.1;
-        let at = Point::new((left + half).max(GUTTER_WIDTH + half), y - 8.0);
+        let text = format!(
+            "{} {sign}",
+            clipped(&format_call(&operation.call), MAX_CALL_CHARS)
+        );
+        transcript.push((from, format!("{}: {text}", client_name(operation.client))));
+        let at = Point::new((left + text_width(&text) / 2.0).min(plot.width), y - 8.0);
         labels.propose(LabelPriority::Marker, at, text, None, plot);
     }
     labels.draw(diagram, ShapeStyle::Mark);
@@ -208,6 +262,17 @@ pub fn draw_markers(
     plot: &Plot,
     commits: bool,
 ) {
+    draw_marker_shapes(diagram, summary, now, plot, commits).draw(diagram, ShapeStyle::Mark);
+}
+
+/// Draws the markers without their labels, and returns the labels.
+fn draw_marker_shapes(
+    diagram: &mut Diagram,
+    summary: &RunSummary,
+    now: Position,
+    plot: &Plot,
+    commits: bool,
+) -> LabelPlacer {
     let marks = summary.markers();
     let first = marks.partition_point(|mark| mark.at.time < plot.view.start());
     let mut labels = LabelPlacer::default();
@@ -239,26 +304,23 @@ pub fn draw_markers(
             }
             MarkerKind::Committed(_) if !commits => {}
             MarkerKind::Restarted(_) => {}
-            MarkerKind::Committed(index) => {
+            MarkerKind::Committed(_) => {
                 let Some((y, (_, term))) =
                     leader.and_then(|leader| Some((member_lane_y(diagram, leader.0)?, leader)))
                 else {
                     continue;
                 };
                 diagram.add_shape(ShapeStyle::Commit, diamond_path(x, y), Some(term));
-                let at = Point::new(x, y + 17.0);
-                let text = format!("✓ {index}");
-                labels.propose(LabelPriority::Marker, at, text, None, plot);
             }
             MarkerKind::Violated => {
                 diagram.add_shape(ShapeStyle::Violation, vertical_line(x, top, bottom), None);
             }
         }
     }
-    labels.draw(diagram, ShapeStyle::Mark);
+    labels
 }
 
-fn member_lane_y(diagram: &Diagram, member: NodeId) -> Option<f64> {
+pub(super) fn member_lane_y(diagram: &Diagram, member: NodeId) -> Option<f64> {
     diagram.lane(Address::Member(member)).map(|lane| lane.y)
 }
 
@@ -277,6 +339,6 @@ fn crown_path(x: f64, y: f64) -> Geometry {
 }
 
 pub(super) fn diamond_path(x: f64, y: f64) -> Geometry {
-    let (x, y) = (format_coord(x), format_coord(y - 5.0));
-    Geometry::Path(format!("M{x} {y}l5 5l-5 5l-5 -5z"))
+    let (x, y) = (format_coord(x), format_coord(y - 8.0));
+    Geometry::Path(format!("M{x} {y}l8 8l-8 8l-8 -8z"))
 }

@@ -1,5 +1,6 @@
 //! Draws messages as slanted arrows between the lanes of the sequence diagram.
 
+use super::activity::{Activity, ActivityKind, Scan, carries_entries};
 use super::labels::{LabelPlacer, LabelPriority};
 use super::lanes::cross_path;
 use super::plot::{GUTTER_WIDTH, Plot};
@@ -15,7 +16,7 @@ use quorum_cluster::{Address, Packet, TraceEventKind, World};
 use quorum_raft::{Index, Message};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
-use quorum_words::{key, tr_with};
+use quorum_words::{key, tr, tr_with};
 use std::sync::Arc;
 
 /// The maximum number of messages drawn. Those with the lowest priority are omitted first.
@@ -23,6 +24,8 @@ const MAX_MESSAGES: usize = 500;
 /// The longest message latency that the diagram allows for. To find messages that arrive after the visible time range,
 /// the trace is searched at most this far past the end of that range.
 const MAX_LATENCY_US: u64 = 2_000_000;
+/// The vertical distance between the rows of labels in a gap between lanes, in pixels.
+const LABEL_ROW_PX: f64 = 15.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DeliveryStatus {
@@ -41,31 +44,77 @@ pub struct MessageArrow {
     pub status: DeliveryStatus,
 }
 
+/// Draws the messages, and adds a line to `transcript` for each.
 pub(super) fn draw(
     diagram: &mut Diagram,
     session: &Session,
     options: &DiagramOptions,
     plot: &Plot,
+    shows_heartbeats: bool,
+    transcript: &mut Vec<(SimTime, String)>,
 ) {
-    let arrows = visible_messages(session, plot);
+    let (start, end) = (plot.view.start(), plot.view.to());
+    // The messages at the start of the range count before they are sent, so that heartbeats don't flash up there.
+    let scan = Scan::new(session.branch_trace(), start, end);
+    let opening_end = start.after(plot.view.span_us / 4);
+    let is_other_message = |it: &Activity| {
+        let is_known = it.at <= session.position() || it.from <= opening_end;
+        matches!(it.kind, ActivityKind::Message | ActivityKind::Error)
+            && it.from >= start
+            && is_known
+    };
+    let hides_heartbeats = !shows_heartbeats && scan.activities.iter().any(is_other_message);
+    let mut arrows = Vec::new();
+    for (arrow, packet) in visible_messages(session, plot) {
+        let is_routine = scan.is_routine(arrow.message_id, &packet);
+        let is_hidden = hides_heartbeats && is_routine && options.message != Some(arrow.message_id);
+        if !is_hidden {
+            let priority = label_priority(&arrow, &packet, options, is_routine);
+            arrows.push((arrow, packet, priority));
+        }
+    }
     diagram.left_out = arrows.len().saturating_sub(MAX_MESSAGES);
     // For each priority, the rank of its next message: all higher-priority messages, plus its own drawn so far.
     let mut before = [0; LabelPriority::Minor as usize + 1];
-    for (arrow, packet) in &arrows {
-        let less = label_priority(arrow, packet, options) as usize + 1;
+    for (_, _, priority) in &arrows {
+        let less = *priority as usize + 1;
         before[less..].iter_mut().for_each(|count| *count += 1);
     }
     let (names, mut labels) = (Names::from_world(session.world()), LabelPlacer::default());
-    for (arrow, packet) in &arrows {
-        let priority = label_priority(arrow, packet, options);
+    for (arrow, packet, priority) in arrows {
         let count = &mut before[priority as usize];
         *count += 1;
-        if *count <= MAX_MESSAGES {
-            let label = names.packet_label(packet);
-            arrow.draw(diagram, label, priority, plot, &mut labels);
+        if *count > MAX_MESSAGES {
+            continue;
         }
+        let (label, is_bold) = (arrow_label(&names, &packet), carries_entries(&packet));
+        let drawn = diagram.spots.len();
+        arrow.draw_weighted(diagram, label, priority, plot, &mut labels, is_bold);
+        let spot = diagram.spots.get(drawn);
+        transcript.extend(spot.map(|spot| (arrow.sent_at, spot.description.clone())));
     }
     labels.draw(diagram, ShapeStyle::Label);
+}
+
+/// Returns the label that a message has in the ring, except where that would read as a commit.
+fn arrow_label(names: &Names, packet: &Packet) -> MessageLabel {
+    let mut label = names.packet_label(packet);
+    if let Packet::Raft(envelope) = packet {
+        match &envelope.message {
+            Message::AppendAccepted { match_index } => {
+                label.label = tr!("sequence.ack", index = match_index)
+            }
+            Message::AppendRequest {
+                entries,
+                commit: Index(0),
+                ..
+            } if entries.is_empty() => {
+                label.label = tr!("label.heartbeat").to_owned();
+            }
+            _ => {}
+        }
+    }
+    label
 }
 
 /// Returns the messages that overlap the visible time range, in the order in which they were sent.
@@ -122,6 +171,7 @@ fn label_priority(
     arrow: &MessageArrow,
     packet: &Packet,
     options: &DiagramOptions,
+    is_routine: bool,
 ) -> LabelPriority {
     let has_entry = |index| carries_or_acks_entry(packet, index);
     if options.message == Some(arrow.message_id) || options.entry.is_some_and(has_entry) {
@@ -130,14 +180,10 @@ fn label_priority(
     if arrow.status == DeliveryStatus::Lost {
         return LabelPriority::Lost;
     }
-    let Packet::Raft(envelope) = packet else {
-        return LabelPriority::Major;
-    };
-    match &envelope.message {
-        Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => LabelPriority::Minor,
-        Message::AppendRequest { entries, .. } if entries.is_empty() => LabelPriority::Minor,
-        Message::AppendAccepted { .. } => LabelPriority::Minor,
-        _ => LabelPriority::Major,
+    if is_routine {
+        LabelPriority::Minor
+    } else {
+        LabelPriority::Major
     }
 }
 
@@ -162,6 +208,19 @@ impl MessageArrow {
         priority: LabelPriority,
         plot: &Plot,
         labels: &mut LabelPlacer,
+    ) {
+        self.draw_weighted(diagram, label, priority, plot, labels, false);
+    }
+
+    /// Implements [`MessageArrow::draw`]. A bold arrow marks a message that carries log entries.
+    fn draw_weighted(
+        &self,
+        diagram: &mut Diagram,
+        label: MessageLabel,
+        priority: LabelPriority,
+        plot: &Plot,
+        labels: &mut LabelPlacer,
+        is_bold: bool,
     ) {
         let lanes = (diagram.lane(self.from), diagram.lane(self.to));
         let (Some(from), Some(to)) = lanes else {
@@ -194,14 +253,26 @@ impl MessageArrow {
         let (left, right) = clip_to_plot(start, end, plot);
         let selected = priority == LabelPriority::Selected;
         let has_head = self.status == DeliveryStatus::Delivered;
-        let path = Geometry::Path(arrow_path(left, right, has_head && right == end));
+        let is_bold = is_bold && self.status != DeliveryStatus::InFlight;
+        let path = Geometry::Path(arrow_path(left, right, has_head && right == end, is_bold));
         diagram.add_shape(style, path, label.term).selected = selected;
         if self.status == DeliveryStatus::Lost && (GUTTER_WIDTH..=plot.width).contains(&end.x) {
             diagram.add_shape(ShapeStyle::Lost, cross_path(end.x, end.y, 4.5), None);
         }
-        // Place the label near the sender, so that the labels of one broadcast are spread apart.
-        let at = left.lerp(right, 0.36).moved(0.0, -3.0);
-        labels.propose(priority, at, label.label, label.term, plot);
+        // The arrows of a broadcast, and of the responses to it, are furthest apart at the followers' ends.
+        let (spread, joined) = match label.shape {
+            MessageShape::Request => (arrival, start),
+            _ => (start, arrival),
+        };
+        let pitch =
+            (plot.lane_y(1, diagram.lanes.len()) - plot.lane_y(0, diagram.lanes.len())).max(1.0);
+        let mut positions = label_positions(spread, joined, pitch);
+        positions.retain(|at| match self.status {
+            DeliveryStatus::Delivered => true,
+            DeliveryStatus::Lost => (at.y - 4.0 - end.y).abs() >= LABEL_ROW_PX * 0.75,
+            DeliveryStatus::InFlight => at.x <= diagram.playhead,
+        });
+        labels.propose_any(priority, &positions, label.label, label.term, plot);
         diagram.spots.push(HitTarget {
             thing: Selectable::Message(self.message_id),
             from: left,
@@ -230,15 +301,54 @@ fn clip_to_plot(start: Point, end: Point, plot: &Plot) -> (Point, Point) {
     (left, right)
 }
 
-/// Returns the SVG path data of a line, with an arrowhead at `to` if `head` is set.
-fn arrow_path(from: Point, to: Point, head: bool) -> String {
-    let path = polyline(&[from, to]);
+/// Returns the possible positions of a label on the line from `best` to `worst`, between lanes that are `pitch` pixels
+/// apart. The middle of each gap between lanes comes first, then the rows above and below it.
+fn label_positions(best: Point, worst: Point, pitch: f64) -> Vec<Point> {
+    let height = (worst.y - best.y).abs();
+    let on_line = |distance: f64| best.lerp(worst, distance / height.max(1.0)).moved(0.0, 4.0);
+    let mut positions = Vec::new();
+    for row in [
+        0.0,
+        -LABEL_ROW_PX,
+        LABEL_ROW_PX,
+        -2.0 * LABEL_ROW_PX,
+        2.0 * LABEL_ROW_PX,
+    ] {
+        let mut distance = pitch / 2.0 + row;
+        let clears_lanes = row == 0.0 || row.abs() + LABEL_ROW_PX / 2.0 < pitch / 2.0;
+        while clears_lanes && distance < height {
+            positions.push(on_line(distance));
+            distance += pitch;
+        }
+    }
+    positions
+}
+
+/// Returns the SVG path data of a line, with an arrowhead at `to` if `head` is set. A bold arrow is a narrow outline
+/// that its stroke fills, so it needs no style of its own.
+fn arrow_path(from: Point, to: Point, head: bool, is_bold: bool) -> String {
     let length = from.distance(to);
-    if !head || length < 1.0 {
-        return path;
+    if length < 1.0 {
+        return polyline(&[from, to]);
     }
     let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
-    let back = to.moved(-x * 7.0, -y * 7.0);
-    let (left, right) = (back.moved(-y * 3.0, x * 3.0), back.moved(y * 3.0, -x * 3.0));
-    path + &polyline(&[left, to, right])
+    let beside =
+        |at: Point, back: f64, side: f64| at.moved(-x * back - y * side, -y * back + x * side);
+    let mut path = polyline(&[from, to]);
+    if is_bold {
+        let back = if head { 8.0_f64.min(length) } else { 0.0 };
+        for side in [-0.9, 0.9] {
+            path += &polyline(&[beside(from, 0.0, side), beside(to, back, side)]);
+        }
+    }
+    let half_widths: &[f64] = match (head, is_bold) {
+        (false, _) => &[],
+        (true, false) => &[3.0],
+        (true, true) => &[1.5, 3.0, 4.5],
+    };
+    let back = if is_bold { 11.0 } else { 7.0 };
+    for side in half_widths {
+        path += &polyline(&[beside(to, back, *side), to, beside(to, back, -side)]);
+    }
+    path
 }

@@ -4,8 +4,15 @@
 //! [`sequence`] lays out the visible time range of a run as a [`Diagram`] of plain shapes. Each shape has a
 //! [`ShapeStyle`], which maps to a CSS class in the app and to inline attributes in an exported SVG file ([`svg`]).
 //!
+//! The app draws a `Figure`, which can hide heartbeats, over the range that `fitted_window` chooses.
+//!
 //! Lengths are in CSS pixels and times in microseconds.
 
+mod activity;
+mod annotations;
+mod episode;
+mod figure;
+mod fit;
 pub(crate) mod labels;
 pub(crate) mod lanes;
 pub(crate) mod messages;
@@ -15,6 +22,10 @@ mod svg_export;
 mod tests;
 
 pub use crate::deprecated::sequence::*;
+#[doc(hidden)]
+pub use figure::{Figure, FigureKind};
+#[doc(hidden)]
+pub use fit::fitted_window;
 #[doc(hidden)]
 pub use plot::MAX_LANE_NAME_CHARS;
 pub use plot::{GUTTER_WIDTH, Plot, TimeWindow};
@@ -159,38 +170,38 @@ enum_table! {
         Operation: ("sq-operation", 2);
         /// The bar of a client's write operation.
         Write: ("sq-write", 2);
-        /// The bar of an operation that definitely failed.
+        /// The bar of an operation that definitely failed, or the line between the sides of a partition.
         #[doc(alias = "Failed")]
         Refused: ("sq-refused", 2);
         /// The bar of an operation that is pending or whose outcome is unknown.
         #[doc(alias = "Indeterminate")]
         Open: ("sq-open", 2);
         /// The marker for the time at which a write takes effect.
-        Effect: ("sq-effect", 4);
+        Effect: ("sq-effect", 6);
         /// The outline of an operation whose result contradicts those of other operations.
-        Contradiction: ("sq-contradiction", 4);
+        Contradiction: ("sq-contradiction", 6);
         Request: ("sq-request", 3);
         Reply: ("sq-reply", 3);
         /// The arrow of a message that is still in flight.
         #[doc(alias = "InFlight")]
         Flying: ("sq-flying", 3);
         /// The cross at the end of a lost message's arrow.
-        Lost: ("sq-lost", 5);
+        Lost: ("sq-lost", 7);
         /// The cross that marks a member's crash.
-        Crash: ("sq-crash", 5);
+        Crash: ("sq-crash", 7);
         /// The crown that marks the election of a leader.
-        Elected: ("sq-elected", 5);
+        Elected: ("sq-elected", 7);
         /// The diamond that marks a commit.
-        Commit: ("sq-commit", 5);
+        Commit: ("sq-commit", 7);
         /// The vertical line that marks a safety violation.
-        Violation: ("sq-violation", 5);
+        Violation: ("sq-violation", 7);
         /// The label of a message.
-        Label: ("sq-label", 6);
+        Label: ("sq-label", 8);
         /// The label of an event marker or client operation.
-        Mark: ("sq-mark", 6);
+        Mark: ("sq-mark", 8);
         /// The shading over the time after the playhead.
-        Future: ("sq-future", 7);
-        Playhead: ("sq-playhead", 8);
+        Future: ("sq-future", 4);
+        Playhead: ("sq-playhead", 5);
     }
 }
 
@@ -205,18 +216,9 @@ impl ShapeStyle {
     }
 }
 
-/// Lays out the sequence diagram for the visible time range of a run.
+/// Lays out the sequence diagram for the visible time range of a run, with all its messages.
 pub fn sequence(session: &Session, options: &DiagramOptions) -> Diagram {
-    let plot = Plot::new(options.view, options.size);
-    let mut diagram = Diagram {
-        playhead: plot.x(session.now()),
-        axis: plot.axis(),
-        ..Diagram::default()
-    };
-    lanes::draw(&mut diagram, session, options, &plot);
-    messages::draw(&mut diagram, session, options, &plot);
-    diagram.sort_by_layer();
-    diagram
+    Figure::new(session, options, FigureKind::WithHeartbeats).diagram
 }
 
 impl Diagram {

@@ -1,5 +1,8 @@
 //! Tests of the sequence diagram's layout, hit testing and SVG export.
 
+mod fit;
+mod legibility;
+
 use super::*;
 use crate::test_support::{send, three_members};
 use quorum_cluster::Action;
