@@ -96,9 +96,9 @@ impl Tool for State {
         let selected = match message {
             Gesture::SaveSvg => return player.emit(save_svg_effect(self, player)),
             Gesture::ZoomToFit => {
-                if let Some(view) = player.scene().first_view() {
-                    (self.viewport.time_window, self.viewport.follows_playhead) = (view, false);
-                }
+                let view = player.scene().first_view();
+                self.viewport.time_window = view.unwrap_or(self.viewport.time_window);
+                self.viewport.follows_playhead = view.is_none();
                 (self.is_fitted, self.cache_key) = (true, None);
                 None
             }

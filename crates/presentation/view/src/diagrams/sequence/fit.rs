@@ -119,24 +119,7 @@ impl Fit<'_> {
         let (before, within) =
             activities.split_at(activities.partition_point(|it| it.at.step <= from.step));
         let mut bursts = self.bursts(within);
-        // A step often begins with the last messages of the previous one.
-        let continued = self.bursts(before).pop().filter(|earlier| {
-            let first = bursts.first();
-            first.is_some_and(|first| {
-                first.from <= earlier.to.after(self.hop_us) && !begins_anew(within, from)
-            })
-        });
-        if let Some(earlier) = continued {
-            if bursts[1..].iter().any(|burst| burst.has_start) && !bursts[0].has_start {
-                bursts.remove(0);
-            } else if bursts[0].to.since(earlier.from) <= self.readable_us {
-                bursts[0].from = bursts[0].from.min(
-                    self.last_start(before)
-                        .unwrap_or(earlier.from)
-                        .max(earlier.from),
-                );
-            }
-        }
+        self.trim_or_extend_start(&mut bursts, before, within);
         // A fault long before the first message, such as a crash before an election, would leave the arrows no room.
         if let Some(first) = bursts.iter().position(|it| it.has_messages)
             && bursts[first].to.since(bursts[0].from) > self.readable_us / 2
@@ -150,16 +133,36 @@ impl Fit<'_> {
         })
     }
 
-    /// Returns the time at which the last request or election among `activities` started. The votes that follow
-    /// pre-votes, and a rival's candidacy, belong to the same election.
-    fn last_start(&self, activities: &[Activity]) -> Option<SimTime> {
-        let starts = activities
+    /// Handles a step that begins in the middle of a burst. Drops the rest of that burst if a request or election of
+    /// the step's own follows. Otherwise extends it back to the start of the request or election that it continues.
+    fn trim_or_extend_start(
+        &self,
+        bursts: &mut Vec<Burst>,
+        before: &[Activity],
+        within: &[Activity],
+    ) {
+        let (Some(earlier), Some(&first)) = (self.bursts(before).pop(), bursts.first()) else {
+            return;
+        };
+        let is_start = |it: &&Activity| it.kind == ActivityKind::Start;
+        let begins_anew = within
             .iter()
-            .filter(|it| it.kind == ActivityKind::Start);
-        starts.map(|it| it.from).reduce(|first, next| {
-            let is_same = next.since(first) <= MAX_PAUSE_HOPS * self.hop_us;
-            if is_same { first } else { next }
-        })
+            .find(is_start)
+            .is_some_and(|it| it.from == first.at.time);
+        if begins_anew || first.from > earlier.to.after(self.hop_us) {
+            return;
+        }
+        if !first.has_start && bursts.iter().any(|burst| burst.has_start) {
+            bursts.remove(0);
+        } else if first.to.since(earlier.from) <= self.readable_us {
+            // The votes that follow pre-votes, and a rival's candidacy, belong to the same election.
+            let starts = before.iter().filter(is_start).map(|it| it.from);
+            let start = starts.reduce(|start, next| {
+                let is_same = next.since(start) <= MAX_PAUSE_HOPS * self.hop_us;
+                if is_same { start } else { next }
+            });
+            bursts[0].from = first.from.min(start.unwrap_or_default().max(earlier.from));
+        }
     }
 
     fn latest_episode(&self) -> Option<TimeWindow> {
@@ -187,7 +190,7 @@ impl Fit<'_> {
         // The range grows in a few steps while the episode lasts, instead of with every message.
         let mut span_us = hops(WRITE_HOPS);
         while span_us < page.to.since(page.from) {
-            span_us = span_us.saturating_add(span_us / 4);
+            span_us = span_us.saturating_add((span_us / 4).min(hops(2)));
         }
         Some(self.covering(page.from, span_us))
     }
@@ -256,10 +259,4 @@ impl Fit<'_> {
             span_us: span_us.saturating_add(2 * margin_us),
         }
     }
-}
-
-/// Returns whether a step that starts at `from` begins with a request or an election of its own.
-fn begins_anew(activities: &[Activity], from: Position) -> bool {
-    let mut first = activities.iter().take_while(|it| it.at.time == from.time);
-    first.any(|it| it.kind == ActivityKind::Start)
 }

@@ -319,3 +319,39 @@ fn step_that_takes_no_time_shows_what_came_before() {
     let conclusion = step(&mut session, |_| {});
     assert_texts(&fitted(&session, BLOCK, conclusion), &["append 2"]);
 }
+
+#[test]
+fn step_that_begins_with_a_request_leaves_out_the_previous_one() {
+    let (mut session, leader) = three_members();
+    let called = session.now();
+    put(&mut session, leader);
+    session.advance(30_000);
+    let second = step(&mut session, |session| {
+        put(session, leader);
+        session.advance(100_000);
+    });
+    assert!(window(&session, second).start() > called);
+}
+
+#[test]
+fn concurrent_requests_are_shown_together() {
+    let (mut session, leader) = three_members();
+    let called = session.now();
+    put(&mut session, leader);
+    session.advance(15_000);
+    send(&mut session, 1, leader, Request::put("name", "ann"));
+    session.advance(500_000);
+    assert!(window(&session, None).start() <= called);
+}
+
+#[test]
+fn crash_long_before_its_election_is_left_out_of_the_step() {
+    let (mut session, member) = three_members();
+    let crashed = session.now();
+    let failover = step(&mut session, |session| {
+        session.act(Action::Crash { member }).unwrap();
+        session.advance(1_000_000);
+    });
+    session.seek(crashed);
+    assert!(window(&session, failover).start() > crashed);
+}

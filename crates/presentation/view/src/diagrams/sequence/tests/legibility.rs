@@ -243,3 +243,18 @@ fn check_labels(diagram: &Diagram, size: (f64, f64), seed: u64) -> usize {
     }
     areas.len()
 }
+
+#[test]
+fn messages_after_the_playhead_neither_hide_heartbeats_nor_have_labels() {
+    let (mut session, leader) = three_members();
+    isolate(&mut session, NodeId(leader.0 % 3 + 1));
+    session.advance(70_000);
+    let before = session.position();
+    put(&mut session, leader);
+    session.advance(5_000);
+    let figure = fitted(&session, BLOCK, None);
+    assert_eq!(figure.diagram.count(ShapeStyle::Flying), 2);
+    assert!(!texts(&figure).contains(&"append 2"));
+    session.seek_position(before);
+    assert_texts(&fitted(&session, BLOCK, None), &["heartbeat"]);
+}
