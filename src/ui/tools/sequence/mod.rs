@@ -65,7 +65,7 @@ pub struct State {
     shows_heartbeats: bool,
     /// The diagram's facts as text, for screen readers.
     transcript: Vec<String>,
-    cache_key: Option<CacheKey>,
+    cache_key: Option<Box<CacheKey>>,
     /// The playhead time when `diagram` was computed.
     drawn_at_playhead: SimTime,
 }
@@ -151,7 +151,7 @@ impl Tool for State {
                 entry: player.explained_entry(),
             },
         };
-        if !self.viewport.is_measured() || self.cache_key.as_ref() == Some(&key) {
+        if !self.viewport.is_measured() || self.cache_key.as_deref() == Some(&key) {
             return;
         }
         let diagram = if let Some(incident) = &player.incident {
@@ -172,7 +172,7 @@ impl Tool for State {
             figure.diagram
         };
         self.diagram = Some(Shared::new(diagram));
-        (self.cache_key, self.drawn_at_playhead) = (Some(key), now);
+        (self.cache_key, self.drawn_at_playhead) = (Some(Box::new(key)), now);
     }
 
     fn reset(&mut self) {

@@ -45,13 +45,17 @@ pub(super) fn step(session: &mut Session, actions: impl FnOnce(&mut Session)) ->
 }
 
 pub(super) fn isolate(session: &mut Session, member: NodeId) {
+    session.act(isolation(session, member)).unwrap();
+}
+
+pub(super) fn isolation(session: &Session, member: NodeId) -> Action {
     let others = session.world().visible_members().map(|it| it.id());
     let groups = vec![vec![member], others.filter(|id| *id != member).collect()];
-    session.act(Action::Partition { groups }).unwrap();
+    Action::Partition { groups }
 }
 
 pub(super) fn any_member(random: &mut Xorshift, members: usize) -> NodeId {
-    let all: Vec<NodeId> = (1..).take(members as usize).map(NodeId).collect();
+    let all: Vec<NodeId> = (1..).take(members).map(NodeId).collect();
     random.pick(&all).unwrap()
 }
 

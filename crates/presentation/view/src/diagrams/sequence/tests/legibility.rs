@@ -1,10 +1,10 @@
 //! Tests of what the fitted sequence diagram hides, names and emphasizes.
 
-use super::fit::{BLOCK, any_member, assert_texts, fitted, isolate, step, texts};
+use super::fit::{BLOCK, any_member, assert_texts, fitted, isolate, isolation, step, texts};
 use super::*;
 use crate::diagrams::stage::geometry::Rect;
 use crate::test_support::{Xorshift, run_with_leader};
-use quorum_cluster::WorldOptions;
+use quorum_cluster::{ClientId, WorldOptions};
 
 fn written(members: u8) -> Session {
     let (mut session, leader) = run_with_leader(WorldOptions::with_members(members.into()));
@@ -194,20 +194,20 @@ fn labels_are_apart_and_inside_the_diagram_in_random_runs() {
         for _ in 0..15 {
             let member = any_member(&mut random, members);
             let last = step(&mut session, |session| {
-                // An impossible action is rejected, and changes nothing.
-                let _ = match random.below(8) {
-                    0 => session.act(Action::Crash { member }),
-                    1 => session.act(Action::Restart { member }),
-                    2 => session.act(Action::TimeOutNow { member }),
-                    3 => session.act(Action::Heal),
-                    4 if members > 1 => Ok(isolate(session, member)),
-                    client => Ok(send(
-                        session,
-                        client as u8 % 3,
+                let action = match random.below(8) {
+                    0 => Action::Crash { member },
+                    1 => Action::Restart { member },
+                    2 => Action::TimeOutNow { member },
+                    3 => Action::Heal,
+                    4 => isolation(session, member),
+                    client => Action::Request {
+                        client: ClientId(client as u8 % 3),
                         member,
-                        Request::put("name", "joe"),
-                    )),
+                        request: Request::put("name", "joe"),
+                    },
                 };
+                // An impossible action is rejected, and changes nothing.
+                let _ = session.act(action);
                 session.advance(random.pick(&[0, 3_000, 20_000, 60_000, 400_000]).unwrap());
             });
             for step in [None, last] {
