@@ -70,7 +70,7 @@ for (let seed = firstSeed; seed < firstSeed + 4; seed++) {
       await pick(await controls.all())?.click();
     };
     const moves = {
-      link: () => clickAny(/^(Playground|Workbench|Course|Enlarge|Logs|Ring|Edit logs|Run from here)/),
+      link: () => clickAny(/^(Playground|Workbench|Course|States|Logs|Ring|Edit logs|Run from here)/),
       visit: () => page.goto(site + pick(URLS)),
       // The first entry is the poster.
       back: async () => await page.evaluate(() => window.navigation.currentEntry.index > 1) && page.goBack({ waitUntil: 'commit' }),

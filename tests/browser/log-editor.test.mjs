@@ -85,7 +85,7 @@ for (const size of [laptop, phone]) {
 }
 
 pageTest('the playground opens the editor with its own logs', { address: '', ...phone }, async (page) => {
-  await all(page, '[data-press=enlarge]').click();
+  await all(page, '[data-press="view:logs"]').click();
   await press(page, 'Edit logs');
   await expect(all(page, '#given-text')).toHaveValue('1 1\n1 1\n1 1\n1 1\n1 1');
   await press(page, 'Run from here');

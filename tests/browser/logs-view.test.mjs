@@ -80,9 +80,9 @@ pageTest('a light still has all logs on white, even from a dark phone', { ...sce
 });
 
 for (const size of [laptop, phone]) {
-  pageTest(`Enlarge keeps writes, power buttons, cards and partitions at ${size.width} px`, { ...blank, ...size }, async (page) => {
+  pageTest(`the Logs view keeps writes, power buttons, cards and partitions at ${size.width} px`, { ...blank, ...size }, async (page) => {
     await visit(page, './');
-    await press(page, 'enlarge');
+    await press(page, 'view:logs');
     await expect(all(page, '.logs-view .logrow')).toHaveCount(5);
     await expect(all(page, '.value-log, .stage')).toHaveCount(0);
     await find(page, '[data-power="1"]').click();
@@ -94,8 +94,8 @@ for (const size of [laptop, phone]) {
     await advanceUntil(page, '.logrow[data-member="1"] [data-match="3"]');
     await press(page, 'network');
     await expect(all(page, '.row-side-label')).toContainText(['Majority: 3 of 5', 'Minority: 2 of 5']);
-    await find(page, '#show-ring').press('Enter');
-    await expect(find(page, '[data-press=enlarge]')).toBeFocused();
+    await find(page, '[data-press="view:ring"]').press('Enter');
+    await expect(find(page, '[data-press="view:ring"]')).toBeFocused();
   });
 }
 

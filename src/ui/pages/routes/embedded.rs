@@ -141,7 +141,10 @@ impl Route for EmbedRoute {
     }
 
     fn state_classes(&self, page: &Page) -> Classes {
-        classes!(page.player.script.is_some().then_some("with-scenario"))
+        classes!(
+            page.player.script.is_some().then_some("with-scenario"),
+            page.hides_controls().then_some("without-controls")
+        )
     }
 
     fn route_for_view(&self, page: &Page, view: ViewId) -> TargetRoute {

@@ -119,6 +119,10 @@ impl PlaygroundRoute {
             !page.hides_controls(),
         );
         let switch = ViewSwitch::for_playground(shown, player);
+        // The log's heading has room only for the usual three buttons.
+        let is_switch_on_stage = is_standalone
+            && (shows_figure
+                || script.is_some_and(|it| it.views.iter().any(|view| *view != BlockView::Ring)));
         // The height suits each of these views, so that it stays the same from step to step.
         let views = page
             .scripted_views()
@@ -145,7 +149,7 @@ impl PlaygroundRoute {
                 if has_guide_above { {view_guide(page)} }
                 <div class="pg-stage">
                     if is_docked { <div class="height-ruler" /> } else { {clients()} }
-                    if is_standalone && shows_figure && has_controls { {switch.view()} }
+                    if is_switch_on_stage && has_controls { {switch.view()} }
                     {stage}
                     if let Some(caption) = figure_caption(page) { <p class="logs-caption">{caption}</p> }
                 </div>
@@ -159,7 +163,7 @@ impl PlaygroundRoute {
                     {status_line::view_modified_rules(player)}
                     {playground::view_notice(state)}
                     {view_run_notice(page)}
-                    if has_log { {log::view(player, log::MatrixFrame::Playground { switch: (is_standalone && !shows_figure).then_some(switch) })} } else if !is_standalone { {view_edit_logs_button()} }
+                    if has_log { {log::view(player, log::MatrixFrame::Playground { switch: (is_standalone && !is_switch_on_stage).then_some(switch) })} } else if !is_standalone { {view_edit_logs_button()} }
                     if is_docked { <div class="pg-clients">{clients()}{client::view_cards_without_form(player)}</div> }
                     {client::view_short_list(&page.tools.client, player)}
                     if page.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(page)} }

@@ -73,8 +73,9 @@ fn client_starts_with_the_key_that_the_run_last_used() {
     tab.advance(1_000_000);
     tab.press("workbench");
     let link = tab.player.share_fragment().unwrap();
-    let linked = ["", "?playground", "?playground=home", "?show=write"]
-        .map(|url| Tab::open(&format!("{url}{link}")));
+    let linked = ["", "?playground", "?playground=home", "?show=write"];
+    // Four tabs would nearly fill the test's stack.
+    let linked = Vec::from_iter(linked.iter().map(|url| Tab::open(&format!("{url}{link}"))));
     for tab in linked.iter().chain([&tab]) {
         let dom = tab.dom();
         assert_eq!(

@@ -44,7 +44,7 @@ impl Drawings for ImageDrawings {
                 <div style={place(figure_left, top + LOG_MARGIN)}>
                     {match options.view {
                         BlockView::States => figures::view_states_still(player, size),
-                        BlockView::Sequence => sequence::view_for_image(player, size, options.step),
+                        BlockView::Sequence => sequence::view_for_image(player, size, options.step, options.window),
                         BlockView::Quorum => figures::view_quorum_still(player, size),
                         _ => log::enlarged::view_for_image(player, size, options.motion, has_ring),
                     }}

@@ -92,6 +92,7 @@ pub fn screen_state(page: &Page) -> ScreenState {
         is_dark: page.is_dark,
         offers_only_bare_still: has_open_question(page) || shared_logs(page).is_some(),
         step: tools.scenario_bar.shown_step.map(|it| it.index),
+        window: tools.sequence.chosen_window(player),
         has_scripted_views: page.scripted_views().len() > 1,
         script: script.or_else(|| tools.log_editor.script(player)),
     }
@@ -110,9 +111,14 @@ fn bare_still(page: &Page) -> Option<StillSource> {
         match (page.player.policy.exports, tools.image_export.view()) {
             (Exports::None | Exports::Lesson { has_image: false }, _) => return None,
             (Exports::GivenLogs, _) => StillSource::Drawing(chunks::lesson::view_exam_sheet(page)?),
-            (_, ImageView::One(BlockView::Sequence)) => StillSource::Drawing(
-                sequence::view_for_image(player, FIGURE_IMAGE_SIZE, tools.sequence.step),
-            ),
+            (_, ImageView::One(BlockView::Sequence)) => {
+                StillSource::Drawing(sequence::view_for_image(
+                    player,
+                    FIGURE_IMAGE_SIZE,
+                    tools.sequence.step,
+                    tools.sequence.chosen_window(&page.player),
+                ))
+            }
             (_, ImageView::One(BlockView::States)) => {
                 StillSource::Drawing(figures::view_states_still(player, FIGURE_IMAGE_SIZE))
             }

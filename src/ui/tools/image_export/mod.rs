@@ -23,6 +23,7 @@ use crate::view::image_export::animation::{
 };
 use crate::view::image_export::{SvgFragment, TimeRange};
 use crate::view::narrator::EntryNaming;
+use crate::view::sequence::TimeWindow;
 use crate::words::tr;
 use storyboard::Storyboard;
 use yew::prelude::*;
@@ -113,6 +114,8 @@ pub struct FrameOptions<'a> {
     pub caption: Option<&'a str>,
     /// The start and end of a code block's step.
     pub step: Option<(Position, Position)>,
+    /// The time range of the sequence diagram, if it is not fitted.
+    pub window: Option<TimeWindow>,
 }
 
 impl FrameOptions<'_> {
@@ -126,15 +129,22 @@ impl FrameOptions<'_> {
         // If no caption has any text, frames need no room for them.
         let has_text = captions.iter().any(|it| !it.text.is_empty());
         let caption = captions.get(index);
-        let step = caption.and_then(|it| Some((it.from, it.step?)));
+        // A step that takes no time, such as a conclusion, keeps the time range of the one before.
+        let ranges = captions
+            .iter()
+            .take(index + 1)
+            .filter_map(|it| Some((it.from, it.step?.0)));
         FrameOptions {
             view: match view {
                 ImageView::One(view) => view,
-                _ => step.map_or(BlockView::Ring, |(_, (_, view))| view),
+                _ => caption
+                    .and_then(|it| it.step)
+                    .map_or(BlockView::Ring, |it| it.1),
             },
             motion,
             caption: caption.filter(|_| has_text).map(|it| &it.text[..]),
-            step: step.map(|(from, (to, _))| (from, to)),
+            step: ranges.rev().find(|(from, to)| from.time < to.time),
+            window: None,
         }
     }
 }
@@ -159,6 +169,8 @@ pub struct ScreenState {
     pub step: Option<usize>,
     /// Whether the scenario's steps choose different views.
     pub has_scripted_views: bool,
+    /// The time range to which the user has moved the sequence diagram.
+    pub window: Option<TimeWindow>,
 }
 
 /// The copy of the run that the open dialog exports.
@@ -174,6 +186,7 @@ struct OpenRun {
     storyboard: Storyboard,
     screen_view: ImageView,
     screen_step: Option<usize>,
+    screen_window: Option<TimeWindow>,
     has_scripted_views: bool,
     offers_only_bare_still: bool,
 }
@@ -261,6 +274,7 @@ impl State {
             storyboard: Storyboard::default(),
             screen_view: screen.view,
             screen_step: screen.step,
+            screen_window: screen.window,
             has_scripted_views: screen.has_scripted_views,
             offers_only_bare_still: screen.offers_only_bare_still,
         };

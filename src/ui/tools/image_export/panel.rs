@@ -68,7 +68,13 @@ impl Tab<'_> {
         };
         let step = self.run.screen_step.or_else(at_playhead).unwrap_or(0);
         let options = FrameOptions::new(self.state.view(), MessageMotion::Resting, captions, step);
-        StillSource::Frame(D::frame(player, options))
+        StillSource::Frame(D::frame(
+            player,
+            FrameOptions {
+                window: self.run.screen_window,
+                ..options
+            },
+        ))
     }
 
     fn view_options(&self) -> Html {

@@ -23,8 +23,6 @@ pub enum StillSource {
     Panels(Html, Vec<(SimTime, String)>),
     /// The element of the page that matches this selector.
     OnPage(&'static str),
-    /// A finished SVG document.
-    Svg(String),
 }
 
 #[derive(Properties, PartialEq)]
@@ -130,7 +128,6 @@ impl StillImage {
     fn svg(&self, props: &StillProps) -> Option<String> {
         let fragments = self.fragments(props)?;
         let svg = match &props.source {
-            StillSource::Svg(svg) => return Some(svg.clone()),
             StillSource::Frame(_) => {
                 scaled_image_svg(fragments.first()?, FRAME_SIZE_PX.0.into(), &props.alt)
             }

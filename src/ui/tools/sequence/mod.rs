@@ -189,6 +189,12 @@ impl Tool for State {
 }
 
 impl State {
+    /// Returns the time range on screen, if the user has chosen it.
+    pub fn chosen_window(&self, player: &Player) -> Option<TimeWindow> {
+        (!self.is_fitted && player.open_views.contains(&ViewId::Sequence))
+            .then_some(self.viewport.time_window)
+    }
+
     /// Fits the diagram again if the page has set a new step, unless that is a conclusion to the shown one.
     fn update_shown_step(&mut self) {
         let is_conclusion = self
@@ -319,14 +325,16 @@ fn view_tools(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Renders the fitted diagram at the playhead without controls, for an exported image or a frame of an animation.
+/// Renders the diagram at the playhead without controls, for an exported image or a frame of an animation. Without a
+/// `window`, it is fitted.
 pub fn view_for_image(
     player: &Player,
     size: (f64, f64),
     step: Option<(Position, Position)>,
+    window: Option<TimeWindow>,
 ) -> Html {
     let options = DiagramOptions {
-        view: fitted_window(&player.session, size.0, step),
+        view: window.unwrap_or_else(|| fitted_window(&player.session, size.0, step)),
         size,
         member: None,
         message: None,

@@ -291,7 +291,7 @@ fn image_is_one_svg_of_the_given_size_with_the_lane_names() {
     let step = app.write();
     let image = format!(
         "{:?}",
-        view_for_image(&app.player, (832.0, 368.0), Some(step))
+        view_for_image(&app.player, (832.0, 368.0), Some(step), None)
     );
     for part in [
         "\"svg\"", "\"832\"", "\"368\"", "infra3", "client A", "append 2",

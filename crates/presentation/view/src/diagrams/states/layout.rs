@@ -175,7 +175,7 @@ impl Needs<'_> {
         } else {
             3.0 * box_width + 260.0
         };
-        let arrows = self.top_lane() + LOOP_HEIGHT + 10.0 + 12.0 + self.lanes() * LANE_HEIGHT;
+        let arrows = self.top_lane() + LOOP_HEIGHT + 10.0 + 15.0 + self.lanes() * LANE_HEIGHT;
         (
             width,
             arrows + self.row_box_height() + TRAY_HEIGHT + bars::HEIGHT + 8.0,
@@ -208,7 +208,7 @@ impl Needs<'_> {
                 BoxPlace::with_title_above(*role, rect, 28.0, Middle)
             })
             .collect();
-        let tray_top = top + height + 12.0 + self.lanes() * LANE_HEIGHT + air;
+        let tray_top = top + height + 15.0 + self.lanes() * LANE_HEIGHT + air;
         let tray = Rect::between(
             MARGIN + 124.0,
             tray_top,
