@@ -39,8 +39,8 @@ export interface QuorumStep {
  *
  * `<quorum-cluster playground>` shows the playground, without its tour and top bar. The attributes `speed`, `play`, `at`,
  * `allow`, `theme` and `lang` apply to it. With `recording`, it starts at that moment if it can continue the run.
- * `experiment` starts one of its experiments, and `paper` the preset *Basic Raft (Figure 2)*. `view="logs"` shows the logs
- * instead of the ring. `lesson` and `show` take precedence over `playground`.
+ * `experiment` starts one of its experiments, and `paper` the preset *Basic Raft (Figure 2)*. `view` shows the `logs`, the `states`,
+ * the `sequence` diagram or the `quorum` table instead of the ring. `lesson` and `show` take precedence over `playground`.
  *
  * `script` plays a script in the playground, and `scenario="figure-7"` a built-in scenario. With either, the element takes the
  * height of its content, unless your CSS sets one.

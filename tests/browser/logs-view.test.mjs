@@ -20,7 +20,7 @@ const FIGURE_7 = [...['1114455666', '111445566', '1114', '11144556666', '1114455
 
 const all = (page, selector) => page.locator(`#app :is(${selector})`);
 const find = (page, selector) => all(page, selector).first();
-const press = (page, name) => find(page, `[data-press=${name}]`).click();
+const press = (page, name) => find(page, `[data-press="${name}"]`).click();
 
 async function visit(page, address) {
   await installClock(page);

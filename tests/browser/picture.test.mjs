@@ -76,8 +76,8 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
 pageTest('messages over time are saved as they are seen, too', { soak: true, address }, async (page) => {
   await arrived(page);
   await button(page, 'Sequence').click();
-  await openShare(page, 'Image');
-  assert.match((await saved(page, 'Save SVG')).toString(), /Messages between members[^]*>infra5</);
+  await openImage(page, 'Still');
+  assert.match((await saved(page, 'Save SVG')).toString(), />infra5<[^]*>leader T1<|>leader T1<[^]*>infra5</);
   assert.ok((await saved(page, 'Save PNG')).readUInt32BE(16) >= 1920);
 });
 

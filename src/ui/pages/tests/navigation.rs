@@ -193,24 +193,14 @@ fn anchor_on_the_home_page_leaves_playback_suspended() {
 }
 
 #[test]
-fn view_that_the_screen_lacks_is_reported() {
-    for url in [
-        "?playground&view=sequence",
-        "?show=log&view=sequence",
-        "?workbench&view=chart",
-    ] {
-        assert_contains(
-            &Tab::open(url).navigator.errors().concat(),
-            "workbench&view=sequence",
-        );
-    }
-    for url in [
-        "?workbench&view=sequence",
-        "?playground&view=logs",
-        "?show=log&view=ring",
-    ] {
-        assert!(Tab::open(url).navigator.errors().is_empty(), "{url}");
-    }
+fn unknown_view_is_reported_with_the_known_ones() {
+    assert_contains(
+        &Tab::open("?workbench&view=chart")
+            .navigator
+            .errors()
+            .concat(),
+        "view=ring, view=logs, view=states, view=sequence, view=quorum",
+    );
 }
 
 #[test]

@@ -167,13 +167,39 @@ fn log_beside_the_ring_keeps_its_values_and_the_logs_view_names_entries_by_index
 }
 
 #[test]
-fn sequence_diagram_on_screen_is_offered_as_a_still() {
-    let mut tab = Tab::open("?workbench&view=sequence&at=3");
-    tab.write("ann");
-    tab.open_image_tab();
-    assert_eq!(tab.pressed_options(), ["Still", "Sequence"]);
-    tab.send(Image::SetKind(ImageKind::Animation));
-    assert_eq!(tab.pressed_options(), ["Animation", "Ring", "Light"]);
+fn view_on_screen_is_offered_as_an_animation_and_a_still() {
+    for (name, title, drawing) in [
+        ("states", "States", ".states"),
+        ("sequence", "Sequence", ".sq-still"),
+        ("quorum", "Quorum table", ".quorum-table"),
+    ] {
+        let mut tab = Tab::open(&format!("?workbench&view={name}&at=3"));
+        tab.write("ann");
+        tab.open_image_tab();
+        for (kind, kind_name) in [
+            (ImageKind::Animation, "Animation"),
+            (ImageKind::Still, "Still"),
+        ] {
+            tab.send(Image::SetKind(kind));
+            assert_eq!(tab.pressed_options(), [kind_name, title, "Light"]);
+            assert!(tab.dom().has(&format!(".image-frame {drawing}")), "{name}");
+        }
+    }
+}
+
+#[test]
+fn still_of_the_sequence_diagram_has_the_range_that_the_user_chose() {
+    let axis = |is_zoomed: bool| {
+        let mut tab = Tab::open("?workbench&view=sequence&at=3");
+        tab.write("ann");
+        if is_zoomed {
+            tab.send(crate::ui::components::chart::Gesture::FollowPlayhead);
+        }
+        tab.open_image_tab();
+        tab.send(Image::SetKind(ImageKind::Still));
+        tab.dom().texts(".image-frame .sq-time")
+    };
+    assert_ne!(axis(true), axis(false));
 }
 
 #[test]

@@ -73,5 +73,14 @@ fn each_value_of_view_selects_a_view_of_its_own() {
             .stage_view
     };
     let views: Vec<ViewId> = words.iter().map(open).collect();
-    assert_eq!(views, [ViewId::Stage, ViewId::Logs, ViewId::Sequence]);
+    assert_eq!(
+        views,
+        [
+            ViewId::Stage,
+            ViewId::Logs,
+            ViewId::States,
+            ViewId::Sequence,
+            ViewId::QuorumTable
+        ]
+    );
 }

@@ -162,6 +162,7 @@ fn view_reference() -> Html {
             "wait 1s\nremove S3 via leader\nwait 200ms",
             key!("notes.help.remove"),
         ),
+        ("view states\nhide controls", key!("notes.help.view")),
     ];
     let rows = rows
         .map(|(code, text)| html! { <div><dt><code>{code}</code></dt><dd>{view_code_spans(tr(text))}</dd></div> });

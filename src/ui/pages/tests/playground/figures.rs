@@ -57,7 +57,7 @@ fn view_parameter_takes_every_name_on_every_route() {
         for name in BlockView::NAMES {
             let tab = Tab::open(&format!("?{route}&view={name}"));
             assert_eq!(drawn(&tab), [name], "{route}");
-            assert!(!tab.has_notice());
+            assert!(tab.navigator.errors().is_empty());
         }
     }
 }

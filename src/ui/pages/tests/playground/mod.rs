@@ -308,7 +308,10 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
     let mut visit = Harness::new();
     visit.click("more");
     assert!(!visit.dom.has(".pg-tour"));
-    assert_eq!(visit.dom.text(".pg-size p"), "Quorum 4fault tolerance 2");
+    assert_eq!(
+        visit.dom.text(".pg-quorum-button"),
+        "Quorum 4 fault tolerance 2"
+    );
     assert!(visit.page.player.playback.is_auto_speed());
     visit.send(Play::RestartTour);
     assert_eq!(visit.dom.member_roles().len(), 5);

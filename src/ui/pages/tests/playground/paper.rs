@@ -67,7 +67,7 @@ fn tour_leads_from_a_shared_run_back_to_the_usual_home_page() {
     let mut visit = Harness::new();
     visit.page.start_paper_cluster();
     visit.click("view:logs");
-    assert_eq!(visit.dom.count(".pg-guides button"), 1);
+    assert_eq!(visit.dom.count(".pg-guides > button"), 1);
     visit.send(Play::RestartTour);
     assert!(visit.dom.has(".pg-tour") && !visit.dom.has(".pg-preset"));
     visit.click("network");

@@ -115,7 +115,12 @@ fn notes(member: &MemberView, replication: &ReplicationView) -> Vec<String> {
             .iter()
             .filter(|it| it.1 == BallotView::Granted)
             .count();
-        notes.push(tr!("states.votes", n = granted, all = member.ballots.len()));
+        let all = member.ballots.len();
+        notes.push(if member.role == RoleView::PreCandidate {
+            tr!("states.pre-votes", n = granted, all = all)
+        } else {
+            tr!("states.votes", n = granted, all = all)
+        });
     }
     let mut sides = replication.partition_sides.iter();
     if sides.any(|it| !it.has_quorum && it.members.contains(&member.id)) {
