@@ -116,7 +116,7 @@ impl Route for WorkbenchRoute {
             timeline.has_marks.then_some("under-load"),
             (has_docked_card(page) && page.tools.cards.has_checks()).then_some("shows-checks"),
             page.shows_logs_view().then_some("with-logs-view"),
-            (page.shown_view() == ViewId::States).then_some("with-states-view"),
+            page.shows_figure().then_some("with-figure"),
         )
     }
 

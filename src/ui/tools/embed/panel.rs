@@ -4,7 +4,7 @@ use super::{EmbedLayout, Message, State, scorm};
 use crate::lessons::PackagedLesson;
 use crate::script::BlockView;
 use crate::ui::browser::{base_url, copy_field, is_localhost_or_file, is_single_file, window_size};
-use crate::ui::components::{copy_status_text, input_value, on_input, segment_button};
+use crate::ui::components::{copy_status_text, dropdown, input_value, on_input, segment_button};
 use crate::ui::player::{Permission, ViewId, dispatcher};
 use crate::view::embed::{EmbedFormat, EmbedOptions, ShareableLesson};
 use crate::words::{Language, key, tr};
@@ -79,6 +79,7 @@ impl State {
             let is_allowed = !self.denied_permissions[index];
             checkbox(name, is_allowed, Message::TogglePermission(index))
         });
+        let views = BlockView::ALL.map(|it| (tr(ViewId::of(it).info().title), it == self.view));
         html! {
             <>
                 if self.lesson.is_none() && self.logs.is_none() {
@@ -90,10 +91,7 @@ impl State {
                         if self.effective_layout() == EmbedLayout::Playground && self.experiment.is_some() {
                             {checkbox(tr!("embed.experiment"), !self.omits_experiment, Message::SetIncludesExperiment(self.omits_experiment))}
                         }
-                    </fieldset>
-                    <fieldset>
-                        <legend>{tr!("image.view")}</legend>
-                        <div class="segments">{for BlockView::ALL.map(|it| segment_button(tr(ViewId::of(it).info().title), it == self.view, Message::SetView(it)))}</div>
+                        <label>{tr!("image.view")}{dropdown(tr!("image.view"), views, |index| Message::SetView(BlockView::ALL[index]))}</label>
                     </fieldset>
                 }
                 if self.logs.is_none() { <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset> }

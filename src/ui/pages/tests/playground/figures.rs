@@ -63,6 +63,15 @@ fn view_parameter_takes_every_name_on_every_route() {
 }
 
 #[test]
+fn embed_code_has_the_view_on_screen_unless_the_user_picks_another() {
+    let mut tab = Tab::open("?playground=home&view=states");
+    tab.send(Navigation::OpenView(ViewId::Embed));
+    assert_contains(&tab.dom().find("dialog").html(), "view=states");
+    tab.send(crate::ui::tools::embed::Message::SetView(BlockView::Quorum));
+    assert_contains(&tab.dom().find("dialog").html(), "view=quorum");
+}
+
+#[test]
 fn chip_opens_its_card_and_a_bar_seeks() {
     let mut tab = Tab::open("?playground=home&view=states");
     tab.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
