@@ -85,6 +85,18 @@ for (const [name, lines] of [['with its controls', ''], ['without them', '\nhide
   });
 }
 
+pageTest('a card and an answer have room in a block without clients, whose height stays', { ...NOTES, height: 900, alone: true }, async (page) => {
+  await openNotes(page, fence('start 3 members\n# Election\nview states\nelect infra1'), { hasApp: true });
+  const [app, frame] = [appIn(page), page.locator('quorum-cluster iframe')];
+  await playStep(app, 'Election');
+  const { height } = await frame.boundingBox();
+  await find(app, '.states .member[data-role=leader]').click();
+  await expect(button(app, 'Crash')).toBeInViewport({ ratio: 1 });
+  await find(app, '.pg-why').click();
+  await expect(find(app, '#lesson-why-close')).toBeInViewport({ ratio: 1 });
+  expect((await frame.boundingBox()).height).toBe(height);
+});
+
 pageTest('a still of each new view has its texts, and none is cut off', { address: blockAddress(EVERY_VIEW), width: 1000, height: 700 }, async (page) => {
   await playStep(page, 'Step in ring');
   await page.locator('.share-button').click();

@@ -85,26 +85,19 @@ impl PlaygroundRoute {
 
     /// Renders the playground's controls and panels around `stage`, the cluster diagram. `card` takes the log's place.
     pub(crate) fn view_around_stage(page: &Page, stage: Html, card: Option<Html>) -> Html {
-        let (state, experiment, player) = (
-            &page.tools.playground,
-            &page.tools.experiments,
-            &page.player,
-        );
-        let suggested = match &experiment.prompt {
+        let (state, player) = (&page.tools.playground, &page.player);
+        let suggested = match &page.tools.experiments.prompt {
             Some(prompt) if !prompt.is_conclusion => prompt.highlight,
             _ => state.suggested_button(player),
         };
-        let is_standalone = page.is_embedded;
-        let is_docked = is_docked(page);
+        let (is_standalone, is_docked, has_controls) =
+            (page.is_embedded, is_docked(page), !page.hides_controls());
         let buttons = html! {
             <>
                 if is_standalone { {share::view_button(page.layout.is_sharing())} }
                 if is_docked { {full_screen_button()} }
             </>
         };
-        let clients = || client::view_cards(&page.tools.client, player, suggested);
-        // Beside the clients, only the list of experiments has room.
-        let has_guide_above = is_docked && !experiment.is_list_open;
         let script = player.script.as_ref();
         let members = script.map_or(player.frame().member_ids.len(), |it| it.most_members);
         let sizes = format!(
@@ -112,71 +105,40 @@ impl PlaygroundRoute {
             player.policy.clients.len(),
             script.map_or(0, |it| it.other_clients.len())
         );
-        let uses_paper_preset = player.session.world().uses_paper_preset();
-        let (shown, shows_figure, has_controls) = (
-            page.shown_view(),
-            page.shows_figure(),
-            !page.hides_controls(),
-        );
-        let switch = ViewSwitch::for_playground(shown, player);
-        // The log's heading has room only for the usual three buttons.
-        let is_switch_on_stage = is_standalone
-            && (shows_figure
-                || script.is_some_and(|it| it.views.iter().any(|view| *view != BlockView::Ring)));
         // The height suits each of these views, so that it stays the same from step to step.
         let views = page
             .scripted_views()
             .iter()
             .copied()
-            .chain(shown.block_view());
+            .chain(page.shown_view().block_view());
         let views = views.map(BlockView::name).collect::<Vec<_>>().join(" ");
-        let has_log = !(page.shows_logs_view() || is_docked && shows_figure);
+        let has_many_members = members > MAX_MEMBERS_BESIDE_LOG;
         let class = classes!(
             "pg",
             is_docked.then_some("docked"),
-            player.script.is_some().then_some("with-scenario"),
-            (is_docked && (members > MAX_MEMBERS_BESIDE_LOG || shows_figure))
-                .then_some("wide-stage"),
-            (members > MAX_MEMBERS_BESIDE_LOG).then_some("many-members"),
-            shows_figure.then_some("with-figure"),
+            script.is_some().then_some("with-scenario"),
+            (is_docked && (has_many_members || page.shows_figure())).then_some("wide-stage"),
+            has_many_members.then_some("many-members"),
+            page.shows_figure().then_some("with-figure"),
             page.shows_logs_view().then_some("with-logs-view"),
+            (card.is_some() || page.layout.is_open(ViewId::Why)).then_some("with-details"),
             (!has_controls).then_some("without-controls"),
             (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
         );
         html! {
             <main {class} style={is_docked.then_some(sizes)} data-views={views} data-fixed-height={is_docked.then_some("")} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
                 if is_standalone { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
-                if has_guide_above { {view_guide(page)} }
+                if has_guide_above(page) { {view_guide(page)} }
                 <div class="pg-stage">
-                    if is_docked { <div class="height-ruler" /> } else { {clients()} }
-                    if is_switch_on_stage && has_controls { {switch.view()} }
+                    if is_docked { <div class="height-ruler" /> } else { {client::view_cards(&page.tools.client, player, suggested)} }
+                    if has_switch_on_stage(page) && has_controls { {view_switch(page).view()} }
                     {stage}
                     if let Some(caption) = figure_caption(page) { <p class="logs-caption">{caption}</p> }
                 </div>
                 if has_controls {
-                {playground::view_status_line(player, &page.announcement)}
-                {playground::view_playback_bar(state, player, suggested, buttons)}
-                <div class="pg-side">
-                    if page.layout.is_open(ViewId::Why) { {view_inline_explanation(page)} }
-                    if !has_guide_above { {view_guide(page)} }
-                    if let Some(card) = card { {card} }
-                    {status_line::view_modified_rules(player)}
-                    {playground::view_notice(state)}
-                    {view_run_notice(page)}
-                    if has_log { {log::view(player, log::MatrixFrame::Playground { switch: (is_standalone && !is_switch_on_stage).then_some(switch) })} } else if !is_standalone { {view_edit_logs_button()} }
-                    if is_docked { <div class="pg-clients">{clients()}{client::view_cards_without_form(player)}</div> }
-                    {client::view_short_list(&page.tools.client, player)}
-                    if page.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(page)} }
-                    if !is_standalone {
-                        <div class="pg-guides">
-                            if !uses_paper_preset { {experiments::view_list_button("btn ghost", tr!("experiment.title"))} }
-                            {playground::view_restart_tour_button(state)}
-                            {switch.view()}
-                        </div>
-                    }
-                    if player.script.is_none() { {playground::view_cluster_size(state, player)} }
-                    if state.shows_quorum_table && player.script.is_none() { {view_quorum_panel(page)} }
-                </div>
+                    {playground::view_status_line(player, &page.announcement)}
+                    {playground::view_playback_bar(state, player, suggested, buttons)}
+                    {view_side(page, card, suggested)}
                 }
                 {log::view_tooltip(&page.tools.log)}
             </main>
@@ -344,6 +306,53 @@ impl Route for PlaygroundRoute {
 /// Returns whether the playground has its clients' forms beside the stage, as in a scenario or a text column.
 fn is_docked(page: &Page) -> bool {
     page.player.policy.corners != StageCorners::Clients
+}
+
+/// Returns whether the guide is above the stage. Beside the clients, only the list of experiments has room.
+fn has_guide_above(page: &Page) -> bool {
+    is_docked(page) && !page.tools.experiments.is_list_open
+}
+
+/// Returns whether an embed has its switch above the picture. The log's heading has room only for the usual three buttons.
+fn has_switch_on_stage(page: &Page) -> bool {
+    let scripted = page.player.script.as_ref().map_or(&[][..], |it| &it.views);
+    page.is_embedded && (page.shows_figure() || scripted.iter().any(|it| *it != BlockView::Ring))
+}
+
+fn view_switch(page: &Page) -> ViewSwitch {
+    ViewSwitch::for_playground(page.shown_view(), &page.player)
+}
+
+/// Renders the column beside or below the stage.
+fn view_side(page: &Page, card: Option<Html>, suggested: Option<TourHighlight>) -> Html {
+    let (state, player, is_standalone) = (&page.tools.playground, &page.player, page.is_embedded);
+    let has_log = !(page.shows_logs_view() || is_docked(page) && page.shows_figure());
+    let switch = (is_standalone && !has_switch_on_stage(page)).then(|| view_switch(page));
+    html! {
+        <div class="pg-side">
+            if page.layout.is_open(ViewId::Why) { {view_inline_explanation(page)} }
+            if !has_guide_above(page) { {view_guide(page)} }
+            if let Some(card) = card { {card} }
+            {status_line::view_modified_rules(player)}
+            {playground::view_notice(state)}
+            {view_run_notice(page)}
+            if has_log { {log::view(player, log::MatrixFrame::Playground { switch })} } else if !is_standalone { {view_edit_logs_button()} }
+            if is_docked(page) { <div class="pg-clients">{client::view_cards(&page.tools.client, player, suggested)}{client::view_cards_without_form(player)}</div> }
+            {client::view_short_list(&page.tools.client, player)}
+            if page.shows_logs_view() && Chunk::Controls.is_loaded() { {chunks::controls::view_latest_checks(page)} }
+            if !is_standalone {
+                <div class="pg-guides">
+                    if !player.session.world().uses_paper_preset() { {experiments::view_list_button("btn ghost", tr!("experiment.title"))} }
+                    {playground::view_restart_tour_button(state)}
+                    {view_switch(page).view()}
+                </div>
+            }
+            if player.script.is_none() {
+                {playground::view_cluster_size(state, player)}
+                if state.shows_quorum_table { {view_quorum_panel(page)} }
+            }
+        </div>
+    }
 }
 
 /// Renders the quorum table that the footer opens. A row starts a cluster of its size.

@@ -49,7 +49,7 @@ impl StageCorners {
                 return playground_layout::client_card_areas(size, zoom).to_vec();
             }
             StageCorners::Buttons if size.0 < NARROW_WIDTH_PX => {
-                (4.0, [(150.0, 46.0), (92.0, 46.0)])
+                (4.0, [(158.0, 46.0), (92.0, 46.0)])
             }
             StageCorners::Buttons => (8.0, [(270.0, 70.0), (100.0, 50.0)]),
         };

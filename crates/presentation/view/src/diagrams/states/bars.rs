@@ -250,6 +250,15 @@ impl Terms<'_> {
                 .leaders
                 .iter()
                 .try_fold(elected, |latest, it| Some(latest.max(it.to?)));
+            let has_stepped_down = record
+                .leaders
+                .iter()
+                .any(|it| it.to == lost && it.has_stepped_down);
+            let ending = if has_stepped_down {
+                tr!("states.stepped-down")
+            } else {
+                tr!("states.leader-crashed")
+            };
             let lost = lost.filter(|it| is_last || *it < end);
             segments.push(Segment::new(
                 SegmentKind::Led,
@@ -258,15 +267,11 @@ impl Terms<'_> {
                 text,
                 true,
             ));
-            segments.extend(lost.map(|it| {
-                Segment::new(
-                    SegmentKind::Vacant,
-                    it,
-                    end,
-                    tr!("states.leader-gone").to_owned(),
-                    is_last,
-                )
-            }));
+            segments.extend(
+                lost.map(|it| {
+                    Segment::new(SegmentKind::Vacant, it, end, ending.to_owned(), is_last)
+                }),
+            );
         }
         for segment in &mut segments {
             segment.description = tr!(

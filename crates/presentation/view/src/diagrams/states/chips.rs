@@ -109,12 +109,13 @@ fn notes(member: &MemberView, replication: &ReplicationView) -> Vec<String> {
     if member.is_stale_leader() {
         notes.push(tr!("role.believes").to_owned());
     }
-    if member.role != RoleView::Leader && !member.ballots.is_empty() {
-        let granted = member
-            .ballots
-            .iter()
-            .filter(|it| it.1 == BallotView::Granted)
-            .count();
+    // A candidate counts its own vote only once that is durable.
+    let granted = member
+        .ballots
+        .iter()
+        .filter(|it| it.1 == BallotView::Granted)
+        .count();
+    if member.role != RoleView::Leader && granted > 0 {
         let all = member.ballots.len();
         notes.push(if member.role == RoleView::PreCandidate {
             tr!("states.pre-votes", n = granted, all = all)

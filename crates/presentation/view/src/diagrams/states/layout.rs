@@ -244,7 +244,7 @@ impl Needs<'_> {
                 let points = vec![(x, from.y), (x, top), (x + 22.0, top), (x + 22.0, from.y)];
                 (
                     points,
-                    Rect::new(x + 30.0, top - 9.0, 130.0, LOOP_HEIGHT + 8.0),
+                    Rect::new(x + 30.0, top - 10.0, 130.0, LOOP_HEIGHT + 8.0),
                     (Start, End),
                 )
             }

@@ -11,6 +11,8 @@ pub(super) struct Leadership {
     pub from: Position,
     /// The moment at which it stepped down or stopped.
     pub to: Option<Position>,
+    /// Whether it ended with the member still running.
+    pub has_stepped_down: bool,
 }
 
 impl Leadership {
@@ -110,7 +112,10 @@ fn apply(event: &ElectionEvent, member: &mut MemberState, records: &mut Vec<Term
             .leaders
             .iter_mut()
             .filter(|it| it.member == member.id);
-        led.for_each(|it| it.to = it.to.or(Some(at)));
+        let is_running = matches!(event.kind, ElectionEventKind::Became(_, reason) if reason != RoleReason::Started);
+        for leader in led.filter(|it| it.to.is_none()) {
+            (leader.to, leader.has_stepped_down) = (Some(at), is_running);
+        }
     }
     member.role = role;
     match (role, before) {
@@ -140,6 +145,7 @@ fn apply(event: &ElectionEvent, member: &mut MemberState, records: &mut Vec<Term
                 member: member.id,
                 from: at,
                 to: None,
+                has_stepped_down: false,
             });
             member.record = before;
         }

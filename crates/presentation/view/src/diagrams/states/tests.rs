@@ -146,10 +146,28 @@ fn crash_moves_the_leader_to_the_tray_and_leaves_its_term_without_a_leader() {
     assert!(taken(&view).is_empty() && chip(&view, 2).has_moved && !chip(&view, 1).has_moved);
     assert_eq!(
         bars(&view),
-        ["term 1: election | infra2 leads | leader is gone"]
+        ["term 1: election | infra2 leads | leader crashed"]
     );
     let view = draw(&run(&format!("{script}\nrestart infra2")));
     assert!(taken(&view)[0].starts_with("From Crashed to Follower: starts or restarts."));
+}
+
+#[test]
+fn leader_without_a_quorum_takes_the_check_quorum_arrow_and_its_bar_says_so() {
+    let view = draw(&run(
+        "start 3 members\nelect infra1\ncrash infra2 infra3\nwait until none leads",
+    ));
+    assert!(taken(&view)[0].contains("(CheckQuorum)"));
+    assert_eq!(
+        bars(&view),
+        ["term 1: election | infra1 leads | leader stepped down"]
+    );
+}
+
+#[test]
+fn candidate_shows_no_count_before_its_own_vote_is_durable() {
+    let view = draw(&run("start 3 members with pre-vote off\ntime-out infra1"));
+    assert_eq!(chip(&view, 1).description, "infra1, candidate, term 1");
 }
 
 #[test]

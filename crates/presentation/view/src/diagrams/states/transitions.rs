@@ -77,6 +77,7 @@ impl Transition {
                 );
             }
             (_, Leader) => tr!("states.won-vote"),
+            (Some(Follower), Candidate) => tr!("states.timeout-new-term"),
             (Some(Follower), _) => tr!("states.timeout"),
             (Some(PreCandidate), Candidate) => tr!("states.won-pre-vote"),
             (_, Candidate) => tr!("states.timeout-next-term"),
