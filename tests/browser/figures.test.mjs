@@ -6,7 +6,7 @@ import { saved, viewed } from './consumer.mjs';
 import { decodeGif } from './gif.mjs';
 import { appIn, fence, NOTES, openNotes } from './notes-site.mjs';
 import { openImage, openShare } from './share-dialog.mjs';
-import { accessibleInBothThemes, pageTest } from './support.mjs';
+import { accessible, accessibleInBothThemes, pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 const find = (page, selector) => page.locator(`#app ${selector}`);
@@ -29,11 +29,11 @@ for (const size of [{ width: 1280, height: 720 }, { width: 390, height: 664 }]) 
   pageTest(`States follows a failover, opens cards and seeks at ${size.width} px`, { address: '?poster', look: accessibleInBothThemes, ...size }, async (page) => {
     await installClock(page);
     await page.goto(new URL('./', page.url()).href);
-    await advanceUntil(page, '#app .stage .member');
+    await advanceUntil(page, '.stage .member');
     await button(page, 'States').click();
-    await advanceUntil(page, '#app .states .member');
+    await advanceUntil(page, '.states .member');
     await button(page, 'Crash the leader').click();
-    await advanceUntil(page, '#app .term-bar:nth-child(2) [data-kind=led]');
+    await advanceUntil(page, '.term-bar:nth-child(2) [data-kind=led]');
     await find(page, '[data-press=play]').click();
     await expect(page.getByRole('img', { name: 'Crashed: infra3' })).toBeVisible();
     await expect(find(page, '.transition[data-taken]')).toHaveAttribute('aria-label', /^From Candidate to Leader/);
@@ -56,6 +56,7 @@ for (const size of [{ width: 1280, height: 720 }, { width: 390, height: 664 }]) 
     await opener.click();
     const row = page.getByRole('button', { name: /^Members: 7\. Quorum: 4\. Fault tolerance: 3/ });
     await expect(row).toBeInViewport({ ratio: 1 });
+    await accessible(page);
     await row.click();
     await expect(find(page, '.stage .member')).toHaveCount(7);
     await expect(row).toHaveAttribute('aria-current', 'true');

@@ -58,8 +58,8 @@ for (const size of sizes) {
       assert.ok(Math.max(...numbers.map((box) => box.bottom)) - Math.min(...numbers.map((box) => box.bottom)) < 2, JSON.stringify(numbers));
       await page.locator('[data-press=network]').click();
       const controls = [...await boxes(page, '.stagebar .btn'), ...await boxes(page, '.stagewrap > .switch .btn')];
-      // A narrow stage shows only the view that it can switch to.
-      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 3 : 4);
+      // A narrow stage shows only the views that it can switch to.
+      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 4 : 5);
       const members = await boxes(page, '.member .disc');
       const cards = await boxes(page, '.client rect');
       for (const [i, one] of controls.entries()) {

@@ -58,12 +58,14 @@ fn view_row(row: &QuorumRow, on_select: Option<&Callback<usize>>) -> Html {
         )
     });
     html! {
-        <g class="quorum-row" role={if on_select.is_some() { "button" } else { "img" }} tabindex={on_select.map(|_| "0")} aria-label={row.description.clone()}
-            aria-current={row.is_current.then_some("true")} onclick={on_select.map(|it| it.reform(move |_| members))} {onkeydown}>
-            {view_rect("row-ground", row.rect, 4.0)}
+        <g class="quorum-row" data-current={row.is_current.then_some("")}>
+            <g role={if on_select.is_some() { "button" } else { "img" }} tabindex={on_select.map(|_| "0")} aria-label={row.description.clone()}
+                aria-current={row.is_current.then_some("true")} onclick={on_select.map(|it| it.reform(move |_| members))} {onkeydown}>
+                {view_rect("row-ground", row.rect, 4.0)}
+                {for dots}
+                {view_rect("threshold", row.threshold, 0.0)}
+            </g>
             {for row.cells.iter().map(|it| view_label("number", it))}
-            {for dots}
-            {view_rect("threshold", row.threshold, 0.0)}
         </g>
     }
 }

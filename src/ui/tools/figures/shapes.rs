@@ -30,6 +30,7 @@ pub fn view_rect(class: &'static str, rect: Rect, corner: f64) -> Html {
 }
 
 /// Renders a label, which screen readers skip: the element that it belongs to has a description.
+/// It must not be inside a button, whose name would then have to contain its text.
 pub fn view_label(class: &'static str, label: &Label) -> Html {
     let anchor = match label.align {
         Align::Start => "start",

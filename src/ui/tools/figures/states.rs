@@ -116,13 +116,15 @@ impl Drawing<'_> {
         };
         let is_highlighted = self.player.highlights().has_member(chip.member);
         html! {
-            <g key={chip.member.0} class="member" {style} role={if self.opens_cards { "button" } else { "img" }} tabindex={self.opens_cards.then_some("0")}
-                aria-label={chip.description.clone()} aria-pressed={self.opens_cards.then(|| (self.open_member == Some(chip.member)).to_string())}
-                data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
-                data-last-selected={(self.player.selected_member() == chip.member).then_some("true")}
-                onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>
-                if is_highlighted { {view_rect("chip-highlight", Rect::new(-7.0, -5.0, width + 14.0, height + 10.0), corner + 5.0)} }
-                {view_rect("chip-shape", Rect::new(0.0, 0.0, width, height), corner)}
+            <g key={chip.member.0} class="member-chip" {style}>
+                <g class="member" role={if self.opens_cards { "button" } else { "img" }} tabindex={self.opens_cards.then_some("0")}
+                    aria-label={chip.description.clone()} aria-pressed={self.opens_cards.then(|| (self.open_member == Some(chip.member)).to_string())}
+                    data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
+                    data-last-selected={(self.player.selected_member() == chip.member).then_some("true")}
+                    onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>
+                    if is_highlighted { {view_rect("chip-highlight", Rect::new(-7.0, -5.0, width + 14.0, height + 10.0), corner + 5.0)} }
+                    {view_rect("chip-shape", Rect::new(0.0, 0.0, width, height), corner)}
+                </g>
                 {view_label("chip-name", &chip.name)}
                 {view_optional_label("chip-term", chip.term_label.as_ref())}
                 {view_optional_label("chip-note", chip.note.as_ref())}
@@ -176,14 +178,16 @@ impl Drawing<'_> {
             _ => "collapsed",
         };
         html! {
-            <g class="term-segment" data-kind={kind} role={if self.seeks { "button" } else { "img" }} tabindex={self.seeks.then_some("0")}
-                aria-label={segment.description.clone()} {onclick} onkeydown={self.seeks.then(|| on_activation_key(Message::Seek(from, 0), true))}>
-                <title>{segment.description.clone()}</title>
-                {view_rect("segment-ground", segment.rect, 2.0)}
-                if segment.kind == SegmentKind::Election {
-                    <path class="hatch" d={hatch(segment.rect)} />
-                    if let Some(label) = &segment.label { {view_rect("label-ground", label.bounds, 2.0)} }
-                }
+            <g data-kind={kind}>
+                <g class="term-segment" role={if self.seeks { "button" } else { "img" }} tabindex={self.seeks.then_some("0")}
+                    aria-label={segment.description.clone()} {onclick} onkeydown={self.seeks.then(|| on_activation_key(Message::Seek(from, 0), true))}>
+                    <title>{segment.description.clone()}</title>
+                    {view_rect("segment-ground", segment.rect, 2.0)}
+                    if segment.kind == SegmentKind::Election {
+                        <path class="hatch" d={hatch(segment.rect)} />
+                        if let Some(label) = &segment.label { {view_rect("label-ground", label.bounds, 2.0)} }
+                    }
+                </g>
                 {view_optional_label("segment-label", segment.label.as_ref())}
             </g>
         }
