@@ -20,7 +20,7 @@ async function setShortcuts(page, isOn) {
 for (const address of ['?workbench', '?show=log', '?lesson=choosing-a-leader&step=4']) {
   for (const [width, height] of [[700, 500], [320, 568]]) {
     pageTest(`single-key shortcuts stay off after a reload: ${address} at ${width} px`, { address, width, height, paused: true }, async (page) => {
-      const crashed = page.locator('.stage .member[data-role=crashed]');
+      const crashed = page.locator(':is(.stage, .states) .member[data-role=crashed]');
       await setShortcuts(page, false);
       await page.reload();
       await isThere(page);

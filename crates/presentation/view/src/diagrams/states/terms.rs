@@ -3,6 +3,7 @@
 use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Role, RoleReason, Term};
 use quorum_timeline::{ElectionEvent, ElectionEventKind, Position};
+use std::collections::BTreeMap;
 
 /// The time for which a member acts as the leader of a term.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -52,6 +53,7 @@ struct MemberState {
 /// Returns the terms in which a member has campaigned, in the order in which they started.
 pub(super) fn term_records(events: &[ElectionEvent]) -> Vec<TermRecord> {
     let (mut records, mut members) = (Vec::<TermRecord>::new(), Vec::<MemberState>::new());
+    let mut latest = BTreeMap::new();
     for event in events {
         let index = members.iter().position(|it| it.id == event.member);
         let index = index.unwrap_or_else(|| {
@@ -65,7 +67,7 @@ pub(super) fn term_records(events: &[ElectionEvent]) -> Vec<TermRecord> {
             });
             members.len() - 1
         });
-        apply(event, &mut members[index], &mut records);
+        apply(event, &mut members[index], &mut records, &mut latest);
     }
     for member in members.iter().filter(|it| it.role == Some(Role::Candidate)) {
         member
@@ -84,7 +86,13 @@ fn first_record_after_data_loss(records: &[TermRecord]) -> usize {
     records.len() - usize::from(records.last().is_some_and(|it| it.leaders.is_empty()))
 }
 
-fn apply(event: &ElectionEvent, member: &mut MemberState, records: &mut Vec<TermRecord>) {
+/// Updates `member` and `records` for its event. `latest` has the index of each term's latest record.
+fn apply(
+    event: &ElectionEvent,
+    member: &mut MemberState,
+    records: &mut Vec<TermRecord>,
+    latest: &mut BTreeMap<Term, usize>,
+) {
     let ElectionEvent {
         at, term, voters, ..
     } = *event;
@@ -98,7 +106,7 @@ fn apply(event: &ElectionEvent, member: &mut MemberState, records: &mut Vec<Term
         }
         ElectionEventKind::Voted(candidate) => {
             let vote = (member.id, candidate);
-            let record = records.iter_mut().rfind(|it| it.term == term);
+            let record = latest.get(&term).map(|it| &mut records[*it]);
             if let Some(record) = record.filter(|it| !it.votes.contains(&vote)) {
                 record.votes.push(vote);
             }
@@ -120,11 +128,13 @@ fn apply(event: &ElectionEvent, member: &mut MemberState, records: &mut Vec<Term
     member.role = role;
     match (role, before) {
         (Some(Role::Candidate), _) => {
-            let known = records[member.first_record..]
-                .iter()
-                .rposition(|it| it.term == term);
-            let index = known.map_or(records.len(), |it| it + member.first_record);
+            let known = latest
+                .get(&term)
+                .copied()
+                .filter(|it| *it >= member.first_record);
+            let index = known.unwrap_or(records.len());
             if known.is_none() {
+                latest.insert(term, index);
                 records.push(TermRecord {
                     term,
                     start: at,
