@@ -1,6 +1,6 @@
 // The data of the site search. scripts/site/search.mjs produces it, and the files of this folder read it.
 
-type SearchKind = 'glossary' | 'faq' | 'lesson' | 'puzzle' | 'experiment' | 'scenario';
+type SearchKind = 'glossary' | 'faq' | 'lesson' | 'puzzle' | 'figure' | 'experiment' | 'scenario';
 
 /** The texts of the dialog. src/ui/prerender/search.rs lists them. */
 type SearchLabels = Record<SearchKind | 'title' | 'placeholder' | 'hint' | 'loading' | 'failed' | 'retry' | 'close' | 'found' | 'none'

@@ -55,8 +55,8 @@ pageTest('the transcript lists a write, and heartbeats only on request', { addre
 pageTest('in an embed, the wheel zooms only with Ctrl', { address }, async (page) => {
   await showWrite(page);
   await page.evaluate(() => { document.documentElement.dataset.framed = ''; });
-  const isHandled = (/** @type {boolean} */ ctrlKey) => page.locator('.sq-plot').evaluate((plot, ctrlKey) =>
-    !plot.dispatchEvent(new WheelEvent('wheel', { deltaY: 100, ctrlKey, cancelable: true })), ctrlKey);
+  const isHandled = (/** @type {boolean} */ hasCtrl) => page.locator('.sq-plot').evaluate((plot, ctrlKey) =>
+    !plot.dispatchEvent(new WheelEvent('wheel', { deltaY: 100, ctrlKey, cancelable: true })), hasCtrl);
   expect(await isHandled(false)).toBe(false);
   expect(await isHandled(true)).toBe(true);
   await expect(page.getByRole('button', { name: 'Fit', exact: true })).toBeVisible();

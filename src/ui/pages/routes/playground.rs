@@ -131,14 +131,14 @@ impl PlaygroundRoute {
                 if has_guide_above(page) { {view_guide(page)} }
                 <div class="pg-stage">
                     if is_docked { <div class="height-ruler" /> } else { {client::view_cards(&page.tools.client, player, suggested)} }
-                    if has_switch_on_stage(page) && has_controls { {view_switch(page).view()} }
+                    if is_standalone && needs_switch_on_stage(page) && has_controls { {view_switch(page).view()} }
                     {stage}
                     if let Some(caption) = figure_caption(page) { <p class="logs-caption">{caption}</p> }
                 </div>
                 if has_controls {
                     {playground::view_status_line(player, &page.announcement)}
                     {playground::view_playback_bar(state, player, suggested, buttons)}
-                    {view_side(page, card, suggested)}
+                    {view_side(page, card, suggested, is_standalone)}
                 }
                 {log::view_tooltip(&page.tools.log)}
             </main>
@@ -314,9 +314,9 @@ fn has_guide_above(page: &Page) -> bool {
 }
 
 /// Returns whether an embed has its switch above the picture. The log's heading has room only for the usual three buttons.
-fn has_switch_on_stage(page: &Page) -> bool {
+fn needs_switch_on_stage(page: &Page) -> bool {
     let scripted = page.player.script.as_ref().map_or(&[][..], |it| &it.views);
-    page.is_embedded && (page.shows_figure() || scripted.iter().any(|it| *it != BlockView::Ring))
+    page.shows_figure() || scripted.iter().any(|it| *it != BlockView::Ring)
 }
 
 fn view_switch(page: &Page) -> ViewSwitch {
@@ -324,10 +324,15 @@ fn view_switch(page: &Page) -> ViewSwitch {
 }
 
 /// Renders the column beside or below the stage.
-fn view_side(page: &Page, card: Option<Html>, suggested: Option<TourHighlight>) -> Html {
-    let (state, player, is_standalone) = (&page.tools.playground, &page.player, page.is_embedded);
+fn view_side(
+    page: &Page,
+    card: Option<Html>,
+    suggested: Option<TourHighlight>,
+    is_standalone: bool,
+) -> Html {
+    let (state, player) = (&page.tools.playground, &page.player);
     let has_log = !(page.shows_logs_view() || is_docked(page) && page.shows_figure());
-    let switch = (is_standalone && !has_switch_on_stage(page)).then(|| view_switch(page));
+    let switch = (is_standalone && !needs_switch_on_stage(page)).then(|| view_switch(page));
     html! {
         <div class="pg-side">
             if page.layout.is_open(ViewId::Why) { {view_inline_explanation(page)} }

@@ -181,6 +181,10 @@ impl Tab<'_> {
                     times,
                 )
             }
+            _ if state.view() == ImageView::One(BlockView::Quorum) => (
+                format!("{}. {}", tr!("quorum.title"), tr!("quorum.formula")),
+                Vec::new(),
+            ),
             _ if self.run.offers_only_bare_still => (tr!("embed.run").to_owned(), Vec::new()),
             _ => (still_alt_text(&self.run.still.session), Vec::new()),
         };

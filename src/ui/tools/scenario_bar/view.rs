@@ -14,7 +14,7 @@ pub fn view_bar(state: &State, player: &Player) -> Html {
     let (outline, steps) = (&open.outline, open.outline.step_count());
     let caption = match &outline.captions[open.step][..] {
         _ if open.is_own => tr!("block.own"),
-        "" if outline.title.is_empty() => tr!("block.no-caption"),
+        "" if outline.title.is_empty() && !outline.hides_controls() => tr!("block.no-caption"),
         caption => caption,
     };
     let is_counted = !open.is_own && steps > 1 && open.step < steps;

@@ -198,6 +198,14 @@ fn hidden_controls_leave_the_caption_the_picture_and_the_step_buttons() {
 }
 
 #[test]
+fn block_without_controls_does_not_invite_the_reader_to_act() {
+    assert_eq!(
+        open("", "start 5 members\nview quorum\nhide controls").text(".pg-scenario p"),
+        ""
+    );
+}
+
+#[test]
 fn lessons_show_the_figures_in_the_rings_place() {
     for (lesson, step, name) in [
         ("choosing-a-leader", 4, "states"),
