@@ -42,7 +42,7 @@ async function press(page, key) {
 }
 
 /** Goes forward with Tab until something of this name, in this part of the page, has the focus. */
-async function tabTo(page, name, part = 'body', most = 90) {
+async function tabTo(page, name, part = 'body', most = 100) {
   const seen = [];
   for (let i = 0; i < most; i++) {
     const here = await press(page, 'Tab');

@@ -15,7 +15,7 @@ pub struct ElectionEvent {
     pub member: NodeId,
     /// The member's term after the event.
     pub term: Term,
-    /// The number of voters in the member's configuration at the end of the step, or 0 if it is down.
+    /// For a role change, the number of voters in the member's configuration at the end of the step.
     pub voters: usize,
     /// The kind of event, with its details.
     pub kind: ElectionEventKind,
