@@ -73,11 +73,11 @@ export async function look(stands) {
 
   // What the words speak of is in sight.
   const shown = {
-    members: '.stage .member[data-spoken=true] .disc, .logs-view .member[data-spoken=true]',
+    members: '.stage .member[data-spoken=true] .disc, .logs-view .member[data-spoken=true], .states .chip-highlight',
     link: '.link.spoken',
     messages: '.flight[data-spoken=itself] .frame',
     entry: '.cell.asked',
-    part: '.logs-view, tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures, .milestones), .shop .tag, .shop-card[data-spoken=true] rect',
+    part: '.logs-view, .figure-view, tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures, .milestones), .shop .tag, .shop-card[data-spoken=true] rect',
   };
   for (const word of document.querySelectorAll('.lesson-text .spoken')) {
     const means = [...document.querySelectorAll(shown[word.dataset.of])].filter(isDrawn);

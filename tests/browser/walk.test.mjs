@@ -59,7 +59,7 @@ class Walk {
     }
     await this.seeWithoutScrolling(where);
     // Before a decision a phone shows one log, and after it all of them.
-    const room = await this.page.locator(this.decides ? '.lesson-picture' : '.stage, .logs-view').evaluate((stage) => stage.clientHeight);
+    const room = await this.page.locator(this.decides ? '.lesson-picture' : '.stage, .logs-view, .figure-view').evaluate((stage) => stage.clientHeight);
     this.room ??= room;
     if (Math.abs(room - this.room) > 2) this.faults.push(`${this.lesson}, ${where}, ${this.size.width}×${this.size.height}: the picture was ${this.room} px high, and is ${room}`);
   }
@@ -136,7 +136,7 @@ async function take(page, lesson) {
       await walk.answer(choice);
       await walk.see(`step ${step}, after answer ${choice + 1}`, true);
     } else if (await page.locator('.goal').count()) {
-      await page.locator(':is(.stage, .logs-view) .member').first().evaluate((member) => member.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+      await page.locator(':is(.stage, .logs-view, .states) .member').first().evaluate((member) => member.dispatchEvent(new MouseEvent('click', { bubbles: true })));
       await page.locator('.detail-card').waitFor();
       await walk.see(`step ${step}, with a member selected`);
       await walk.press('#close-card');

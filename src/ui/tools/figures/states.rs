@@ -80,7 +80,7 @@ impl Drawing<'_> {
                 <g role="group" aria-label={tr!("states.diagram")}>
                     <g>{for states.boxes.iter().map(view_box)}</g>
                     <g>{for states.arrows.iter().map(view_arrow)}</g>
-                    <g>{for states.chips.iter().map(|it| self.view_chip(it))}</g>
+                    <g>{for states.chips.iter().map(|it| self.view_chip(it, viewport.size.0))}</g>
                 </g>
                 {self.view_terms(&states.terms)}
             </>
@@ -88,7 +88,8 @@ impl Drawing<'_> {
         view_svg("states", states.size, states.scale, content)
     }
 
-    fn view_chip(&self, chip: &Chip) -> Html {
+    /// Renders a chip. Its key has the view's width, so that it jumps to its place after a resize instead of moving there.
+    fn view_chip(&self, chip: &Chip, view_width: f64) -> Html {
         let select = |by_keyboard| {
             self.opens_cards.then_some(Navigation::Select(
                 CommandTarget::Member(chip.member),
@@ -116,7 +117,7 @@ impl Drawing<'_> {
         };
         let is_highlighted = self.player.highlights().has_member(chip.member);
         html! {
-            <g key={chip.member.0} class="member-chip" {style}>
+            <g key={format!("{} {}", chip.member, view_width as u32)} class="member-chip" {style}>
                 <g class="member" role={if self.opens_cards { "button" } else { "img" }} tabindex={self.opens_cards.then_some("0")}
                     aria-label={chip.description.clone()} aria-pressed={self.opens_cards.then(|| (self.open_member == Some(chip.member)).to_string())}
                     data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
