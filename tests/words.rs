@@ -8,7 +8,7 @@ use quorum::script::SCENARIOS;
 use quorum::timeline::OpenError;
 use quorum::view::scenarios::{comment_key, translate_comment};
 use quorum::view::{Wording, rules};
-use quorum::words::{self, Key, Language, catalogue_entries, glossary, translation_or_english};
+use quorum::words::{self, Key, Language, catalogue_entries, glossary, tr_source};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn catalogue(language: Language) -> BTreeMap<&'static str, &'static str> {
@@ -198,7 +198,7 @@ fn inline_texts() -> Vec<InlineText> {
         add(
             key.to_owned(),
             english,
-            Box::new(move || translation_or_english(key, english).to_owned()),
+            Box::new(move || tr_source(key, english).to_owned()),
         );
     }
     for english in error_payload_texts() {

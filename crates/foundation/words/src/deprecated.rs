@@ -10,10 +10,19 @@ use crate::{Key, tr};
 use std::fmt::Display;
 
 /// Now [`translation`](super::translation).
-#[deprecated(note = "now `words::translation_or_english`")]
+#[deprecated(note = "use `tr!`, or `view::Wording` for the engine's messages")]
 pub fn other(key: &str, english: &'static str) -> &'static str {
     let own = catalogue_entries(language().file()).find(|(own, _)| *own == key);
     own.map_or(english, |(_, text)| text)
+}
+
+/// Returns the translation stored under `key`, or `english` if there is none.
+#[deprecated(note = "use `tr!`, or `view::Wording` for the engine's messages")]
+pub fn translation_or_english(key: &str, english: &'static str) -> &'static str {
+    if language() == Language::English {
+        return english;
+    }
+    other(key, english)
 }
 
 /// Translates an English sentence of the engine (an error, a claim of the checks) into this thread's language. A
@@ -29,8 +38,10 @@ pub fn translate(text: &str) -> String {
     if let Some(whole) = whole.iter().find_map(|key| spoken.get(&**key)) {
         return (*whole).to_owned();
     }
-    let texts = catalogue_entries(include_str!("released.txt"))
-        .map(|(key, english)| (english, *spoken.get(key).unwrap_or(&english)));
+    let texts = catalogue_entries(include_str!("released.txt")).map(|(key, english)| {
+        let told = spoken.get(key).copied();
+        (english, told.unwrap_or_else(|| other(key, english)))
+    });
     let found = texts.chain([(SEEN, SEEN)]).filter_map(|(english, told)| {
         let pieces: Vec<TemplatePart> = parse_template(english).collect();
         Some((told, recognize(&pieces, text)?))

@@ -12,7 +12,7 @@
 //! an extra `s`. A spelling with a capital letter must match exactly, so that `Service` is not found in "the service".
 //! All-lowercase spellings ignore ASCII case.
 
-use super::{Language, catalogue_entries, language, translation_or_english};
+use super::{Language, catalogue_entries, language, tr_source};
 use std::ops::Range;
 use std::sync::OnceLock;
 
@@ -66,14 +66,13 @@ pub fn terms() -> &'static [Term] {
 impl Term {
     fn parse(key: &'static str, english: &'static str) -> Term {
         let split = |text: &'static str| text.split_once(": ").unwrap_or((text, ""));
-        let tooltip = translation_or_english(key, english);
+        let tooltip = tr_source(key, english);
         let (name, definition) = split(tooltip);
         let forms_key = format!("{key}.forms");
         // Inflection differs between languages, so a translated term never falls back to the English forms.
         let english_forms = catalogue_entries(ENGLISH_SOURCE).find(|(key, _)| *key == forms_key);
         let english_forms = english_forms.filter(|_| language() == Language::English);
-        let forms =
-            translation_or_english(&forms_key, english_forms.map_or(name, |(_, forms)| forms));
+        let forms = tr_source(&forms_key, english_forms.map_or(name, |(_, forms)| forms));
         Term {
             key,
             name_and_definition: tooltip,

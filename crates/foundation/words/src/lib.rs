@@ -10,7 +10,7 @@
 //! the copies after the language's BCP 47 tag, and translate them. Missing messages fall back to English;
 //! `cargo test --no-default-features --test integration words::` fails until none is missing, and prints the lines to fill in. Don't
 //! start from `en.txt`: it lacks errors, rules, properties and scenario comments, whose English source text is next to
-//! their definitions (see [`translation_or_english`]).
+//! their definitions (see `tr_source`).
 //!
 //! Static text that is shown before the Wasm module loads is in the catalogue too. `index.html` refers to it by key, as
 //! in `<p say="welcome.no-script"></p>`.
@@ -37,6 +37,7 @@ use std::sync::OnceLock;
 
 /// The parsed message catalogue of a language other than English.
 struct Catalogue {
+    /// The translations of the glossary, and of the texts that are not in `en.txt`.
     by_key: BTreeMap<&'static str, &'static str>,
     /// The translations, indexed by each key's position in the English catalogue.
     by_index: Vec<Option<&'static str>>,
@@ -54,7 +55,9 @@ impl Catalogue {
             by_index: indexed
                 .map(|line| Some(line.split_once(" = ")?.1))
                 .collect(),
-            by_key: catalogue_entries(file).collect_by_insert(),
+            by_key: catalogue_entries(file)
+                .filter(|it| !it.0.is_empty())
+                .collect_by_insert(),
         }
     }
 
@@ -153,9 +156,9 @@ pub fn tr(key: Key) -> &'static str {
     Catalogue::current().map_or(key.english_text, |texts| texts.get(key))
 }
 
-/// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English text is
-/// not in `en.txt`, but in Rust source or a scenario script.
-pub fn translation_or_english(key: &str, english: &'static str) -> &'static str {
+/// Returns the translation of a text that is in Rust source, a scenario script or the glossary, or else `english`.
+#[doc(hidden)]
+pub fn tr_source(key: &str, english: &'static str) -> &'static str {
     let translated = Catalogue::current().and_then(|texts| texts.by_key.get(key));
     translated.unwrap_or(&english)
 }
@@ -255,6 +258,7 @@ mod tests {
         assert_eq!(texts.by_index.len(), keys.len());
         assert_eq!(texts.by_key.get("rule.other"), Some(&"alia"));
         let text = |key| texts.get(Key::named(key));
+        assert_eq!(texts.by_key.len(), 1);
         assert_eq!(text("words.test"), "{n} voĉoj");
         assert_eq!(text("write.key"), "ŝlosilo");
         assert_eq!(text("write.value"), "value");

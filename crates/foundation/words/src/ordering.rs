@@ -5,16 +5,23 @@
 use std::collections::BTreeMap;
 
 /// Returns a line for each of `keys`, which is empty if it has no translation, then the line `#`, then the other entries.
+///
+/// The lines before `#` have an empty key, since the keys are a fifth of the compressed file. The glossary's keep theirs,
+/// because it looks its terms up by name.
 pub(crate) fn order_by_keys<'a>(
     keys: &[&str],
     entries: impl Iterator<Item = (&'a str, &'a str)>,
 ) -> String {
-    let mut lines: BTreeMap<&str, String> = entries
-        .map(|(key, text)| (key, format!("{key} = {text}")))
-        .collect();
-    let ordered = keys.iter().map(|key| lines.remove(key).unwrap_or_default());
-    let mut ordered: Vec<String> = ordered.collect();
+    let mut texts: BTreeMap<&str, &str> = entries.collect();
+    let line = |key: &&str| {
+        let name = if key.starts_with("word.") { key } else { "" };
+        texts
+            .remove(*key)
+            .map(|text| format!("{name} = {text}"))
+            .unwrap_or_default()
+    };
+    let mut ordered: Vec<String> = keys.iter().map(line).collect();
     ordered.push("#".to_owned());
-    ordered.extend(lines.into_values());
+    ordered.extend(texts.iter().map(|(key, text)| format!("{key} = {text}")));
     ordered.join("\n")
 }

@@ -1,7 +1,17 @@
-//! Tests of the deprecated `translate` function, which looks up a translation by its English text.
+//! Tests of the deprecated functions that look up a translation by its English text or its key.
 #![expect(deprecated, reason = "this tests a deprecated function")]
 
-use quorum_words::{Language, catalogue_entries, set_language, translate};
+use quorum_words::{Language, catalogue_entries, set_language, translate, translation_or_english};
+
+#[test]
+fn translations_are_found_by_their_keys() {
+    assert_eq!(translation_or_english("write.key", "given"), "given");
+    set_language(Language::Portuguese);
+    for (key, text) in catalogue_entries(Language::Portuguese.file()).step_by(20) {
+        assert_eq!(translation_or_english(key, "given"), text);
+    }
+    assert_eq!(translation_or_english("words.nowhere", "given"), "given");
+}
 
 #[test]
 fn released_and_current_wordings_translate_alike() {

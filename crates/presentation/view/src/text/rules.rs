@@ -4,24 +4,24 @@ pub use crate::deprecated::rules::*;
 
 use quorum_cluster::Property;
 use quorum_raft::rules::Rule;
-use quorum_words::{slug, translation_or_english};
+use quorum_words::{slug, tr_source};
 
 /// Returns a localized one-sentence description of a Raft rule.
 pub fn description(rule: Rule) -> &'static str {
     let info = rule.info();
-    translation_or_english(&format!("rule.{}", info.name), info.sentence)
+    tr_source(&format!("rule.{}", info.name), info.sentence)
 }
 
 /// Returns a localized description of what can go wrong if `rule` is disabled.
 pub fn consequence_if_off(rule: Rule) -> &'static str {
     let info = rule.info();
-    translation_or_english(&format!("rule.{}.without", info.name), info.without)
+    tr_source(&format!("rule.{}.without", info.name), info.without)
 }
 
 /// Returns the source of a Raft rule, such as a section of the Raft paper.
 pub fn rule_citation(rule: Rule) -> &'static str {
     let info = rule.info();
-    translation_or_english(&format!("rule.{}.section", info.name), info.section)
+    tr_source(&format!("rule.{}.section", info.name), info.section)
 }
 
 /// Returns the localized name of the property that `rule` protects.
@@ -36,17 +36,17 @@ pub fn property_name(property: Property) -> String {
 /// Returns a localized one-sentence definition of a safety property.
 pub fn property_description(property: Property) -> &'static str {
     let name = slug(property.name());
-    translation_or_english(&format!("property.{name}.demand"), property.sentence())
+    tr_source(&format!("property.{name}.demand"), property.sentence())
 }
 
 /// Returns the source of a safety property, such as a section of the Raft paper.
 pub fn property_citation(property: Property) -> &'static str {
     let name = slug(property.name());
-    translation_or_english(&format!("property.{name}.section"), property.origin())
+    tr_source(&format!("property.{name}.section"), property.origin())
 }
 
 /// Translates the English name of a property that a Raft rule protects. Takes a string because [`Property`] has
 /// variants only for the properties that the simulator checks.
 pub(crate) fn translate_property_name(english: &'static str) -> &'static str {
-    translation_or_english(&format!("property.{}", slug(english)), english)
+    tr_source(&format!("property.{}", slug(english)), english)
 }

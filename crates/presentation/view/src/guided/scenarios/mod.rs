@@ -45,7 +45,7 @@ pub use review::{BlockReview, Reviewer, StepReview};
 use crate::text::wording::Wording;
 use quorum_script::{Comment, Outline as ScriptOutline, SCENARIOS, Scenario, Theme};
 use quorum_timeline::{BranchId, Position, Saved, Session};
-use quorum_words::{Key, key, slug, translation_or_english};
+use quorum_words::{Key, key, slug, tr_source};
 
 /// The names of the scenarios that the app lists. The others are unlisted because lessons and FAQ pages cover their
 /// topics. They open only when a saved simulation run refers to them.
@@ -143,15 +143,13 @@ fn statement_lines(script: &str) -> impl Iterator<Item = usize> {
 pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
     let outline = ScriptOutline::of_valid_script(scenario.script);
     let comment = outline.comments().find(|it| it.line == line);
-    comment.map_or(english, |it| {
-        translation_or_english(&comment_key(scenario, it), english)
-    })
+    comment.map_or(english, |it| tr_source(&comment_key(scenario, it), english))
 }
 
 /// Returns a comment of a scenario's script in the current UI language.
 #[doc(hidden)]
 pub fn translated(scenario: &Scenario, comment: &Comment) -> &'static str {
-    translation_or_english(
+    tr_source(
         &comment_key(scenario, comment),
         comment.text(scenario.script),
     )

@@ -4,7 +4,7 @@ use super::thread_names::known;
 use crate::model::member_names::Names;
 use quorum_base::{Localize, Phrase, Value};
 use quorum_raft::NodeId;
-use quorum_words::{slug, translation_or_english};
+use quorum_words::{slug, tr_source};
 
 /// A value that can be described in the current UI language, such as an engine error.
 pub trait Wording {
@@ -47,12 +47,12 @@ fn substitute_member_names(phrase: &mut Phrase, names: &Names) {
 fn translated_template(phrase: &Phrase) -> &'static str {
     let Phrase { key, english, .. } = phrase;
     if !key.is_empty() {
-        return translation_or_english(key, english);
+        return tr_source(key, english);
     }
     // A phrase without a key is looked up by its English text, under `text.` or else under `property.`.
     let suffix = slug(english);
-    let property = translation_or_english(&format!("property.{suffix}"), english);
-    translation_or_english(&format!("text.{suffix}"), property)
+    let property = tr_source(&format!("property.{suffix}"), english);
+    tr_source(&format!("text.{suffix}"), property)
 }
 
 #[cfg(test)]
