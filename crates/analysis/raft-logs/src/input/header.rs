@@ -91,7 +91,7 @@ pub(super) fn find_header(
 fn is_heading(first: &Row, words: &HeaderWords, others: &[Row], has_rule: bool) -> bool {
     let is_member_row =
         |it: &Row| it.line > first.line && !it.label.is_empty() && it.label != first.label;
-    let has_corner = CORNER_WORDS.contains(&first.label.to_lowercase().as_str())
+    let has_corner = CORNER_WORDS.contains(&to_latin_lowercase(&first.label).as_str())
         && words.numbers.len() != 1
         && others.iter().all(is_member_row);
     let has_content = if has_digit(first.text) {
@@ -156,7 +156,16 @@ fn lowercase_words(text: &str) -> Vec<String> {
     let words = words
         .map(|word| word.trim_matches('.'))
         .filter(|word| !word.is_empty());
-    words.map(str::to_lowercase).collect()
+    words.map(to_latin_lowercase).collect()
+}
+
+/// Converts the letters of Latin-1 to lower case. The tables of `str::to_lowercase` would add 6 kB to a lesson's download.
+fn to_latin_lowercase(text: &str) -> String {
+    let convert = |c: char| match u8::try_from(c) {
+        Ok(code @ 0xc0..=0xde) if c != '×' => char::from(code + 0x20),
+        _ => c.to_ascii_lowercase(),
+    };
+    text.chars().map(convert).collect()
 }
 
 /// Parses an index such as `7`, `7.0` or `idx7`.

@@ -78,6 +78,10 @@ fn printed_questions_give_their_logs_and_say_how_they_were_read() {
             "“índice 1 2 3” is read as a header row.",
         ),
         (
+            "POSIÇÃO 1 2 3\nS1 1 1 2\nS2 1 3\nS3",
+            "“POSIÇÃO 1 2 3” is read as a header row.",
+        ),
+        (
             "1 2 3 <- log entry #\n1 1 2\n1 3\n-",
             "“1 2 3” is read as a header row.",
         ),
