@@ -17,6 +17,14 @@ impl SizeObserver {
         SizeObserver::from_boxed(element, Box::new(callback))
     }
 
+    /// Calls `callback` with the whole pixels that a drawing in `element` can use without causing a scroll bar.
+    pub fn for_drawing(element: Element, callback: fn(u32, u32)) -> SizeObserver {
+        // The height may have been rounded up.
+        SizeObserver::new(element, move |width, height| {
+            callback(width as u32, (height - 1.0) as u32)
+        })
+    }
+
     fn from_boxed(element: Element, callback: Box<dyn Fn(f64, f64)>) -> SizeObserver {
         let watched = element.clone();
         let mut known = None;

@@ -29,11 +29,8 @@ impl Component for Measured {
 
     fn rendered(&mut self, _: &Context<Self>, first: bool) {
         if first && let Some(element) = self.node.cast::<Element>() {
-            // Rounding must not cause a scroll bar.
-            let report = |width: f64, height: f64| {
-                dispatcher().emit(Message::Resized(width as u32, (height - 1.0) as u32))
-            };
-            self.observer = Some(SizeObserver::new(element, report));
+            let report = |width, height| dispatcher().emit(Message::Resized(width, height));
+            self.observer = Some(SizeObserver::for_drawing(element, report));
         }
     }
 

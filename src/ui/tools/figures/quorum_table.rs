@@ -54,7 +54,7 @@ fn view_row(row: &QuorumRow, on_select: Option<&Callback<usize>>) -> Html {
                 "dot"
             },
             *dot,
-            dot.width / 2.0,
+            dot.width() / 2.0,
         )
     });
     html! {

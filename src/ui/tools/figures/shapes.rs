@@ -1,8 +1,8 @@
 //! The SVG elements of both figures.
 
 use crate::ui::components::view_text_lines;
-use crate::view::figure::{Align, Label, Rect};
-use crate::view::stage::geometry::{Point, format_coord};
+use crate::view::figure::{Align, Label};
+use crate::view::stage::geometry::{Point, Rect, format_coord};
 use yew::prelude::*;
 
 /// Renders a figure of `size`, drawn at `scale`.
@@ -24,7 +24,7 @@ pub fn view_centred((width, height): (f64, f64), figure: Html) -> Html {
 
 pub fn view_rect(class: &'static str, rect: Rect, corner: f64) -> Html {
     html! {
-        <rect {class} x={format_coord(rect.x)} y={format_coord(rect.y)} width={format_coord(rect.width)} height={format_coord(rect.height)}
+        <rect {class} x={format_coord(rect.left)} y={format_coord(rect.top)} width={format_coord(rect.width())} height={format_coord(rect.height())}
             rx={format_coord(corner)} />
     }
 }
@@ -37,8 +37,8 @@ pub fn view_label(class: &'static str, label: &Label) -> Html {
         Align::Middle => "middle",
         _ => "end",
     };
-    let x = label.bounds.x + label.bounds.width * label.align.fraction();
-    html! { <g {class} text-anchor={anchor} aria-hidden="true">{view_text_lines(&label.lines, (x, label.bounds.y), label.font_size)}</g> }
+    let x = label.bounds.left + label.bounds.width() * label.align.fraction();
+    html! { <g {class} text-anchor={anchor} aria-hidden="true">{view_text_lines(&label.lines, (x, label.bounds.top), label.font_size)}</g> }
 }
 
 pub fn view_optional_label(class: &'static str, label: Option<&Label>) -> Html {

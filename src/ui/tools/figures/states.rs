@@ -7,8 +7,7 @@ use crate::ui::components::{on_activation_key, on_click, role_attribute, term_st
 use crate::ui::player::{CardPlacement, Navigation, Permission, Player, dispatcher};
 use crate::view::MemberView;
 use crate::view::commands::CommandTarget;
-use crate::view::figure::Rect;
-use crate::view::stage::geometry::{Point, format_coord};
+use crate::view::stage::geometry::{Point, Rect, format_coord};
 use crate::view::states::{
     Arrow, Chip, RoleBox, Segment, SegmentKind, StatesView, Tail, TermsTimeline, Viewport,
 };
@@ -96,19 +95,13 @@ impl Drawing<'_> {
                 by_keyboard,
             ))
         };
-        let Rect {
-            x,
-            y,
-            width,
-            height,
-            ..
-        } = chip.rect;
+        let (width, height) = (chip.rect.width(), chip.rect.height());
         // A CSS transform, so that a transition moves the chip to its next box.
         let style = format!(
             "{};transform:translate({}px,{}px)",
             term_style(chip.term),
-            format_coord(x),
-            format_coord(y)
+            format_coord(chip.rect.left),
+            format_coord(chip.rect.top)
         );
         let corner = if chip.is_learner {
             2.0
@@ -123,8 +116,8 @@ impl Drawing<'_> {
                     data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
                     data-last-selected={(self.player.selected_member() == chip.member).then_some("true")}
                     onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>
-                    if is_highlighted { {view_rect("chip-highlight", Rect::new(-7.0, -5.0, width + 14.0, height + 10.0), corner + 5.0)} }
-                    {view_rect("chip-shape", Rect::new(0.0, 0.0, width, height), corner)}
+                    if is_highlighted { {view_rect("chip-highlight", Rect::sized(-7.0, -5.0, width + 14.0, height + 10.0), corner + 5.0)} }
+                    {view_rect("chip-shape", Rect::sized(0.0, 0.0, width, height), corner)}
                 </g>
                 {view_label("chip-name", &chip.name)}
                 {view_optional_label("chip-term", chip.term_label.as_ref())}
@@ -151,7 +144,7 @@ impl Drawing<'_> {
                 <g>{for terms.tails.iter().map(view_tail)}</g>
                 if !terms.bars.is_empty() {
                     {view_rect("term-future", future, 0.0)}
-                    {view_rect("term-playhead", Rect::new(future.x - 1.0, future.y - 3.0, 2.0, future.height + 3.0), 0.0)}
+                    {view_rect("term-playhead", Rect::sized(future.left - 1.0, future.top - 3.0, 2.0, future.height() + 3.0), 0.0)}
                 }
             </g>
         }
@@ -198,7 +191,7 @@ impl Drawing<'_> {
 fn view_box(role_box: &RoleBox) -> Html {
     html! {
         <g class="role-box" role="img" aria-label={role_box.description.clone()} data-box={role_attribute(role_box.role)}>
-            {view_rect("box-shape", role_box.rect, (role_box.rect.height / 4.0).min(12.0))}
+            {view_rect("box-shape", role_box.rect, (role_box.rect.height() / 4.0).min(12.0))}
             {view_label("figure-title", &role_box.title)}
         </g>
     }
@@ -235,9 +228,9 @@ fn view_arrow(arrow: &Arrow) -> Html {
 
 fn view_tail(tail: &Tail) -> Html {
     let rect = tail.rect;
-    let line = path_to("M", Point::new(rect.x, rect.y))
-        + &path_to("L", Point::new(rect.x, rect.bottom()))
-        + &path_to("L", Point::new(rect.right(), rect.bottom()));
+    let line = path_to("M", Point::new(rect.left, rect.top))
+        + &path_to("L", Point::new(rect.left, rect.bottom))
+        + &path_to("L", Point::new(rect.right, rect.bottom));
     html! {
         <g class="term-tail" role="img" aria-label={tail.description.clone()} style={term_style(tail.term)}>
             <path d={line} />
@@ -248,12 +241,15 @@ fn view_tail(tail: &Tail) -> Html {
 
 /// Returns diagonal lines that fill `rect`. Unlike a pattern, they need no id that is unique on the page.
 fn hatch(rect: Rect) -> String {
-    let count = ((rect.width + rect.height) / HATCH_SPACING) as u32;
+    let count = ((rect.width() + rect.height()) / HATCH_SPACING) as u32;
     let line = |index: u32| {
         let offset = f64::from(index) * HATCH_SPACING;
-        let (down, across) = (offset.min(rect.height), offset.min(rect.width));
-        path_to("M", Point::new(rect.x + offset - down, rect.y + down))
-            + &path_to("L", Point::new(rect.x + across, rect.y + offset - across))
+        let (down, across) = (offset.min(rect.height()), offset.min(rect.width()));
+        path_to("M", Point::new(rect.left + offset - down, rect.top + down))
+            + &path_to(
+                "L",
+                Point::new(rect.left + across, rect.top + offset - across),
+            )
     };
     (1..=count).map(line).collect()
 }

@@ -1,44 +1,7 @@
-//! Rectangles and wrapped labels, of which the *States* view and the quorum table consist.
+//! The wrapped labels of the *States* view and the quorum table.
 
-use crate::diagrams::stage::geometry::Point;
+use crate::diagrams::stage::geometry::Rect;
 use crate::text::text_layout::{LINE_HEIGHT_EM, StyledText};
-
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
-#[non_exhaustive]
-pub struct Rect {
-    pub x: f64,
-    pub y: f64,
-    pub width: f64,
-    pub height: f64,
-}
-
-impl Rect {
-    pub fn new(x: f64, y: f64, width: f64, height: f64) -> Rect {
-        Rect {
-            x,
-            y,
-            width,
-            height,
-        }
-    }
-
-    /// Returns the rectangle with these edges.
-    pub fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
-        Rect::new(left, top, right - left, bottom - top)
-    }
-
-    pub fn right(self) -> f64 {
-        self.x + self.width
-    }
-
-    pub fn bottom(self) -> f64 {
-        self.y + self.height
-    }
-
-    pub fn centre(self) -> Point {
-        Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
-    }
-}
 
 /// The place of a label in its area, along one axis.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -75,14 +38,14 @@ impl Label {
         font_size: f64,
         (align, vertical): (Align, Align),
     ) -> Label {
-        let (font_size, lines) = text.fit((area.width, area.height), font_size);
+        let (font_size, lines) = text.fit((area.width(), area.height()), font_size);
         let width = lines.iter().map(StyledText::width_em).fold(0.0, f64::max) * font_size;
         let height = lines.len() as f64 * font_size * LINE_HEIGHT_EM;
-        let x = area.x + (area.width - width) * align.fraction();
-        let y = area.y + (area.height - height) * vertical.fraction();
+        let x = area.left + (area.width() - width) * align.fraction();
+        let y = area.top + (area.height() - height) * vertical.fraction();
         Label {
             lines,
-            bounds: Rect::new(x, y, width, height),
+            bounds: Rect::sized(x, y, width, height),
             font_size,
             align,
         }

@@ -1,6 +1,7 @@
 //! The quorum table: the quorum and the fault tolerance of each cluster size.
 
-use super::figure::{Align, Label, Rect};
+use super::figure::{Align, Label};
+use super::stage::geometry::Rect;
 use crate::text::text_layout::StyledText;
 use quorum_raft::quorum::majority;
 use quorum_words::tr;
@@ -81,7 +82,7 @@ impl QuorumTable {
         let row_height =
             ((room.1 / scale - height_with(0.0)) / count).clamp(MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
         let rows = sizes.zip(0..).map(|(members, index)| {
-            let rect = Rect::new(
+            let rect = Rect::sized(
                 0.0,
                 ROWS_TOP + f64::from(index) * row_height,
                 width,
@@ -106,7 +107,7 @@ impl QuorumTable {
             scale,
             formula: Label::plain(
                 tr!("quorum.formula"),
-                Rect::new(0.0, 0.0, width, 22.0),
+                Rect::sized(0.0, 0.0, width, 22.0),
                 15.0,
                 Align::Start,
             ),
@@ -131,8 +132,8 @@ impl QuorumRow {
             columns(rect),
             [size.members, size.quorum, size.fault_tolerance],
         );
-        let left = areas[0].right();
-        let room = areas[1].x - left - THRESHOLD_WIDTH;
+        let left = areas[0].right;
+        let room = areas[1].left - left - THRESHOLD_WIDTH;
         let pitch = (room / size.members.max(LISTED_SIZES) as f64).min(19.0);
         let (diameter, middle) = (pitch * 0.74, rect.centre().y);
         let dot = |index: usize| {
@@ -141,14 +142,14 @@ impl QuorumRow {
             } else {
                 THRESHOLD_WIDTH
             };
-            Rect::new(
+            Rect::sized(
                 left + index as f64 * pitch + gap,
                 middle - diameter / 2.0,
                 diameter,
                 diameter,
             )
         };
-        let threshold = dot(size.quorum).x - (pitch - diameter + THRESHOLD_WIDTH) / 2.0;
+        let threshold = dot(size.quorum).left - (pitch - diameter + THRESHOLD_WIDTH) / 2.0;
         let mut description = tr!(
             "quorum.row",
             members = size.members,
@@ -165,7 +166,7 @@ impl QuorumRow {
             cells: [0, 1, 2]
                 .map(|it| Label::plain(&numbers[it].to_string(), areas[it], 15.0, Align::Middle)),
             dots: (0..size.members).map(dot).collect(),
-            threshold: Rect::new(threshold - 1.0, middle - 8.0, 2.0, 16.0),
+            threshold: Rect::sized(threshold - 1.0, middle - 8.0, 2.0, 16.0),
             description,
         }
     }
@@ -176,10 +177,10 @@ fn columns(row: Rect) -> [Rect; 3] {
     let [members, quorum, tolerance] = COLUMN_WIDTHS;
     let places = [
         (0.0, members),
-        (row.width - tolerance - quorum, quorum),
-        (row.width - tolerance, tolerance),
+        (row.width() - tolerance - quorum, quorum),
+        (row.width() - tolerance, tolerance),
     ];
-    places.map(|(x, width)| Rect::new(x, row.y, width, row.height))
+    places.map(|(x, width)| Rect::sized(x, row.top, width, row.height()))
 }
 
 #[cfg(test)]
@@ -239,15 +240,15 @@ mod tests {
                 let before = row
                     .dots
                     .iter()
-                    .filter(|it| it.right() < row.threshold.x)
+                    .filter(|it| it.right < row.threshold.left)
                     .count();
                 let after = row
                     .dots
                     .iter()
-                    .filter(|it| it.x > row.threshold.right())
+                    .filter(|it| it.left > row.threshold.right)
                     .count();
                 assert_eq!((before, after), (row.size.quorum, row.size.fault_tolerance));
-                assert!(row.dots.last().unwrap().right() <= row.cells[1].bounds.x);
+                assert!(row.dots.last().unwrap().right <= row.cells[1].bounds.left);
             }
         }
     }

@@ -47,6 +47,18 @@ pub(crate) fn leader_node(world: &World) -> Option<&Node> {
     Some(main_cluster_leader(world)?.server()?.node())
 }
 
+/// Returns whether `member` acts as leader although a later term of its cluster has one.
+pub(crate) fn is_stale_leader(world: &World, member: &Member) -> bool {
+    let Some(node) = member.server().map(Server::node) else {
+        return false;
+    };
+    // Compare terms rather than ids: with a Raft rule disabled, one term can have two leaders.
+    let newest = world
+        .leader_of(member.data_dir_owner().cluster)
+        .and_then(Member::server);
+    node.role() == Role::Leader && newest.is_none_or(|it| it.node().term() > node.term())
+}
+
 /// Returns a lease's remaining TTL in seconds, rounded up. Only the leader's clock determines when a lease expires.
 pub(crate) fn lease_seconds_left(world: &World, id: LeaseId) -> Option<u64> {
     let leader = main_cluster_leader(world)?;

@@ -12,7 +12,8 @@ use crate::model::fault_tolerance::{best_connected_voters, fault_tolerance};
 use crate::model::frame::*;
 use crate::model::member_names::Names;
 use crate::model::members::{
-    connected_groups, last_index, leader_node, main_cluster_leader, persisted_index, voters,
+    connected_groups, is_stale_leader, last_index, leader_node, main_cluster_leader,
+    persisted_index, voters,
 };
 use crate::text::wording::thread_names::remember;
 use quorum_cluster::{Member, Server, World};
@@ -189,16 +190,12 @@ fn fill_from_server(world: &World, member: &Member, server: &Server, view: &mut 
     view.applied = node.applied_index();
     view.revision = server.store().revision().0;
     view.keys = first_keys(server.store());
-    // Compare terms rather than ids: with a Raft rule disabled, one term can have two leaders.
-    let cluster = member.data_dir_owner().cluster;
-    let newest = world.leader_of(cluster).and_then(Member::server);
-    let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
     (view.role, view.note) = match node.role() {
         Role::Follower if view.learner => (RoleView::Follower, tr!("role.learner")),
         Role::Follower => (RoleView::Follower, tr!("role.follower")),
         Role::PreCandidate => (RoleView::PreCandidate, tr!("role.asks-pre-votes")),
         Role::Candidate => (RoleView::Candidate, tr!("role.candidate")),
-        Role::Leader if is_replaced => (RoleView::Leader, tr!("role.believes")),
+        Role::Leader if is_stale_leader(world, member) => (RoleView::Leader, tr!("role.believes")),
         Role::Leader => (RoleView::Leader, tr!("role.leader")),
     };
     if member.settings().paused {

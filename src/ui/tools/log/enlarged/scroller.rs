@@ -33,14 +33,11 @@ impl Component for Scroller {
     fn rendered(&mut self, _: &Context<Self>, first: bool) {
         if first && let Some(element) = self.node.cast::<Element>() {
             dispatcher().emit(Message::Scrolled(0));
-            // Rounding must not cause a scroll bar.
-            let report = |width: f64, height: f64| {
-                dispatcher().emit(Message::Resized(width as u32, (height - 1.0) as u32))
-            };
+            let report = |width, height| dispatcher().emit(Message::Resized(width, height));
             // The parent's size doesn't depend on a scroll bar.
             self.observer = element
                 .parent_element()
-                .map(|parent| SizeObserver::new(parent, report));
+                .map(|parent| SizeObserver::for_drawing(parent, report));
         }
     }
 

@@ -1,7 +1,8 @@
 //! The timeline of terms. Each part of a bar has a minimum width, and a share of the rest by its duration.
 
 use super::terms::TermRecord;
-use crate::diagrams::figure::{Align, Label, Rect, text_width};
+use crate::diagrams::figure::{Align, Label, text_width};
+use crate::diagrams::stage::geometry::Rect;
 use crate::model::member_names::Names;
 use quorum_raft::{NodeId, Term};
 use quorum_timeline::Position;
@@ -106,16 +107,16 @@ impl TermsTimeline {
             until,
             names,
         };
-        let kept = terms.uncollapsed(now, area.width);
-        let track = Rect::new(area.x, area.y + BAR_TOP, area.width, BAR_HEIGHT);
+        let kept = terms.uncollapsed(now, area.width());
+        let track = Rect::sized(area.left, area.top + BAR_TOP, area.width(), BAR_HEIGHT);
         let bars = place_bars(terms.drafts(&kept), track);
-        let heading = Rect::new(area.x, area.y, area.width, TITLE_HEIGHT);
+        let heading = Rect::sized(area.left, area.top, area.width(), TITLE_HEIGHT);
         let title = Label::plain(tr!("states.terms"), heading, 14.0, Align::Start);
         let beside_title = Rect::between(
-            title.bounds.right() + 12.0,
-            heading.y,
-            heading.right(),
-            heading.bottom(),
+            title.bounds.right + 12.0,
+            heading.top,
+            heading.right,
+            heading.bottom,
         );
         TermsTimeline {
             title,
@@ -129,11 +130,11 @@ impl TermsTimeline {
                 if now < until {
                     x_at(&bars, now, track)
                 } else {
-                    track.right()
+                    track.right
                 },
-                track.y,
-                track.right(),
-                track.bottom() + 8.0,
+                track.top,
+                track.right,
+                track.bottom + 8.0,
             ),
             bars,
         }
@@ -303,11 +304,11 @@ impl Terms<'_> {
                 .iter()
                 .filter(|it| it.to.is_none_or(|to| to.step > end.step))
             {
-                let left = bar.segments.last().map_or(track.x, |it| it.rect.right()) - 2.0;
-                let right = leader.to.map_or(track.right(), |it| x_at(bars, it, track));
+                let left = bar.segments.last().map_or(track.left, |it| it.rect.right) - 2.0;
+                let right = leader.to.map_or(track.right, |it| x_at(bars, it, track));
                 let is_crossed = tails
                     .last()
-                    .is_some_and(|it| it.rect.right() > left && it.rect.height < 8.0);
+                    .is_some_and(|it| it.rect.right > left && it.rect.height() < 8.0);
                 let (member, term) = (self.names.member(leader.member), record.term);
                 let has_started = end.max(leader.from).step <= now.step;
                 let lasts = has_started && leader.contains(now);
@@ -317,9 +318,9 @@ impl Terms<'_> {
                 tails.push(Tail {
                     term,
                     member: leader.member,
-                    rect: Rect::new(
+                    rect: Rect::sized(
                         left,
-                        track.bottom(),
+                        track.bottom,
                         (right - left).max(MIN_SEGMENT_WIDTH),
                         if is_crossed { 9.0 } else { 5.0 },
                     ),
@@ -336,14 +337,14 @@ impl Terms<'_> {
             let tail = &mut tails[index];
             let right = tail
                 .rect
-                .right()
-                .max(track.x + text_width(&tail.description, FONT_SIZE))
-                .min(track.right());
+                .right
+                .max(track.left + text_width(&tail.description, FONT_SIZE))
+                .min(track.right);
             let area = Rect::between(
-                track.x,
-                track.bottom() + 10.0,
+                track.left,
+                track.bottom + 10.0,
                 right,
-                track.y - BAR_TOP + HEIGHT + 1.0,
+                track.top - BAR_TOP + HEIGHT + 1.0,
             );
             tail.label = Some(Label::plain(&tail.description, area, FONT_SIZE, Align::End));
         }
@@ -411,7 +412,7 @@ impl Draft {
 }
 
 fn place_bars(drafts: Vec<Draft>, track: Rect) -> Vec<Bar> {
-    let room = track.width - GAP * drafts.len().saturating_sub(1) as f64;
+    let room = track.width() - GAP * drafts.len().saturating_sub(1) as f64;
     let needed: f64 = drafts.iter().map(Draft::min_width).sum();
     let weights: f64 = drafts
         .iter()
@@ -419,18 +420,18 @@ fn place_bars(drafts: Vec<Draft>, track: Rect) -> Vec<Bar> {
         .map(Segment::weight)
         .sum();
     let (shrink, per_weight) = ((room / needed).min(1.0), (room - needed).max(0.0) / weights);
-    let mut x = track.x;
+    let mut x = track.left;
     let place = |mut draft: Draft| {
         let (left, stretch) = (x, shrink * draft.min_width() / draft.segments_width());
         for segment in &mut draft.segments {
-            segment.rect = Rect::new(
+            segment.rect = Rect::sized(
                 x,
-                track.y,
+                track.top,
                 segment.min_width() * stretch + segment.weight() * per_weight,
-                track.height,
+                track.height(),
             );
-            x = segment.rect.right();
-            let has_label = segment.needs_label || segment.rect.width >= segment.label_width();
+            x = segment.rect.right;
+            let has_label = segment.needs_label || segment.rect.width() >= segment.label_width();
             segment.label = has_label
                 .then(|| Label::plain(&segment.text, segment.rect, FONT_SIZE, Align::Middle));
         }
@@ -440,7 +441,7 @@ fn place_bars(drafts: Vec<Draft>, track: Rect) -> Vec<Bar> {
         }
         let title = Label::plain(
             &draft.title,
-            Rect::between(left, track.y - 16.0, x, track.y - 1.0),
+            Rect::between(left, track.top - 16.0, x, track.top - 1.0),
             FONT_SIZE,
             Align::Start,
         );
@@ -461,13 +462,13 @@ fn x_at(bars: &[Bar], at: Position, track: Rect) -> f64 {
         .iter()
         .rfind(|it| it.segments.first().filter(has_started).is_some());
     bar.and_then(|it| it.segments.iter().rfind(has_started))
-        .map_or(track.x, |segment| {
+        .map_or(track.left, |segment| {
             let elapsed_us = at
                 .time
                 .0
                 .saturating_sub(segment.from.time.0)
                 .min(segment.duration_us);
-            segment.rect.x
-                + segment.rect.width * elapsed_us as f64 / segment.duration_us.max(1) as f64
+            segment.rect.left
+                + segment.rect.width() * elapsed_us as f64 / segment.duration_us.max(1) as f64
         })
 }

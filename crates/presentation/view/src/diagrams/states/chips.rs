@@ -1,11 +1,14 @@
 //! The members' chips, arranged in the boxes of their roles. Chips shrink as a box fills.
 
 use super::layout::BoxPlace;
-use super::transitions::RoleHistory;
-use crate::diagrams::figure::{Align, Label, Rect, text_width};
+use super::transitions::{RoleHistory, role_title};
+use crate::diagrams::figure::{Align, Label, text_width};
 use crate::diagrams::replication::ReplicationView;
+use crate::diagrams::stage::geometry::Rect;
 use crate::model::frame::{BallotView, MemberView, RoleView};
 use crate::model::member_names::Names;
+use crate::model::members::is_stale_leader;
+use quorum_cluster::World;
 use quorum_raft::{NodeId, Term};
 use quorum_words::tr;
 
@@ -39,32 +42,28 @@ pub(super) fn place_chips(
     boxes: &[BoxPlace],
     members: &[&MemberView],
     names: &Names,
+    world: &World,
     replication: &ReplicationView,
     history: &RoleHistory,
 ) -> Vec<Chip> {
+    let notes = |member: &MemberView| notes(member, world, replication);
     let place = |member: &&MemberView| {
         let area = boxes.iter().find(|it| it.role == member.role)?.content;
         let others = || members.iter().filter(|it| it.role == member.role);
-        let has_notes = others().any(|it| !notes(it, replication).is_empty());
+        let has_notes = others().any(|it| !notes(it).is_empty());
         let (columns, mut cell) = grid(area, others().count(), has_notes);
         if member.role == RoleView::Crashed {
             cell.0 = cell.0.min(MAX_CRASHED_WIDTH);
         }
         let index = others().position(|it| it.id == member.id)?;
         let (column, row) = ((index % columns) as f64, (index / columns) as f64);
-        let rect = Rect::new(
-            area.x + column * cell.0,
-            area.y + row * cell.1,
+        let rect = Rect::sized(
+            area.left + column * cell.0,
+            area.top + row * cell.1,
             cell.0 - GAP,
             cell.1 - GAP,
         );
-        Some(Chip::new(
-            member,
-            &notes(member, replication),
-            rect,
-            names,
-            history,
-        ))
+        Some(Chip::new(member, &notes(member), rect, names, history))
     };
     members.iter().filter_map(place).collect()
 }
@@ -72,10 +71,13 @@ pub(super) fn place_chips(
 /// Returns the number of columns for `count` chips, and the size of a cell with its gap. Prefers few columns.
 fn grid(area: Rect, count: usize, has_notes: bool) -> (usize, (f64, f64)) {
     let grids = (1..=count).map(|columns| {
-        let height = (area.height + GAP) / count.div_ceil(columns) as f64;
+        let height = (area.height() + GAP) / count.div_ceil(columns) as f64;
         (
             columns,
-            ((area.width + GAP) / columns as f64, height.min(MAX_HEIGHT)),
+            (
+                (area.width() + GAP) / columns as f64,
+                height.min(MAX_HEIGHT),
+            ),
         )
     });
     let fit = |(width, height): (f64, f64), wanted: (f64, f64)| {
@@ -95,7 +97,7 @@ fn grid(area: Rect, count: usize, has_notes: bool) -> (usize, (f64, f64)) {
 }
 
 /// Returns the facts that a member's box doesn't tell, most important first.
-fn notes(member: &MemberView, replication: &ReplicationView) -> Vec<String> {
+fn notes(member: &MemberView, world: &World, replication: &ReplicationView) -> Vec<String> {
     if member.role == RoleView::Crashed {
         return Vec::new();
     }
@@ -106,7 +108,10 @@ fn notes(member: &MemberView, replication: &ReplicationView) -> Vec<String> {
     if member.machine.paused {
         notes.push(tr!("state.paused").to_owned());
     }
-    if member.is_stale_leader() {
+    if world
+        .member(member.id)
+        .is_some_and(|it| is_stale_leader(world, it))
+    {
         notes.push(tr!("role.believes").to_owned());
     }
     // A candidate counts its own vote only once that is durable.
@@ -138,27 +143,27 @@ impl Chip {
         names: &Names,
         history: &RoleHistory,
     ) -> Chip {
-        let padding = (rect.width * 0.08).min(12.0);
-        let width = rect.width - 2.0 * padding;
+        let padding = (rect.width() * 0.08).min(12.0);
+        let width = rect.width() - 2.0 * padding;
         let fits_below = |text: &String| {
-            rect.height >= TWO_LINE_SIZE.1 && text_width(text, 10.0) <= rect.width - 4.0
+            rect.height() >= TWO_LINE_SIZE.1 && text_width(text, 10.0) <= rect.width() - 4.0
         };
         let note = (1..=notes.len())
             .rev()
             .map(|count| notes[..count].join(" · "))
             .find(fits_below);
-        let line = Rect::new(
+        let line = Rect::sized(
             padding,
             0.0,
             width,
             if note.is_some() {
-                rect.height * 0.58
+                rect.height() * 0.58
             } else {
-                rect.height
+                rect.height()
             },
         );
-        let font_size = (line.height * 0.68)
-            .min(rect.width / 6.2)
+        let font_size = (line.height() * 0.68)
+            .min(rect.width() / 6.2)
             .clamp(10.0, 15.0)
             .floor();
         let term_size = (font_size - 2.0).max(10.0);
@@ -181,14 +186,11 @@ impl Chip {
                 .as_ref()
                 .map_or(0.0, |it| text_width(it, term_size) + 1.0);
         let name = short_name(member, names, name_width / font_size);
-        let role = if member.is_stale_leader() || member.learner {
-            ""
-        } else {
-            member.note
+        let role = match member.role {
+            RoleView::Crashed => member.note.to_owned(),
+            role => role_title(role).to_ascii_lowercase(),
         };
-        let facts = [&member.name, role, &term]
-            .into_iter()
-            .chain(notes.iter().map(String::as_str));
+        let facts = [&member.name, &role, &term].into_iter().chain(notes);
         Chip {
             member: member.id,
             role: member.role,
@@ -198,17 +200,14 @@ impl Chip {
             rect,
             name: Label::plain(
                 &name,
-                Rect {
-                    width: rect.width,
-                    ..line
-                },
+                Rect::sized(line.left, 0.0, rect.width(), line.height()),
                 font_size,
                 Align::Start,
             ),
             term_label: right.map(|it| {
                 Label::plain(
                     &it,
-                    Rect::between(0.0, 0.0, line.right(), line.bottom()),
+                    Rect::between(0.0, 0.0, line.right, line.bottom),
                     term_size,
                     Align::End,
                 )
@@ -216,15 +215,17 @@ impl Chip {
             note: note.map(|it| {
                 Label::plain(
                     &it,
-                    Rect::between(2.0, rect.height * 0.5, rect.width - 2.0, rect.height - 1.0),
+                    Rect::between(
+                        2.0,
+                        rect.height() * 0.5,
+                        rect.width() - 2.0,
+                        rect.height() - 1.0,
+                    ),
                     11.0,
                     Align::Middle,
                 )
             }),
-            description: facts
-                .filter(|it| !it.is_empty())
-                .collect::<Vec<_>>()
-                .join(", "),
+            description: facts.map(String::as_str).collect::<Vec<_>>().join(", "),
         }
     }
 }
@@ -242,11 +243,4 @@ fn short_name(member: &MemberView, names: &Names, width_em: f64) -> String {
     let names = names.abbreviate_all(&ids, ((width_em / 0.62) as usize).max(2));
     let own = ids.iter().zip(names).find(|it| *it.0 == member.id);
     own.map_or(number, |it| it.1)
-}
-
-impl MemberView {
-    /// Returns whether the member acts as leader although a later term has one.
-    fn is_stale_leader(&self) -> bool {
-        self.note == tr!("role.believes")
-    }
 }

@@ -1,9 +1,8 @@
 //! The places of the boxes, the arrows and their labels: in a row, or stacked if that can be drawn larger.
 
 use super::{Transition, Viewport, bars, role_view};
-use crate::diagrams::figure::Align::{End, Middle, Start};
-use crate::diagrams::figure::{Align, Rect};
-use crate::diagrams::stage::geometry::Point;
+use crate::diagrams::figure::Align::{self, End, Middle, Start};
+use crate::diagrams::stage::geometry::{Point, Rect};
 use crate::model::frame::RoleView;
 use quorum_raft::Role::{self, Candidate, Follower, Leader, PreCandidate};
 
@@ -98,10 +97,10 @@ impl Layout {
 
     /// Returns the layout with the timeline of terms below the tray, which is the last of `boxes`.
     fn above_terms(width: f64, gap: f64, boxes: Vec<BoxPlace>, routes: Vec<Route>) -> Layout {
-        let top = boxes.last().map_or(0.0, |it| it.rect.bottom()) + gap;
-        let terms = Rect::new(MARGIN, top, width - 2.0 * MARGIN, bars::HEIGHT);
+        let top = boxes.last().map_or(0.0, |it| it.rect.bottom) + gap;
+        let terms = Rect::sized(MARGIN, top, width - 2.0 * MARGIN, bars::HEIGHT);
         Layout {
-            size: (width, terms.bottom() + 2.0),
+            size: (width, terms.bottom + 2.0),
             scale: 1.0,
             font_size: 11.0,
             boxes,
@@ -199,7 +198,7 @@ impl Needs<'_> {
             .iter()
             .zip(0..)
             .map(|(role, index)| {
-                let rect = Rect::new(
+                let rect = Rect::sized(
                     MARGIN + f64::from(index) * (box_width + gap),
                     top,
                     box_width,
@@ -229,37 +228,46 @@ impl Needs<'_> {
     fn route_in_row(&self, transition: Transition, boxes: &[BoxPlace], tray: Rect) -> RouteParts {
         let to = boxes[self.index_of(transition.to)].rect;
         let Some(role) = transition.from else {
-            let (x, y) = (to.x + 12.0, tray.y + 6.0);
+            let (x, y) = (to.left + 12.0, tray.top + 6.0);
             return (
-                vec![(tray.x, y), (x, y), (x, to.bottom())],
-                Rect::between(to.x, y + 3.0, tray.x - 2.0, tray.bottom()),
+                vec![(tray.left, y), (x, y), (x, to.bottom)],
+                Rect::between(to.left, y + 3.0, tray.left - 2.0, tray.bottom),
                 (Start, Start),
             );
         };
         let from = boxes[self.index_of(role)].rect;
-        let (forward, back) = (from.y + 57.0, from.y + 72.0);
+        let (forward, back) = (from.top + 57.0, from.top + 72.0);
         match (role, transition.to) {
             (PreCandidate, PreCandidate) | (Candidate, Candidate) => {
-                let (x, top) = (from.x + 28.0, from.y - LOOP_HEIGHT);
-                let points = vec![(x, from.y), (x, top), (x + 22.0, top), (x + 22.0, from.y)];
+                let (x, top) = (from.left + 28.0, from.top - LOOP_HEIGHT);
+                let points = vec![
+                    (x, from.top),
+                    (x, top),
+                    (x + 22.0, top),
+                    (x + 22.0, from.top),
+                ];
                 (
                     points,
-                    Rect::new(x + 30.0, top - 10.0, 130.0, LOOP_HEIGHT + 8.0),
+                    Rect::sized(x + 30.0, top - 10.0, 130.0, LOOP_HEIGHT + 8.0),
                     (Start, End),
                 )
             }
             (Follower, Candidate) if self.has_pre_vote() => {
-                let (left, right, y) = (from.centre().x, to.x + 14.0, from.y - LOOP_HEIGHT - 14.0);
+                let (left, right, y) = (
+                    from.centre().x,
+                    to.left + 14.0,
+                    from.top - LOOP_HEIGHT - 14.0,
+                );
                 (
-                    vec![(left, from.y), (left, y), (right, y), (right, to.y)],
+                    vec![(left, from.top), (left, y), (right, y), (right, to.top)],
                     Rect::between(left, y - 17.0, right, y - 2.0),
                     (Middle, End),
                 )
             }
-            _ if from.x < to.x => {
-                let label = Rect::between(from.right() + 2.0, from.y, to.x - 2.0, forward - 5.0);
+            _ if from.left < to.left => {
+                let label = Rect::between(from.right + 2.0, from.top, to.left - 2.0, forward - 5.0);
                 (
-                    vec![(from.right(), forward), (to.x, forward)],
+                    vec![(from.right, forward), (to.left, forward)],
                     label,
                     (Middle, End),
                 )
@@ -276,27 +284,26 @@ impl Needs<'_> {
                     boxes[self.index_of(Candidate)].rect
                 };
                 let (left, right) = (
-                    to.x + 76.0 - 20.0 * lane,
+                    to.left + 76.0 - 20.0 * lane,
                     from.centre().x + 16.0 * lane - 16.0,
                 );
-                let y = from.bottom() + 16.0 + lane * LANE_HEIGHT;
+                let y = from.bottom + 16.0 + lane * LANE_HEIGHT;
                 let label = Rect::between(left, y + 1.5, source.centre().x + 16.0 * lane, y + 16.6);
                 (
                     vec![
-                        (right, from.bottom()),
+                        (right, from.bottom),
                         (right, y),
                         (left, y),
-                        (left, to.bottom()),
+                        (left, to.bottom),
                     ],
                     label,
                     (Middle, Start),
                 )
             }
             _ => {
-                let label =
-                    Rect::between(to.right() + 2.0, back + 5.0, from.x - 2.0, from.bottom());
+                let label = Rect::between(to.right + 2.0, back + 5.0, from.left - 2.0, from.bottom);
                 (
-                    vec![(from.x, back), (to.right(), back)],
+                    vec![(from.left, back), (to.right, back)],
                     label,
                     (Middle, Start),
                 )
@@ -344,12 +351,12 @@ impl Needs<'_> {
                     } else {
                         grown
                     };
-                let rect = Rect::new(MARGIN, top, box_width, height);
-                top = rect.bottom() + STACKED_GAP;
+                let rect = Rect::sized(MARGIN, top, box_width, height);
+                top = rect.bottom + STACKED_GAP;
                 BoxPlace::with_title_above(*role, rect, 20.0, Start)
             })
             .collect();
-        let tray = Rect::new(MARGIN, top - STACKED_GAP + 8.0, box_width, TRAY_HEIGHT);
+        let tray = Rect::sized(MARGIN, top - STACKED_GAP + 8.0, box_width, TRAY_HEIGHT);
         let routes = self.routes(|it| self.route_in_stack(it, &boxes, tray, width - MARGIN + 4.0));
         boxes.push(BoxPlace::tray(tray));
         Layout::above_terms(width, 4.0, boxes, routes)
@@ -367,37 +374,32 @@ impl Needs<'_> {
         let from = transition
             .from
             .map_or(tray, |it| boxes[self.index_of(it)].rect);
-        let (x, beside) = (from.right() - 12.0, |top: f64| {
-            Rect::new(
-                from.right() - 2.0,
-                top,
-                right - from.right() - 2.0,
-                STACKED_GAP,
-            )
+        let (x, beside) = (from.right - 12.0, |top: f64| {
+            Rect::sized(from.right - 2.0, top, right - from.right - 2.0, STACKED_GAP)
         });
         match (transition.from, transition.to) {
             (role, Follower) => {
                 let (top, y) = match role {
                     Some(Leader) if transition.is_check_quorum => {
-                        (from.y + 22.0, from.bottom() - 3.0)
+                        (from.top + 22.0, from.bottom - 3.0)
                     }
-                    Some(Leader) => (from.y, from.y + 19.0),
-                    _ => (from.y, from.bottom() - 7.0),
+                    Some(Leader) => (from.top, from.top + 19.0),
+                    _ => (from.top, from.bottom - 7.0),
                 };
                 let points = vec![
-                    (from.right(), y),
+                    (from.right, y),
                     (right, y),
                     (right, to.centre().y),
-                    (to.right(), to.centre().y),
+                    (to.right, to.centre().y),
                 ];
                 (
                     points,
-                    Rect::between(from.right() + 5.0, top, right - 4.0, y - 2.0),
+                    Rect::between(from.right + 5.0, top, right - 4.0, y - 2.0),
                     (Start, End),
                 )
             }
             (Some(Candidate), Candidate) if self.has_pre_vote() => {
-                let (y, end) = (from.bottom(), from.bottom() + LOOP_HEIGHT - 2.0);
+                let (y, end) = (from.bottom, from.bottom + LOOP_HEIGHT - 2.0);
                 (
                     vec![(x - 22.0, y), (x - 22.0, end), (x, end), (x, y)],
                     beside(y),
@@ -405,39 +407,44 @@ impl Needs<'_> {
                 )
             }
             (Some(role), _) if role == transition.to => {
-                let end = from.y - LOOP_HEIGHT + 2.0;
+                let end = from.top - LOOP_HEIGHT + 2.0;
                 (
-                    vec![(x - 22.0, from.y), (x - 22.0, end), (x, end), (x, from.y)],
-                    beside(from.y - STACKED_GAP),
+                    vec![
+                        (x - 22.0, from.top),
+                        (x - 22.0, end),
+                        (x, end),
+                        (x, from.top),
+                    ],
+                    beside(from.top - STACKED_GAP),
                     (Start, Middle),
                 )
             }
             (Some(Follower), Candidate) if self.has_pre_vote() => {
-                let (start, y) = (from.x + 20.0, from.y - 12.0);
+                let (start, y) = (from.left + 20.0, from.top - 12.0);
                 let points = vec![
-                    (start, from.y),
+                    (start, from.top),
                     (start, y),
                     (2.0, y),
                     (2.0, to.centre().y),
-                    (to.x, to.centre().y),
+                    (to.left, to.centre().y),
                 ];
                 (
                     points,
-                    Rect::between(start + 8.0, y - 8.0, right, from.y - 2.0),
+                    Rect::between(start + 8.0, y - 8.0, right, from.top - 2.0),
                     (Start, Middle),
                 )
             }
-            _ if from.y < to.y => {
-                let label = Rect::between(from.x + 28.0, from.bottom(), x - 28.0, to.y);
+            _ if from.top < to.top => {
+                let label = Rect::between(from.left + 28.0, from.bottom, x - 28.0, to.top);
                 (
-                    vec![(from.x + 18.0, from.bottom()), (from.x + 18.0, to.y)],
+                    vec![(from.left + 18.0, from.bottom), (from.left + 18.0, to.top)],
                     label,
                     (Start, Middle),
                 )
             }
             _ => (
-                vec![(x, from.y), (x, to.bottom())],
-                beside(to.bottom()),
+                vec![(x, from.top), (x, to.bottom)],
+                beside(to.bottom),
                 (Start, Middle),
             ),
         }
@@ -446,26 +453,26 @@ impl Needs<'_> {
 
 impl BoxPlace {
     fn with_title_above(role: Role, rect: Rect, title_height: f64, title_align: Align) -> BoxPlace {
-        let padding = (rect.width * 0.05).min(title_height / 4.0);
+        let padding = (rect.width() * 0.05).min(title_height / 4.0);
         BoxPlace {
             role: role_view(Some(role)),
             rect,
-            title: Rect::new(
-                rect.x + padding,
-                rect.y + 1.0,
-                rect.width - 2.0 * padding,
+            title: Rect::sized(
+                rect.left + padding,
+                rect.top + 1.0,
+                rect.width() - 2.0 * padding,
                 title_height,
             ),
             title_size: (title_height * 0.62)
-                .min(rect.width / 8.4)
+                .min(rect.width() / 8.4)
                 .floor()
                 .max(12.0),
             title_align,
             content: Rect::between(
-                rect.x + padding,
-                rect.y + title_height,
-                rect.right() - padding,
-                rect.bottom() - 4.0,
+                rect.left + padding,
+                rect.top + title_height,
+                rect.right - padding,
+                rect.bottom - 4.0,
             ),
         }
     }
@@ -475,14 +482,14 @@ impl BoxPlace {
         BoxPlace {
             role: RoleView::Crashed,
             rect,
-            title: Rect::new(rect.x + 7.0, rect.y, TITLE_WIDTH - 7.0, rect.height),
+            title: Rect::sized(rect.left + 7.0, rect.top, TITLE_WIDTH - 7.0, rect.height()),
             title_size: 12.0,
             title_align: Start,
             content: Rect::between(
-                rect.x + TITLE_WIDTH,
-                rect.y + 3.0,
-                rect.right() - 4.0,
-                rect.bottom() - 3.0,
+                rect.left + TITLE_WIDTH,
+                rect.top + 3.0,
+                rect.right - 4.0,
+                rect.bottom - 3.0,
             ),
         }
     }

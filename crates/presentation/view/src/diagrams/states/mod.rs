@@ -15,9 +15,9 @@ pub use bars::{Bar, Segment, SegmentKind, Tail, TermsTimeline};
 pub use chips::Chip;
 pub use transitions::Transition;
 
-use super::figure::{Label, Rect};
+use super::figure::Label;
 use super::replication::ReplicationView;
-use super::stage::geometry::Point;
+use super::stage::geometry::{Point, Rect};
 use crate::model::frame::{MemberView, RoleView};
 use crate::model::member_names::Names;
 use crate::text::text_layout::StyledText;
@@ -130,7 +130,14 @@ impl StatesView {
             scale: layout.scale,
             boxes: boxes.collect(),
             arrows,
-            chips: chips::place_chips(&layout.boxes, members, &names, replication, &history),
+            chips: chips::place_chips(
+                &layout.boxes,
+                members,
+                &names,
+                session.world(),
+                replication,
+                &history,
+            ),
             terms: TermsTimeline::new(&terms, now, until, &names, layout.terms),
         }
     }

@@ -108,6 +108,17 @@ fn pre_candidate_and_check_quorum_appear_only_if_the_options_allow_them() {
 }
 
 #[test]
+fn paused_leader_is_stale_once_a_later_term_has_a_leader() {
+    let paused = "start 3 members\nelect infra1\nwait 200ms\npause infra1";
+    let description = |script: &str| chip(&draw(&run(script)), 1).description.clone();
+    assert_eq!(description(paused), "infra1, leader, term 1, paused");
+    assert_eq!(
+        description(&format!("{paused}\nwait until any except infra1 leads")),
+        "infra1, leader, term 1, paused, stale leader"
+    );
+}
+
+#[test]
 fn replaced_leader_has_a_tail_until_it_sees_the_higher_term() {
     let view = draw(&run(FAILOVER));
     assert!(taken(&view)[0].starts_with(
@@ -115,7 +126,7 @@ fn replaced_leader_has_a_tail_until_it_sees_the_higher_term() {
     ));
     assert_eq!(
         chip(&view, 1).description,
-        "infra1, term 1, stale leader, partitioned"
+        "infra1, leader, term 1, stale leader, partitioned"
     );
     assert_eq!(bars(&view)[0], "term 1: election | infra1 leads");
     let tail = &view.terms.tails[0];
@@ -123,7 +134,7 @@ fn replaced_leader_has_a_tail_until_it_sees_the_higher_term() {
         text(tail.label.as_ref().unwrap()),
         "infra1 still acts as the leader of term 1"
     );
-    assert!((tail.rect.right() - view.terms.future.right()).abs() < 0.01);
+    assert!((tail.rect.right - view.terms.future.right).abs() < 0.01);
 
     let view = draw(&run(&format!("{FAILOVER}\nheal\nwait 2s")));
     assert_eq!(
@@ -135,7 +146,7 @@ fn replaced_leader_has_a_tail_until_it_sees_the_higher_term() {
         tail.description,
         "infra1 still acted as the leader of term 1"
     );
-    assert!(tail.rect.right() < view.terms.future.right() - 100.0);
+    assert!(tail.rect.right < view.terms.future.right - 100.0);
 }
 
 #[test]
@@ -260,7 +271,10 @@ fn many_terms_collapse_around_the_leader_and_the_playhead() {
     session.seek_position(view.terms.bars[1].segments[0].from);
     let view = draw_in(&session, (390.0, 440.0), true);
     assert_eq!(titles(&view)[..2], ["term 1", "term 2"]);
-    assert_eq!(view.terms.future.x, view.terms.bars[1].segments[0].rect.x);
+    assert_eq!(
+        view.terms.future.left,
+        view.terms.bars[1].segments[0].rect.left
+    );
     assert_eq!(
         titles(&draw(&session)),
         ["term 1", "term 2"],
@@ -302,7 +316,8 @@ fn term_that_repeats_after_a_restore_gets_a_new_bar() {
 }
 
 fn overlap(a: Rect, b: Rect) -> bool {
-    a.x.max(b.x) + 0.1 < a.right().min(b.right()) && a.y.max(b.y) + 0.1 < a.bottom().min(b.bottom())
+    a.left.max(b.left) + 0.1 < a.right.min(b.right)
+        && a.top.max(b.top) + 0.1 < a.bottom.min(b.bottom)
 }
 
 /// Checks that every label is whole, in the drawing, and clear of the other labels, the boxes and the arrows.
@@ -340,10 +355,10 @@ fn check_labels(view: &StatesView, case: &str) {
             "{case}: {text}"
         );
         assert!(
-            bounds.x >= 0.0
-                && bounds.y >= 0.0
-                && bounds.right() <= view.size.0
-                && bounds.bottom() <= view.size.1,
+            bounds.left >= 0.0
+                && bounds.top >= 0.0
+                && bounds.right <= view.size.0
+                && bounds.bottom <= view.size.1,
             "{case}: {text}"
         );
         assert!(
@@ -353,14 +368,14 @@ fn check_labels(view: &StatesView, case: &str) {
     }
     for (index, chip) in view.chips.iter().enumerate() {
         assert!(
-            chip.rect.height >= 12.0
+            chip.rect.height() >= 12.0
                 && !view.chips[..index]
                     .iter()
                     .any(|it| overlap(it.rect, chip.rect)),
             "{case}: {chip:?}"
         );
         assert!(
-            chip.name.align == Align::Start && chip.name.bounds.right() <= chip.rect.width,
+            chip.name.align == Align::Start && chip.name.bounds.right <= chip.rect.width(),
             "{case}: {chip:?}"
         );
         assert!(
@@ -410,7 +425,7 @@ fn boxes_stack_on_a_phone_and_only_there() {
     for size in SIZES {
         let boxes = draw_in(&session, size, false).boxes;
         assert_eq!(
-            boxes[0].rect.x == boxes[1].rect.x,
+            boxes[0].rect.left == boxes[1].rect.left,
             size.0 < 400.0,
             "{size:?}"
         );

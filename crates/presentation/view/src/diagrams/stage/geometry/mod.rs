@@ -56,8 +56,8 @@ impl Point {
     }
 }
 
-/// An axis-aligned rectangle, used for overlap tests.
-#[derive(Clone, Copy, PartialEq, Debug)]
+/// An axis-aligned rectangle.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Rect {
     pub left: f64,
     pub top: f64,
@@ -73,6 +73,41 @@ impl Rect {
             right: centre.x + width / 2.0,
             bottom: centre.y + height / 2.0,
         }
+    }
+
+    /// Returns the rectangle with these edges.
+    #[doc(hidden)]
+    pub fn between(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
+        Rect {
+            left,
+            top,
+            right,
+            bottom,
+        }
+    }
+
+    /// Returns the rectangle with this top left corner and size.
+    #[doc(hidden)]
+    pub fn sized(left: f64, top: f64, width: f64, height: f64) -> Rect {
+        Rect::between(left, top, left + width, top + height)
+    }
+
+    #[doc(hidden)]
+    pub fn width(&self) -> f64 {
+        self.right - self.left
+    }
+
+    #[doc(hidden)]
+    pub fn height(&self) -> f64 {
+        self.bottom - self.top
+    }
+
+    #[doc(hidden)]
+    pub fn centre(&self) -> Point {
+        Point::new(
+            self.left.midpoint(self.right),
+            self.top.midpoint(self.bottom),
+        )
     }
 
     /// Returns whether `point` lies inside the rectangle or on its edge.

@@ -123,7 +123,7 @@ impl Oracle {
                 part(SegmentKind::Led).map(|it| it.from.step),
                 expected.elected.map(|it| it.0)
             );
-            assert!(bar.segments.iter().all(|it| it.rect.width >= 12.0));
+            assert!(bar.segments.iter().all(|it| it.rect.width() >= 12.0));
             let Some((_, leader)) = expected.elected else {
                 continue;
             };
@@ -179,10 +179,10 @@ fn check_boxes(world: &World, view: &StatesView) {
             chip.rect,
         );
         assert!(
-            own.x <= rect.x
-                && rect.right() <= own.right()
-                && own.y <= rect.y
-                && rect.bottom() <= own.bottom()
+            own.left <= rect.left
+                && rect.right <= own.right
+                && own.top <= rect.top
+                && rect.bottom <= own.bottom
         );
         assert!(role_of(world, chip.member).is_none_or(|it| it.1 == chip.term));
     }
