@@ -188,6 +188,40 @@ fn view_on_screen_is_offered_as_an_animation_and_a_still() {
 }
 
 #[test]
+fn alt_text_of_a_still_has_the_facts_of_its_view() {
+    let script = "start 3 members\nelect infra1\ncrash infra3\n# Write\nput a 1\nwait until answer";
+    for (view, start, fact) in [
+        (
+            BlockView::States,
+            "State diagram. Follower: infra2.",
+            "infra1 leads.",
+        ),
+        (
+            BlockView::Sequence,
+            "Messages between",
+            "infra1: 2 committed.",
+        ),
+        (
+            BlockView::Quorum,
+            "Quorum table. Members: 1.",
+            "Fault tolerance: 1. This is the current size. Members: 4.",
+        ),
+    ] {
+        let mut tab = Tab::open(&Location::of_script(script).to_url());
+        tab.send(tools::scenario_bar::Message::Next);
+        tab.advance(30_000_000);
+        tab.open_image_tab();
+        tab.send(Image::SetKind(ImageKind::Still));
+        tab.send(Image::SetView(ImageView::One(view)));
+        for has_details in [true, false] {
+            tab.send(Image::SetDetails(has_details));
+            let (alt, ..) = tab.copy_markdown();
+            assert!(alt.starts_with(start) && alt.contains(fact), "{alt}");
+        }
+    }
+}
+
+#[test]
 fn still_of_the_sequence_diagram_has_the_range_that_the_user_chose() {
     let axis = |is_zoomed: bool| {
         let mut tab = Tab::open("?workbench&view=sequence&at=3");

@@ -8,7 +8,8 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Exports, ViewId};
 use crate::ui::router::{Location, Parameter};
 use crate::ui::tools::image_export::{
-    self, Drawings as _, ImageKind, ImageView, PanelInputs, ScreenState, StillSource,
+    self, Drawings as _, FIGURE_IMAGE_SIZE, ImageKind, ImageView, PanelInputs, ScreenState,
+    StillSource,
 };
 use crate::ui::tools::{embed, figures, log, log_editor, recent_runs, sequence, share, stage};
 use crate::words::tr;
@@ -16,8 +17,6 @@ use yew::prelude::*;
 
 /// The width and the height of an image of only the ring.
 const RING_IMAGE_SIZE: (f64, f64) = (840.0, 540.0);
-/// The width and the height of an image of only the states, the sequence diagram or the quorum table.
-const FIGURE_IMAGE_SIZE: (f64, f64) = (1_020.0, 560.0);
 /// The width and the row height of an image of only the logs.
 const LOGS_IMAGE_SIZE: (f64, f64) = (1_020.0, 66.0);
 
@@ -112,11 +111,12 @@ fn bare_still(page: &Page) -> Option<StillSource> {
             (Exports::None | Exports::Lesson { has_image: false }, _) => return None,
             (Exports::GivenLogs, _) => StillSource::Drawing(chunks::lesson::view_exam_sheet(page)?),
             (_, ImageView::One(BlockView::Sequence)) => {
+                let options = tools.image_export.still_options()?;
                 StillSource::Drawing(sequence::view_for_image(
                     player,
                     FIGURE_IMAGE_SIZE,
-                    tools.sequence.step,
-                    tools.sequence.chosen_window(&page.player),
+                    options.step,
+                    options.window,
                 ))
             }
             (_, ImageView::One(BlockView::States)) => {

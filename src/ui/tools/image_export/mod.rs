@@ -36,6 +36,8 @@ const EXCLUDED_SELECTOR: &str =
 const FRAME_SIZE_PX: (u16, u16) = (1_280, 720);
 /// The size for which a frame is laid out. It is then scaled up, so that its text can be read in a column of notes.
 pub const LAYOUT_SIZE: (f64, f64) = (832.0, 468.0);
+/// The size of a still that has only the *States* view, the sequence diagram or the quorum table.
+pub const FIGURE_IMAGE_SIZE: (f64, f64) = (1_020.0, 560.0);
 /// The limits of one slice of planning: wall-clock microseconds, and simulation events.
 const SLICE_US: i64 = 30_000;
 const SLICE_EVENTS: u32 = 2_000;
@@ -296,6 +298,11 @@ impl State {
         self.kind
     }
 
+    /// Returns the options for the still, while the dialog is open.
+    pub fn still_options(&self) -> Option<FrameOptions<'_>> {
+        Some(self.run.as_ref()?.still_options(self.view()))
+    }
+
     /// Returns the view of the image. A storyboard always has the ring.
     pub fn view(&self) -> ImageView {
         match (self.kind, self.view) {
@@ -361,6 +368,23 @@ impl OpenRun {
             ImageKind::Still => true,
             ImageKind::Storyboard => !self.offers_only_bare_still,
             ImageKind::Animation => !self.offers_only_bare_still && self.clip.has_actions(),
+        }
+    }
+
+    /// Returns the options for a still of the run in `view`.
+    fn still_options(&self, view: ImageView) -> FrameOptions<'_> {
+        let (player, captions) = (&self.still, self.clip.captions());
+        // At the end of a step, the image shows that step's result.
+        let at_playhead = || {
+            captions
+                .iter()
+                .rposition(|it| it.from < player.session.position())
+        };
+        let step = self.screen_step.or_else(at_playhead).unwrap_or(0);
+        let options = FrameOptions::new(view, MessageMotion::Resting, captions, step);
+        FrameOptions {
+            window: self.screen_window,
+            ..options
         }
     }
 

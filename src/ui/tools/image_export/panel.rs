@@ -2,16 +2,21 @@
 
 use super::animation::{AnimatedImage, AnimationInputs};
 use super::still::{StillImage, StillSource};
-use super::{Drawings, FrameOptions, ImageKind, ImageView, Message, OpenRun, State, range};
+use super::{
+    Drawings, FIGURE_IMAGE_SIZE, ImageKind, ImageView, LAYOUT_SIZE, Message, OpenRun, State, range,
+};
 use crate::script::BlockView;
 use crate::ui::browser::is_localhost_or_file;
 use crate::ui::components::{AutoCopyField, button, copy_status_text, on_click, segment_button};
 use crate::ui::layout;
 use crate::ui::player::{ViewId, dispatcher};
 use crate::view::embed::markdown_image;
-use crate::view::image_export::animation::{MAX_DURATION_MS, MessageMotion, RangeHandle};
-use crate::view::image_export::{animation_alt_text, still_alt_text};
+use crate::view::image_export::animation::{MAX_DURATION_MS, RangeHandle};
+use crate::view::image_export::{
+    animation_alt_text, quorum_alt_text, sequence_alt_text, states_alt_text, still_alt_text,
+};
 use crate::view::names::format_seconds;
+use crate::view::sequence::{DiagramOptions, fitted_window};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -38,7 +43,7 @@ pub fn view<D: Drawings>(state: &State, inputs: PanelInputs) -> Html {
             {match state.kind {
                 ImageKind::Animation => tab.view_animation::<D>(),
                 ImageKind::Storyboard => tab.view_still(StillSource::Panels(run.storyboard.view_drawings::<D>(), run.storyboard.labels())),
-                ImageKind::Still if tab.offers_details() && !state.omits_details => tab.view_still(tab.frame::<D>()),
+                ImageKind::Still if tab.offers_details() && !state.omits_details => tab.view_still(StillSource::Frame(D::frame(&run.still, run.still_options(state.view())))),
                 ImageKind::Still => tab.view_still(bare_still),
             }}
         </div>
@@ -58,23 +63,33 @@ impl Tab<'_> {
             && !self.run.offers_only_bare_still
     }
 
-    fn frame<D: Drawings>(&self) -> StillSource {
-        let (player, captions) = (&self.run.still, self.run.clip.captions());
-        // At the end of a step, the image shows that step's result.
-        let at_playhead = || {
-            captions
-                .iter()
-                .rposition(|it| it.from < player.session.position())
-        };
-        let step = self.run.screen_step.or_else(at_playhead).unwrap_or(0);
-        let options = FrameOptions::new(self.state.view(), MessageMotion::Resting, captions, step);
-        StillSource::Frame(D::frame(
-            player,
-            FrameOptions {
-                window: self.run.screen_window,
-                ..options
-            },
-        ))
+    /// Describes the still's view, drawn at `size`.
+    fn alt_text(&self, size: (f64, f64)) -> String {
+        let (session, options) = (
+            &self.run.still.session,
+            self.run.still_options(self.state.view()),
+        );
+        match options.view {
+            BlockView::Quorum => quorum_alt_text(session, size),
+            // The description could answer a lesson's open question.
+            _ if self.run.offers_only_bare_still => tr!("embed.run").to_owned(),
+            BlockView::States => states_alt_text(session, size),
+            BlockView::Sequence => {
+                let fitted = || fitted_window(session, size.0, options.step);
+                let view = options.window.unwrap_or_else(fitted);
+                sequence_alt_text(
+                    session,
+                    &DiagramOptions {
+                        view,
+                        size,
+                        member: None,
+                        message: None,
+                        entry: None,
+                    },
+                )
+            }
+            _ => still_alt_text(session),
+        }
     }
 
     fn view_options(&self) -> Html {
@@ -181,12 +196,8 @@ impl Tab<'_> {
                     times,
                 )
             }
-            _ if state.view() == ImageView::One(BlockView::Quorum) => (
-                format!("{}. {}", tr!("quorum.title"), tr!("quorum.formula")),
-                Vec::new(),
-            ),
-            _ if self.run.offers_only_bare_still => (tr!("embed.run").to_owned(), Vec::new()),
-            _ => (still_alt_text(&self.run.still.session), Vec::new()),
+            (StillSource::Frame(_), _) => (self.alt_text(LAYOUT_SIZE), Vec::new()),
+            _ => (self.alt_text(FIGURE_IMAGE_SIZE), Vec::new()),
         };
         let view = match state.view() {
             ImageView::One(view) => view.name(),

@@ -2,17 +2,77 @@
 
 use super::animation::Clip;
 use super::storyboard::caption;
+use crate::diagrams::quorum_table::QuorumTable;
+use crate::diagrams::replication::{Cache, ReplicationView};
+use crate::diagrams::sequence::{DiagramOptions, Figure, FigureKind};
+use crate::diagrams::states::{StatesView, Viewport};
 use crate::scenes::frame_builder::frame;
 use quorum_timeline::Session;
 use quorum_words::tr;
 
 /// The number of actions that the description of an animation lists before its outcome.
 const MAX_ACTIONS: usize = 6;
+/// The number of messages and events that the description of a sequence diagram lists.
+const MAX_SEQUENCE_LINES: usize = 20;
 
 /// Describes the cluster at the playhead.
 pub fn still_alt_text(session: &Session) -> String {
     let subject = tr!("image.alt.still", members = cluster_size(session));
     format!("{subject} {}", caption(session))
+}
+
+/// Describes the *States* view of `size`: the members in each box, the latest role change and the terms.
+pub fn states_alt_text(session: &Session, size: (f64, f64)) -> String {
+    let (frame, viewport) = (
+        frame(session),
+        Viewport {
+            size,
+            ..Viewport::default()
+        },
+    );
+    let replication = ReplicationView::new(session, "", &mut Cache::default());
+    let view = StatesView::new(
+        session,
+        &Vec::from_iter(&frame.members),
+        &replication,
+        viewport,
+    );
+    let taken = view.arrows.iter().filter(|it| it.taken.is_some());
+    let segments = view.terms.bars.iter().flat_map(|it| &it.segments);
+    let facts = (view.boxes.iter().map(|it| &it.description))
+        .chain(taken.map(|it| &it.description))
+        .chain(segments.map(|it| &it.description))
+        .chain(view.terms.tails.iter().map(|it| &it.description));
+    join_sentences(tr!("states.diagram"), facts)
+}
+
+/// Describes the quorum table row by row.
+pub fn quorum_alt_text(session: &Session, size: (f64, f64)) -> String {
+    let table = QuorumTable::new(frame(session).vitals.voters, size, false);
+    join_sentences(
+        tr!("quorum.title"),
+        table.rows.iter().map(|it| &it.description),
+    )
+}
+
+/// Describes a sequence diagram by its first messages and events.
+pub fn sequence_alt_text(session: &Session, options: &DiagramOptions) -> String {
+    let lines = Figure::new(session, options, FigureKind::Still).transcript;
+    let text = join_sentences(
+        tr!("sequence.paper.title"),
+        lines.iter().take(MAX_SEQUENCE_LINES),
+    );
+    if lines.len() > MAX_SEQUENCE_LINES {
+        text + " …"
+    } else {
+        text
+    }
+}
+
+fn join_sentences<'a>(title: &str, facts: impl Iterator<Item = &'a String>) -> String {
+    facts.fold(format!("{title}."), |text, fact| {
+        format!("{text} {}.", fact.trim_end_matches('.'))
+    })
 }
 
 /// Describes an animation by its last actions and its last sentence.

@@ -18,7 +18,9 @@ pub use storyboard::{TimeRange, caption, notable_event_positions, storyboard_tim
 pub use svg::{BoundingBox, StoryboardPanel, SvgFragment, single_image_svg, storyboard_svg};
 #[doc(hidden)]
 pub use {
-    alt_text::{animation_alt_text, still_alt_text},
+    alt_text::{
+        animation_alt_text, quorum_alt_text, sequence_alt_text, states_alt_text, still_alt_text,
+    },
     gif_writer::GifWriter,
     svg::scaled_image_svg,
 };
