@@ -44,7 +44,7 @@ pub(super) fn draw(
 
 /// Draws the grid lines, network partitions, member lanes and playhead.
 ///
-/// Also removes axis labels less than `half_label` pixels from the left edge, where `6.0 s` could be clipped to `0 s`.
+/// Also removes axis labels less than `half_label` pixels from an edge, where `6.0 s` could be clipped to `0 s`.
 pub fn draw_grid_and_lanes(
     diagram: &mut Diagram,
     summary: &RunSummary,
@@ -77,7 +77,7 @@ fn draw_background(
     }
     diagram
         .axis
-        .retain(|(x, _)| *x >= GUTTER_WIDTH + half_label && *x + half_label <= edge);
+        .retain(|(x, _)| *x >= GUTTER_WIDTH + half_label && *x + half_label <= plot.width);
     draw_partitions(diagram, summary, now, plot, edge);
     draw_member_lanes(diagram, summary, now, plot, edge);
     draw_playhead(diagram, plot, edge);

@@ -76,7 +76,7 @@ fn axis_ticks_are_spaced_and_distinct() {
 }
 
 #[test]
-fn axis_labels_are_not_clipped_at_left_edge() {
+fn axis_labels_are_not_clipped_at_either_edge() {
     let (session, _) = three_members();
     for from in (0..40_000).step_by(500) {
         let mut options = default_options(&session);
@@ -84,6 +84,7 @@ fn axis_labels_are_not_clipped_at_left_edge() {
         let diagram = sequence(&session, &options);
         assert!(!diagram.axis.is_empty());
         assert!(diagram.axis.iter().all(|(x, _)| x - 24.0 >= GUTTER_WIDTH));
+        assert!(diagram.axis.iter().all(|(x, _)| x + 24.0 <= options.size.0));
     }
 }
 
