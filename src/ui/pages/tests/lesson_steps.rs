@@ -13,7 +13,7 @@ fn split_vote_shows_the_votes_of_each_candidate() {
     let dom = open_step("two-candidates", 3);
     assert_eq!(
         dom.texts(".states [data-role=candidate] ~ .chip-note"),
-        ["2 of 5 votes"; 2]
+        ["2 of 5 votes · needs 3"; 2]
     );
     assert!(dom.has_text(".term-bar:last-child", "split vote 2–2, no leader"));
 

@@ -116,7 +116,7 @@ impl Drawing<'_> {
                     data-member={chip.member.to_string()} data-role={role_attribute(chip.role)} data-moved={chip.has_moved.then_some("")}
                     data-last-selected={(self.player.selected_member() == chip.member).then_some("true")}
                     onclick={select(false).map(on_click)} onkeydown={select(true).map(|it| on_activation_key(it, true))}>
-                    if is_highlighted { {view_rect("chip-highlight", Rect::sized(-7.0, -5.0, width + 14.0, height + 10.0), corner + 5.0)} }
+                    if is_highlighted { {view_rect("chip-highlight", Rect::sized(-6.0, -3.0, width + 12.0, height + 6.0), corner + 3.0)} }
                     {view_rect("chip-shape", Rect::sized(0.0, 0.0, width, height), corner)}
                 </g>
                 {view_label("chip-name", &chip.name)}

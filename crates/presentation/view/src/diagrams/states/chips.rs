@@ -9,6 +9,7 @@ use crate::model::frame::{BallotView, MemberView, RoleView};
 use crate::model::member_names::Names;
 use crate::model::members::is_stale_leader;
 use quorum_cluster::World;
+use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};
 use quorum_words::tr;
 
@@ -120,8 +121,11 @@ fn notes(member: &MemberView, world: &World, replication: &ReplicationView) -> V
         .iter()
         .filter(|it| it.1 == BallotView::Granted)
         .count();
-    if member.role != RoleView::Leader && granted > 0 {
-        let all = member.ballots.len();
+    let (has_votes, all) = (
+        member.role != RoleView::Leader && granted > 0,
+        member.ballots.len(),
+    );
+    if has_votes {
         notes.push(if member.role == RoleView::PreCandidate {
             tr!("states.pre-votes", n = granted, all = all)
         } else {
@@ -131,6 +135,9 @@ fn notes(member: &MemberView, world: &World, replication: &ReplicationView) -> V
     let mut sides = replication.partition_sides.iter();
     if sides.any(|it| !it.has_quorum && it.members.contains(&member.id)) {
         notes.push(tr!("states.partitioned").to_owned());
+    }
+    if has_votes {
+        notes.push(tr!("states.needs", n = majority(all)));
     }
     notes
 }

@@ -187,7 +187,10 @@ fn vote_is_called_split_only_if_a_quorum_has_voted() {
         "start 4 members with pre-vote off\nsplit-vote infra1 infra2",
     ));
     assert_eq!(bars(&view), ["term 1: split vote 2–2, no leader"]);
-    assert_eq!(text(chip(&view, 1).note.as_ref().unwrap()), "2 of 4 votes");
+    assert_eq!(
+        text(chip(&view, 1).note.as_ref().unwrap()),
+        "2 of 4 votes · needs 3"
+    );
     let few = "start 5 members with pre-vote off\ncrash infra3 infra4 infra5\ntime-out infra1\ntime-out infra2\nwait 50ms";
     assert_eq!(bars(&draw(&run(few))), ["term 1: election"]);
     let view = draw(&run(&format!("{few}\ntime-out infra1")));
@@ -200,7 +203,7 @@ fn label_emphasizes_the_condition_that_applied() {
     let text = gives_up.conditions(Some(quorum_raft::RoleReason::ElectionLost));
     assert_eq!(
         text,
-        "hears from a leader, sees a higher term, or **loses the vote**"
+        "hears from a leader, sees a higher term, or **is voted down**"
     );
 }
 
