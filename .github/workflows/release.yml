@@ -17,6 +17,15 @@ jobs:
             echo "::error::embed/package.json has the version $version. Change it, or use the tag v$version."
             exit 1
           fi
+      # `gh release create` below attaches the files before it publishes, so it also works with immutable releases.
+      - name: Check that the release can still get its files
+        run: |
+          if [ "$(gh release view "$GITHUB_REF_NAME" --json isImmutable --jq .isImmutable 2> /dev/null)" = true ]; then
+            echo "::error::$GITHUB_REF_NAME is already published and immutable. If it lacks its files, push a new version's tag, and let this workflow create the release."
+            exit 1
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
   test:
     needs: version
     uses: ./.github/workflows/test.yml
