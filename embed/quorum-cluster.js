@@ -137,6 +137,9 @@ export class QuorumCluster extends Base {
   /** The run as the end of a link, which `load` and the attribute `recording` take. */
   recording() { return this.#call('recording'); }
 
+  /** Calls a method that only code blocks use: see blocks/app.js. */
+  [Symbol.for('quorum-call')](method, argument) { return this.#call(method, argument); }
+
   /** Whether it plays a script or a built-in scenario. */
   get #isScenario() { return this.hasAttribute('script') || this.hasAttribute('scenario'); }
 
@@ -154,7 +157,8 @@ export class QuorumCluster extends Base {
       if (value !== null) address.searchParams.set(name, value);
     }
     if (this.#isScenario) address.searchParams.set('playground', '');
-    if (location.origin !== 'null') address.searchParams.set('host', location.origin);
+    // For a file, Chromium's `location.origin` is not the origin of its messages.
+    if (self.origin !== 'null') address.searchParams.set('host', self.origin);
     const script = this.getAttribute('script');
     address.hash = script === null ? this.getAttribute('recording') ?? '' : scriptFragment(script);
     // A lesson that is on no server comes as the end of a link, with all of it.

@@ -2,9 +2,9 @@
 // Brotli encodes near ones with fewer bits.
 
 /** The length of the byte sequences by which functions are compared. */
-const NGRAM_BYTES = 6;
+const NGRAM_BYTES = 5;
 /** The amount of preceding code that the next function should resemble. */
-const WINDOW_BYTES = 16_000;
+const WINDOW_BYTES = 24_000;
 const CODE_SECTION = 10;
 
 /**
@@ -49,7 +49,7 @@ export function orderBySimilarity(bodies) {
     });
   });
   const scores = new Float64Array(bodies.length);
-  const sizeWeights = Float64Array.from(ngrams, ({ length }) => (length + 10) ** -0.9);
+  const sizeWeights = Float64Array.from(ngrams, ({ length }) => (length + 10) ** -0.8);
   let windowBytes = 0;
   const isWindowFull = () => windowBytes > WINDOW_BYTES;
   /** @type {(i: number, change: 1 | -1) => void} Adds a function to the window, or removes it. */

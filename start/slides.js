@@ -1,5 +1,5 @@
-// Makes an iframe work in a slide deck: forwards unused keys to the host page, and tells the app when its slide is hidden.
-// A same-origin host is accessed directly. Any other host exchanges messages: see "Slides" in docs/embedding.md.
+// Makes an iframe work in a slide deck: forwards unused keys and swipes to the host page, and tells the app when its slide is hidden.
+// A same-origin host is accessed directly. Any other host exchanges messages: see docs/embedding.md.
 
 import { isShown, watchShown } from './shown.js';
 
@@ -12,6 +12,13 @@ const NATIVE_KEYS = /** @type {const} */ ([
   [/^(Arrow|Home|End)/, '[type=range], [type=radio]'],
 ]);
 
+/** The time for which a slide shows its controls after the pointer has moved, in milliseconds. */
+const POINTING_MS = 2_500;
+/** The horizontal distance from which a touch is a swipe, in pixels. */
+const SWIPE_DISTANCE = 50;
+
+/** It has `tabbing` while the user moves the focus with Tab, and `pointing` after the pointer has moved: see styles/playground/slide.css. */
+const { dataset } = document.documentElement;
 /** The origin of the host page, once it has sent a message. */
 let hostOrigin = '';
 /** Whether the host has sent a `visible` message, and is therefore known to handle `key` events. */
@@ -21,6 +28,12 @@ let hostHandlesKeys = false;
  * @type {Element | null}
  */
 let clicked = null;
+let pointerTimer = 0;
+/**
+ * The start of the touch that may become a swipe.
+ * @type {PointerEvent | null}
+ */
+let swipeStart = null;
 
 /** @param {KeyboardEvent} event */
 const isPlain = (event) => !(event.ctrlKey || event.metaKey || event.altKey || event.isComposing);
@@ -42,7 +55,7 @@ function scrolls(key, element) {
 
 /**
  * Sends a key to the host page. Returns whether the host handles it.
- * @param {KeyboardEvent} event
+ * @param {Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'shiftKey'>} event
  */
 function forward({ key, code, keyCode, shiftKey }) {
   // reveal.js reads only `keyCode`.
@@ -54,13 +67,47 @@ function forward({ key, code, keyCode, shiftKey }) {
 }
 
 /**
- * Forwards Page Up and Page Down, which clickers send, before the app can act on them.
+ * Forwards the keys that clickers send before the app can act on them: Page Up and Page Down, and in a code block on a slide
+ * also Space and the arrows, unless they are meant for a dialog, a field or a control that Tab has reached.
  * @param {KeyboardEvent} event
  */
-function forwardPageKey(event) {
-  if (!/^Page(Up|Down)$/.test(event.key) || !isPlain(event)) return;
+function forwardClickerKey(event) {
+  const [key, target] = [event.key, /** @type {HTMLElement} */ (event.target)];
+  const isSlideKey = /^(Arrow| )/.test(key) && !dataset.tabbing && document.querySelector('.as-slide') && !target.closest('dialog, select, [type=text]');
+  if (!(isSlideKey || /^Page(Up|Down)$/.test(key)) || !isPlain(event)) return;
   event.stopImmediatePropagation();
-  if (forward(event) || /** @type {Element} */ (event.target).matches('select, [type=range]')) event.preventDefault();
+  if (forward(event) || target.matches('select, [type=range]')) event.preventDefault();
+}
+
+/**
+ * Notes a finger that touches a code block on a slide, unless it is meant for something that can be dragged.
+ * @param {PointerEvent} event
+ */
+function startSwipe(event) {
+  const target = /** @type {Element} */ (event.target);
+  const isFree = target.closest('.as-slide') && !target.closest('dialog, input, .stage:has(.wall) :is(.member, .member-text, .wall)') && !scrolls('ArrowLeft', target);
+  swipeStart = isFree && event.pointerType === 'touch' && event.isPrimary ? event : null;
+  // The app would draw a partition.
+  if (swipeStart && target.matches('.ground')) event.stopPropagation();
+}
+
+/**
+ * Forwards a horizontal swipe as an arrow key, because the deck can't see a touch in the iframe.
+ * @param {TouchEvent} event
+ */
+function endSwipe({ changedTouches: [end] }) {
+  if (!swipeStart) return;
+  const distance = end.clientX - swipeStart.clientX;
+  const [key, keyCode] = distance < 0 ? ['ArrowRight', 39] : ['ArrowLeft', 37];
+  if (Math.abs(distance) > Math.max(SWIPE_DISTANCE, Math.abs(end.clientY - swipeStart.clientY))) forward({ key, code: key, keyCode, shiftKey: false });
+}
+
+/** Shows a slide's controls for a while. */
+function showControls() {
+  if (!document.querySelector('.as-slide')) return;
+  dataset.pointing ??= '';
+  clearTimeout(pointerTimer);
+  pointerTimer = window.setTimeout(() => delete dataset.pointing, POINTING_MS);
 }
 
 /** @param {KeyboardEvent} event */
@@ -89,9 +136,18 @@ function setShown(shown) {
  * @param {string | null} allowedOrigin the `host` parameter
  */
 export function joinSlides(allowedOrigin) {
-  addEventListener('keydown', forwardPageKey, true);
+  addEventListener('keydown', forwardClickerKey, true);
   addEventListener('keydown', forwardUnusedKey);
-  addEventListener('pointerdown', ({ target }) => { clicked = /** @type {Element} */ (target); }, true);
+  addEventListener('pointerdown', ({ target }) => {
+    clicked = /** @type {Element} */ (target);
+    delete dataset.tabbing;
+    showControls();
+  }, true);
+  window.addEventListener('pointerdown', startSwipe, true);
+  window.addEventListener('touchend', endSwipe, true);
+  // The `keydown` of a Tab that enters the iframe is the host page's.
+  window.addEventListener('keyup', ({ key }) => { if (key === 'Tab') dataset.tabbing ??= key; }, true);
+  addEventListener('pointermove', showControls, true);
   addEventListener('message', (event) => {
     const { source, origin, data } = event;
     if (source !== parent || data?.quorum !== 1 || (allowedOrigin ?? origin) !== origin) return;

@@ -8,5 +8,5 @@ import { watchBlocks } from './page.js';
 export function embedBlocks(options) {
   if (typeof options?.home !== 'string') throw new TypeError("embedBlocks needs the URL of Quorum's folder on your site: embedBlocks({ home: '/quorum/' }).");
   // The URL is resolved now, because client-side navigation changes the base.
-  if (typeof document !== 'undefined') watchBlocks(new URL(options.home, document.baseURI).href);
+  if (typeof document !== 'undefined') watchBlocks(Promise.resolve(new URL(options.home, document.baseURI).href));
 }

@@ -1,9 +1,13 @@
 // Finds `quorum` code blocks in the HTML of Markdown renderers and syntax highlighters, and reads their text.
 
+/** A `<pre>`, or the element that Marp's script replaces it with. */
+const PRE = ':is(pre, marp-pre)';
 /** The ways in which a `<pre>` or its `<code>` names the language. */
 const LANGUAGE = ':is(.quorum, .language-quorum, .lang-quorum, [lang=quorum], [data-lang=quorum], [data-language=quorum])';
 /** A `<div>` that names the language, as in VitePress, Docusaurus, Jekyll and Sphinx. */
 const LABELLED_WRAPPER = 'div:is(.language-quorum, .highlight-quorum)';
+/** A `<div>` that holds one block with its copy button, in Quarto and in Expressive Code, which Starlight uses. */
+const BUTTON_WRAPPER = 'div:is(.code-copy-outer-scaffold, .expressive-code)';
 /** Other elements that highlighters put around a block. A site may use these classes for prose too. */
 const WRAPPER = 'div:is(.highlight, .chroma, .sourceCode, .code-toolbar)';
 /** Tables with the line numbers in one cell and the code in another. */
@@ -22,7 +26,7 @@ const LINE = '.line, .token-line, .ec-line, .code-line, .hljs-ln-code';
 function codeOf(block) {
   // Jekyll nests a table with two more `<pre>` in the first.
   const inner = [...block.querySelectorAll('pre')].findLast((pre) => !pre.closest(LINE_NUMBERS));
-  const pre = inner ?? (block.matches('pre') ? block : undefined);
+  const pre = inner ?? (block.matches(PRE) ? block : undefined);
   // reveal.js adds a copy of the `<code>` for each step of its line highlighting.
   if (pre) return pre.querySelector('code') ?? pre;
   return block.childElementCount === 0 ? block : undefined;
@@ -35,7 +39,7 @@ function codeOf(block) {
  */
 function outermost(element) {
   const parent = element.parentElement;
-  const outer = parent?.closest(`pre, ${LABELLED_WRAPPER}, ${NUMBERED_TABLE}`);
+  const outer = parent?.closest(`${PRE}, ${LABELLED_WRAPPER}, ${BUTTON_WRAPPER}, ${NUMBERED_TABLE}`);
   if (outer) return outermost(outer);
   const isWrapped = parent?.matches(WRAPPER) && [...parent.children].every((child) => child === element || child.matches(DECORATION));
   return parent && isWrapped ? outermost(parent) : element;
@@ -57,7 +61,9 @@ function textOf(node) {
  */
 function scriptOf(code) {
   const lines = [...code.querySelectorAll(LINE)];
-  const text = lines.length > 0 ? lines.map((line) => textOf(line).replaceAll('\n', '')).join('\n') : [...code.childNodes].map(textOf).join('');
+  // reveal.js puts a space into an empty line.
+  const lineOf = (/** @type {Element} */ line) => textOf(line).replace(/\n|^ $/g, '');
+  const text = lines.length > 0 ? lines.map(lineOf).join('\n') : [...code.childNodes].map(textOf).join('');
   return text.replace(/\n$/, '');
 }
 
@@ -67,7 +73,7 @@ function scriptOf(code) {
  */
 export function findBlocks() {
   const blocks = new Map();
-  for (const labelled of document.querySelectorAll(`pre${LANGUAGE}, pre > code${LANGUAGE}, ${LABELLED_WRAPPER}, div.quorum`)) {
+  for (const labelled of document.querySelectorAll(`${PRE}${LANGUAGE}, ${PRE} > code${LANGUAGE}, ${LABELLED_WRAPPER}, div.quorum`)) {
     const block = outermost(labelled);
     const isProse = labelled.matches('div.quorum') && [...labelled.children].some((child) => !child.matches(`pre, ${DECORATION}`));
     if (isProse || !(block instanceof HTMLElement) || block.isContentEditable) continue;

@@ -7,10 +7,12 @@ import { findBlocks } from './markup.js';
 const IS_WATCHED = Symbol.for('quorum-blocks');
 
 /**
- * Turns the document's `quorum` code blocks into embeds, now and after every change. `<quorum-cluster>` must be defined.
- * @param {string} home The URL of Quorum's folder.
+ * Turns the document's `quorum` code blocks into embeds, now and after every change.
+ * @param {Promise<string>} home The URL of Quorum's folder, once `<quorum-cluster>` is defined. Its error says why it can't be.
  */
 export function watchBlocks(home) {
+  // The blocks report the error, if there are any.
+  home.catch(() => {});
   if (IS_WATCHED in window) return;
   Object.assign(window, { [IS_WATCHED]: true });
   /** @type {Map<HTMLElement, Block>} */

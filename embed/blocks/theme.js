@@ -54,7 +54,8 @@ export function followTheme(block, apply, signal) {
   }
   // Some switches exchange style sheets.
   observer.observe(document.head, { attributes: true, childList: true, subtree: true });
-  document.addEventListener('load', update, { capture: true, signal });
+  // A style sheet applies even if one of its imports fails, but then fires `error`.
+  for (const type of ['load', 'error']) document.addEventListener(type, update, { capture: true, signal });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', update, { signal });
   update();
 }

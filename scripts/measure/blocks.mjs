@@ -14,7 +14,7 @@ import { launch } from '../browser.mjs';
 import { fileServer, listen } from '../server/files.mjs';
 import { root, tools } from '../tools.mjs';
 
-/** The time for background compilation and lazy chunks to finish. */
+/** The time for background compilation, lazy chunks and the pictures for paper to finish. */
 const SETTLE_MS = 10_000;
 const IDLE_MS = 20_000;
 
@@ -41,7 +41,7 @@ const sum = (values) => values.reduce((total, value) => total + value, 0);
 async function measure(count) {
   const browser = await launch();
   try {
-    const page = await browser.newPage({ viewport: { width: 660, height: 5_000 } });
+    const page = await browser.newPage({ viewport: { width: 660, height: 5_500 } });
     const [pageSession, browserSession] = [await page.context().newCDPSession(page), await browser.newBrowserCDPSession()];
     /** @type {() => Promise<{ type: string, id: number, cpuTime: number }[]>} */
     const processes = async () => (await browserSession.send('SystemInfo.getProcessInfo')).processInfo;

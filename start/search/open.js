@@ -32,10 +32,12 @@ function focusTopBar() {
 }
 
 /** @param {KeyboardEvent} event */
-function isShortcut({ key, ctrlKey, metaKey, altKey, shiftKey, target }) {
+function isShortcut({ key, code, ctrlKey, metaKey, altKey, shiftKey, target }) {
   // In text fields on macOS, Ctrl+K deletes the rest of the line.
   const isEditing = ctrlKey && navigator.userAgent.includes('Mac') && target instanceof Element && target.matches('input, textarea');
-  return (ctrlKey || metaKey) && !altKey && !shiftKey && /^k$/i.test(key) && !isEditing;
+  // A layout without Latin letters has no K, so the key's position counts.
+  const isK = /^k$/i.test(key) || (code === 'KeyK' && /^[^ -~]$/.test(key));
+  return (ctrlKey || metaKey) && !altKey && !shiftKey && isK && !isEditing;
 }
 
 /**

@@ -3,7 +3,7 @@
 import { tools } from '../../scripts/tools.mjs';
 import { MARKUP, OTHER_MARKUP, TEXT } from './block-markup.mjs';
 import { advance, advanceUntil, installClock } from './clock.mjs';
-import { afterLayout, appIn, BLOCKS_TAG, fence, NOTES, openNotes, SCRIPT } from './notes-site.mjs';
+import { afterLayout, appIn, BLOCKS_TAG, fence, NOTES, openNotes, SCRIPT, shownEmbeds } from './notes-site.mjs';
 import { pageTest } from './support.mjs';
 
 const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
@@ -19,18 +19,18 @@ pageTest('a code block becomes a cluster that plays its steps, and a bad block s
   await expect(appIn(page, 0).locator('.pg-script-error')).toContainText(/3.*crush/s);
   await expect(page.locator('code').first()).toBeHidden();
   await appIn(page, 1).locator('#app #scenario-next').click();
-  await advanceUntil(page.frames().at(-1), '#scenario-next', 'Next');
+  await advanceUntil(page.frames()[2], '#scenario-next', 'Next');
   await expect(appIn(page, 1).locator('#app [data-testid=status]')).toContainText(/S3 won 2 of 3 votes/);
   await expect(appIn(page, 1).locator('.pg-scenario p')).toContainText('S1 crashes.');
 });
 
-pageTest('the markup of each generator gives the same script, and only the embed is visible', { ...NOTES, height: 9_000 }, async (page) => {
+pageTest('the markup of each generator gives the same script, and only the embed is visible', { ...NOTES, height: 18_000 }, async (page) => {
   const sections = Object.entries(MARKUP).map(([name, html]) => `<section title="${name}">${html}</section>`);
   await openNotes(page, sections.join(''), { head: `${BLOCKS_TAG}<style>pre, div { padding: 9px; border: 1px solid } pre::before { content: 'x' }</style>` });
   for (const name of Object.keys(MARKUP)) {
     const section = page.locator(`section[title="${name}"]`);
     await expect(section.locator('quorum-cluster'), name).toHaveAttribute('script', TEXT);
-    await expect.poll(() => section.boundingBox(), name).toMatchObject({ width: 624, height: 400 });
+    await expect.poll(() => section.boundingBox(), name).toMatchObject({ width: 624, height: 491 });
     expect(await section.locator('quorum-cluster').boundingBox(), name).toEqual(await section.boundingBox());
   }
 });
@@ -45,7 +45,7 @@ pageTest('other blocks, and prose around a block, are left alone', { ...NOTES, h
 pageTest('a block in a <div> keeps its DOM, so that a framework can hydrate it', NOTES, async (page) => {
   await openNotes(page, MARKUP.Docusaurus);
   await expect(page.locator('code')).toBeHidden();
-  expect(await page.locator('main').innerHTML()).toBe(MARKUP.Docusaurus.replace('b>1', 'b&gt;1').replace('/b>', '/b&gt;'));
+  expect(await page.locator('main').innerHTML()).toBe(MARKUP.Docusaurus);
 });
 
 pageTest('embeds follow client-side navigation, edits and copies of the HTML', NOTES, async (page) => {
@@ -79,7 +79,7 @@ pageTest('a block that changes its language is text again', NOTES, async (page) 
 
 pageTest('highlighting a block again keeps its run', NOTES, async (page) => {
   await openNotes(page, fence('put a 1'));
-  await expect(page.locator('code')).toBeHidden();
+  await expect(shownEmbeds(page)).toHaveCount(1);
   const frame = await page.locator('iframe').elementHandle();
   await page.locator('code').evaluate((code) => { code.innerHTML = '<span>put</span> a 1\n'; });
   await afterLayout(page);
@@ -92,7 +92,7 @@ pageTest('the tag works as a classic script, from another origin, and twice', NO
   await expect(page.locator('code')).toBeHidden();
   await scripts(page).toEqual(['a']);
   await openNotes(page, fence('b'), { head: classic.replace('src="', `src="${origin}`) });
-  await expect(page.locator('code')).toBeHidden();
+  await expect(shownEmbeds(page)).toHaveCount(1);
   expect(await page.locator('iframe').getAttribute('src')).toContain(`${origin}/course/quorum/?`);
 });
 
@@ -103,6 +103,7 @@ pageTest("under Vite's development server, a block names index.html", NOTES, asy
 
 pageTest('blocks work under a Content Security Policy without inline styles', NOTES, async (page) => {
   await openNotes(page, fence('a'), { headers: { 'content-security-policy': "default-src 'self'; style-src 'nonce-page'; img-src data:" } });
+  await expect(shownEmbeds(page)).toHaveCount(1);
   await expect(page.locator('code')).toBeHidden();
 });
 
@@ -140,21 +141,23 @@ pageTest("the app follows the system's dark mode only if the site does", { ...NO
 pageTest('a block loads when it nears the viewport or its tab opens', NOTES, async (page) => {
   const gap = (height) => `<div style="height: ${height}px"></div>`;
   await openNotes(page, `<div id="tab" hidden>${fence('tab')}</div>${gap(900)}${fence('near')}${gap(3_000)}${fence('far')}`);
-  await expect(page.getByText('near')).toBeHidden();
+  await expect(shownEmbeds(page)).toHaveCount(1);
   await afterLayout(page);
   await scripts(page).toEqual(['near']);
   await page.locator('#tab').evaluate((tab) => { tab.hidden = false; });
   await scripts(page).toEqual(['tab', 'near']);
-  await page.getByText('far').scrollIntoViewIfNeeded();
+  await page.locator('pre').last().scrollIntoViewIfNeeded();
   await scripts(page).toEqual(['tab', 'near', 'far']);
 });
 
-pageTest('the first block loads alone, until it times out or is removed', NOTES, async (page) => {
+pageTest('the first block loads alone, until it times out or is removed', { ...NOTES, height: 3_000 }, async (page) => {
+  page.expectedProblems = /hasn't started within 20 s/;
   await installClock(page);
   await openNotes(page, ['hang', 'hang', 'a', 'hang', 'b'].map(fence).join(''));
   await scripts(page).toEqual(['hang']);
   await advance(page, 20_000);
   await scripts(page).toEqual(['hang', 'hang']);
+  expect(page.problems).toEqual([expect.stringMatching(page.expectedProblems)]);
   await page.locator('pre').nth(1).evaluate((pre) => pre.remove());
   await scripts(page).toEqual(['hang', 'a', 'hang', 'b']);
 });
@@ -166,22 +169,4 @@ pageTest('ten blocks download each Wasm file once', { ...NOTES, height: 5_000, a
   const wasm = sent.filter((file) => file.endsWith('.wasm'));
   expect(wasm.join()).toContain('program-');
   expect(wasm).toEqual([...new Set(wasm)]);
-});
-
-pageTest('a block stays text if the app cannot load', NOTES, async (page) => {
-  page.expectedProblems = /404|request failed|preloaded/;
-  await openNotes(page, fence(SCRIPT), { hasApp: true, missing: /\.wasm$/ });
-  await expect(appIn(page).locator('html[data-failed]')).toBeAttached();
-  await expect(page.locator('code')).toBeVisible();
-  expect((await page.locator('quorum-block').boundingBox()).height).toBeLessThanOrEqual(1);
-  await page.keyboard.press('Tab');
-  expect(await page.evaluate(() => document.activeElement.tagName), 'the invisible embed takes no focus').toBe('BODY');
-});
-
-pageTest('a block is printed as text', NOTES, async (page) => {
-  await openNotes(page, `<div class="language-quorum"><pre><code>a</code></pre></div>${fence('b')}`);
-  for (const code of await page.locator('code').all()) await expect(code).toBeHidden();
-  await page.emulateMedia({ media: 'print' });
-  for (const code of await page.locator('code').all()) await expect(code).toBeVisible();
-  expect((await page.locator('main').boundingBox()).height).toBeLessThan(100);
 });

@@ -18,9 +18,11 @@ export const ELEMENT_TAG = `<script type="module" src="${HOME}quorum-cluster.js"
 /** Options for `pageTest`. The notes aren't Quorum's page, so axe doesn't check them. */
 export const NOTES = { address: '?poster', width: 800, height: 600, look: () => {} };
 
-/** A stand-in for the app that starts at once, unless its script is `hang`. `post` sends the element an event. */
+/** A stand-in for the app that answers every call, and starts at once unless its script is `hang`. `post` sends the element an event. */
 const STUB = `<!doctype html><script>
   window.post = (message) => parent.postMessage({ quorum: 1, ...message }, '*');
+  document.documentElement.dataset.framed = '';
+  addEventListener('message', ({ data }) => data.method && post({ id: data.id }));
   if (location.hash !== '#s=hang') post({ event: 'ready' });
 </script>`;
 
@@ -30,10 +32,11 @@ export const fence = (script) => `<pre><code class="language-quorum">${script}\n
 /**
  * Opens a page with `body` in a column of 624 px. Like Python's http.server, the server sends `Last-Modified` but no `Cache-Control`.
  *
- * `hasApp` serves the real app instead of the stub. `missing` is a pattern of paths that get a 404, and `headers` are those of the page.
+ * `hasApp` serves the real app instead of the stub. `missing` is a pattern of paths that get a 404, `headers` are those of the page, and
+ * `appHeaders` those of Quorum's files.
  * Returns the site's origin, and the paths of the files whose content it has sent.
  */
-export async function openNotes(page, body, { head = BLOCKS_TAG, hasApp = false, missing, headers = {} } = {}) {
+export async function openNotes(page, body, { head = BLOCKS_TAG, hasApp = false, missing, headers = {}, appHeaders = {} } = {}) {
   const sent = [];
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, 'http://localhost');
@@ -49,13 +52,19 @@ export async function openNotes(page, body, { head = BLOCKS_TAG, hasApp = false,
     sent.push(file);
     const content = await readFile(path.join(root, 'dist', file)).catch(() => null);
     const type = TYPES[path.extname(file)] ?? 'application/octet-stream';
-    return response.writeHead(content ? 200 : 404, { 'content-type': type, 'last-modified': LAST_MODIFIED, 'access-control-allow-origin': '*' }).end(content);
+    return response.writeHead(content ? 200 : 404, { 'content-type': type, 'last-modified': LAST_MODIFIED, 'access-control-allow-origin': '*', ...appHeaders }).end(content);
   });
   const origin = `http://127.0.0.1:${await listen(server, '127.0.0.1', 0)}`;
   page.once('close', () => server.close());
   await page.goto(`${origin}/course/notes/`);
   return { origin, sent };
 }
+
+/** Makes the pages that open from now on ask to save data. Their blocks then draw no pictures for paper. */
+export const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+
+/** Returns the embeds whose apps are shown. */
+export const shownEmbeds = (page) => page.locator('quorum-cluster:not([inert])');
 
 /** Returns the app in the page's embed with this index. */
 export const appIn = (page, index = 0) => page.frameLocator('quorum-cluster iframe').nth(index);

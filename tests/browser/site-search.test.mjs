@@ -183,6 +183,15 @@ pageTest('keys in the search trigger no shortcut, and the console keeps Ctrl+K',
   await expect(dialog(page)).toHaveCount(0);
 });
 
+pageTest('Ctrl+K goes by the letter in a Latin layout, and by the key in another', { address: 'glossary/' }, async (page) => {
+  const press = (key) => page.locator('body').dispatchEvent('keydown', { key, code: 'KeyK', ctrlKey: true });
+  // Dvorak has T there.
+  await press('t');
+  await expect(dialog(page)).toHaveCount(0);
+  await press('л');
+  await expect(field(page)).toBeFocused();
+});
+
 pageTest('a query stays text, and an unrelated one says that nothing was found', { address: 'glossary/' }, async (page) => {
   await search(page, '<b>quorum</b> <i>');
   await expect(dialog(page).locator('i, b b')).toHaveCount(0);

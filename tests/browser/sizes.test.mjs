@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 
 import { root, tools } from '../../scripts/tools.mjs';
-import { appIn, fence, NOTES, openNotes, SCRIPT } from './notes-site.mjs';
+import { appIn, fence, NOTES, openNotes, saveData, SCRIPT } from './notes-site.mjs';
 import { pageTest, test } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
@@ -49,6 +49,8 @@ for (const [name, query, chunk, brotli, gzip, requests] of [
 }
 
 pageTest("ten code blocks together stay within a lesson's 1275 kB of Brotli", { ...NOTES, height: 5_000, alone: true }, async (page) => {
+  // The pictures for paper are a prefetch, like a lesson's workbench. block-print.test.mjs checks that they wait for the start.
+  await saveData(page);
   const { sent } = await openNotes(page, fence(SCRIPT).repeat(10), { hasApp: true });
   for (let i = 0; i < 10; i++) await expect(appIn(page, i).locator('html[data-settled] #app #scenario-next')).toBeVisible({ timeout: 90_000 });
   const files = sent.map((file) => `/${file}`);

@@ -13,7 +13,7 @@ const expect = tools('@playwright/test').expect.configure({ timeout: 30_000 });
 
 /** The deck is not Quorum's page, so axe doesn't check it. */
 const DECK = { address: '?poster', width: 1280, height: 720, look: () => {} };
-const SNIPPET = /## Slides.*?```js\n(.*?)```/s.exec(readFileSync(`${root}/docs/embedding.md`, 'utf8'))[1];
+const SNIPPET = /## Iframes and the element on slides.*?```js\n(.*?)```/s.exec(readFileSync(`${root}/docs/embedding.md`, 'utf8'))[1];
 const SIZE = 'style="width: 1200px; height: 680px; max-width: none; max-height: none"';
 const LEADER = '.stage .member[data-role=leader]';
 

@@ -11,6 +11,7 @@ mod kubernetes;
 mod leader_removal;
 mod nesting;
 mod notes;
+mod outlines;
 mod pasted;
 mod raft_logs;
 mod recovery;

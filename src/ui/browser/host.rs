@@ -112,6 +112,14 @@ impl HostPage {
     }
 }
 
+/// Asks the host page of a code block to enter or leave full screen. It scales the iframe, which it can't do if that is
+/// the full-screen element itself.
+pub fn toggle_host_full_screen() {
+    if let Ok(Some(parent)) = window().parent() {
+        post_message(&parent, "*", json!({ "event": "full-screen" }));
+    }
+}
+
 /// Returns the height of a layout that has one of its own, whatever the window's height.
 ///
 /// The element with `data-fixed-height` is the whole layout. If a part of it stretches to fill the window, that part

@@ -28,10 +28,12 @@ pub use focus::{focus, has_focused_element, open_dialog};
 pub use guest::GuestFrame;
 pub use home::{STATIC_CLICK_EVENT, remove_static_home, take_static_click};
 pub(crate) use home::{click_static_button, dispatch_ready_event, previewed_step};
-pub use host::{HostCall, HostPage};
+pub use host::{HostCall, HostPage, toggle_host_full_screen};
 pub use lesson_list::{ListedLesson, listed_lessons};
 pub use listener::Listener;
-pub use raster::{download_image, rasterize, svg_data_url, with_fonts, yield_to_browser};
+pub use raster::{
+    download_image, embedded_fonts, rasterize, svg_data_url, with_fonts, yield_to_browser,
+};
 pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,
 };

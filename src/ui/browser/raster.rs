@@ -30,10 +30,16 @@ pub fn with_fonts(svg: &str) -> String {
     STYLE.with(|style| format!("{content}<style>{}</style></svg>", **style))
 }
 
-fn font_style() -> String {
-    let faces = FONTS.map(|(family, bytes)| {
+/// Returns the family of each of the app's fonts, with its WOFF2 file in Base64.
+pub fn embedded_fonts() -> [(&'static str, String); 2] {
+    FONTS.map(|(family, bytes)| {
         let latin1: String = bytes.iter().copied().map(char::from).collect();
-        let data = window().btoa(&latin1).unwrap_or_default();
+        (family, window().btoa(&latin1).unwrap_or_default())
+    })
+}
+
+fn font_style() -> String {
+    let faces = embedded_fonts().map(|(family, data)| {
         format!("@font-face{{font-family:'{family}';font-weight:400 700;src:url(data:font/woff2;base64,{data})}}")
     });
     faces.concat() + "text{text-rendering:geometricPrecision}"

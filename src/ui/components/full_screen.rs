@@ -2,22 +2,29 @@
 
 use crate::ui::browser::{
     can_fullscreen, current_url, exit_fullscreen, has_host_page, is_fullscreen, request_fullscreen,
+    toggle_host_full_screen,
 };
+use crate::ui::player::BlockMode;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the button, or a link to a new tab if the host page doesn't allow full screen. Renders nothing outside an iframe.
-pub fn full_screen_button() -> Html {
+pub fn full_screen_button(block: Option<BlockMode>) -> Html {
     if !has_host_page() {
         return Html::default();
     }
     if !can_fullscreen() {
         return html! { <a class="btn ghost full-screen" target="_blank" href={current_url()}>{view_label(tr!("embed.fill"))}</a> };
     }
-    let (label, toggle): (_, fn()) = if is_fullscreen() {
-        (tr!("embed.exit-full-screen"), exit_fullscreen)
+    let (is_full, toggle): (_, fn()) = match block {
+        Some(mode) => (mode == BlockMode::FullScreen, toggle_host_full_screen),
+        None if is_fullscreen() => (true, exit_fullscreen),
+        None => (false, request_fullscreen),
+    };
+    let label = if is_full {
+        tr!("embed.exit-full-screen")
     } else {
-        (tr!("embed.fill"), request_fullscreen)
+        tr!("embed.fill")
     };
     html! { <button type="button" class="btn ghost full-screen" title={label} onclick={move |_| toggle()}>{view_label(label)}</button> }
 }

@@ -11,6 +11,7 @@ pub use state::Layout;
 pub use topbar::{Section, TopBar, next_language, view_brand, view_share_button};
 
 pub use super::player::PageArea;
+use crate::ui::player::BlockMode;
 use crate::words::Language;
 
 /// A message for the page as a whole (layout, theme, language) rather than for one UI panel.
@@ -32,6 +33,7 @@ pub enum Message {
     /// Retries the Wasm chunks that failed to load.
     RetryChunks,
     SetLanguage(Language),
+    SetBlockMode(BlockMode),
     /// Handles the Escape key: closes the topmost dialog, panel or error message.
     Escape,
 }

@@ -1,5 +1,6 @@
 //! The layout state: the open panels and their selected tabs. Uses no browser API.
 
+use crate::ui::player::BlockMode;
 use crate::ui::player::{PageArea, ViewId};
 
 /// The layout state: the view (panel content) that each page area shows, and whether the area is open.
@@ -31,6 +32,8 @@ pub struct Layout {
     pub is_phone: bool,
     /// Whether the window is as wide as the text column of a documentation site.
     pub is_text_column: bool,
+    /// The place of the app, if it is a code block.
+    pub block_mode: Option<BlockMode>,
     pub overlay: Option<ViewId>,
     /// The page area that is open as an overlay on top of the cluster diagram, if any. Applies only in small windows.
     pub sheet_area: Option<PageArea>,
@@ -53,6 +56,7 @@ impl Default for Layout {
             sidebar_ignores_escape: false,
             is_phone: false,
             is_text_column: false,
+            block_mode: None,
             overlay: None,
             sheet_area: None,
         }
@@ -67,6 +71,11 @@ fn non_empty_selectors(selectors: &'static str) -> FocusSelectors {
 }
 
 impl Layout {
+    /// Returns whether the app is a code block with the look of a slide.
+    pub fn is_slide(&self) -> bool {
+        self.block_mode.is_some_and(|it| it != BlockMode::Inline)
+    }
+
     /// Opens the UI panel `view`, and returns the selectors of the element to focus.
     pub fn open(&mut self, view: ViewId) -> FocusSelectors {
         match view.info().area {

@@ -36,7 +36,7 @@ pub use highlights::Highlights;
 pub(crate) use parked::ParkedScene;
 pub use permissions::{Permission, Permissions};
 pub use playback::{PauseReason, Playback, PlaybackHold, Speed};
-pub use policy::{CardPlacement, Exports, Policy, StageCorners, StepMode, WhyPlacement};
+pub use policy::{BlockMode, CardPlacement, Exports, Policy, StageCorners, StepMode, WhyPlacement};
 pub use script_playback::{ScriptPlayback, script_slice};
 pub use selection::{DURATION_INPUT_SPEC, START_TIME_INPUT_SPEC, Selection, parse_number_input};
 pub use tool::{CachedTool, Lifecycle, RefreshFrequency, Tool};

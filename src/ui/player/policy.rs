@@ -31,6 +31,16 @@ pub struct Policy {
     pub entry_naming: EntryNaming,
 }
 
+/// The place of a code block, which its host page reports. The host page sets the block's size, and the app fits it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum BlockMode {
+    /// In the text of a page.
+    Inline,
+    Slide,
+    FullScreen,
+}
+
 impl Default for Policy {
     fn default() -> Policy {
         Policy {

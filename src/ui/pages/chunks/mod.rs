@@ -58,7 +58,7 @@ entry_points! { lesson {
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_member_view(member) }
     /// Runs one script statement. Returns the error message if it fails.
     fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
-    fn view_scenario_bar(page: &Page) -> Html { tools::scenario_bar::view_bar(&page.tools.scenario_bar, &page.player) }
+    fn view_scenario_bar(page: &Page) -> Html { tools::scenario_bar::view_bar(&page.tools.scenario_bar, &page.player, page.layout.is_slide()) }
     fn view_script_problems(page: &Page) -> Html { tools::scenario_bar::view_problems(&page.tools.scenario_bar.problems) }
     fn after_reader_action(page: &mut Page) { page.tools.scenario_bar.after_reader_action(&mut page.player) }
     fn view_log_editor(page: &Page) -> Html { LogEditorRoute::view(page) }
@@ -101,7 +101,9 @@ entry_points! { incident {
 entry_points! { export {
     fn prepare_tab(page: &mut Page) { page.prepare_export_tab() }
     fn view_tab(page: &Page) -> Html { views::sharing::view_export_tab(page) }
-    fn view_printed_storyboard(page: &Page) -> Html { views::sharing::view_printed_storyboard(page) }
+    /// Renders the storyboard for a printout, and returns it after its title.
+    fn view_printed_storyboard(page: &Page) -> (String, Html) { views::sharing::view_printed_storyboard(page) }
+    fn view_handout_for_host(page: &Page) -> Html { views::sharing::view_handout_for_host(page) }
 }}
 
 entry_points! { console {

@@ -1,10 +1,11 @@
 //! [`HostApi`]: the queue of method calls from the host page.
 
 use crate::ui::browser::HostCall;
+use crate::ui::layout;
 use crate::ui::pages::chunks::{self, queue::ChunkQueue};
 use crate::ui::pages::navigation::url_parameters::parse_seconds;
-use crate::ui::player::{Chunk, Effect, Player, Speed};
-use crate::ui::tools::{Message, Tools, lesson, scenario_bar, share};
+use crate::ui::player::{BlockMode, Chunk, Effect, Player, Speed};
+use crate::ui::tools::{Message, Tools, image_export, lesson, scenario_bar, share};
 use crate::words::tr;
 use serde_json::Value;
 use std::collections::VecDeque;
@@ -103,6 +104,33 @@ impl HostApi {
                 message = Some(lesson::Message::RestoreGradedAnswers(argument.to_owned()).into());
                 Ok(Value::Null)
             }
+            // Only `embed/blocks` calls the next three.
+            "draw-handout" => {
+                return HostStep {
+                    message: Some(
+                        image_export::Message::DrawForHost(call.id, argument.to_owned()).into(),
+                    ),
+                    response: None,
+                };
+            }
+            "set-block-mode" => {
+                let mode = match argument {
+                    "slide" => BlockMode::Slide,
+                    "full-screen" => BlockMode::FullScreen,
+                    _ => BlockMode::Inline,
+                };
+                message = Some(layout::Message::SetBlockMode(mode).into());
+                Ok(Value::Null)
+            }
+            "go-to-stop" | "play-to-stop" => {
+                let stop = argument.parse().unwrap_or_default();
+                message = Some(Message::from(if method == "go-to-stop" {
+                    scenario_bar::Message::GoToStop(stop)
+                } else {
+                    scenario_bar::Message::PlayToStop(stop)
+                }));
+                Ok(Value::Null)
+            }
             "play" | "pause" => {
                 if player.playback.appears_playing() != (method == "play") {
                     player.playback.toggle();
@@ -148,12 +176,13 @@ impl HostApi {
 
 /// Returns the Wasm chunk that must still be loaded before `call` can run, if any.
 fn missing_chunk(call: &HostCall) -> Option<Chunk> {
-    let needs_lesson = match &call.method[..] {
-        "act" => true,
-        "load" => !is_run_link_or_script(&call.argument),
-        _ => false,
+    let chunk = match &call.method[..] {
+        "act" => Chunk::Lesson,
+        "load" if !is_run_link_or_script(&call.argument) => Chunk::Lesson,
+        "draw-handout" => Chunk::Export,
+        _ => Chunk::Core,
     };
-    (needs_lesson && !Chunk::Lesson.is_loaded()).then_some(Chunk::Lesson)
+    (!chunk.is_loaded()).then_some(chunk)
 }
 
 /// Returns whether the argument of the host page's `load` call is a share link or a script, rather than a lesson name.

@@ -2,6 +2,7 @@
 
 use crate::lessons::StepPhase;
 use crate::ui::pages::Page;
+use crate::ui::tools::scenario_bar::StopProgress;
 use serde_json::{Value, json};
 
 /// The app state that is compared between updates to generate events for the host page.
@@ -16,6 +17,8 @@ pub struct ReportedState {
     is_answer_right: Option<bool>,
     lesson_phase: Option<StepPhase>,
     load_error: Option<String>,
+    /// The progress of a code block. Other embeds don't report it.
+    progress: Option<StopProgress>,
 }
 
 impl ReportedState {
@@ -51,6 +54,11 @@ impl ReportedState {
             is_answer_right: lesson.is_answer_correct(),
             lesson_phase: lesson.phase(),
             load_error: { lesson.error().or(page.tools.share.error()) }.map(str::to_owned),
+            progress: page
+                .layout
+                .block_mode
+                .and(page.tools.scenario_bar.shown_step)
+                .map(|it| it.progress),
         }
     }
 
@@ -89,6 +97,13 @@ impl ReportedState {
             } else if entered(StepPhase::Finished) {
                 events.push(("end", step.clone()));
             }
+        }
+        if self.progress != now.progress
+            && let Some(it) = now.progress
+        {
+            let details =
+                json!({ "stop": it.stop, "lastStop": it.last_stop, "isUnderWay": it.is_under_way });
+            events.push(("progress", details));
         }
         if self.load_error != now.load_error
             && let Some(error) = &now.load_error

@@ -155,6 +155,7 @@ impl Page {
             layout::Message::SetLessonOnly(standalone) => self.set_lesson_only(standalone),
             layout::Message::ToggleTheme => self.is_dark = !self.is_dark,
             layout::Message::SetLanguage(language) => self.set_language(language),
+            layout::Message::SetBlockMode(mode) => self.layout.block_mode = Some(mode),
             layout::Message::OpenInNewTab => match self.player.share_fragment() {
                 Ok(link) => self.effects.push(Effect::OpenInNewTab(
                     self.route.share_location(self).with_fragment(link).to_url(),

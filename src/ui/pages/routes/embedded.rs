@@ -66,7 +66,7 @@ impl EmbedRoute {
         let end = html! {
             if has_script {
                 {button("btn ghost", tr!("playground.reset"), scenario_bar::Message::Reset)}
-                {share::view_button(page.layout.is_sharing())}{full_screen_button()}
+                {share::view_button(page.layout.is_sharing())}{full_screen_button(page.layout.block_mode)}
             } else {
                 {open}{help::view_button()}
             }

@@ -95,7 +95,7 @@ impl PlaygroundRoute {
         let buttons = html! {
             <>
                 if is_standalone { {share::view_button(page.layout.is_sharing())} }
-                if is_docked { {full_screen_button()} }
+                if is_docked { {full_screen_button(page.layout.block_mode)} }
             </>
         };
         let script = player.script.as_ref();
@@ -125,8 +125,10 @@ impl PlaygroundRoute {
             (!has_controls).then_some("without-controls"),
             (suggested == Some(TourHighlight::Power)).then_some("suggests-power")
         );
+        // On a slide, Space and the arrow keys are the presenter's.
+        let onkeydown = (!page.layout.is_slide()).then(|| playground::on_key_down(player));
         html! {
-            <main {class} style={is_docked.then_some(sizes)} data-views={views} data-fixed-height={is_docked.then_some("")} tabindex="-1" onkeydown={playground::on_key_down(player)} onmouseup={playground::on_mouse_up}>
+            <main {class} style={is_docked.then_some(sizes)} data-views={views} data-fixed-height={is_docked.then_some("")} tabindex="-1" {onkeydown} onmouseup={playground::on_mouse_up}>
                 if is_standalone { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 if has_guide_above(page) { {view_guide(page)} }
                 <div class="pg-stage">
@@ -331,7 +333,7 @@ fn view_side(
     is_standalone: bool,
 ) -> Html {
     let (state, player) = (&page.tools.playground, &page.player);
-    let has_log = !(page.shows_logs_view() || is_docked(page) && page.shows_figure());
+    let has_log = !page.shows_logs_view();
     let switch = (is_standalone && !needs_switch_on_stage(page)).then(|| view_switch(page));
     html! {
         <div class="pg-side">

@@ -6,6 +6,7 @@ use crate::ui::player::Chunk;
 use crate::ui::tools::image_export::{ImageKind, ImageView, Message as Image, StillFormat};
 use crate::ui::tools::{log_editor, share};
 use crate::view::image_export::animation::RangeHandle;
+use crate::view::scenarios::{CaptionedRun, opening_position};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
 impl Tab {
@@ -438,22 +439,29 @@ fn every_image_of_every_built_in_scenario_renders() {
         let mut tab = Tab::open("?workbench");
         tab.send(tools::scenarios::Message::Open(scenario));
         tab.open_image_tab();
-        for (kind, drawings) in [(ImageKind::Still, 1), (ImageKind::Storyboard, 4)] {
-            for view in [
-                ImageView::One(BlockView::Logs),
-                ImageView::One(BlockView::Ring),
-            ] {
-                tab.send(Image::SetView(view));
+        for kind in [ImageKind::Still, ImageKind::Storyboard] {
+            for view in [BlockView::Logs, BlockView::Ring] {
+                tab.send(Image::SetView(ImageView::One(view)));
                 assert!(tab.dom().has(".image-drawing svg"), "{}", scenario.name);
             }
+            assert_eq!(tab.dom().count(".image-drawing .stage"), 1);
             tab.send(Image::SetKind(kind));
-            assert_eq!(
-                tab.dom().count(".image-drawing .stage"),
-                drawings,
-                "{}",
-                scenario.name
-            );
         }
+        tab.send(layout::Message::Print);
+        let outline = CaptionedRun::built_in(scenario.name).unwrap().outline;
+        // A scenario that opens at its end has no steps, and so the four panels of any other run.
+        let expected = if opening_position(scenario) == outline.timeline.end {
+            [0, 4]
+        } else {
+            [outline.step_count(), 0]
+        };
+        let panels = [".printout .handout-panel", ".printout .figures figure"];
+        assert_eq!(
+            panels.map(|it| tab.dom().count(it)),
+            expected,
+            "{}",
+            scenario.name
+        );
     }
 }
 

@@ -36,6 +36,7 @@ pub fn view_figure(page: &Page, has_question: bool) -> Html {
                 figures::StatesOptions {
                     open_member,
                     shows_future,
+                    is_slide: page.layout.is_slide(),
                 },
             )
         }

@@ -1,12 +1,15 @@
 //! Composes a frame of an exported image from a view of the run, the status line and a scenario's caption.
 
+use super::handout_panel;
+use super::image_figure::view_figure;
 use crate::script::BlockView;
 use crate::ui::components::{status_color_class, view_text_lines};
 use crate::ui::player::Player;
 use crate::ui::tools::image_export::{Drawings, FrameOptions, LAYOUT_SIZE};
-use crate::ui::tools::{figures, log, sequence, stage};
+use crate::ui::tools::stage;
 use crate::view::image_export::animation::MessageMotion;
 use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
+use crate::view::scenarios::{Handout, HandoutPanel};
 use crate::view::stage::geometry::format_coord;
 use yew::prelude::*;
 
@@ -41,20 +44,17 @@ impl Drawings for ImageDrawings {
                     if let Some(caption) = options.caption { <g class="frame-caption">{view_bar(0.0, &StyledText::plain(caption))}</g> }
                     <g class="frame-status" data-tone={status_color_class(player.narration().tone)}>{view_bar(top + inner_height, &status)}</g>
                 </svg>
-                <div style={place(figure_left, top + LOG_MARGIN)}>
-                    {match options.view {
-                        BlockView::States => figures::view_states_still(player, size),
-                        BlockView::Sequence => sequence::view_for_image(player, size, options.step, options.window),
-                        BlockView::Quorum => figures::view_quorum_still(player, size),
-                        _ => log::enlarged::view_for_image(player, size, options.motion, has_ring),
-                    }}
-                </div>
+                <div style={place(figure_left, top + LOG_MARGIN)}>{view_figure(player, size, options)}</div>
             </div>
         }
     }
 
     fn ring(player: &Player, size: (f64, f64)) -> Html {
         stage::view_for_image(player, size, MessageMotion::Resting)
+    }
+
+    fn panel(handout: &Handout, panel: &HandoutPanel) -> Html {
+        handout_panel::view_panel(handout, panel)
     }
 }
 

@@ -2,6 +2,8 @@
 
 pub mod cards;
 pub mod figures;
+mod handout_panel;
+mod image_figure;
 mod image_frame;
 pub mod loading;
 pub mod logs;

@@ -34,9 +34,15 @@ pub fn view_printout(page: &Page) -> Option<Html> {
     let image = (page.layout.is_open(ViewId::Image) && image.is_prepared()).then_some(image);
     match page.player.policy.exports {
         Exports::None | Exports::GivenLogs => None,
-        _ if image.is_some_and(|it| it.kind() == ImageKind::Storyboard) => Some(
-            html! { <>{view_header(tr!("picture.cluster"), None)}{chunks::export::view_printed_storyboard(page)}</> },
-        ),
+        _ if image.is_some_and(|it| it.kind() == ImageKind::Storyboard) => {
+            let (title, panels) = chunks::export::view_printed_storyboard(page);
+            let title = if title.is_empty() {
+                tr!("picture.cluster")
+            } else {
+                &title
+            };
+            Some(html! { <>{view_header(title, None)}{panels}</> })
+        }
         Exports::Run => Some(run_printout(
             page,
             image.map_or(screen_view(page), |it| it.view()),

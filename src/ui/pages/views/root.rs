@@ -14,11 +14,15 @@ pub fn view_page(page: &Page) -> Html {
     // Changing the key makes Yew recreate every element, so no text stays in the old language.
     let key = format!("{} {}", page.route.id().name(), language().tag());
     let printed = page.printout.is_some().then_some("printed");
+    let block = match page.layout.block_mode {
+        Some(_) if page.layout.is_slide() => Some("as-slide"),
+        mode => mode.map(|_| "as-block"),
+    };
     html! {
         <>
             // The printout comes first, so that its SVG pattern ids resolve to it and not to the hidden page.
             if let Some(printout) = &page.printout { <article class="printout">{printout.clone()}</article> }
-            <div class={classes!("page", page.route.info().css_class, page.route.state_classes(page), printed)} {key}>
+            <div class={classes!("page", page.route.info().css_class, page.route.state_classes(page), block, printed)} {key}>
                 if let Some(content) = view_instead_of_scenario(page) {
                     {content}
                 } else if page.is_route_loaded() {
@@ -27,6 +31,7 @@ pub fn view_page(page: &Page) -> Html {
             </div>
             // Outside the page, no route's styles reach the drawings that are exported.
             if page.layout.is_sharing() { {chunks::workbench::view_share_dialog(page)} }
+            if page.tools.image_export.is_drawing_for_host() { {chunks::export::view_handout_for_host(page)} }
             {view_loading_banner(page)}
         </>
     }

@@ -6,7 +6,7 @@ use crate::script::BlockView;
 use crate::ui::browser::base_url;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{Chunk, Exports, ViewId};
-use crate::ui::router::{Location, Parameter};
+use crate::ui::router::{Location, Parameter, ScenarioSource};
 use crate::ui::tools::image_export::{
     self, Drawings as _, FIGURE_IMAGE_SIZE, ImageKind, ImageView, PanelInputs, ScreenState,
     StillSource,
@@ -63,8 +63,12 @@ pub fn view_export_tab(page: &Page) -> Html {
     image_export::view::<ImageDrawings>(&page.tools.image_export, inputs)
 }
 
-pub fn view_printed_storyboard(page: &Page) -> Html {
+pub fn view_printed_storyboard(page: &Page) -> (String, Html) {
     image_export::view_printed_storyboard::<ImageDrawings>(&page.tools.image_export)
+}
+
+pub fn view_handout_for_host(page: &Page) -> Html {
+    image_export::view_handout_for_host::<ImageDrawings>(&page.tools.image_export)
 }
 
 /// Returns the view that a printout or an image shows, unless the *Image* tab has another one.
@@ -86,7 +90,12 @@ pub fn screen_state(page: &Page) -> ScreenState {
         .scenario_bar
         .script()
         .or_else(|| tools.scenarios.script());
+    let source = match tools.scenarios.active_name() {
+        Some(name) => Some(ScenarioSource::BuiltIn(name.to_owned())),
+        None => page.location().scenario().filter(|_| script.is_some()),
+    };
     ScreenState {
+        source,
         view: screen_view(page),
         is_dark: page.is_dark,
         offers_only_bare_still: has_open_question(page) || shared_logs(page).is_some(),

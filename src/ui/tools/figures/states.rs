@@ -25,6 +25,7 @@ pub struct StatesOptions {
     pub open_member: Option<NodeId>,
     /// Whether the terms after the playhead are drawn.
     pub shows_future: bool,
+    pub is_slide: bool,
 }
 
 /// Renders the view with its controls.
@@ -32,6 +33,7 @@ pub(super) fn view(player: &Player, size: (f64, f64), options: StatesOptions) ->
     let mut viewport = Viewport::default();
     (viewport.size, viewport.can_scroll, viewport.shows_future) =
         (size, true, options.shows_future);
+    viewport.is_slide = options.is_slide;
     let drawing = Drawing {
         player,
         open_member: options.open_member,

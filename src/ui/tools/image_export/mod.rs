@@ -4,6 +4,7 @@
 //! [`capture_svgs`] copies that drawing from the DOM. `animation` and `still` are the components that preview and save it.
 
 mod animation;
+mod handout;
 mod panel;
 mod range;
 mod still;
@@ -11,20 +12,22 @@ mod storyboard;
 
 pub use panel::{PanelInputs, view};
 pub use still::StillSource;
-pub use storyboard::view_printed as view_printed_storyboard;
 
 use crate::script::BlockView;
 use crate::timeline::{Position, Session};
 use crate::ui::browser::{capture_svgs, unix_time_us};
-use crate::ui::player::{Chunk, Effect, Player, Tool};
+use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher};
+use crate::ui::router::ScenarioSource;
 use crate::ui::scheduler::Shared;
 use crate::view::image_export::animation::{
     Caption, CaptionedScript, Clip, MessageMotion, RangeHandle,
 };
 use crate::view::image_export::{SvgFragment, TimeRange};
 use crate::view::narrator::EntryNaming;
+use crate::view::scenarios::{Handout, HandoutPanel};
 use crate::view::sequence::TimeWindow;
 use crate::words::tr;
+use handout::{HandoutDrawer, HandoutResult};
 use storyboard::Storyboard;
 use yew::prelude::*;
 
@@ -98,6 +101,11 @@ pub enum Message {
     ContinuePlanning,
     /// Sets the caption of the storyboard panel at this index.
     SetPanelCaption(usize, String),
+    /// Reports the panels of a scenario's storyboard, and whether they are dark.
+    StoryboardDrawn(bool, HandoutResult),
+    /// Starts to draw the panels of a script, for the host page's call with this ID.
+    DrawForHost(f64, String),
+    DrawnForHost(HandoutResult),
     /// Reports the format in which a still or a storyboard was saved.
     Saved(StillFormat),
     CopyMarkdown,
@@ -121,6 +129,17 @@ pub struct FrameOptions<'a> {
 }
 
 impl FrameOptions<'_> {
+    /// Returns the options for a paused picture without a caption.
+    pub fn at_rest(view: BlockView, step: Option<(Position, Position)>) -> FrameOptions<'static> {
+        FrameOptions {
+            view,
+            motion: MessageMotion::Resting,
+            caption: None,
+            step,
+            window: None,
+        }
+    }
+
     /// Returns the options for a frame in the step at `index` of `captions`.
     fn new(
         view: ImageView,
@@ -157,6 +176,8 @@ pub trait Drawings: 'static {
     fn frame(player: &Player, options: FrameOptions) -> Html;
     /// Renders the ring alone, for a storyboard.
     fn ring(player: &Player, size: (f64, f64)) -> Html;
+    /// Renders a step of a scenario, with its caption and its outcome.
+    fn panel(handout: &Handout, panel: &HandoutPanel) -> Html;
 }
 
 /// The state of the page when the dialog opens.
@@ -167,6 +188,8 @@ pub struct ScreenState {
     pub offers_only_bare_still: bool,
     /// The scenario that the run is, or has started from.
     pub script: Option<CaptionedScript>,
+    /// The origin of `script`, unless that is typed logs.
+    pub source: Option<ScenarioSource>,
     /// The index of the scenario's step whose caption is on screen, if the scenario is a code block.
     pub step: Option<usize>,
     /// Whether the scenario's steps choose different views.
@@ -186,6 +209,10 @@ struct OpenRun {
     drag: Option<(RangeHandle, TimeRange)>,
     has_moved_handle: bool,
     storyboard: Storyboard,
+    /// The scenario whose steps are the storyboard instead, as long as the user hasn't acted in it.
+    scenario: Option<ScenarioSource>,
+    /// That scenario's panels, and whether they are dark.
+    handout: Option<(bool, HandoutResult)>,
     screen_view: ImageView,
     screen_step: Option<usize>,
     screen_window: Option<TimeWindow>,
@@ -206,6 +233,8 @@ pub struct State {
     shows_markdown: bool,
     /// The Markdown that was last copied, and whether that succeeded.
     copy_result: Option<(String, bool)>,
+    /// The ID of the host page's call that waits for panels, and its script.
+    host_call: Option<(f64, String)>,
 }
 
 impl Tool for State {
@@ -229,6 +258,15 @@ impl Tool for State {
             Message::MarkdownCopied(text, succeeded) => self.copy_result = Some((text, succeeded)),
             Message::CaptureFailed => {
                 player.emit(Effect::ReportFailure(tr!("image.failed").to_owned()))
+            }
+            Message::DrawForHost(id, script) => self.host_call = Some((id, script)),
+            Message::DrawnForHost(result) => {
+                if let Some((id, _)) = self.host_call.take() {
+                    player.emit(Effect::RespondToHost(
+                        id,
+                        result.map(|it| handout::to_json(&it)),
+                    ));
+                }
             }
             _ => self.edit_run(message),
         }
@@ -265,11 +303,18 @@ impl State {
         self.run.is_some()
     }
 
+    pub fn is_drawing_for_host(&self) -> bool {
+        self.host_call.is_some()
+    }
+
     /// Copies the run, and starts to plan its animation.
     pub fn prepare(&mut self, player: &Player, screen: ScreenState) {
+        let clip = Clip::new(&player.session, screen.script);
         let run = OpenRun {
+            scenario: screen.source.filter(|_| !clip.captions().is_empty()),
+            handout: None,
             still: Shared::new(player.copy_for_image(player.session.clone())),
-            clip: Clip::new(&player.session, screen.script),
+            clip,
             clip_player: None,
             drag: None,
             has_moved_handle: false,
@@ -303,7 +348,7 @@ impl State {
         Some(self.run.as_ref()?.still_options(self.view()))
     }
 
-    /// Returns the view of the image. A storyboard always has the ring.
+    /// Returns the view of the image. A storyboard has the ring, unless its scenario chooses the views.
     pub fn view(&self) -> ImageView {
         match (self.kind, self.view) {
             (ImageKind::Storyboard, _) | (ImageKind::Animation, ImageView::SideBySide) => {
@@ -332,6 +377,15 @@ impl State {
         Some(session)
     }
 
+    /// Returns the range, if the image has one that the user can move.
+    fn chosen_range(&self) -> Option<TimeRange> {
+        match self.kind {
+            ImageKind::Still => None,
+            ImageKind::Storyboard if self.run.as_ref()?.scenario.is_some() => None,
+            _ => self.range(),
+        }
+    }
+
     fn range(&self) -> Option<TimeRange> {
         let run = self.run.as_ref()?;
         let applied = if self.kind == ImageKind::Animation {
@@ -357,6 +411,7 @@ impl State {
                 }
             }
             Message::SetPanelCaption(index, text) => run.storyboard.set_caption(index, text),
+            Message::StoryboardDrawn(is_dark, result) => run.handout = Some((is_dark, result)),
             _ => run.plan_slice(),
         }
     }
@@ -417,8 +472,25 @@ impl OpenRun {
             player.set_highlights(Shared::default());
             Shared::new(player)
         });
-        if kind == ImageKind::Storyboard {
+        if kind == ImageKind::Storyboard && self.scenario.is_none() {
             self.storyboard.refresh(player, range);
+        }
+    }
+}
+
+/// Renders the storyboard for a printout, and returns it after its title, which may be empty.
+pub fn view_printed_storyboard<D: Drawings>(state: &State) -> (String, Html) {
+    let scenario = state.run.as_ref().and_then(|it| it.scenario.as_ref());
+    let handout = scenario.and_then(handout::view_printed::<D>);
+    handout.unwrap_or_else(|| (String::new(), storyboard::view_printed::<D>(state)))
+}
+
+/// Renders the invisible component that draws the panels for which the host page has asked.
+pub fn view_handout_for_host<D: Drawings>(state: &State) -> Html {
+    html! {
+        if let Some((id, script)) = &state.host_call {
+            <HandoutDrawer<D> key={*id as u64} source={ScenarioSource::Script(script.clone())} is_dark=false
+                on_done={dispatcher().reform(Message::DrawnForHost)} />
         }
     }
 }

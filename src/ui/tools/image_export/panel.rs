@@ -1,6 +1,7 @@
 //! Renders the *Image* tab: its options, and the preview with its buttons.
 
 use super::animation::{AnimatedImage, AnimationInputs};
+use super::handout::HandoutDrawer;
 use super::still::{StillImage, StillSource};
 use super::{
     Drawings, FIGURE_IMAGE_SIZE, ImageKind, ImageView, LAYOUT_SIZE, Message, OpenRun, State, range,
@@ -42,7 +43,7 @@ pub fn view<D: Drawings>(state: &State, inputs: PanelInputs) -> Html {
             <div class="image-options">{tab.view_options()}</div>
             {match state.kind {
                 ImageKind::Animation => tab.view_animation::<D>(),
-                ImageKind::Storyboard => tab.view_still(StillSource::Panels(run.storyboard.view_drawings::<D>(), run.storyboard.labels())),
+                ImageKind::Storyboard => tab.view_storyboard::<D>(),
                 ImageKind::Still if tab.offers_details() && !state.omits_details => tab.view_still(StillSource::Frame(D::frame(&run.still, run.still_options(state.view())))),
                 ImageKind::Still => tab.view_still(bare_still),
             }}
@@ -131,7 +132,7 @@ impl Tab<'_> {
                         {if view == ImageView::One(BlockView::Ring) { tr!("image.details") } else { tr!("image.status-line") }}
                     </label>
                 }
-                if state.kind == ImageKind::Storyboard { {self.run.storyboard.view_caption_fields()} }
+                if state.kind == ImageKind::Storyboard && self.run.scenario.is_none() { {self.run.storyboard.view_caption_fields()} }
                 if self.run.offers_only_bare_still {
                     <p class="dim">{tr!("image.has-question")}</p>
                 } else if !self.run.offers(ImageKind::Animation) {
@@ -185,6 +186,22 @@ impl Tab<'_> {
         html! { <AnimatedImage<D> {inputs} {file_name} {alt} range={self.view_range()} buttons={view_markdown_button(is_ready)} {notes} /> }
     }
 
+    fn view_storyboard<D: Drawings>(&self) -> Html {
+        let (run, is_dark) = (self.run, self.state.is_dark);
+        let Some(source) = run.scenario.clone() else {
+            let (drawings, labels) = (run.storyboard.view_drawings::<D>(), run.storyboard.labels());
+            return self.view_still(StillSource::Panels(drawings, labels));
+        };
+        match run.handout.as_ref().filter(|it| it.0 == is_dark) {
+            Some((_, Ok(handout))) => self.view_still(StillSource::Handout(handout.clone())),
+            Some((_, Err(error))) => html! { <p class="error" role="alert">{error}</p> },
+            None => {
+                let on_done = dispatcher().reform(move |it| Message::StoryboardDrawn(is_dark, it));
+                html! { <div class="image-preview" aria-busy="true"><HandoutDrawer<D> key={u8::from(is_dark)} {source} {is_dark} {on_done} /></div> }
+            }
+        }
+    }
+
     fn view_still(&self, source: StillSource) -> Html {
         let (state, name) = (self.state, self.base_name());
         let (alt, times) = match (&source, &self.inputs.own_alt) {
@@ -196,6 +213,10 @@ impl Tab<'_> {
                     times,
                 )
             }
+            (StillSource::Handout(handout), _) => (
+                tr!("image.alt.storyboard", captions = handout.description()),
+                Vec::new(),
+            ),
             (StillSource::Frame(_), _) => (self.alt_text(LAYOUT_SIZE), Vec::new()),
             _ => (self.alt_text(FIGURE_IMAGE_SIZE), Vec::new()),
         };
@@ -219,20 +240,18 @@ impl Tab<'_> {
     }
 
     fn view_range(&self) -> Html {
-        let range = self
-            .state
-            .range()
-            .filter(|_| self.state.kind != ImageKind::Still);
-        range
+        self.state
+            .chosen_range()
             .map(|it| range::view(&self.run.clip, it))
             .unwrap_or_default()
     }
 
     /// Returns the name of the saved file, without its extension.
     fn base_name(&self) -> String {
-        match self.state.range() {
+        match self.state.chosen_range() {
             _ if self.inputs.own_alt.is_some() => "quorum-logs".to_owned(),
-            Some(range) if self.state.kind != ImageKind::Still => format!(
+            None if self.state.kind == ImageKind::Storyboard => "quorum-storyboard".to_owned(),
+            Some(range) => format!(
                 "quorum-{}-{}",
                 format_seconds(range.from),
                 format_seconds(range.to)

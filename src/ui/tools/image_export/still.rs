@@ -7,9 +7,10 @@ use crate::sim::SimTime;
 use crate::ui::browser::{capture_svgs, download_image, svg_data_url, with_fonts};
 use crate::ui::player::dispatcher;
 use crate::view::image_export::{
-    StoryboardPanel, SvgFragment, scaled_image_svg, single_image_svg, storyboard_svg,
+    DrawnHandout, StoryboardPanel, SvgFragment, scaled_image_svg, single_image_svg, storyboard_svg,
 };
 use crate::words::tr;
+use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
@@ -21,6 +22,8 @@ pub enum StillSource {
     Frame(Html),
     /// The drawings of a storyboard, with the time and the caption of each.
     Panels(Html, Vec<(SimTime, String)>),
+    /// The panels of a scenario, which are drawn already.
+    Handout(Rc<DrawnHandout>),
     /// The element of the page that matches this selector.
     OnPage(&'static str),
 }
@@ -131,6 +134,7 @@ impl StillImage {
             StillSource::Frame(_) => {
                 scaled_image_svg(fragments.first()?, FRAME_SIZE_PX.0.into(), &props.alt)
             }
+            StillSource::Handout(handout) => handout.to_svg()?,
             StillSource::Panels(_, labels) => {
                 let panels = fragments
                     .iter()

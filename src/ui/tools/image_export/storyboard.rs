@@ -1,4 +1,4 @@
-//! The four panels of a storyboard, with captions that the user can edit.
+//! The four panels of a storyboard of a run that is no scenario, with captions that the user can edit.
 
 use super::{Drawings, Message, State};
 use crate::sim::SimTime;

@@ -103,7 +103,7 @@ fn view_setup() -> Html {
                 <p class="dim">{tr!("notes.needs-site")}</p>
             } else {
                 <p class="dim">{tr!("notes.setup")}</p>
-                <pre>{format!("<script type=\"module\" src=\"{folder}/quorum-blocks.js\"></script>")}</pre>
+                <pre>{format!("<script defer src=\"{folder}/quorum-blocks.js\"></script>")}</pre>
             }
             if is_localhost_or_file() { <p class="dim">{tr!("embed.home", address = home)}</p> }
         </>

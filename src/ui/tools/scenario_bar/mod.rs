@@ -2,8 +2,10 @@
 //!
 //! The tool also opens the scenario. An author's script is recorded in slices, so that the host page stays responsive.
 
+mod stops;
 mod view;
 
+pub use stops::StopProgress;
 pub use view::{view_bar, view_problems};
 
 use crate::script::BlockView;
@@ -30,6 +32,10 @@ pub enum Message {
     Reset,
     /// Pauses at the end of the step with this number, starting at 1. The setup has 0.
     ShowStep(usize),
+    /// Pauses at a [stop](StopProgress::stop).
+    GoToStop(usize),
+    /// Plays from the previous stop to this one.
+    PlayToStop(usize),
     /// Returns to the moment at which the reader left the scenario.
     Return,
 }
@@ -54,6 +60,7 @@ pub struct ShownStep {
     pub view: BlockView,
     /// The step's start and end, or `None` once the reader has left the script.
     pub range: Option<(Position, Position)>,
+    pub progress: StopProgress,
 }
 
 #[derive(Default)]
@@ -108,6 +115,7 @@ impl Tool for State {
                 index,
                 view: outline.view_of(index).unwrap_or_default(),
                 range: (!open.is_own).then_some(range),
+                progress: open.progress(player),
             }
         });
     }
@@ -227,19 +235,25 @@ impl OpenScenario {
         if self.is_own {
             self.return_to_script(player);
         }
-        if matches!(message, Message::Replay | Message::Reset) {
-            self.playback.seek(self.outline.start(), player);
-            self.step = 0;
+        match message {
+            Message::Next => self.play_step(player),
+            Message::Replay => {
+                self.show_end_of(None, player);
+                self.play_step(player);
+            }
+            Message::Reset => self.show_end_of(None, player),
+            Message::ShowStep(number) => self.show_end_of(number.checked_sub(1), player),
+            Message::GoToStop(stop) => self.go_to_stop(stop, player),
+            Message::PlayToStop(stop) => self.play_to_stop(stop, player),
+            _ => {}
         }
-        if let Message::ShowStep(number) = message {
-            let step = number.checked_sub(1);
-            let end = step.map_or(self.outline.start(), |it| self.outline.end_of(it));
-            self.playback.seek(end, player);
-            self.step = step.unwrap_or(0);
-        }
-        if matches!(message, Message::Next | Message::Replay) {
-            self.play_step(player);
-        }
+    }
+
+    /// Pauses at the end of the step with this index, or of the setup.
+    fn show_end_of(&mut self, step: Option<usize>, player: &mut Player) {
+        let end = step.map_or(self.outline.start(), |it| self.outline.end_of(it));
+        self.playback.seek(end, player);
+        self.step = step.unwrap_or(0);
     }
 
     fn return_to_script(&mut self, player: &mut Player) {

@@ -7,27 +7,35 @@ use crate::view::scenarios::{ScriptProblem, text_direction};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn view_bar(state: &State, player: &Player) -> Html {
+/// The largest number of steps that a slide shows as dots.
+const MAX_DOTS: usize = 12;
+
+pub fn view_bar(state: &State, player: &Player, is_slide: bool) -> Html {
     let Some(open) = &state.open else {
         return Html::default();
     };
     let (outline, steps) = (&open.outline, open.outline.step_count());
     let caption = match &outline.captions[open.step][..] {
         _ if open.is_own => tr!("block.own"),
+        "" if is_slide => &outline.title,
         "" if outline.title.is_empty() && !outline.hides_controls() => tr!("block.no-caption"),
         caption => caption,
     };
-    let is_counted = !open.is_own && steps > 1 && open.step < steps;
+    let has_dots = is_slide && (2..=MAX_DOTS).contains(&steps);
+    let is_counted = !open.is_own && steps > 1 && open.step < steps && !has_dots;
+    let dots =
+        (0..steps).map(|step| html! { <i data-reached={(step <= open.step).then_some("")} /> });
     html! {
         <section class="pg-scenario" aria-label={tr!("block.scenario")} data-own={open.is_own.then_some("")}>
             if !outline.title.is_empty() { <h2 dir={text_direction(&outline.title)}>{&outline.title}</h2> }
             if is_counted { <span class="pg-scenario-step">{tr!("scenario.step", n = open.step + 1, all = steps)}</span> }
+            if has_dots { <span class="pg-scenario-step" role="img" aria-label={tr!("scenario.step", n = steps.min(open.step + 1), all = steps)}>{for dots}</span> }
             <div class="pg-captions">
                 <p role="status" dir={text_direction(caption)}>{caption}</p>
                 // The bar is as high as its longest caption, so that the cluster never moves.
                 {for outline.captions.iter().map(|it| html! { <span aria-hidden="true" data-caption={it.clone()} /> })}
             </div>
-            if outline.hides_controls() && outline.captions.len() > 1 { {open.view_back_button()} }
+            if (is_slide || outline.hides_controls()) && outline.captions.len() > 1 { {open.view_back_button()} }
             {open.view_button(player)}
         </section>
     }

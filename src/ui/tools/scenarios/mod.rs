@@ -160,6 +160,10 @@ impl State {
             .caption(active.scenario, active.playback.progress.done)
     }
 
+    pub fn active_name(&self) -> Option<&'static str> {
+        Some(self.active.as_ref()?.scenario.name)
+    }
+
     /// Returns the open scenario's captions, from its opening position on.
     pub fn script(&self) -> Option<CaptionedScript> {
         let ActiveScenario {

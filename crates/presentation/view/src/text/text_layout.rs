@@ -38,6 +38,20 @@ impl StyledText {
         styled
     }
 
+    /// Returns `text` with all of it emphasized.
+    pub fn strong(text: &str) -> StyledText {
+        let mut styled = StyledText::default();
+        styled.push(text, TextStyle::Emphasis);
+        styled
+    }
+
+    /// Returns `text` with the parts between two backticks as code.
+    pub fn with_code(text: &str) -> StyledText {
+        let mut styled = StyledText::default();
+        styled.push_delimited(text, "`", TextStyle::Code);
+        styled
+    }
+
     /// Returns the parts that have one style each.
     pub fn runs(&self) -> impl Iterator<Item = (String, TextStyle)> {
         let runs = self.0.chunk_by(|a, b| a.1 == b.1);
@@ -69,7 +83,16 @@ impl StyledText {
     /// Returns the largest font size up to `font_size` at which the text fits a box, and its lines, which have similar lengths.
     /// Each line reads in the direction of the whole text.
     pub fn fit(&self, size: (f64, f64), font_size: f64) -> (f64, Vec<StyledText>) {
-        let (font_size, mut lines) = self.shrink_to_fit(size, font_size);
+        let (font_size, lines) = self.shrink_to_fit(size, font_size);
+        (font_size, self.with_direction(lines))
+    }
+
+    /// Like [`StyledText::wrap`], but each line reads in the direction of the whole text.
+    pub fn paragraph(&self, width_em: f64) -> Vec<StyledText> {
+        self.with_direction(self.wrap(width_em))
+    }
+
+    fn with_direction(&self, mut lines: Vec<StyledText>) -> Vec<StyledText> {
         if is_right_to_left(&self.0.iter().map(|it| it.0).collect::<String>()) {
             let [start, end] = RIGHT_TO_LEFT_ISOLATE.map(|it| (it, TextStyle::Plain));
             for line in &mut lines {
@@ -77,7 +100,7 @@ impl StyledText {
                 line.0.push(end);
             }
         }
-        (font_size, lines)
+        lines
     }
 
     fn shrink_to_fit(
@@ -113,8 +136,13 @@ impl StyledText {
     }
 
     pub(crate) fn push_with_emphasis(&mut self, text: &str) {
-        let styles = [TextStyle::Plain, TextStyle::Emphasis].into_iter().cycle();
-        for (part, style) in text.split("**").zip(styles) {
+        self.push_delimited(text, "**", TextStyle::Emphasis);
+    }
+
+    /// Appends `text` with the parts between two delimiters in `style`.
+    fn push_delimited(&mut self, text: &str, delimiter: &str, style: TextStyle) {
+        let styles = [TextStyle::Plain, style].into_iter().cycle();
+        for (part, style) in text.split(delimiter).zip(styles) {
             self.push(part, style);
         }
     }

@@ -1,5 +1,6 @@
 //! Tests of the playground and its guided tour, with wall-clock time simulated frame by frame.
 
+mod blocks;
 mod cards;
 mod client;
 mod experiments;

@@ -1,6 +1,7 @@
-//! The members' chips, arranged in the boxes of their roles. Chips shrink as a box fills.
+//! The members' chips, arranged in the boxes of their roles. Chips shrink as a box fills, but not their names on a slide.
 
-use super::layout::BoxPlace;
+use super::chip_size::{FULL_NAME_SIZE, GAP, LeastNameSize, NAME_SHARE, ONE_LINE_SIZE, WIDTH_EM};
+use super::layout::Layout;
 use super::transitions::{RoleHistory, role_title};
 use crate::diagrams::figure::{Align, Label, text_width};
 use crate::diagrams::replication::ReplicationView;
@@ -13,14 +14,9 @@ use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};
 use quorum_words::tr;
 
-const GAP: f64 = 3.0;
 const MAX_HEIGHT: f64 = 40.0;
 /// The largest width of a chip in the tray.
 const MAX_CRASHED_WIDTH: f64 = 90.0;
-/// The smallest chip that has a second line.
-const TWO_LINE_SIZE: (f64, f64) = (72.0, 27.0);
-/// The smallest chip that has a name such as `infra1`, and a short term.
-const ONE_LINE_SIZE: (f64, f64) = (64.0, 17.0);
 
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
@@ -40,21 +36,26 @@ pub struct Chip {
 }
 
 pub(super) fn place_chips(
-    boxes: &[BoxPlace],
+    layout: &Layout,
     members: &[&MemberView],
     names: &Names,
     world: &World,
     replication: &ReplicationView,
     history: &RoleHistory,
 ) -> Vec<Chip> {
+    let least = layout.least_name_size;
     let notes = |member: &MemberView| notes(member, world, replication);
     let place = |member: &&MemberView| {
-        let area = boxes.iter().find(|it| it.role == member.role)?.content;
+        let area = layout
+            .boxes
+            .iter()
+            .find(|it| it.role == member.role)?
+            .content;
         let others = || members.iter().filter(|it| it.role == member.role);
         let has_notes = others().any(|it| !notes(it).is_empty());
-        let (columns, mut cell) = grid(area, others().count(), has_notes);
+        let (columns, mut cell) = grid(area, others().count(), has_notes, least);
         if member.role == RoleView::Crashed {
-            cell.0 = cell.0.min(MAX_CRASHED_WIDTH);
+            cell.0 = cell.0.min(MAX_CRASHED_WIDTH * least.zoom());
         }
         let index = others().position(|it| it.id == member.id)?;
         let (column, row) = ((index % columns) as f64, (index / columns) as f64);
@@ -64,20 +65,27 @@ pub(super) fn place_chips(
             cell.0 - GAP,
             cell.1 - GAP,
         );
-        Some(Chip::new(member, &notes(member), rect, names, history))
+        Some(Chip::new(
+            member,
+            &notes(member),
+            rect,
+            least,
+            names,
+            history,
+        ))
     };
     members.iter().filter_map(place).collect()
 }
 
 /// Returns the number of columns for `count` chips, and the size of a cell with its gap. Prefers few columns.
-fn grid(area: Rect, count: usize, has_notes: bool) -> (usize, (f64, f64)) {
+fn grid(area: Rect, count: usize, has_notes: bool, least: LeastNameSize) -> (usize, (f64, f64)) {
     let grids = (1..=count).map(|columns| {
         let height = (area.height() + GAP) / count.div_ceil(columns) as f64;
         (
             columns,
             (
                 (area.width() + GAP) / columns as f64,
-                height.min(MAX_HEIGHT),
+                height.min(MAX_HEIGHT * least.zoom()),
             ),
         )
     });
@@ -91,9 +99,9 @@ fn grid(area: Rect, count: usize, has_notes: bool) -> (usize, (f64, f64)) {
             .clone()
             .max_by(|a, b| fit(a.1, (44.0, 16.0)).total_cmp(&fit(b.1, (44.0, 16.0))))
     };
-    let best = fitting(TWO_LINE_SIZE)
+    let best = fitting(least.chip_size(2))
         .filter(|_| has_notes)
-        .or_else(|| fitting(ONE_LINE_SIZE));
+        .or_else(|| fitting(least.chip_size(1)));
     best.or_else(most_readable).unwrap_or((1, ONE_LINE_SIZE))
 }
 
@@ -147,13 +155,16 @@ impl Chip {
         member: &MemberView,
         notes: &[String],
         rect: Rect,
+        least: LeastNameSize,
         names: &Names,
         history: &RoleHistory,
     ) -> Chip {
-        let padding = (rect.width() * 0.08).min(12.0);
+        // A slide's names need nearly all of a narrow chip.
+        let is_narrow = rect.width() < least.0 * (WIDTH_EM + 1.0);
+        let padding = (rect.width() * if is_narrow { 0.05 } else { 0.08 }).min(12.0);
         let width = rect.width() - 2.0 * padding;
         let fits_below = |text: &String| {
-            rect.height() >= TWO_LINE_SIZE.1 && text_width(text, 10.0) <= rect.width() - 4.0
+            rect.height() >= least.chip_size(2).1 && text_width(text, 10.0) <= rect.width() - 4.0
         };
         let note = (1..=notes.len())
             .rev()
@@ -164,15 +175,16 @@ impl Chip {
             0.0,
             width,
             if note.is_some() {
-                rect.height() * 0.58
+                rect.height() * NAME_SHARE
             } else {
                 rect.height()
             },
         );
         let font_size = (line.height() * 0.68)
-            .min(rect.width() / 6.2)
-            .clamp(10.0, 15.0)
-            .floor();
+            .min(rect.width() / WIDTH_EM)
+            .clamp(10.0, FULL_NAME_SIZE)
+            .floor()
+            .max(least.0);
         let term_size = (font_size - 2.0).max(10.0);
         let (term, short_term) = (
             tr!("value.term", term = member.term),
@@ -228,7 +240,7 @@ impl Chip {
                         rect.width() - 2.0,
                         rect.height() - 1.0,
                     ),
-                    11.0,
+                    (11.0 * least.zoom()).floor(),
                     Align::Middle,
                 )
             }),

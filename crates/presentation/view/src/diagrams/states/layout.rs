@@ -1,16 +1,20 @@
 //! The places of the boxes, the arrows and their labels: in a row, or stacked if that can be drawn larger.
 
+use super::chip_size::{FULL_NAME_SIZE, LeastNameSize};
 use super::{Transition, Viewport, bars, role_view};
 use crate::diagrams::figure::Align::{self, End, Middle, Start};
 use crate::diagrams::stage::geometry::{Point, Rect};
 use crate::model::frame::RoleView;
 use quorum_raft::Role::{self, Candidate, Follower, Leader, PreCandidate};
+use std::ops::RangeInclusive;
 
 const MARGIN: f64 = 10.0;
 /// The size above which the whole drawing is scaled up, as for a projector.
 const UNSCALED_SIZE: (f64, f64) = (820.0, 440.0);
 /// The scale below which a view on screen scrolls instead.
 const MIN_SCALE: f64 = 0.8;
+/// The scales that a slide tries, in percent. Below them, full-size names would leave the other labels too small.
+const SLIDE_SCALES: RangeInclusive<u8> = 65..=100;
 const TRAY_HEIGHT: f64 = 26.0;
 /// The height of a loop above its box.
 const LOOP_HEIGHT: f64 = 22.0;
@@ -43,6 +47,7 @@ pub(super) struct Layout {
     pub scale: f64,
     /// The font size of the arrows' labels.
     pub font_size: f64,
+    pub least_name_size: LeastNameSize,
     /// The boxes in the order of an election, and then the tray.
     pub boxes: Vec<BoxPlace>,
     pub routes: Vec<Route>,
@@ -52,10 +57,12 @@ pub(super) struct Layout {
 }
 
 /// The contents that the layout needs room for.
+#[derive(Clone, Copy)]
 struct Needs<'a> {
     transitions: &'a [Transition],
     roles: &'static [Role],
     members: usize,
+    least_name_size: LeastNameSize,
 }
 
 impl Layout {
@@ -70,9 +77,15 @@ impl Layout {
             transitions,
             roles,
             members,
+            least_name_size: LeastNameSize::default(),
         };
         let (width, height) = (viewport.size.0.max(1.0), viewport.size.1.max(1.0));
         let scale_to = |size: (f64, f64)| (width / size.0).min(height / size.1);
+        if viewport.is_slide
+            && let Some(layout) = needs.on_slide(width, height)
+        {
+            return layout;
+        }
         let (row, stack) = (needs.row_size(), needs.stack_size());
         let is_stacked =
             scale_to(stack).min(1.0) > scale_to(row) || viewport.can_scroll && width < row.0 * 0.7;
@@ -103,6 +116,7 @@ impl Layout {
             size: (width, terms.bottom + 2.0),
             scale: 1.0,
             font_size: 11.0,
+            least_name_size: LeastNameSize::default(),
             boxes,
             routes,
             shared_label: None,
@@ -160,15 +174,21 @@ impl Needs<'_> {
 
     fn row_box_height(&self) -> f64 {
         let columns = if self.members > 12 { 3 } else { 2 };
-        (34.0 + 20.0 * self.members.div_ceil(columns) as f64).max(if self.has_pre_vote() {
-            120.0
-        } else {
-            132.0
-        })
+        (34.0 + 20.0 * self.members.div_ceil(columns) as f64)
+            .max(32.0 + self.least_name_size.column_height(self.members))
+            .max(if self.has_pre_vote() { 120.0 } else { 132.0 })
+    }
+
+    fn row_tray_height(&self) -> f64 {
+        TRAY_HEIGHT.max(6.0 + self.least_name_size.column_height(1))
     }
 
     fn row_size(&self) -> (f64, f64) {
-        let box_width = if self.members > 12 { 150.0 } else { 104.0 };
+        let box_width = (self.least_name_size.chip_size(1).0 / 0.9).max(if self.members > 12 {
+            150.0
+        } else {
+            104.0
+        });
         let width = if self.has_pre_vote() {
             4.0 * box_width + 270.0
         } else {
@@ -177,8 +197,27 @@ impl Needs<'_> {
         let arrows = self.top_lane() + LOOP_HEIGHT + 10.0 + 15.0 + self.lanes() * LANE_HEIGHT;
         (
             width,
-            arrows + self.row_box_height() + TRAY_HEIGHT + bars::HEIGHT + 8.0,
+            arrows + self.row_box_height() + self.row_tray_height() + bars::HEIGHT + 8.0,
         )
+    }
+
+    /// Returns the largest row in which each box has room for all names at their full size.
+    fn on_slide(&self, width: f64, height: f64) -> Option<Layout> {
+        SLIDE_SCALES.rev().find_map(|percent| {
+            let scale = f64::from(percent) / 100.0;
+            let needs = Needs {
+                least_name_size: LeastNameSize(FULL_NAME_SIZE / scale),
+                ..*self
+            };
+            let (width, height, least) = (width / scale, height / scale, needs.row_size());
+            (width >= least.0 && height >= least.1).then(|| Layout {
+                scale,
+                // A smaller drawing has wider gaps, in which the labels can keep their size.
+                font_size: (12.0 / scale).min(14.0).floor(),
+                least_name_size: needs.least_name_size,
+                ..needs.in_row(width, height - least.1)
+            })
+        })
     }
 
     fn in_row(&self, width: f64, spare: f64) -> Layout {
@@ -212,7 +251,7 @@ impl Needs<'_> {
             MARGIN + 124.0,
             tray_top,
             width - MARGIN,
-            tray_top + TRAY_HEIGHT,
+            tray_top + self.row_tray_height(),
         );
         let routes = self.routes(|it| self.route_in_row(it, &boxes, tray));
         boxes.push(BoxPlace::tray(tray));

@@ -4,6 +4,7 @@
 //! `transitions` and `terms` read. `layout`, `chips` and `bars` place them.
 
 mod bars;
+mod chip_size;
 mod chips;
 mod layout;
 mod terms;
@@ -36,6 +37,9 @@ pub struct Viewport {
     pub can_scroll: bool,
     /// Whether the terms after the playhead are drawn. In a lesson or a scenario they would answer its questions.
     pub shows_future: bool,
+    /// Whether the members' names keep their full size while the rest of the drawing shrinks, as far as there is room.
+    #[doc(hidden)]
+    pub is_slide: bool,
 }
 
 /// The box of one role, or the tray of the crashed members.
@@ -131,7 +135,7 @@ impl StatesView {
             boxes: boxes.collect(),
             arrows,
             chips: chips::place_chips(
-                &layout.boxes,
+                &layout,
                 members,
                 &names,
                 session.world(),

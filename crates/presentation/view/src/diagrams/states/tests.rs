@@ -28,17 +28,23 @@ fn run(script: &str) -> Session {
 }
 
 fn draw_in(session: &Session, size: (f64, f64), shows_future: bool) -> StatesView {
+    let viewport = Viewport {
+        size,
+        can_scroll: true,
+        shows_future,
+        is_slide: false,
+    };
+    draw_for(session, viewport)
+}
+
+fn draw_for(session: &Session, viewport: Viewport) -> StatesView {
     let frame = crate::frame(session);
     let replication = ReplicationView::new(session, "", &mut Cache::default());
     StatesView::new(
         session,
         &Vec::from_iter(&frame.members),
         &replication,
-        Viewport {
-            size,
-            can_scroll: true,
-            shows_future,
-        },
+        viewport,
     )
 }
 
@@ -431,6 +437,85 @@ fn boxes_stack_on_a_phone_and_only_there() {
             boxes[0].rect.left == boxes[1].rect.left,
             size.0 < 400.0,
             "{size:?}"
+        );
+    }
+}
+
+/// The sizes of the view at 1280×720 in reveal.js, Quarto and Marp, below a caption of two lines.
+const SLIDE_SIZES: [(f64, f64); 3] = [(676.0, 372.0), (676.0, 349.0), (794.0, 300.0)];
+
+fn draw_on_slide(session: &Session, size: (f64, f64)) -> StatesView {
+    draw_for(
+        session,
+        Viewport {
+            size,
+            can_scroll: true,
+            shows_future: false,
+            is_slide: true,
+        },
+    )
+}
+
+#[test]
+fn slide_has_whole_names_at_full_size_for_up_to_five_members() {
+    for members in 1..=5 {
+        let all = Vec::from_iter((1..=members).map(|it| format!("etcd-0{it}")));
+        let isolations = String::from_iter(all[1..].iter().map(|it| format!("\nisolate {it}")));
+        let transfer = all[1..].last().map(|it| format!("move-leader {it}"));
+        let (all, faults) = (
+            all.join(" "),
+            transfer.unwrap_or_default() + "\nwait 1s" + &isolations,
+        );
+        for options in ["", " with pre-vote off"] {
+            let mut session = run(&format!(
+                "start {members} members named {all}{options}\nelect etcd-01\nwait 100ms\n{faults}\nwait 4s\ncrash {all}"
+            ));
+            let events = session.summary().election_events();
+            for at in Vec::from_iter(events.iter().map(|it| it.at)) {
+                session.seek_position(at);
+                for (language, size) in Language::ALL
+                    .into_iter()
+                    .flat_map(|it| SLIDE_SIZES.map(|size| (it, size)))
+                {
+                    set_language(language);
+                    let (view, case) = (
+                        draw_on_slide(&session, size),
+                        format!("{members}{options}, {size:?}, {at:?}"),
+                    );
+                    check_labels(&view, &case);
+                    assert!(view.size.1 * view.scale <= size.1 + 0.01, "{case}");
+                    for chip in &view.chips {
+                        let name = &chip.name;
+                        assert_eq!(text(name), format!("etcd-0{}", chip.member.0), "{case}");
+                        assert!(name.font_size * view.scale >= 14.99, "{case}: {chip:?}");
+                        assert!(
+                            name.font_size * 1.1 <= chip.rect.height(),
+                            "{case}: {chip:?}"
+                        );
+                    }
+                }
+                set_language(Language::English);
+            }
+        }
+    }
+}
+
+#[test]
+fn slide_shows_the_votes_of_two_candidates() {
+    let session = run("start 4 members with pre-vote off\nsplit-vote infra1 infra2");
+    for size in SLIDE_SIZES {
+        let view = draw_on_slide(&session, size);
+        assert!(text(chip(&view, 2).note.as_ref().unwrap()).starts_with("2 of 4 votes"));
+    }
+}
+
+#[test]
+fn slide_without_room_for_full_size_names_is_drawn_like_a_page() {
+    for (members, size) in [(25, SLIDE_SIZES[0]), (3, (480.0, 400.0))] {
+        let session = run(&format!("start {members} members"));
+        assert_eq!(
+            draw_on_slide(&session, size),
+            draw_in(&session, size, false)
         );
     }
 }

@@ -43,13 +43,15 @@ impl ScriptLoader {
                 return Ok(None);
             }
         }
+        Ok(Some(self.captioned_run()))
+    }
+
+    /// Returns the run of a script that has ended.
+    pub(super) fn captioned_run(&self) -> CaptionedRun {
         let steps = CaptionedTimeline::new(self.runner.outline(), &self.timeline(), &|it| {
             it.text(&self.text)
         });
-        Ok(Some(CaptionedRun::new(
-            self.runner.session().clone(),
-            steps,
-        )))
+        CaptionedRun::new(self.runner.session().clone(), steps)
     }
 
     /// Runs one statement or simulation event. Returns whether the script has ended.

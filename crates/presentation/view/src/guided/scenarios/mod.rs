@@ -13,6 +13,7 @@ mod captioned_timeline;
 #[cfg(test)]
 mod display_tests;
 mod examples;
+mod handout;
 mod loader;
 mod markdown;
 mod paper;
@@ -30,6 +31,8 @@ pub use captioned::{CaptionedRun, ScriptUsage, opening_position};
 pub use captioned_timeline::CaptionedTimeline;
 #[doc(hidden)]
 pub use examples::{EXAMPLES, Example, code_block};
+#[doc(hidden)]
+pub use handout::{Handout, HandoutLoader, HandoutPanel};
 #[doc(hidden)]
 pub use loader::ScriptLoader;
 #[doc(hidden)]

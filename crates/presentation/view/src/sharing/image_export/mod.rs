@@ -22,5 +22,5 @@ pub use {
         animation_alt_text, quorum_alt_text, sequence_alt_text, states_alt_text, still_alt_text,
     },
     gif_writer::GifWriter,
-    svg::scaled_image_svg,
+    svg::{DrawnHandout, scaled_image_svg},
 };

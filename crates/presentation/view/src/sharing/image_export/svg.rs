@@ -1,4 +1,4 @@
-//! Builds standalone SVG files: a single image, or a storyboard of four captioned panels.
+//! Builds standalone SVG files: a single image, a storyboard of four captioned panels, or a scenario's handout.
 
 use crate::diagrams::stage::geometry::format_coord;
 use crate::text::wording::direction::{RIGHT_TO_LEFT_ISOLATE, is_right_to_left};
@@ -46,6 +46,74 @@ pub struct StoryboardPanel {
     pub time: String,
     #[doc(alias = "caption")]
     pub sentence: String,
+}
+
+/// The drawings of a scenario's [`Handout`](crate::scenarios::Handout).
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct DrawnHandout {
+    pub title: String,
+    /// The drawings, which have the same width, each with its caption and outcome as text.
+    pub panels: Vec<(SvgFragment, String)>,
+    pub conclusion: String,
+}
+
+impl DrawnHandout {
+    pub fn new(title: &str, conclusion: &str) -> DrawnHandout {
+        DrawnHandout {
+            title: title.to_owned(),
+            panels: Vec::new(),
+            conclusion: conclusion.to_owned(),
+        }
+    }
+
+    /// Returns the panels' texts and the conclusion.
+    pub fn description(&self) -> String {
+        let texts: Vec<&str> = self.panels.iter().map(|it| &it.1[..]).collect();
+        format!("{} {}", texts.join(" "), self.conclusion)
+            .trim()
+            .to_owned()
+    }
+
+    /// Returns an SVG file with the title, the panels and the conclusion. More than three panels get two columns.
+    pub fn to_svg(&self) -> Option<String> {
+        let first = &self.panels.first()?.0;
+        let (columns, pitch) = (
+            1 + usize::from(self.panels.len() > 3),
+            first.size.0 + MARGIN_PX,
+        );
+        let width = columns as f64 * pitch + MARGIN_PX;
+        let paragraph = |text: &str, weight: u32, top: &mut f64| {
+            let lines = render_lines(text, width, MARGIN_PX, *top + FONT_SIZE);
+            if !lines.is_empty() {
+                *top += lines.len() as f64 * LINE_HEIGHT + MARGIN_PX / 2.0;
+            }
+            let (ink, face) = (&first.ink, escape_markup(&first.face));
+            format!(
+                r#"<g fill="{ink}" font-family="{face}" font-size="{FONT_SIZE}" font-weight="{weight}">{}</g>"#,
+                lines.concat()
+            )
+        };
+        let mut top = MARGIN_PX;
+        let mut content = paragraph(&self.title, 700, &mut top);
+        for row in self.panels.chunks(columns) {
+            for (column, (drawing, _)) in row.iter().enumerate() {
+                content += &wrap_in_translate_group(
+                    MARGIN_PX + column as f64 * pitch,
+                    top,
+                    &drawing.content,
+                );
+            }
+            top += row.iter().map(|it| it.0.size.1).fold(0.0, f64::max) + MARGIN_PX;
+        }
+        content += &paragraph(&self.conclusion, 400, &mut top);
+        Some(svg_document(
+            (width, top),
+            first,
+            &self.description(),
+            &content,
+        ))
+    }
 }
 
 /// Returns an SVG file of `drawing`, cropped to its content plus a margin. `title` is the text for screen readers.
@@ -99,11 +167,28 @@ fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
     let drawing = &panel.drawing;
     let ((width, height), ink) = (drawing.size, &drawing.ink);
     let (inset, head) = (MARGIN_PX / 2.0, height + LINE_HEIGHT + 2.0);
-    let lines = wrap_text(&panel.sentence, width - MARGIN_PX);
-    let lines = lines.into_iter().enumerate().map(|(row, line)| {
-        let y = height + LINE_HEIGHT * (row + 2) as f64 + 4.0;
-        let line = escape_markup(&line);
-        if is_right_to_left(&panel.sentence) {
+    let lines = render_lines(
+        &panel.sentence,
+        width,
+        inset,
+        height + 2.0 * LINE_HEIGHT + 4.0,
+    );
+    format!(
+        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{bottom}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{FONT_SIZE}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
+        drawing.content,
+        escape_markup(&drawing.face),
+        width - inset,
+        escape_markup(&panel.time),
+        lines.concat()
+    )
+}
+
+/// Returns a `<text>` for each line of `text`, `inset` from both sides of `width`. The first has this `baseline`.
+fn render_lines(text: &str, width: f64, inset: f64, baseline: f64) -> Vec<String> {
+    let lines = wrap_text(text, width - 2.0 * inset).into_iter().enumerate();
+    let lines = lines.map(|(row, line)| {
+        let (y, line) = (baseline + LINE_HEIGHT * row as f64, escape_markup(&line));
+        if is_right_to_left(text) {
             let ([start, end], right) = (RIGHT_TO_LEFT_ISOLATE, width - inset);
             return format!(
                 r#"<text x="{right}" y="{y}" text-anchor="end">{start}{line}{end}</text>"#
@@ -111,14 +196,7 @@ fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
         }
         format!(r#"<text x="{inset}" y="{y}">{line}</text>"#)
     });
-    format!(
-        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{bottom}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{FONT_SIZE}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
-        drawing.content,
-        escape_markup(&drawing.face),
-        width - inset,
-        escape_markup(&panel.time),
-        lines.collect::<String>()
-    )
+    lines.collect()
 }
 
 /// Wraps a caption into lines of at most `width` pixels, because SVG doesn't wrap text.
@@ -195,6 +273,24 @@ mod tests {
             file.contains("scale(2.00000)\"><text>a b </text>"),
             "{file}"
         );
+    }
+
+    #[test]
+    fn handout_has_its_title_its_panels_and_its_conclusion() {
+        let render = |title, panels| {
+            let mut handout = DrawnHandout::new(title, "So.");
+            handout.panels = vec![(sample_fragment(), "Step.".to_owned()); panels];
+            handout.to_svg().unwrap()
+        };
+        let file = render("a < b", 3);
+        assert_eq!(file.matches("<circle").count(), 3);
+        assert!(
+            file.contains("<title>Step. Step. Step. So.</title>"),
+            "{file}"
+        );
+        assert!(file.contains(">a &lt; b</text>") && file.contains(">So.</text>"));
+        assert_eq!(svg_size(&file), [448, 1_068]);
+        assert_eq!(svg_size(&render("", 4)), [872, 708]);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Tells the author of a code block what each step does, and warns where the run may differ from the story.
 //!
-//! The editor and `quorum-headless notes` show this. Readers of the block never see it.
+//! The editor and `quorum-headless notes` show this. Readers see only the outcomes, on paper.
 
 mod collector;
 mod end_state;
@@ -12,7 +12,7 @@ mod tests;
 mod warnings;
 
 use super::captioned_timeline::join_comments;
-use super::{ScriptLoader, ScriptProblem};
+use super::{CaptionedRun, ScriptLoader, ScriptProblem};
 use collector::FactCollector;
 use quorum_script::StatementKind;
 use quorum_words::tr;
@@ -140,6 +140,11 @@ impl Reviewer {
             self.attach_warnings();
             return Some(std::mem::take(&mut self.review));
         }
+    }
+
+    /// Returns the run of a block that has played to its end.
+    pub(super) fn captioned_run(&self) -> CaptionedRun {
+        self.loader.captioned_run()
     }
 
     /// Passes the new trace events to the collectors, and finishes a step if the next one has begun.
