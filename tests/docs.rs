@@ -21,7 +21,13 @@ const SOURCE_FOLDERS: [&str; 13] = [
     "tests",
 ];
 /// Paths in the docs that look like this repository's, but belong to the reader's site.
-const EXAMPLE_PATHS: [&str; 2] = ["docs/quorum", "docs/raft.md"];
+const EXAMPLE_PATHS: [&str; 5] = [
+    "astro.config.mjs",
+    "docs/quorum",
+    "docs/raft.md",
+    "scripts/quorum.js",
+    "src/quorum",
+];
 
 /// Returns the files in the repository's root, and everything in its source folders.
 fn repository_paths() -> Vec<PathBuf> {
