@@ -59,8 +59,9 @@ tested_rust=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' "$root/Cargo.toml")
 command -v cargo > /dev/null || fail "Rust is not installed, or cargo is not on PATH." "Install Rust $tested_rust or newer with rustup (https://rustup.rs)."
 rust_version=$(rustc --version 2> /dev/null | cut -d ' ' -f 2) || fail "rustc does not start." "Run 'rustup default stable'."
 is_at_least "$rust_version" "$tested_rust" || fail "Rust $rust_version is older than $tested_rust." "Run 'rustup update stable && rustup default stable'."
-node_version=$(node --version 2> /dev/null | tr -d v) || fail "Node is not installed." "Install Node 20.19 or newer, with npm."
-is_at_least "$node_version" 20.0 || fail "Node $node_version is older than 20." "Install Node 20.19 or newer, with npm."
+least_node=$(sed -n 's/.*"node": ">=\([0-9]*\)".*/\1/p' "$root/package.json")
+node_version=$(node --version 2> /dev/null | tr -d v) || fail "Node is not installed." "Install Node $least_node or newer, with npm."
+is_at_least "$node_version" "$least_node.0" || fail "Node $node_version is older than $least_node." "Install Node $least_node or newer, with npm."
 command -v npm > /dev/null || fail "npm is not installed." "Install it: some systems package it apart from Node."
 # On macOS, cc exists without the developer tools, but fails.
 cc --version > /dev/null 2>&1 || fail "Rust needs a C compiler to link, and there is no working cc on PATH." \

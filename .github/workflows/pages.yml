@@ -33,6 +33,9 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       - uses: ./.github/actions/cache
       - uses: actions/configure-pages@v6
         id: pages

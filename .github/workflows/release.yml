@@ -46,6 +46,9 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       # The released files are built without a cache, so that they depend only on the tag.
       - run: make release
       # The release exists already if it was created on GitHub's website, or if this job is repeated.

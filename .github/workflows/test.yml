@@ -31,5 +31,8 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
           rustup default "$version"
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       - uses: ./.github/actions/cache
       - run: .ci/run

@@ -30,6 +30,9 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal --component clippy
           rustup default "$version"
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       - uses: ./.github/actions/cache
         with:
           key: ${{ matrix.suites }}
@@ -46,6 +49,9 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal
           rustup default stable
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: package.json
       - uses: ./.github/actions/cache
       - name: Build the site for publishing, and test it and the native code
         run: scripts/test native browser

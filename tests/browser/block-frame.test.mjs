@@ -20,8 +20,7 @@ const boxes = (page) => page.locator('pre').evaluateAll((all) => all.map((one) =
 
 for (const width of [374, 624, 1_000]) {
   pageTest(`blocks of ${width} px have their captions and sizes before the app, which fits them`, { ...NOTES, width: width + 16, height: 6_000, alone: true }, async (page) => {
-    let release;
-    const released = new Promise((resolve) => { release = resolve; });
+    const { promise: released, resolve: release } = Promise.withResolvers();
     await saveData(page);
     await page.route('**/quorum-cluster.js', async (route) => {
       await released;

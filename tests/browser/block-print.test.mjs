@@ -25,8 +25,7 @@ const textsOf = (picture) => picture.locator('text').allTextContents().then((tex
 
 pageTest('blocks print a picture for each step, also those that never loaded', { ...NOTES, alone: true, main: true }, async (page) => {
   const headers = { 'content-security-policy': "default-src 'self'; style-src 'nonce-page'; img-src data:" };
-  let release;
-  const released = new Promise((resolve) => { release = resolve; });
+  const { promise: released, resolve: release } = Promise.withResolvers();
   await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
   await openNotes(page, BODY, { hasApp: true, headers });
   await expect(page.locator('iframe')).toBeAttached();

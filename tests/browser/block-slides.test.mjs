@@ -128,8 +128,7 @@ pageTest('a block that is a fragment itself appears before its steps', DECK, asy
 });
 
 pageTest('a block that is still loading keeps the presses, and one with an error takes none', DECK, async (page) => {
-  let release;
-  const released = new Promise((resolve) => { release = resolve; });
+  const { promise: released, resolve: release } = Promise.withResolvers();
   await page.route('**/quorum-cluster.js', (route) => released.then(() => route.continue()));
   await openDeck(page, [fence(FIRST.script), fence('start 3 members\n# a\ncrush 1\n# b\nheal'), 'Last']);
   await expect(page.locator('.frame').first()).toContainText('One fails.');

@@ -35,7 +35,7 @@ export const runConda = (cwd, ...command) => runProgram(cwd, 'micromamba', 'run'
 export const runPython = (cwd, ...args) => runProgram(cwd, path.join(TOOLS, 'generators-python/bin/python'), ...args);
 
 /** Runs the command of an npm package. */
-export const runNode = (cwd, command, ...args) => runProgram(cwd, path.join(CONDA, 'bin/node'), path.join(NODE_MODULES, '.bin', command), ...args);
+export const runNode = (cwd, command, ...args) => runProgram(cwd, process.execPath, path.join(NODE_MODULES, '.bin', command), ...args);
 
 /** Lets a project import the generators' npm packages. */
 export const linkNodeModules = (project) => symlink(NODE_MODULES, path.join(project, 'node_modules'));

@@ -21,8 +21,10 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 const [clone, toolchain, project] = ['clone', 'toolchain', 'project'].map((name) => path.join(folder, name));
 
 execFileSync('git', ['clone', '--quiet', root, clone]);
+// Debian's package of the source may be months behind the toolchain, so the copy keeps rustup's.
+execFileSync(path.join(root, 'scripts/install/rust-src'));
 const sysroot = execFileSync('rustc', ['--print', 'sysroot'], { encoding: 'utf8' }).trim();
-cpSync(sysroot, toolchain, { recursive: true, filter: (file) => !/^share|^lib.rustlib.(wasm32|src)/.test(path.relative(sysroot, file)) });
+cpSync(sysroot, toolchain, { recursive: true, filter: (file) => !/^share|^lib.rustlib.wasm32/.test(path.relative(sysroot, file)) });
 write(toolchain, 'bin/rustup', '#!/bin/sh\necho "error: could not download" >&2\nexit 1\n');
 const listToolchain = () => readdirSync(toolchain, { recursive: true }).toSorted();
 const toolchainFiles = listToolchain();

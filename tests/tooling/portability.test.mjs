@@ -34,9 +34,9 @@ test('the two commands use neither GNU tools nor bash 4', () => {
 for (const [condition, stubs, message] of [
   ['no cargo', { cargo: null }, 'Rust is not installed'],
   ['rustup without a toolchain', { rustc: 'exit 1' }, 'rustc does not start'],
-  ['an old Rust', { rustc: 'echo rustc 1.9.0' }, 'Rust 1.9.0 is older than 1.95'],
+  ['an old Rust', { rustc: 'echo rustc 1.99.0' }, 'Rust 1.99.0 is older than 1.100'],
   ['no Node', { node: null }, 'Node is not installed'],
-  ['an old Node', { node: 'echo v18.19.1' }, 'Node 18.19.1 is older than 20'],
+  ['an old Node', { node: 'echo v25.9.0' }, 'Node 25.9.0 is older than 26'],
   ['no npm', { npm: null }, 'npm is not installed'],
   ['no C compiler', { cc: null }, 'Rust needs a C compiler'],
   ["macOS's cc without the developer tools", { cc: 'exit 1' }, 'Rust needs a C compiler'],
@@ -51,36 +51,30 @@ for (const [condition, stubs, message] of [
   });
 }
 
-test('a Node that builds the site but is too old for the test tools is named', (t) => {
-  for (const version of ['20.18.3', '21.7.0', '22.11.0']) {
-    assert.match(sandbox(t, { node: `echo v${version}` }).run(['scripts/test']).output, /The test tools do not support Node/);
-  }
-});
-
 test('newer versions of Rust and Node are accepted', (t) => {
-  const { run } = sandbox(t, { rustc: 'echo rustc 1.100.0-nightly', node: 'echo v24.1.0' });
+  const { run } = sandbox(t, { rustc: 'echo rustc 1.102.0-nightly', node: 'echo v28.1.0' });
   assert.equal(run(['scripts/test']).status, 0);
 });
 
 test('rustup installs the WebAssembly target where there is no timeout program', (t) => {
   const lib = 'sysroot/lib/rustlib/wasm32-unknown-unknown/lib';
   const { folder, run } = sandbox(t, {
-    rustc: '[ "$1" = --version ] && echo rustc 1.95.0 || echo "$HOME/sysroot"',
+    rustc: '[ "$1" = --version ] && echo rustc 1.100.0 || echo "$HOME/sysroot"',
     rustup: `[ "$*" = 'target add wasm32-unknown-unknown' ] && mkdir -p ${lib} && touch ${lib}/libtest-0.rlib`,
   });
   assert.equal(run(['scripts/install/wasm-target']).status, 0);
   assert.ok(existsSync(path.join(folder, lib)));
 });
 
-for (const [condition, rustup, sourceFolder] of [['is missing', null, 'sysroot'], ['fails', 'exit 1', '.tools/rustc-1.95.0']]) {
+for (const [condition, rustup, sourceFolder] of [['is missing', null, 'sysroot'], ['fails', 'exit 1', '.tools/rustc-1.100.0']]) {
   test(`when rustup ${condition}, the WebAssembly target is built under .tools/, and cargo uses it`, (t) => {
-    const deps = 'target/wasm32-unknown-unknown/release/deps';
+    const [empty, std] = ['empty', 'test'].map((name) => `target/wasm32-unknown-unknown/release/build/${name}/0/out`);
     const { folder, run } = sandbox(t, {
       rustup,
-      rustc: '[ "$1" = --version ] && echo rustc 1.95.0 || echo "$HOME/sysroot"',
+      rustc: '[ "$1" = --version ] && echo rustc 1.100.0 || echo "$HOME/sysroot"',
       cargo: `if [ "$1" = check ]; then printf %s "$CARGO_ENCODED_RUSTFLAGS"; exit; fi
         [ -e "\${__CARGO_TESTS_ONLY_SRC_ROOT:-$HOME/sysroot/lib/rustlib/src/rust/library}/Cargo.lock" ] &&
-        grep -Fqx '[workspace]' Cargo.toml && mkdir -p ${deps} && touch ${deps}/libempty-0.rlib ${deps}/libtest-0.rlib`,
+        grep -Fqx '[workspace]' Cargo.toml && mkdir -p ${empty} ${std} && touch ${empty}/libempty-0.rlib ${std}/libtest-0.rlib`,
     });
     write(folder, 'sysroot/lib/rustlib/components', '');
     for (const file of ['Cargo.lock', 'std/Cargo.toml']) write(folder, `${sourceFolder}/lib/rustlib/src/rust/library/${file}`, '');
@@ -88,7 +82,7 @@ for (const [condition, rustup, sourceFolder] of [['is missing', null, 'sysroot']
     const before = toolchain();
     assert.equal(run(['scripts/install/wasm-target']).status, 0);
     assert.deepEqual(toolchain(), before);
-    const [sysroot, library] = [path.join(folder, '.tools/rustc-1.95.0'), 'lib/rustlib/wasm32-unknown-unknown/lib/libtest-0.rlib'];
+    const [sysroot, library] = [path.join(folder, '.tools/rustc-1.100.0'), 'lib/rustlib/wasm32-unknown-unknown/lib/libtest-0.rlib'];
     assert.ok(existsSync(path.join(sysroot, library)));
     assert.deepEqual(run(['scripts/install/wasm-target']), { status: 0, output: '' }, 'it is built once');
 

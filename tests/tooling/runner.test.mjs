@@ -64,7 +64,7 @@ test('progress is shown while cargo compiles', (t) => {
   assert.match(readFileSync(path.join(folder, 'printed'), 'utf8'), /^ \.\.\. {2}compile \(\d+ s\): 12\/164 compiled$/m);
 });
 
-for (const [version, lints, status, line] of [['1.95.1', 'deny', 1, 'FAIL'], ['1.95.1', undefined, 0, 'warn'], ['1.98.0', 'deny', 0, 'warn']]) {
+for (const [version, lints, status, line] of [['1.100.1', 'deny', 1, 'FAIL'], ['1.100.1', undefined, 0, 'warn'], ['1.101.0', 'deny', 0, 'warn']]) {
   test(`with Rust ${version} ${lints ? 'in' : 'outside'} CI, lints and formatting ${status ? 'fail' : 'only warn'}`, (t) => {
     const cargo = '[ "$1" != fmt ] || exit 1; echo "warning: \\`quorum\\` (lib) generated 1 warning"';
     const result = runSuites(t, ['clippy', 'format'], { cargo, rustc: `echo rustc ${version}` }, { QUORUM_LINTS: lints });

@@ -29,14 +29,15 @@ export function write(folder, name, content) {
 export function sandbox(t, stubs = {}) {
   const folder = temporaryFolder(t);
   cpSync(path.join(root, 'scripts'), path.join(folder, 'scripts'), { recursive: true });
-  write(folder, 'Cargo.toml', 'rust-version = "1.95"\n');
+  write(folder, 'Cargo.toml', 'rust-version = "1.100"\n');
+  write(folder, 'package.json', '{ "engines": { "node": ">=26" } }\n');
   const bin = path.join(folder, 'bin');
   mkdirSync(bin);
   for (const name of posixTools) {
     symlinkSync(process.env.PATH.split(':').map((place) => path.join(place, name)).find(existsSync), path.join(bin, name));
   }
   symlinkSync(process.execPath, path.join(bin, 'node'));
-  for (const [name, body] of Object.entries({ cargo: '', cc: '', npm: '', rustc: 'echo rustc 1.95.0', ...stubs })) {
+  for (const [name, body] of Object.entries({ cargo: '', cc: '', npm: '', rustc: 'echo rustc 1.100.0', ...stubs })) {
     if (body === null) rmSync(path.join(bin, name), { force: true });
     else write(bin, name, `#!/bin/sh\n${body}\n`);
   }

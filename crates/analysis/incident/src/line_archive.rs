@@ -37,7 +37,7 @@ impl LineArchive {
     }
 
     fn flush_block(&mut self) {
-        let compressed = lz4_flex::compress_prepend_size(self.pending.as_bytes());
+        let compressed = lz4_flex::block::compress_prepend_size(self.pending.as_bytes());
         self.blocks.push(Block {
             first_line: self.first_pending_line,
             compressed,
@@ -59,7 +59,8 @@ impl LineArchive {
         let Some(block) = self.blocks[..after].last() else {
             return (number, String::new());
         };
-        let bytes = lz4_flex::decompress_size_prepended(&block.compressed).unwrap_or_default();
+        let bytes =
+            lz4_flex::block::decompress_size_prepended(&block.compressed).unwrap_or_default();
         let text = String::from_utf8(bytes).unwrap_or_default();
         (block.first_line, text)
     }

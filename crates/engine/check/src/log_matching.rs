@@ -134,8 +134,7 @@ pub(super) fn payload_digest(payload: &Payload) -> u64 {
         Payload::Noop => 0,
         Payload::Command(data) => xxh3_64(data),
         Payload::ConfChange(change) => {
-            let bytes =
-                postcard::to_stdvec(change).expect("a configuration change is serializable");
+            let bytes = postcard::to_vec(change).expect("a configuration change is serializable");
             xxh3_64_with_seed(&bytes, 1)
         }
     }

@@ -93,7 +93,7 @@ impl ApplyChecker {
 
     /// Checks that `member`'s snapshot equals the first snapshot seen at the same index.
     pub fn check_snapshot(&mut self, report: &mut Report, member: NodeId, snapshot: &Snapshot) {
-        let conf = postcard::to_stdvec(&snapshot.conf).expect("a configuration is serializable");
+        let conf = postcard::to_vec(&snapshot.conf).expect("a configuration is serializable");
         let current = SnapshotDigest {
             term: snapshot.term,
             digest: self.hash_snapshot(member, &snapshot.data, xxh3_64(&conf)),

@@ -157,14 +157,14 @@ fn requests_round_trip() {
     ] {
         let bytes = request.encode();
         assert_eq!(Request::decode(&bytes), Ok(request.clone()));
-        let by_serde = postcard::to_stdvec(&request).unwrap();
+        let by_serde = postcard::to_vec(&request).unwrap();
         assert_eq!(postcard::from_bytes(&by_serde), Ok(request.clone()));
         for end in 0..bytes.len() {
             assert!(Request::decode(&bytes[..end]).is_err(), "{request:?} {end}");
         }
     }
     let response = Response::default();
-    let by_serde = postcard::to_stdvec(&response).unwrap();
+    let by_serde = postcard::to_vec(&response).unwrap();
     assert_eq!(postcard::from_bytes(&by_serde), Ok(response));
 }
 

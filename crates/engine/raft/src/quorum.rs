@@ -139,7 +139,7 @@ impl<'a> JointConfig<'a> {
     ) -> Option<T> {
         let needed = (self.quorum_size_fn)(voters.len()).min(voters.len());
         // Leaders call this for every response, so typical cluster sizes are sorted without allocating.
-        let mut values: SmallVec<[T; 9]> = voters.iter().map(|id| value(*id)).collect();
+        let mut values: SmallVec<T, 9> = voters.iter().map(|id| value(*id)).collect();
         quorum_base::insertion_sort(&mut values);
         let position = voters.len().checked_sub(needed.max(1))?;
         Some(values[position])

@@ -100,8 +100,7 @@ mod tests {
     #[test]
     fn equality_and_serialization_use_bytes() {
         let data = SnapshotData::new(MockState(7));
-        let read: SnapshotData =
-            postcard::from_bytes(&postcard::to_stdvec(&data).unwrap()).unwrap();
+        let read: SnapshotData = postcard::from_bytes(&postcard::to_vec(&data).unwrap()).unwrap();
         assert_eq!(read, data);
         assert_eq!(read, SnapshotData::from(vec![7; 3]));
         assert_ne!(read, SnapshotData::new(MockState(8)));

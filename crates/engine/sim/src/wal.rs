@@ -72,7 +72,7 @@ impl<R: Serialize> RecordSlot<R> {
 
 impl EncodedRecord {
     fn from_record<R: Serialize>(record: &R) -> Box<EncodedRecord> {
-        let bytes = postcard::to_stdvec(record);
+        let bytes = postcard::to_vec(record);
         let bytes = bytes.expect("WAL records are serializable");
         Box::new(EncodedRecord {
             expected_len: bytes.len(),
@@ -375,7 +375,7 @@ mod tests {
     }
 
     fn encoded_len(record: &str) -> u64 {
-        postcard::to_stdvec(record).unwrap().len() as u64
+        postcard::to_vec(record).unwrap().len() as u64
     }
 
     #[test]

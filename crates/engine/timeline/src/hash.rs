@@ -18,7 +18,7 @@ pub(super) struct TraceHasher(Xxh3);
 
 impl TraceHasher {
     pub fn add(&mut self, event: &TraceEvent) {
-        let bytes = postcard::to_stdvec(event).expect("trace events are serializable");
+        let bytes = postcard::to_vec(event).expect("trace events are serializable");
         self.0.update(&bytes);
     }
 

@@ -55,7 +55,7 @@ pub fn view(state: &State, player: &Player, more: Html) -> Option<Html> {
         ),
         Card::Commands(_) | Card::Closed => ("", None, &[][..]),
     };
-    let more = Some(more).filter(|_| !state.is_choosing_sides());
+    let more = (!state.is_choosing_sides()).then_some(more);
     let (in_head, in_actions) = if media_matches(COMPACT_QUERY) {
         (more, None)
     } else {

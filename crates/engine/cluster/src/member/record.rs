@@ -189,7 +189,7 @@ mod tests {
         entries[0].payload = Payload::Noop;
         write.entries = entries.into();
         let (record, _) = WalRecord::from_write(write, hard_state(4));
-        let bytes = postcard::to_stdvec(&record).unwrap();
+        let bytes = postcard::to_vec(&record).unwrap();
         assert_eq!(postcard::from_bytes(&bytes), Ok(record));
     }
 }

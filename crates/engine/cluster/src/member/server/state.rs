@@ -168,7 +168,7 @@ mod tests {
         let membership =
             ClusterMembership::with_default_members([NodeId(1), NodeId(4)].into_iter(), true, true);
         let snapshot = snapshot(&store, Arc::new(membership));
-        let bytes = postcard::to_stdvec(&snapshot).unwrap();
+        let bytes = postcard::to_vec(&snapshot).unwrap();
         let from_disk: Snapshot = postcard::from_bytes(&bytes).unwrap();
         let (original_store, original_membership) = decode_snapshot(&snapshot).unwrap();
         let (decoded_store, decoded_membership) = decode_snapshot(&from_disk).unwrap();
