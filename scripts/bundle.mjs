@@ -64,11 +64,13 @@ async function packed(content, cached, quality) {
 }
 
 /**
- * Compresses with gzip. Node's fork of zlib is faster, but the original, which pako ports, makes Wasm about 0.7% smaller.
+ * Compresses with gzip. Node's fork of zlib is faster, but the original, which is pako's `legacyHash`, makes Wasm about 0.7% smaller.
  * @param {Buffer} content
  * @param {number} quality Brotli's quality. Only the best is worth the time.
  */
-const gzipAt = (content, quality) => (quality === constants.BROTLI_MAX_QUALITY ? tools('pako').gzip : promisify(gzip))(content, { level: 9 });
+const gzipAt = (content, quality) => (quality === constants.BROTLI_MAX_QUALITY
+  ? tools('pako').gzip(content, { level: 9, legacyHash: true })
+  : promisify(gzip)(content, { level: 9 }));
 
 /** Writes compressed versions beside a file, which a server can send instead of it. */
 export async function pack(file, quality = constants.BROTLI_MAX_QUALITY) {
