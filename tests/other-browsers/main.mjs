@@ -9,10 +9,11 @@ import { describePage, recordErrors } from './diagnostics.mjs';
 import { tour } from './tour.mjs';
 import { webkit } from './webkit.mjs';
 
-/** Firefox, which Playwright drives. */
+/** Firefox, which Puppeteer drives. Playwright sends commands that Firefox ESR doesn't have. */
 async function firefox() {
-  const browser = await tools('playwright').firefox.launch({ channel: 'moz-firefox', executablePath: process.env.FIREFOX || '/usr/bin/firefox-esr' });
-  const page = await browser.newPage({ locale: 'en-US' });
+  const browser = await tools('puppeteer-core').launch({ browser: 'firefox', executablePath: process.env.FIREFOX || '/usr/bin/firefox-esr' });
+  const page = await browser.newPage();
+  await Promise.all([page.setViewport({ width: 1280, height: 720 }), page.emulateLocale('en-US')]);
   return {
     open: (address) => page.goto(address),
     evaluate: (expression) => page.evaluate(expression),
