@@ -25,7 +25,8 @@ const optimized = 'target/wasm-opt';
 /** The modules and bindings from which dist/ is assembled. */
 const modules = isPublished ? optimized : program;
 const [wasm, bindgen] = [`target/${target}/${folder}/quorum-page.wasm`, 'target/tool/quorum-bindgen'];
-const env = { RUSTC_WORKSPACE_WRAPPER: resolve('scripts/rustc/cap-lints') };
+// Cargo hashes the wrapper's path into every symbol. With an absolute one, the download's size would depend on the checkout's folder.
+const env = { RUSTC_WORKSPACE_WRAPPER: 'cap-lints', PATH: `${resolve('scripts/rustc')}:${process.env.PATH}` };
 
 /** @param {string} name */
 const log = (name) => `target/build-logs/${name}.log`;
