@@ -58,6 +58,7 @@
 //!    `member_names` gives members the names in `start`.
 //! 6. `block` plays a script as a code block, whose comments divide it into steps. `immediate` executes statements in a
 //!    run that already exists, for pages that embed the app.
+//! 7. `transcript` goes the other way, and turns a run into a code block.
 //!
 //! # Limits
 //!
@@ -92,6 +93,7 @@ mod runner;
 mod scenarios;
 mod statement_actions;
 mod syntax;
+mod transcript;
 mod waits;
 
 pub use backup::Backup;
@@ -122,5 +124,7 @@ pub use syntax::{
     ComparedState, Condition, EntryState, ExpectedResponse, ExpectedRole, KubernetesPredicate,
     Maintenance, MemberPredicate, Predicate, Script, Start, Statement, StatementKind,
 };
+#[doc(hidden)]
+pub use transcript::{Transcriber, Transcript, TranscriptError};
 
 pub use deprecated::*;

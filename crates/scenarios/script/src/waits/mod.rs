@@ -41,7 +41,7 @@ pub(super) fn has_connected_quorum(world: &World) -> bool {
 }
 
 /// Returns the leader that is connected to a quorum and serves clients, if there is one.
-fn quorum_leader(world: &World) -> Option<NodeId> {
+pub(super) fn quorum_leader(world: &World) -> Option<NodeId> {
     let mut leaders = active_nodes(world).filter(|node| {
         node.role() == Role::Leader && world.not_serving_reason(node.id()).is_none()
     });
@@ -54,7 +54,7 @@ fn quorum_leader(world: &World) -> Option<NodeId> {
     leader.map(Node::id)
 }
 
-fn reaches_quorum(world: &World, node: &Node) -> bool {
+pub(super) fn reaches_quorum(world: &World, node: &Node) -> bool {
     let conf = world.conf_state();
     let reached: Vec<NodeId> = connected_nodes(world, node.id()).map(Node::id).collect();
     conf.voters.contains(&node.id()) && is_quorum(&conf, &reached)

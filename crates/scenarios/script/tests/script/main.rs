@@ -8,6 +8,7 @@ mod member_names;
 mod partition_sizes;
 mod random_elections;
 mod split_vote;
+mod transcripts;
 
 use quorum_cluster::TraceEventKind;
 use quorum_raft::{Event, Role};
