@@ -11,11 +11,11 @@ use crate::election::ChosenElection;
 use crate::members::{Members, MembersItem, Target};
 use crate::resolver::{MemberResolver, NameBindings};
 use crate::syntax::StatementKind;
-use crate::waits::Poll;
+use crate::waits::{Poll, quorum_leader};
 use quorum_cluster::MAX_DURATION_US;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::Session;
+use quorum_timeline::{RecordedAction, Session};
 
 /// An exact transcript in progress.
 pub(super) struct ExactWriter {
@@ -25,6 +25,8 @@ pub(super) struct ExactWriter {
     /// The index of the next action, without set-up.
     next: usize,
     election: Option<ChosenElection>,
+    /// The index from which scheduling decisions are left to the random timeouts.
+    random_from: usize,
     /// The time that the statements so far reach.
     written_until: SimTime,
     /// The number of events at the current time that have run since the last statement.
@@ -34,12 +36,29 @@ pub(super) struct ExactWriter {
 }
 
 impl ExactWriter {
-    pub(super) fn new(replay: &RunReplay, start: String) -> Result<ExactWriter, TranscriptError> {
+    /// Begins a transcript with the statement `start`. `elect` fails if the user has kept its member from winning, so
+    /// `omits_last_election` writes only waits in its place.
+    pub(super) fn new(
+        replay: &RunReplay,
+        start: String,
+        omits_last_election: bool,
+    ) -> Result<ExactWriter, TranscriptError> {
+        let is_decision = |it: &RecordedAction| it.action.is_scheduling_decision();
+        let mut actions = replay.recording.actions_after_setup();
+        if omits_last_election {
+            let last = actions
+                .iter()
+                .rposition(is_decision)
+                .ok_or(TranscriptError::Differs)?;
+            let before = actions[..last].iter().rposition(|it| !is_decision(it));
+            actions = &actions[..before.map_or(0, |it| it + 1)];
+        }
         Ok(ExactWriter {
             session: initial_session(&replay.recording)?,
             parts: vec![vec![start]],
             next: 0,
             election: None,
+            random_from: actions.len(),
             written_until: SimTime::ZERO,
             simultaneous_events: 0,
             step_time: None,
@@ -52,13 +71,13 @@ impl ExactWriter {
         replay: &RunReplay,
     ) -> Result<Option<Transcript>, TranscriptError> {
         if self.election.is_some() {
-            return self.continue_election().map(|()| None);
+            return self.continue_election(replay).map(|()| None);
         }
         let Some(next) = replay.recording.actions_after_setup().get(self.next) else {
             return Ok(Some(self.finish(replay)));
         };
         let is_decision = next.action.is_scheduling_decision();
-        if is_decision && next.step <= self.session.steps() {
+        if is_decision && (next.step <= self.session.steps() || self.next >= self.random_from) {
             self.next += 1;
             return Ok(None);
         }
@@ -75,6 +94,7 @@ impl ExactWriter {
             self.write_wait();
             if is_decision {
                 self.next += 1;
+                self.mark_written();
                 return self.begin_election(replay, next.step).map(|()| None);
             }
             if self.step_time.replace(next.time) != Some(next.time) {
@@ -147,7 +167,7 @@ impl ExactWriter {
             )
         } else {
             // The decision can also come while `elect` waits for its winner to repair the other logs.
-            let current = crate::waits::quorum_leader(world);
+            let current = quorum_leader(world);
             let winner = current
                 .or(leader.map(|it| it.member))
                 .ok_or(TranscriptError::Differs)?;
@@ -163,15 +183,47 @@ impl ExactWriter {
         Ok(())
     }
 
-    fn continue_election(&mut self) -> Result<(), TranscriptError> {
+    fn continue_election(&mut self, replay: &RunReplay) -> Result<(), TranscriptError> {
         match self.election.as_mut().map(|it| it.poll(&mut self.session)) {
             Some(Ok(Poll::Advanced)) => {}
-            Some(Ok(Poll::Pending)) if self.session.step() => {}
-            Some(Ok(Poll::Done)) => self.election = None,
+            Some(Ok(Poll::Pending)) => return self.step_election(replay),
+            Some(Ok(Poll::Done)) => {
+                self.election = None;
+                self.mark_written();
+            }
             _ => return Err(TranscriptError::Differs),
         }
-        self.mark_written();
         Ok(())
+    }
+
+    /// Runs the next event of an election, or the user's action that comes before it. No statement can interrupt
+    /// `elect`, so that action is scheduled in the line above.
+    fn step_election(&mut self, replay: &RunReplay) -> Result<(), TranscriptError> {
+        let mut actions = replay
+            .recording
+            .actions_after_setup()
+            .iter()
+            .enumerate()
+            .skip(self.next);
+        let Some((index, next)) = actions.find(|(_, it)| !it.action.is_scheduling_decision())
+        else {
+            return self
+                .session
+                .step()
+                .then_some(())
+                .ok_or(TranscriptError::Differs);
+        };
+        if !approach(&mut self.session, next) {
+            return Ok(());
+        }
+        let delay = duration(next.time.since(self.written_until.min(next.time)));
+        let lines = self.lines();
+        for statement in &replay.statements[index] {
+            lines.insert(lines.len() - 1, format!("after {delay} {}", statement.text));
+        }
+        self.next = index + 1;
+        let acted = self.session.act(next.action.clone());
+        acted.map_err(|_| TranscriptError::Differs)
     }
 
     /// Adds the wait until the run has settled. It is round, because nothing depends on its exact end.

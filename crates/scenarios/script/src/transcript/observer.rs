@@ -11,6 +11,8 @@ pub(super) struct RoleInTerm {
     pub(super) member: NodeId,
     pub(super) term: Term,
     pub(super) step: u64,
+    /// The number of times that the member had started. One that has lost its disk goes through the same terms again.
+    starts: u64,
 }
 
 /// A record of the leaders and requests of a run.
@@ -65,11 +67,19 @@ pub(super) fn record_role(
     role: Role,
     accepts: &dyn Fn(NodeId) -> bool,
 ) {
-    for node in world.members().filter_map(|it| Some(it.server()?.node())) {
+    for (starts, node) in world
+        .members()
+        .filter_map(|it| Some((it.starts(), it.server()?.node())))
+    {
         let (member, term, step) = (node.id(), node.term(), world.steps());
-        let is_known = |it: &RoleInTerm| (it.member, it.term) == (member, term);
+        let is_known = |it: &RoleInTerm| (it.member, it.term, it.starts) == (member, term, starts);
         if node.role() == role && !list.iter().rev().any(is_known) && accepts(member) {
-            list.push(RoleInTerm { member, term, step });
+            list.push(RoleInTerm {
+                member,
+                term,
+                step,
+                starts,
+            });
         }
     }
 }

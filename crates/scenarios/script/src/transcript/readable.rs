@@ -2,7 +2,7 @@
 
 use super::Transcript;
 use super::literals::{client_clause, duration};
-use super::replay::{Episode, RunReplay};
+use super::replay::{ReplayEpisode, RunReplay};
 use quorum_cluster::{MAX_DURATION_US, TICK_US, WorldOptions};
 
 /// The unit to which waits are rounded up.
@@ -11,12 +11,26 @@ pub(super) const ROUND_US: u64 = 100_000;
 /// The longest client timeout that the default limit of `wait until` safely covers.
 const MAX_USUAL_TIMEOUT_US: u64 = 4_000_000;
 
-/// Returns the readable transcript that begins with the statement `start`.
-pub(super) fn readable_transcript(replay: &RunReplay, start: String) -> Transcript {
+/// Returns the readable transcript that begins with the statement `start`, which gives the cluster these `options`.
+pub(super) fn readable_transcript(
+    replay: &RunReplay,
+    start: String,
+    options: &WorldOptions,
+) -> Transcript {
     let (mut setup, mut steps) = (vec![start], Vec::new());
-    let options = &replay.recording.options;
+    let has_same_timers = *options == replay.recording.options;
     if let Some((opening, episodes)) = replay.episodes.split_first() {
-        steps.extend(episodes.iter().map(|it| step_statements(it, options)));
+        for episode in episodes {
+            let reaction_us = if has_same_timers {
+                episode.reaction_us
+            } else {
+                0
+            };
+            let mut lines = step_statements(episode, options);
+            let wait_us = closing_wait_us(episode, reaction_us, options);
+            lines.extend(wait_us.map(|us| format!("wait {}", duration(us))));
+            steps.push(lines);
+        }
         if steps.is_empty() {
             steps.push(elections(opening).collect());
         } else {
@@ -30,11 +44,11 @@ pub(super) fn readable_transcript(replay: &RunReplay, start: String) -> Transcri
     }
 }
 
-fn elections(episode: &Episode) -> impl Iterator<Item = String> {
+fn elections(episode: &ReplayEpisode) -> impl Iterator<Item = String> {
     episode.leaders.iter().map(|name| format!("elect {name}"))
 }
 
-fn step_statements(episode: &Episode, options: &WorldOptions) -> Vec<String> {
+fn step_statements(episode: &ReplayEpisode, options: &WorldOptions) -> Vec<String> {
     let mut lines = episode.statements.clone();
     if let (Some(plain), Some(last)) = (&episode.plain_request, lines.last_mut())
         && episode.has_response
@@ -53,13 +67,16 @@ fn step_statements(episode: &Episode, options: &WorldOptions) -> Vec<String> {
         }
         lines.push(line);
     }
-    lines.extend(closing_wait_us(episode, options).map(|us| format!("wait {}", duration(us))));
     lines
 }
 
 /// Returns the wait that shows the remaining effects of an episode, if it has any. The script's random timeouts aren't
-/// those of the run, so the wait allows for the longest.
-fn closing_wait_us(episode: &Episode, options: &WorldOptions) -> Option<u64> {
+/// those of the run, so the wait allows for the longest. It also covers `reaction_us`, which the run needed.
+fn closing_wait_us(
+    episode: &ReplayEpisode,
+    reaction_us: u64,
+    options: &WorldOptions,
+) -> Option<u64> {
     let catch_up_us = 4 * options.raft.heartbeat_interval * TICK_US;
     let timeout_us = options.raft.election_timeout_max * TICK_US;
     let has_election = !episode.leaders.is_empty();
@@ -74,12 +91,12 @@ fn closing_wait_us(episode: &Episode, options: &WorldOptions) -> Option<u64> {
     } else if episode.has_faults && !has_election
         || episode.has_pending_request && !has_election
         || episode.has_response && has_waited
-        || episode.reaction_us > catch_up_us
+        || reaction_us > catch_up_us
     {
         catch_up_us
     } else {
         return None;
     };
-    let us = usual_us.max(episode.reaction_us).next_multiple_of(ROUND_US);
+    let us = usual_us.max(reaction_us).next_multiple_of(ROUND_US);
     Some(us.min(MAX_DURATION_US))
 }

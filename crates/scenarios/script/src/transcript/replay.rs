@@ -12,18 +12,18 @@ use super::progress::{
 use super::start_line::StartLine;
 use super::statements::{StatementText, action_statements, request_statement};
 use crate::block::Block;
-use crate::waits::{quorum_leader, reaches_quorum};
-use quorum_cluster::{Action, ClientId, Fault, Outcome, TICK_US};
-use quorum_raft::{NodeId, Role};
+use crate::waits::{has_connected_quorum, quorum_leader, reaches_quorum};
+use quorum_cluster::{Action, ClientId, Fault, Outcome, TICK_US, World};
+use quorum_raft::{NodeId, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{RecordedAction, Recording, Session};
 
-/// The longest continuation beyond the end of the recording, in addition to the client timeout.
-const MAX_CONTINUATION_US: u64 = 5_000_000;
+/// The longest continuation beyond the end of the recording, in election timeouts. The client timeout is added to it.
+const MAX_CONTINUATION_TIMEOUTS: u64 = 20;
 
 /// The actions of one moment, and their effects until the next action.
 #[derive(Default)]
-pub(super) struct Episode {
+pub(super) struct ReplayEpisode {
     pub(super) time: SimTime,
     pub(super) statements: Vec<String>,
     /// The last statement without `via`, if it is the only request and went to the leader of a quorum.
@@ -55,16 +55,18 @@ pub(super) struct RunReplay {
     /// The statements of each action so far, without set-up. Scheduling decisions have none.
     pub(super) statements: Vec<Vec<StatementText>>,
     /// The finished episodes. The first has no actions, and lasts from the start until the first action.
-    pub(super) episodes: Vec<Episode>,
+    pub(super) episodes: Vec<ReplayEpisode>,
     /// The candidates that reached a quorum.
     pub(super) candidates: Vec<RoleInTerm>,
-    /// Whether an action has interrupted something, or affected a single message.
+    /// Whether an action has interrupted something or affected a single message, or the run never settles.
     pub(super) depends_on_timing: bool,
     /// The first action whose statement may have a wider effect.
     pub(super) approximated: Option<RecordedAction>,
     /// The time of the latest action, response or change of a member.
     pub(super) active_at: SimTime,
-    episode: Episode,
+    /// The leader and its term at the end of the recording.
+    final_leadership: Option<(NodeId, Term)>,
+    episode: ReplayEpisode,
     /// The time of the latest action or election.
     cause_time: SimTime,
     members: Vec<MemberProgress>,
@@ -75,7 +77,8 @@ pub(super) struct RunReplay {
 }
 
 impl RunReplay {
-    pub(super) fn new(recording: Recording) -> Result<RunReplay, TranscriptError> {
+    pub(super) fn new(run: &Session) -> Result<RunReplay, TranscriptError> {
+        let recording = run.recording();
         let session = initial_session(&recording)?;
         Ok(RunReplay {
             recording,
@@ -89,7 +92,8 @@ impl RunReplay {
             depends_on_timing: false,
             approximated: None,
             active_at: SimTime::ZERO,
-            episode: Episode::default(),
+            final_leadership: leadership(run.branch_world()),
+            episode: ReplayEpisode::default(),
             cause_time: SimTime::ZERO,
             members: Vec::new(),
             led_members: Vec::new(),
@@ -108,6 +112,8 @@ impl RunReplay {
                 self.act(next.clone())?;
             }
         } else if self.has_ended() || !self.session.step() {
+            // Some faults make leaders alternate forever, and then only the time tells where the script ends.
+            self.depends_on_timing |= !self.is_calm() && has_connected_quorum(self.session.world());
             self.end_episode();
             return Ok(true);
         }
@@ -219,6 +225,13 @@ impl RunReplay {
         self.episodes.push(episode);
     }
 
+    /// Returns whether no member has changed for so long that no reaction to the last change is still to come. A leader
+    /// notices the loss of its quorum within one election timeout, and its followers within another.
+    fn is_calm(&self) -> bool {
+        let timeout_us = self.recording.options.raft.election_timeout_max * TICK_US;
+        self.session.now().since(self.active_at) > 3 * timeout_us
+    }
+
     /// Returns whether nothing more will happen, or the continuation has reached its limit.
     fn has_ended(&self) -> bool {
         let (world, now, end) = (
@@ -227,19 +240,23 @@ impl RunReplay {
             self.recording.end.time,
         );
         let options = world.options();
-        let limit = end.after(MAX_CONTINUATION_US + options.client_timeout_us);
-        // A leader notices the loss of its quorum within two election timeouts, and its followers need another.
-        let is_calm = now.since(self.active_at) > 3 * options.raft.election_timeout_max * TICK_US;
+        let timeout_us = options.raft.election_timeout_max * TICK_US;
+        let limit = end.after(MAX_CONTINUATION_TIMEOUTS * timeout_us + options.client_timeout_us);
         let is_waiting = |it| result(world, it).is_none();
-        // Lost messages can cause an election at any time.
-        let is_lossy = || world.links().any(|it| it.1.settings().options.loss_ppm > 0);
+        // With lost messages or a partly connected network, a long calm can end in another election.
+        let has_seen_all_leaders = || now >= end || leadership(world) == self.final_leadership;
         world.next_time().is_none_or(|next| next > limit)
-            || is_calm
+            || self.is_calm()
                 && !self.observer.requests(&self.session).any(is_waiting)
                 && !has_timed_actions(world)
                 && !is_election_due(world)
-                && (now >= end || !is_lossy())
+                && has_seen_all_leaders()
     }
+}
+
+fn leadership(world: &World) -> Option<(NodeId, Term)> {
+    let node = world.leader()?.server()?.node();
+    Some((node.id(), node.term()))
 }
 
 /// Returns the session of `recording` at time 0.

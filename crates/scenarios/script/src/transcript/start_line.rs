@@ -9,6 +9,14 @@ use quorum_raft::rules::Rule;
 /// The seed of a script that names none.
 pub(super) const DEFAULT_SEED: u64 = 1;
 
+/// The timers of the app's default preset. A user who hasn't changed them hasn't chosen them either.
+const APP_TIMERS: [&str; 4] = [
+    "heartbeat 100ms",
+    "election 1s..2s",
+    "client-timeout 5s",
+    "request-timeout 7s",
+];
+
 /// A `start` statement without its seed.
 #[derive(Clone, Default)]
 pub(super) struct StartLine {
@@ -54,6 +62,13 @@ impl StartLine {
         if version != EtcdVersion::default() {
             self.options.push(format!("etcd {version}"));
         }
+    }
+
+    /// Returns the statement with a script's default timers, if it has those of the app's default preset.
+    pub(super) fn without_app_timers(&self) -> Option<StartLine> {
+        let mut line = self.clone();
+        line.options.retain(|it| !APP_TIMERS.contains(&it.as_str()));
+        (line.options.len() + APP_TIMERS.len() == self.options.len()).then_some(line)
     }
 
     pub(super) fn text(&self, seed: u64) -> String {

@@ -6,12 +6,15 @@ use super::replay::RunReplay;
 use super::start_line::DEFAULT_SEED;
 use super::trial::ScriptTrial;
 use super::{Transcript, TranscriptError};
-use quorum_cluster::Action;
+use quorum_cluster::{Action, WorldOptions};
 use quorum_timeline::Session;
 
 /// The number of seeds with which the readable form is tried. `elect` can't stop a campaign that random timeouts have
 /// already started, and the order of simultaneous requests is random too.
-const READABLE_SEEDS: u64 = 6;
+const READABLE_SEEDS: u64 = 5;
+
+/// The number of readable candidates: each seed with a script's default timers, and then with those of the run.
+const READABLE_ATTEMPTS: u64 = 2 * READABLE_SEEDS;
 
 /// A resumable search for the transcript of a run.
 #[non_exhaustive]
@@ -23,7 +26,7 @@ pub struct Transcriber {
 struct TranscriptSearch {
     replay: RunReplay,
     phase: Phase,
-    /// The number of candidates so far. The one after the readable ones is exact.
+    /// The number of candidates so far. The readable ones are followed by two exact ones.
     attempts: u64,
 }
 
@@ -37,7 +40,7 @@ enum Phase {
 impl Transcriber {
     /// Prepares to transcribe the session's current branch, wherever its playhead is. Simulates nothing yet.
     pub fn new(session: &Session) -> Transcriber {
-        let search = RunReplay::new(session.recording()).map(|replay| TranscriptSearch {
+        let search = RunReplay::new(session).map(|replay| TranscriptSearch {
             replay,
             phase: Phase::Replay,
             attempts: 0,
@@ -76,16 +79,21 @@ impl TranscriptSearch {
             },
             Phase::Trial(trial) => trial.step(&self.replay),
         };
-        match (result, &self.replay.approximated) {
-            (Err(_), _) if self.attempts <= READABLE_SEEDS => {
-                self.phase = Phase::NextCandidate;
-                Ok(None)
-            }
-            (Err(TranscriptError::Differs), Some(action)) => {
-                Err(TranscriptError::Action(Box::new(action.clone())))
-            }
-            (result, _) => result,
+        result.or_else(|error| self.reject_candidate(error).map(|()| None))
+    }
+
+    /// Moves on to the next candidate, or returns the final error if none is left.
+    fn reject_candidate(&mut self, error: TranscriptError) -> Result<(), TranscriptError> {
+        let differs = error == TranscriptError::Differs;
+        // The second exact candidate is as long as the first, so it only helps if that has another outcome.
+        if self.attempts <= READABLE_ATTEMPTS + u64::from(differs) {
+            self.phase = Phase::NextCandidate;
+            return Ok(());
         }
+        Err(match self.replay.approximated.take() {
+            Some(action) if differs => TranscriptError::Action(Box::new(action)),
+            _ => error,
+        })
     }
 
     fn continue_replay(&mut self) -> Result<(), TranscriptError> {
@@ -100,7 +108,7 @@ impl TranscriptSearch {
             start.add_version(replay.recording.etcd_version());
         }
         if replay.depends_on_timing {
-            self.attempts = READABLE_SEEDS;
+            self.attempts = READABLE_ATTEMPTS;
         }
         self.phase = Phase::NextCandidate;
         Ok(())
@@ -110,11 +118,24 @@ impl TranscriptSearch {
         let (replay, attempt) = (&self.replay, self.attempts);
         self.attempts += 1;
         let start = replay.start.as_ref().map_err(Clone::clone)?;
+        let (seed, recording) = (DEFAULT_SEED + attempt % READABLE_SEEDS, &replay.recording);
         if attempt < READABLE_SEEDS {
-            let start = start.text(DEFAULT_SEED + attempt);
-            return self.begin_trial(readable_transcript(replay, start));
+            let has_durations = recording.actions.iter().any(|it| has_duration(&it.action));
+            let Some(start) = start.without_app_timers().filter(|_| !has_durations) else {
+                return Ok(());
+            };
+            let defaults = WorldOptions::default();
+            return self.begin_trial(readable_transcript(replay, start.text(seed), &defaults));
         }
-        let writer = ExactWriter::new(replay, start.text(replay.recording.seed))?;
+        if attempt < READABLE_ATTEMPTS {
+            let transcript = readable_transcript(replay, start.text(seed), &recording.options);
+            return self.begin_trial(transcript);
+        }
+        let writer = ExactWriter::new(
+            replay,
+            start.text(recording.seed),
+            attempt > READABLE_ATTEMPTS,
+        )?;
         self.phase = Phase::WriteExact(Box::new(writer));
         Ok(())
     }
@@ -123,4 +144,17 @@ impl TranscriptSearch {
         self.phase = Phase::Trial(Box::new(ScriptTrial::new(transcript, &self.replay)?));
         Ok(())
     }
+}
+
+/// Returns whether an action sets a duration, whose meaning depends on the cluster's timers.
+fn has_duration(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::During { .. }
+            | Action::At { .. }
+            | Action::SetDelay { .. }
+            | Action::SetDisk { .. }
+            | Action::SlowDown { .. }
+            | Action::JumpClock { .. }
+    )
 }

@@ -1,10 +1,14 @@
 //! Tests of the code blocks that are generated from runs.
 
+mod errors;
 mod random_runs;
+mod statements;
+mod typical_runs;
 
-use quorum_cluster::{Action, ClientId, EtcdVersion, Outcome, TraceEventKind, WorldOptions};
+use crate::role_changes;
+use quorum_cluster::{Action, ClientId, EtcdVersion, Outcome, WorldOptions};
 use quorum_kv::{Request, ResponseBody};
-use quorum_raft::{Event, NodeId, Role};
+use quorum_raft::{NodeId, Role};
 use quorum_script::{Block, BlockRunner, Transcriber, Transcript, TranscriptError};
 use quorum_timeline::{Session, Setup};
 
@@ -15,11 +19,17 @@ fn playground(members: usize, is_paper: bool) -> Session {
     let mut options = WorldOptions::with_members(members);
     if is_paper {
         options = options.with_paper_rules();
+    } else {
+        let raft = &mut options.raft;
+        raft.heartbeat_interval = 100;
+        (raft.election_timeout, raft.election_timeout_max) = (1_000, 2_000);
+        (options.client_timeout_us, options.request_timeout_us) = (5 * SECOND_US, 7 * SECOND_US);
     }
     let setup = Setup::new(EtcdVersion::LATEST).with_paper_preset(is_paper);
     let mut session = Session::with_setup(options, 11, setup).unwrap();
     if !is_paper {
-        session.advance(SECOND_US);
+        while session.world().leader().is_none() && session.step() {}
+        session.advance(300_000);
         send(&mut session, 0, NodeId(1), Request::put("name", "joe"));
         session.advance(300_000);
     }
@@ -34,6 +44,10 @@ fn send(session: &mut Session, client: u8, member: NodeId, request: Request) {
         request,
     };
     session.act(action).unwrap();
+}
+
+fn leader(session: &Session) -> NodeId {
+    session.world().leader().unwrap().id()
 }
 
 fn transcribe(session: &Session) -> Result<Transcript, TranscriptError> {
@@ -53,18 +67,8 @@ fn play(text: &str) -> Session {
 
 /// Lists the leaders, the request results and the final values. Unlike the transcriber, this reads the trace.
 fn outcome(session: &Session) -> Vec<String> {
-    let mut lines = Vec::new();
-    for event in session.trace().iter() {
-        if let TraceEventKind::Learned {
-            member,
-            event: Event::RoleChanged {
-                role: Role::Leader, ..
-            },
-        } = event.fact
-        {
-            lines.push(format!("leader {member}"));
-        }
-    }
+    let leaders = role_changes(session, Role::Leader).into_iter();
+    let mut lines: Vec<String> = leaders.map(|(id, _)| format!("leader {id}")).collect();
     for operation in session
         .operations()
         .iter()
@@ -103,7 +107,18 @@ fn checked_transcript(session: &Session) -> Transcript {
     let text = transcript.script(&[]);
     let mut settled = session.clone();
     settled.go_live();
-    settled.advance(4 * SECOND_US);
-    assert_eq!(outcome(&play(&text)), outcome(&settled), "{text}");
+    settled.advance(15 * SECOND_US);
+    let (played, expected) = (play(&text), outcome(&settled));
+    settled.advance(5 * SECOND_US);
+    if outcome(&settled) != expected {
+        // The leaders alternate forever, so the script must have at least those that the user has seen.
+        let leaders = |session: &Session| {
+            Vec::from_iter(role_changes(session, Role::Leader).iter().map(|it| it.0))
+        };
+        assert!(leaders(&played).starts_with(&leaders(session)), "{text}");
+        assert!(leaders(&settled).starts_with(&leaders(&played)), "{text}");
+        return transcript;
+    }
+    assert_eq!(outcome(&played), outcome(&settled), "{text}");
     transcript
 }
