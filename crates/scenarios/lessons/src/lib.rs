@@ -14,7 +14,7 @@
 //! - `submission`, `archived_puzzles`: grade the run that solved a task, also against puzzles of earlier releases.
 //! - `homework`, `explanation`: all of a student's submissions and free-text answers in one link.
 //! - `puzzle`, `solution_search`, `flakiness`: tasks that count moves, and checks for shorter or unreliable solutions.
-//! - `shared_lesson`, `scorm`: export lessons as a link, or as a package for a learning management system.
+//! - `shared_lesson`, `scorm`, `zip`: export lessons as a link, or as a package for a learning management system.
 //! - `from_script`: converts a script into a lesson.
 //! - `check`, `lint`, `visibility`: check that a lesson plays, its tasks are solvable and its highlights are visible.
 //!
@@ -51,6 +51,7 @@ mod source_map;
 mod step_epilogue;
 mod submission;
 mod text;
+mod zip;
 
 pub use check::{
     check, check_with_source, compare_translated_decisions, compare_translation,
@@ -78,6 +79,8 @@ pub use solution_search::{SolutionSearchResult, find_shorter_solution};
 pub use step_epilogue::step_epilogues;
 pub use submission::{Grade, Submission, SubmissionError};
 pub use text::{Block, Link, StyledSpan, Text};
+#[doc(hidden)]
+pub use zip::ZipWriter;
 
 #[cfg(test)]
 mod tests;

@@ -3,13 +3,9 @@
 //! A package holds the whole app as one HTML file, plus a launch page per lesson that shows the lesson and reports the
 //! student's progress to the LMS (`embed/scorm.js`).
 
-use miniz_oxide::deflate::compress_to_vec;
+use crate::zip::ZipWriter;
 use quorum_base::escape_markup;
-use rawzip::{CompressionMethod, Error, ZipArchiveWriter};
-use std::io::{Write, sink};
-
-/// The DEFLATE compression level, from 1 to 10.
-const COMPRESSION_LEVEL: u8 = 6;
+use rawzip::Error;
 
 /// A lesson to include in a SCORM package.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,29 +29,17 @@ pub fn build_scorm_package(
     lessons: &[PackagedLesson],
     files: &[(&str, &[u8])],
 ) -> Result<Vec<u8>, Error> {
-    let mut bytes = Vec::new();
-    let mut archive = ZipArchiveWriter::new(&mut bytes);
-    let mut add = |name: &str, content: &[u8]| -> Result<(), Error> {
-        let file = archive.new_file(name);
-        let file = file.compression_method(CompressionMethod::DEFLATE);
-        let (mut entry, measure) = file.start()?;
-        let mut measured = measure.wrap(sink());
-        measured.write_all(content)?;
-        entry.write_all(&compress_to_vec(content, COMPRESSION_LEVEL))?;
-        let (_, size) = measured.finish()?;
-        entry.finish(size).map(|_| ())
-    };
+    let mut archive = ZipWriter::new(Vec::new(), None);
     let manifest = manifest_xml(title, lessons, files);
-    add("imsmanifest.xml", manifest.as_bytes())?;
+    archive.add("imsmanifest.xml", manifest.as_bytes())?;
     for (index, lesson) in lessons.iter().enumerate() {
         let page = launch_page_html(lesson);
-        add(&launch_page_name(index), page.as_bytes())?;
+        archive.add(&launch_page_name(index), page.as_bytes())?;
     }
     for (name, content) in files {
-        add(archive_path(name), content)?;
+        archive.add(archive_path(name), content)?;
     }
-    archive.finish()?;
-    Ok(bytes)
+    archive.finish()
 }
 
 /// Converts a file's relative URL to its path inside the ZIP archive, by stripping any leading `../`.
