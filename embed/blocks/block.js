@@ -6,6 +6,7 @@ import { followClicker } from './decks/clicker.js';
 import { fillSlide } from './decks/room.js';
 import { joinDeck, slideOf } from './decks/slide.js';
 import { Frame, FRAME_CSS } from './frame.js';
+import { Illustration } from './illustration.js';
 import { readOutline } from './outline.js';
 import { Overlay } from './overlay.js';
 import { Handout, HANDOUT_CSS } from './print/handout.js';
@@ -21,6 +22,7 @@ export class Block {
   #home;
   #frame;
   #handout = new Handout();
+  #illustration;
   #overlay;
   #app;
   #deck;
@@ -37,6 +39,7 @@ export class Block {
     const { signal } = this.#lifetime;
     const slide = slideOf(element);
     this.#home = home;
+    this.#illustration = new Illustration(element, signal);
     const frame = this.#frame = new Frame(Boolean(slide), () => this.#app.updateMode(), signal);
     const app = this.#app = new App({
       mode: () => frame.mode,
@@ -100,6 +103,7 @@ export class Block {
   #show() {
     this.#frame.setNotice('');
     this.#overlay.showText(false);
+    this.#illustration.showImage(false);
     this.#endTurn(true);
     if (!Reflect.get(navigator, 'connection')?.saveData) startDrawing(this.#home);
   }
@@ -112,6 +116,7 @@ export class Block {
     logged.add(text);
     this.#frame.setNotice(text);
     this.#overlay.showText(!this.#frame.element.hidden);
+    this.#illustration.showImage(true);
     // A clicker passes the block.
     this.#app.progress = { stop: 0, lastStop: 0, isUnderWay: false };
     this.#deck?.update();

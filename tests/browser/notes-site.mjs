@@ -29,6 +29,9 @@ const STUB = `<!doctype html><script>
 /** Returns a code block as markdown-it renders it. */
 export const fence = (script) => `<pre><code class="language-quorum">${script}\n</code></pre>`;
 
+/** Returns the Markdown of `block` as *Download with images* writes it. */
+export const illustratedMarkdown = (block, alt, url) => `![${alt}](${url})\n\n<details data-quorum markdown="1">\n<summary>Script</summary>\n\n${block}\n\n</details>`;
+
 /**
  * Opens a page with `body` in a column of 624 px. Like Python's http.server, the server sends `Last-Modified` but no `Cache-Control`.
  *

@@ -1,5 +1,6 @@
 // The code block of docs/embedding.md in real sites, under a sub-path, in both themes and on a phone.
 
+import { illustratedMarkdown } from '../browser/notes-site.mjs';
 import { pageTest, test } from '../browser/support.mjs';
 import { app, expect, expectEmbed, expectNoCopyButton, expectTheme, expectWidth, isOutside, playFirstStep, SCREENS, useSite, visit } from './checks.mjs';
 import { BLOCK } from './guide.mjs';
@@ -12,6 +13,7 @@ const INTRODUCTION = 'Three members tolerate one failure.';
 const pagesWith = (samples) => ({
   'index.md': '# Course\n\n[Read the notes](notes.md)\n',
   'notes.md': `# Fault tolerance\n\n${INTRODUCTION}\n\n${BLOCK}\n\n[Back to the course](index.md)\n\n\`\`\`\`markdown\n${BLOCK}\n\`\`\`\`\n`,
+  'illustrated.md': `# Illustrated\n\n${INTRODUCTION}\n\n${illustratedMarkdown(BLOCK, 'Failover', 'https://example.org/notes-images/failover.gif')}\n`,
   'samples.md': `# Samples\n\n${samplesMarkdown(samples)}`,
 });
 
@@ -23,9 +25,9 @@ const clicks = (selector) => (page) => page.locator(selector).first().dispatchEv
  *
  * `address` is the URL of a page, with `*` for its name. `samples` has the Markdown of each stored sample by its name.
  * `turnDark` uses the site's theme switch, if it has one. `isSinglePage` says that the site has client-side navigation.
- * `more` defines further tests.
+ * `dropsHtml` says that the generator removes raw HTML by default. `more` defines further tests.
  */
-function describeSite(name, { build, address = '*.html', samples, turnDark, isSinglePage = false, more }) {
+function describeSite(name, { build, address = '*.html', samples, turnDark, isSinglePage = false, dropsHtml = false, more }) {
   test.describe(name, () => {
     const site = useSite((folders) => build({ ...folders, pages: pagesWith(samples) }));
     const openNotes = (page) => visit(page, site.url + address.replace('*', 'notes'));
@@ -52,6 +54,15 @@ function describeSite(name, { build, address = '*.html', samples, turnDark, isSi
 
       if (isSinglePage) pageTest(`the block plays after client-side navigation, on a ${screen}`, options, (page) => navigate(page, site));
     }
+    pageTest('illustrated notes show the live block once', SCREENS.desktop, async (page) => {
+      await visit(page, site.url + address.replace('*', 'illustrated'));
+      await playFirstStep(page);
+      await expectWidth(page, page.locator('p', { hasText: INTRODUCTION }));
+      await expect(page.locator('img[src$="failover.gif"]')).toHaveCount(1);
+      await expect(page.locator('img[src$="failover.gif"]')).toBeVisible({ visible: dropsHtml });
+      await expect(page.getByText('Script', { exact: true })).toBeHidden();
+      await page.screenshot({ path: test.info().outputPath('illustrated.png') });
+    });
     testSamples(site, address.replace('*', 'samples'), samples);
     more?.(site);
   });
@@ -86,7 +97,7 @@ describeSite('Docusaurus', {
 
 describeSite('Hexo', { build: sites.buildHexo, samples: { Hexo: fence() } });
 
-describeSite('Hugo', { build: sites.buildHugo, address: '*/', samples: { 'Hugo-hook': fence() } });
+describeSite('Hugo', { build: sites.buildHugo, address: '*/', dropsHtml: true, samples: { 'Hugo-hook': fence() } });
 
 describeSite('Jekyll', { build: sites.buildJekyll, samples: { Jekyll: fence() } });
 
