@@ -3,6 +3,7 @@
 use super::{Listener, document, window};
 use crate::base::decode_text;
 use crate::words::tr;
+use std::io::{self, Write};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -19,13 +20,30 @@ pub fn download_text(name: &str, text: &str) {
 }
 
 pub fn download_bytes(name: &str, bytes: &[u8]) {
-    // The browser reports a failed download to the user itself.
-    let _ = try_download(name, bytes);
+    PendingDownload(Array::of1(&Uint8Array::from(bytes))).save(name);
 }
 
-fn try_download(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
-    let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)))?;
-    download_blob(name, &blob)
+/// A file that is written in parts and then downloaded. The parts are outside the Wasm memory, which never shrinks.
+#[derive(Default)]
+#[non_exhaustive]
+pub struct PendingDownload(Array);
+
+impl Write for PendingDownload {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.push(&Uint8Array::from(bytes));
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl PendingDownload {
+    pub fn save(self, name: &str) {
+        // The browser reports a failed download to the user itself.
+        let _ = Blob::new_with_u8_array_sequence(&self.0).and_then(|it| download_blob(name, &it));
+    }
 }
 
 pub(super) fn download_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
@@ -74,7 +92,7 @@ pub fn read_text_file(
 }
 
 /// Reads a file or a slice of one. Returns `None` if the browser can't read it.
-pub(super) async fn read_bytes(blob: &Blob) -> Option<Vec<u8>> {
+pub async fn read_bytes(blob: &Blob) -> Option<Vec<u8>> {
     let bytes = JsFuture::from(blob.array_buffer()).await.ok()?;
     Some(Uint8Array::new(&bytes).to_vec())
 }

@@ -5,12 +5,12 @@ use super::{Listener, window};
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::js_sys::Reflect;
-use web_sys::{Element, MessageEvent, Window};
+use web_sys::{Element, Event, MessageEvent, Window};
 
 /// A connection to the app in an iframe. It ends when this value is dropped.
 pub struct GuestFrame {
     window: Window,
-    _listener: Listener,
+    _listeners: [Listener; 3],
 }
 
 impl GuestFrame {
@@ -30,9 +30,16 @@ impl GuestFrame {
                 _ => {}
             }
         });
+        // A file that is dropped on the iframe is meant for this page. There are no pointer events during a drag.
+        let on = |event, is_dragging| {
+            let iframe = iframe.clone();
+            Listener::new(&window(), event, move |_: Event| {
+                let _ = iframe.toggle_attribute_with_force("inert", is_dragging);
+            })
+        };
         Some(GuestFrame {
             window: guest,
-            _listener: listener,
+            _listeners: [listener, on("dragenter", true), on("pointermove", false)],
         })
     }
 

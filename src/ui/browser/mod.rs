@@ -23,7 +23,10 @@ mod worker_pool;
 pub use clipboard::{copy_element_text, copy_field};
 pub use fetch::fetch_text;
 pub use file_stream::{AbortHandle, FileEvent, stream_files};
-pub use files::{DropTarget, download_bytes, download_text, read_text_file, take_selected_files};
+pub use files::{
+    DropTarget, PendingDownload, download_bytes, download_text, read_bytes, read_text_file,
+    take_selected_files,
+};
 pub use focus::{focus, has_focused_element, open_dialog};
 pub use guest::GuestFrame;
 pub use home::{STATIC_CLICK_EVENT, remove_static_home, take_static_click};
@@ -32,7 +35,8 @@ pub use host::{HostCall, HostPage, toggle_host_full_screen};
 pub use lesson_list::{ListedLesson, listed_lessons};
 pub use listener::Listener;
 pub use raster::{
-    download_image, embedded_fonts, rasterize, svg_data_url, with_fonts, yield_to_browser,
+    download_image, embedded_fonts, png_bytes, rasterize, svg_data_url, with_fonts,
+    yield_to_browser,
 };
 pub use scroll::{
     InViewObserver, reveal_in_container, scroll_into_view, scroll_range_into_view, scroll_to_end,

@@ -1,16 +1,20 @@
 //! Turns an SVG document into pixels or a PNG file, in the app's fonts.
 
-use super::files::download_blob;
+use super::files::{download_blob, read_bytes};
 use super::{document, download_text, window};
 use std::cell::LazyCell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::js_sys::{Object, Promise, Reflect, encode_uri_component};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, MessageChannel};
+use web_sys::{
+    Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, MessageChannel,
+};
 use yew::platform::spawn_local;
 
 /// The minimum length of an exported PNG's longer side, so that it is sharp on a projector.
 const MIN_PNG_SIDE_PX: f64 = 1_920.0;
+/// The maximum length of that side, beyond which browsers refuse a canvas.
+const MAX_PNG_SIDE_PX: f64 = 16_384.0;
 
 /// The fonts that `styles/tokens.css` declares. An SVG image can't use those of the page.
 const FONTS: [(&str, &[u8]); 2] = [
@@ -103,16 +107,28 @@ pub fn download_image(name: String, svg: String) {
     }
     spawn_local(async move {
         // Some browsers block canvas export to prevent fingerprinting. Fall back to SVG.
-        if download_png(&name, &svg).await.is_err() {
+        let png = png_blob(&svg).await;
+        if png.and_then(|it| download_blob(&name, &it)).is_err() {
             download_text(&name.replace(".png", ".svg"), &svg);
         }
     });
 }
 
-async fn download_png(name: &str, svg: &str) -> Result<(), JsValue> {
+/// Returns an SVG document as a PNG file, unless it is too large or the browser blocks reading a canvas.
+pub async fn png_bytes(svg: &str) -> Option<Vec<u8>> {
+    read_bytes(&png_blob(svg).await.ok()?).await
+}
+
+async fn png_blob(svg: &str) -> Result<Blob, JsValue> {
     let image = load_image(svg).await?;
     let size: (f64, f64) = (image.natural_width().into(), image.natural_height().into());
-    let scale = (MIN_PNG_SIDE_PX / size.0.max(size.1)).max(2.0);
+    let side = size.0.max(size.1);
+    let scale = (MIN_PNG_SIDE_PX / side)
+        .max(2.0)
+        .min(MAX_PNG_SIDE_PX / side);
+    if scale < 1.0 {
+        return Err(JsValue::NULL);
+    }
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
     canvas.set_width((size.0 * scale).round() as u32);
     canvas.set_height((size.1 * scale).round() as u32);
@@ -122,5 +138,5 @@ async fn download_png(name: &str, svg: &str) -> Result<(), JsValue> {
             let _ = failed.call0(&JsValue::NULL);
         }
     });
-    download_blob(name, &JsFuture::from(blob).await?.dyn_into()?)
+    JsFuture::from(blob).await?.dyn_into()
 }

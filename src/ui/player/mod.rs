@@ -49,6 +49,7 @@ use crate::timeline::{BranchId, Session};
 use crate::view::Wording;
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
+use crate::view::narrator::EntryNaming;
 use crate::view::scenarios::ScriptUsage;
 use crate::words::{key, language, tr, tr_with};
 use endpoint::EndpointChoice;
@@ -126,6 +127,18 @@ impl Player {
         copy.set_highlights(self.highlights().clone());
         copy.refresh(0);
         copy
+    }
+
+    /// Returns a paused player that labels the run as a code block does. The *Logs* view names entries by index.
+    pub fn of_block(session: Session, usage: &ScriptUsage, shows_logs: bool) -> Player {
+        let mut player = Player::new_paused(session);
+        player.policy.clients = usage.clients;
+        player.policy.has_inspector_commands = false;
+        if shows_logs {
+            player.policy.entry_naming = EntryNaming::Index;
+        }
+        player.script = Some(usage.clone());
+        player.copy_for_image(player.session.clone())
     }
 
     /// Returns whether the user has `permission`. A replay of real etcd logs permits only playback control.

@@ -106,8 +106,21 @@ impl Location {
 
     /// Returns the location at which the playground plays `script`.
     pub fn of_script(script: &str) -> Location {
-        let fragment = SCRIPT_PREFIX.to_owned() + &query::encode_fragment(script);
-        Location::new(RouteId::Playground).with_fragment(fragment)
+        Location::new(RouteId::Playground).with_script(script)
+    }
+
+    /// Returns the location at which *Put a cluster in your notes* edits `script`.
+    pub fn of_editor(script: &str) -> Location {
+        Location::new(RouteId::Notes).with_script(script)
+    }
+
+    pub fn with_script(self, script: &str) -> Location {
+        self.with_fragment(SCRIPT_PREFIX.to_owned() + &query::encode_fragment(script))
+    }
+
+    /// Returns the script in the fragment.
+    pub fn script(&self) -> Option<String> {
+        self.fragment.strip_prefix(SCRIPT_PREFIX).map(query::decode)
     }
 
     /// Interprets the query and the fragment of `url`. `is_framed` is whether the app is in an iframe.
@@ -297,9 +310,8 @@ impl Location {
 
     /// Returns the scenario to play. A script takes precedence over a name.
     pub fn scenario(&self) -> Option<ScenarioSource> {
-        let script = self.fragment.strip_prefix(SCRIPT_PREFIX);
-        self.has_scenario().then(|| match script {
-            Some(text) => ScenarioSource::Script(query::decode(text)),
+        self.has_scenario().then(|| match self.script() {
+            Some(text) => ScenarioSource::Script(text),
             None => ScenarioSource::BuiltIn(
                 self.get(Parameter::Scenario)
                     .unwrap_or_default()

@@ -22,6 +22,7 @@ pub mod branches;
 pub mod cards;
 pub mod client;
 pub mod cluster_export;
+pub mod code_block;
 pub mod console;
 pub mod embed;
 pub mod experiments;
@@ -96,6 +97,7 @@ register_tools! {
         Inspector(inspector)
         Settings(settings)
         Embed(embed)
+        CodeBlock(code_block)
         ImageExport(image_export)
         Share(share)
         RecentRuns(recent_runs)
@@ -135,6 +137,8 @@ register_tools! {
         Share      Overlay   "share.tab.link"   "share-tab-link"  ""              "#share"
         /// The tab of the *Share* dialog that saves an animation, a still or a storyboard.
         Image      Overlay   "share.tab.image"  "share-tab-image" ""              "#share"
+        /// The tab of the *Share* dialog with the run as a script.
+        CodeBlock  Overlay   "share.tab.code-block" "share-tab-code-block" ""    "#share"
         /// The tab of the *Share* dialog with the HTML that embeds the cluster in a host page.
         Embed      Overlay   "share.tab.embed"  "share-tab-embed" ""              "#share"
         /// The tab of the *Share* dialog that saves and opens files, and lists the recent runs.
@@ -153,7 +157,13 @@ impl ViewId {
         ("timeline", ViewId::Branches),
     ];
 
-    pub const SHARE_TABS: [ViewId; 4] = [ViewId::Share, ViewId::Image, ViewId::Embed, ViewId::File];
+    pub const SHARE_TABS: [ViewId; 5] = [
+        ViewId::Share,
+        ViewId::Image,
+        ViewId::CodeBlock,
+        ViewId::Embed,
+        ViewId::File,
+    ];
 
     /// Returns the view that scripts and URLs call `view`.
     pub fn of(view: BlockView) -> ViewId {

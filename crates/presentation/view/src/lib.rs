@@ -37,6 +37,8 @@ pub use guided::{playground, scenarios};
 pub use logs::{log, log_columns, logs_view};
 pub use requests::request_form;
 pub use scenes::knowledge;
+#[doc(hidden)]
+pub use sharing::notes;
 pub use sharing::{embed, image_export};
 pub use text::{recovery, rules, wording};
 pub use workbench::{cluster_export, planner, search, topology, what_if, worker_tasks};

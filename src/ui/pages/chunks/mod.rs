@@ -75,7 +75,6 @@ entry_points! { workbench {
     fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_latest_write_chart(&page.tools.inspector.why) }
     fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame().names) }
     fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
-    fn view_notes(page: &Page) -> Html { NotesRoute::view(page) }
     fn view_share_dialog(page: &Page) -> Html { views::sharing::view_share_dialog(page) }
     fn render_printout(page: &Page) -> Option<Html> { views::printout::view_printout(page) }
 
@@ -99,6 +98,7 @@ entry_points! { incident {
 }}
 
 entry_points! { export {
+    fn view_notes(page: &Page) -> Html { NotesRoute::view(page) }
     fn prepare_tab(page: &mut Page) { page.prepare_export_tab() }
     fn view_tab(page: &Page) -> Html { views::sharing::view_export_tab(page) }
     /// Renders the storyboard for a printout, and returns it after its title.

@@ -7,7 +7,9 @@ use crate::ui::components::close_glossary_tooltip;
 use crate::ui::layout::{self, PageArea};
 use crate::ui::pages::chunks::{self, needs::CORE_VIEWS};
 use crate::ui::pages::views::cards::has_inspector;
-use crate::ui::pages::views::sharing::{screen_state, shared_logs};
+use crate::ui::pages::views::sharing::{
+    scenario_location, screen_state, shared_logs, untouched_scenario,
+};
 use crate::ui::pages::{LessonRoute, TargetRoute, WorkbenchRoute};
 use crate::ui::player::{
     Chunk, Effect, Exports, Lifecycle, Navigation, PauseReason, Tool as _, ViewId, WhyPlacement,
@@ -282,17 +284,20 @@ impl Page {
 
     /// Creates the link and lists the recent runs. Call it when the dialog opens, on any tab.
     pub(in crate::ui::pages) fn on_share_open(&mut self) {
+        let scenario = scenario_location(self);
         let (tools, player) = (&mut self.tools, &self.player);
         let is_exploring = tools.lesson.is_exploring(player);
         let lesson = tools
             .lesson
             .shareable_lesson()
             .filter(|_| player.policy.exports != Exports::GivenLogs);
-        tools.share.on_dialog_open(player, lesson, is_exploring);
+        tools
+            .share
+            .on_dialog_open(player, lesson, scenario, is_exploring);
         self.list_recent_runs();
     }
 
-    /// Gives the *Image* or the *Embed* tab its content. Their chunk may arrive after the tab has opened.
+    /// Gives the *Image*, *Code block* or *Embed* tab its content. Their chunk may arrive after the tab has opened.
     pub(in crate::ui::pages) fn prepare_export_tab(&mut self) {
         if self.layout.is_open(ViewId::Embed) {
             let logs = shared_logs(self).cloned();
@@ -300,10 +305,14 @@ impl Page {
             tools
                 .embed
                 .prepare(player, tools.share.lesson_to_share(), logs.as_ref());
+            tools.embed.scenario = tools.share.scenario_to_share().cloned();
             tools.embed.experiment = tools.experiments.active_name(player).map(str::to_owned);
         } else if self.layout.is_open(ViewId::Image) && !self.tools.image_export.is_prepared() {
             let screen = screen_state(self);
             self.tools.image_export.prepare(&self.player, screen);
+        } else if self.layout.is_open(ViewId::CodeBlock) && !self.tools.code_block.is_prepared() {
+            let scenario = untouched_scenario(self);
+            self.tools.code_block.prepare(&self.player, scenario);
         }
     }
 

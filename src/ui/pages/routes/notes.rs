@@ -2,11 +2,12 @@
 
 use super::{Route, RouteInfo};
 use crate::ui::layout::TopBar;
+use crate::ui::pages::views::image_frame::ImageDrawings;
 use crate::ui::pages::views::root::view_overlays;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
-use crate::ui::router::RouteId;
-use crate::ui::tools::{notes, scenario_bar};
+use crate::ui::router::{Location, RouteId};
+use crate::ui::tools::{Message, image_export, notes, scenario_bar, share};
 use crate::words::key;
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ impl NotesRoute {
         html! {
             <>
                 {TopBar::new(None, page.is_dark, false).view(Html::default())}
-                {notes::view(state, scenario_bar::view_problems)}
+                {notes::view(state, scenario_bar::view_problems, image_export::view_block_drawer::<ImageDrawings>)}
                 {view_overlays(page)}
             </>
         }
@@ -34,8 +35,8 @@ impl Route for NotesRoute {
                 prefetched_chunks: &[],
                 ..RouteInfo::new(
                     RouteId::Notes,
-                    Chunk::Workbench,
-                    chunks::workbench::view_notes,
+                    Chunk::Export,
+                    chunks::export::view_notes,
                     "notes",
                 )
             }
@@ -44,6 +45,22 @@ impl Route for NotesRoute {
 
     fn open(&self, page: &mut Page) {
         page.set_route(&NotesRoute);
-        page.update(notes::Message::Open.into());
+        page.update(notes::Message::Open(page.location().script()).into());
+    }
+
+    fn describe(&self, page: &Page, location: Location) -> Location {
+        match page.tools.notes.linked_script() {
+            Some(script) => location.with_script(script),
+            None => location,
+        }
+    }
+
+    fn intercept_message(&self, _: &Page, message: Message) -> Option<Message> {
+        Some(match message {
+            Message::Share(share::Message::OpenFiles(files)) => {
+                notes::Message::FilesDropped(files).into()
+            }
+            other => other,
+        })
     }
 }

@@ -180,6 +180,8 @@ fn ring_returns_only_while_the_user_chooses_sides() {
 fn link_embed_and_printout_keep_the_view() {
     let mut page = open("figure-7");
     page.send(toggle(ViewId::Share));
+    assert_contains(&page.dom().find("#share-link").html(), "view=logs");
+    page.send(tools::share::Message::SetPreferRun(true));
     assert_contains(&page.dom().find("#share-link").html(), "?view=logs#");
     page.send(toggle(ViewId::Embed));
     assert_contains(&page.dom().find("dialog").html(), "view=logs");

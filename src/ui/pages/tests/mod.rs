@@ -2,6 +2,7 @@
 //! checks its state or its rendered HTML.
 
 mod chunks;
+mod code_block;
 mod compare;
 mod controls;
 mod decision;

@@ -106,3 +106,64 @@ fn long_script_is_played_in_slices_until_it_changes() {
     }
     assert_eq!(previewed(&tab), "start 3 members\nwait 100s");
 }
+
+fn open_file(tab: &mut Tab, name: &str, text: &str) {
+    tab.send(Notes::FileRead(Ok((name.to_owned(), text.into()))));
+    while let Some((slice, _)) = tab.next_tool_work_message() {
+        tab.send(slice);
+    }
+}
+
+const FILE: &str = "# Notes\n\n```quorum\n# <b>Good</b>\nstart 3 members\n```\n\n\
+    - ```quorum\n  start 3 members\n  crush leader\n  ```\n\n\
+    > ~~~quorum\n> # Cut\n> start 3 members named A B C\n> partition A | B\n> ~~~\n";
+
+#[test]
+fn file_lists_its_blocks_and_problems_with_its_own_line_numbers() {
+    let mut tab = Tab::open("?notes");
+    open_file(&mut tab, "a.md", FILE);
+    let dom = tab.dom();
+    assert_eq!(
+        dom.texts(".notes-blocks [dir]"),
+        ["<b>Good</b>", "Untitled block", "Cut"]
+    );
+    assert_contains(
+        &dom.text(".notes-file"),
+        "Blocks: 3 · Errors: 1 · Warnings: 1",
+    );
+    assert_contains(&dom.text(".notes-blocks [data-mark=error]"), "Line 10");
+    assert_contains(&dom.text(".notes-blocks [data-mark=warning]"), "Line 16");
+    assert!(dom.has("textarea[readonly]") && dom.has("#download-notes:not([disabled])"));
+    assert_contains(&previewed(&tab), "Good");
+
+    tab.send(Notes::ChooseBlock(1));
+    assert_eq!(
+        tab.dom()
+            .attribute(".script-lines [data-mark]", "data-line"),
+        "10"
+    );
+    assert!(!tab.dom().has("iframe"), "another block must not stand in");
+    tab.send(Notes::ChooseBlock(2));
+    assert_contains(&previewed(&tab), "partition A | B");
+    open_file(&mut tab, "a.md", &FILE.replace("A | B", "A | others"));
+    assert_contains(&previewed(&tab), "partition A | others");
+}
+
+#[test]
+fn refused_file_leaves_the_open_one_and_closing_that_returns_to_the_changed_example() {
+    let mut tab = Tab::open("?notes");
+    type_script(&mut tab, "start 5 members");
+    open_file(&mut tab, "a.md", FILE);
+    open_file(&mut tab, "b.md", "Only prose.");
+    assert_contains(
+        &tab.text("#notes-file-error"),
+        "b.md has no quorum code blocks",
+    );
+    assert_eq!(tab.text(".notes-file h2"), "a.md");
+    tab.send(Notes::CloseFile);
+    assert_eq!(previewed(&tab), "start 5 members");
+    assert!(
+        !tab.dom()
+            .has("#notes-file-error, .notes-file, .script-editor [readonly]")
+    );
+}

@@ -55,7 +55,7 @@ fn home_with_write(value: &str) -> Tab {
 }
 
 #[test]
-fn every_screen_with_share_has_the_same_four_tabs() {
+fn every_screen_with_share_has_the_same_tabs_except_that_logs_have_no_code_block() {
     for url in [
         "",
         "?playground",
@@ -67,17 +67,23 @@ fn every_screen_with_share_has_the_same_four_tabs() {
         let mut tab = Tab::open(url);
         let route = tab.route.id();
         tab.press("share");
+        let is_offered = |name: &&str| url != "?logs" || *name != "Code block";
+        let names = ["Link", "Image", "Code block", "Embed", "File"];
         assert_eq!(
             tab.dom().texts(".share [role=tab]"),
-            ["Link", "Image", "Embed", "File"]
+            names.into_iter().filter(is_offered).collect::<Vec<_>>()
         );
         let controls = [
             "#share-link",
             ".image-preview",
+            "#code-block, .share-body [aria-busy]",
             "#embed-code",
             ".share [type=file]",
         ];
         for (view, control) in ViewId::SHARE_TABS.into_iter().zip(controls) {
+            if url == "?logs" && view == ViewId::CodeBlock {
+                continue;
+            }
             tab.send(Navigation::OpenView(view));
             assert!(
                 tab.dom().has(control) && tab.route.id() == route,
@@ -217,7 +223,8 @@ fn alt_text_of_a_still_has_the_facts_of_its_view() {
         for has_details in [true, false] {
             tab.send(Image::SetDetails(has_details));
             let (alt, ..) = tab.copy_markdown();
-            assert!(alt.starts_with(start) && alt.contains(fact), "{alt}");
+            let start = format!("Write. {start}");
+            assert!(alt.starts_with(&start) && alt.contains(fact), "{alt}");
         }
     }
 }
@@ -579,4 +586,47 @@ fn logs_are_linked_and_embedded_with_the_choice_to_hide_the_answers() {
     }
     tab.send(log_editor::Message::SetText("1 two".into()));
     assert_contains(&tab.text(".share [role=alert]"), "correct them first");
+}
+
+#[test]
+fn images_of_a_block_have_its_title_and_captions_until_the_user_acts() {
+    let script = "# Fail/over!\nstart 3 members\nelect infra1\n# It fails\ncrash infra1\nelect infra2\n# The end.";
+    let mut tab = Tab::open(&Location::of_script(script).to_url());
+    tab.open_image_tab();
+    let (alt, file, link) = tab.copy_markdown();
+    assert_eq!(
+        (&*alt, &*file),
+        ("Fail/over! It fails. The end.", "fail-over.gif")
+    );
+    assert_eq!(Location::parse(&link, false), Location::of_script(script));
+    assert_eq!(tab.text(".frame-title"), "Fail/over!");
+    tab.send(Image::SetKind(ImageKind::Still));
+    let (alt, file, _) = tab.copy_markdown();
+    assert!(
+        alt.starts_with("Fail/over! It fails. An etcd cluster"),
+        "{alt}"
+    );
+    assert_eq!(
+        (&*file, &*tab.text(".frame-title")),
+        ("fail-over.png", "Fail/over!")
+    );
+
+    tab.send(Navigation::CloseView(ViewId::Share));
+    tab.write("ann");
+    tab.open_image_tab();
+    assert!(tab.copy_markdown().1.starts_with("quorum-") && !tab.dom().has(".frame-title"));
+}
+
+#[test]
+fn log_takes_room_only_if_the_image_has_an_entry() {
+    let has_log = |last: &str, kind: ImageKind| {
+        let script = format!("start 3 members with paper\n# Vote.\nelect S1\n{last}");
+        let mut tab = Tab::open(&Location::of_script(&script).to_url());
+        tab.open_image_tab();
+        tab.send(Image::SetKind(kind));
+        tab.dom().has(".image-frame .logs-view")
+    };
+    assert!(!has_log("", ImageKind::Animation));
+    assert!(has_log("put x 1", ImageKind::Animation));
+    assert!(!has_log("put x 1", ImageKind::Still));
 }

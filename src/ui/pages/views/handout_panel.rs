@@ -8,7 +8,6 @@ use crate::ui::tools::image_export::FrameOptions;
 use crate::ui::tools::stage;
 use crate::view::image_export::animation::MessageMotion;
 use crate::view::image_export::text_layout::{LINE_HEIGHT_EM, StyledText};
-use crate::view::narrator::EntryNaming;
 use crate::view::scenarios::{Handout, HandoutPanel, text_direction};
 use crate::view::stage::geometry::format_coord;
 use yew::prelude::*;
@@ -21,7 +20,8 @@ const CAPTION_FONT_SIZE: f64 = 18.0;
 const OUTCOME_FONT_SIZE: f64 = 15.0;
 
 pub fn view_panel(handout: &Handout, panel: &HandoutPanel) -> Html {
-    let player = paused_player(handout, panel);
+    let shows_logs = panel.view == BlockView::Logs;
+    let player = Player::of_block(handout.session_of(panel), &handout.usage, shows_logs);
     let number = panel.number.map(|it| format!("{it}. ")).unwrap_or_default();
     let caption = StyledText::strong(&(number + &panel.caption));
     let (caption, top) = view_paragraph(&caption, &panel.caption, PADDING, CAPTION_FONT_SIZE);
@@ -55,18 +55,6 @@ pub fn view_panel(handout: &Handout, panel: &HandoutPanel) -> Html {
             </svg>
         </div>
     }
-}
-
-/// Returns a player that labels the run as a code block does.
-fn paused_player(handout: &Handout, panel: &HandoutPanel) -> Player {
-    let mut player = Player::new_paused(handout.session_of(panel));
-    player.policy.clients = handout.usage.clients;
-    player.policy.has_inspector_commands = false;
-    if panel.view == BlockView::Logs {
-        player.policy.entry_naming = EntryNaming::Index;
-    }
-    player.script = Some(handout.usage.clone());
-    player.copy_for_image(player.session.clone())
 }
 
 fn picture_height(view: BlockView, player: &Player, handout: &Handout) -> f64 {

@@ -1,4 +1,4 @@
-//! Composes a frame of an exported image from a view of the run, the status line and a scenario's caption.
+//! Composes a frame of an exported image from a view of the run, the status line, and a scenario's title and caption.
 
 use super::handout_panel;
 use super::image_figure::view_figure;
@@ -15,6 +15,7 @@ use yew::prelude::*;
 
 /// The height of the caption and of the status line, which have room for two lines each.
 const BAR_HEIGHT: f64 = 50.0;
+const TITLE_HEIGHT: f64 = 28.0;
 const FONT_SIZE: f64 = 17.0;
 /// The width of the log beside the ring: the members' names, and four entries with their values.
 const LOG_WIDTH: f64 = 344.0;
@@ -25,10 +26,20 @@ pub struct ImageDrawings;
 impl Drawings for ImageDrawings {
     fn frame(player: &Player, options: FrameOptions) -> Html {
         let (width, height) = LAYOUT_SIZE;
-        let top = options.caption.map_or(0.0, |_| BAR_HEIGHT);
+        let title_height = if options.title.is_empty() {
+            0.0
+        } else {
+            TITLE_HEIGHT
+        };
+        let top = title_height + options.caption.map_or(0.0, |_| BAR_HEIGHT);
         let inner_height = height - top - BAR_HEIGHT;
         let has_ring = options.view == BlockView::Ring;
-        let figure_left = if has_ring { width - LOG_WIDTH } else { 0.0 };
+        let has_figure = !has_ring || options.has_log;
+        let figure_left = match (has_ring, has_figure) {
+            (true, true) => width - LOG_WIDTH,
+            (true, false) => width,
+            (false, _) => 0.0,
+        };
         let size = (width - figure_left, inner_height - LOG_MARGIN);
         let place =
             |x: f64, y: f64| format!("left:{}px;top:{}px", format_coord(x), format_coord(y));
@@ -40,11 +51,12 @@ impl Drawings for ImageDrawings {
                 }
                 // The panels cover anything that reaches beyond the stage.
                 <svg width={format_coord(width)} height={format_coord(height)}>
-                    if has_ring { {view_panel((figure_left, top), (LOG_WIDTH, inner_height))} }
-                    if let Some(caption) = options.caption { <g class="frame-caption">{view_bar(0.0, &StyledText::plain(caption))}</g> }
-                    <g class="frame-status" data-tone={status_color_class(player.narration().tone)}>{view_bar(top + inner_height, &status)}</g>
+                    if has_ring && has_figure { {view_panel((figure_left, top), (LOG_WIDTH, inner_height))} }
+                    if title_height > 0.0 { <g class="frame-title">{view_bar(0.0, title_height, &StyledText::strong(options.title))}</g> }
+                    if let Some(caption) = options.caption { <g class="frame-caption">{view_bar(title_height, BAR_HEIGHT, &StyledText::plain(caption))}</g> }
+                    <g class="frame-status" data-tone={status_color_class(player.narration().tone)}>{view_bar(top + inner_height, BAR_HEIGHT, &status)}</g>
                 </svg>
-                <div style={place(figure_left, top + LOG_MARGIN)}>{view_figure(player, size, options)}</div>
+                if has_figure { <div style={place(figure_left, top + LOG_MARGIN)}>{view_figure(player, size, options)}</div> }
             </div>
         }
     }
@@ -63,9 +75,9 @@ fn view_panel((x, y): (f64, f64), (width, height): (f64, f64)) -> Html {
 }
 
 /// Renders a bar across the frame, with centred text.
-fn view_bar(top: f64, text: &StyledText) -> Html {
+fn view_bar(top: f64, height: f64, text: &StyledText) -> Html {
     let width = LAYOUT_SIZE.0;
-    let (font_size, lines) = text.fit((width - 24.0, BAR_HEIGHT - 4.0), FONT_SIZE);
-    let margin = (BAR_HEIGHT - lines.len() as f64 * font_size * LINE_HEIGHT_EM) / 2.0;
-    html! { <>{view_panel((0.0, top), (width, BAR_HEIGHT))}{view_text_lines(&lines, (width / 2.0, top + margin), font_size)}</> }
+    let (font_size, lines) = text.fit((width - 24.0, height - 4.0), FONT_SIZE);
+    let margin = (height - lines.len() as f64 * font_size * LINE_HEIGHT_EM) / 2.0;
+    html! { <>{view_panel((0.0, top), (width, height))}{view_text_lines(&lines, (width / 2.0, top + margin), font_size)}</> }
 }

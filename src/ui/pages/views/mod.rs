@@ -4,7 +4,7 @@ pub mod cards;
 pub mod figures;
 mod handout_panel;
 mod image_figure;
-mod image_frame;
+pub(super) mod image_frame;
 pub mod loading;
 pub mod logs;
 pub mod panels;

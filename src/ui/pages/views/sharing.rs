@@ -3,15 +3,19 @@
 use super::image_frame::ImageDrawings;
 use super::loading::view_when_loaded;
 use crate::script::BlockView;
+use crate::timeline::MAX_LINK;
 use crate::ui::browser::base_url;
 use crate::ui::pages::{Page, chunks};
-use crate::ui::player::{Chunk, Exports, ViewId};
-use crate::ui::router::{Location, Parameter, ScenarioSource};
+use crate::ui::player::{Chunk, Exports, Navigation, ViewId, dispatcher};
+use crate::ui::router::{Location, Parameter, RouteId, ScenarioSource};
 use crate::ui::tools::image_export::{
     self, Drawings as _, FIGURE_IMAGE_SIZE, ImageKind, ImageView, PanelInputs, ScreenState,
     StillSource,
 };
-use crate::ui::tools::{embed, figures, log, log_editor, recent_runs, sequence, share, stage};
+use crate::ui::tools::{
+    code_block, embed, figures, log, log_editor, recent_runs, sequence, share, stage,
+};
+use crate::view::image_export::animation::CaptionedScript;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -40,19 +44,22 @@ pub fn view_share_dialog(page: &Page) -> Html {
         _ => view_when_loaded(page, Chunk::Export, chunks::export::view_tab),
     };
     let options = match (tab, is_logs) {
-        (ViewId::File, true) | (ViewId::Image, false) => Html::default(),
+        (ViewId::File, true) | (ViewId::Image | ViewId::CodeBlock, false) => Html::default(),
         (ViewId::Image, true) => {
             log_editor::view_hide_checkbox(&page.tools.log_editor, tr!("sheet.hide"))
         }
         (_, true) => log_editor::view_hide_checkbox(&page.tools.log_editor, tr!("given.hide")),
-        (_, false) => share::view_subject_switch(state),
+        (_, false) => share::view_subject_switch(state, tab),
     };
-    share::view_dialog(tab, options, content)
+    share::view_dialog(tab, !is_logs, options, content)
 }
 
 pub fn view_export_tab(page: &Page) -> Html {
     if page.layout.is_open(ViewId::Embed) {
         return embed::view(&page.tools.embed);
+    }
+    if page.layout.is_open(ViewId::CodeBlock) {
+        return view_code_block_tab(page);
     }
     let inputs = PanelInputs {
         bare_still: bare_still(page),
@@ -61,6 +68,18 @@ pub fn view_export_tab(page: &Page) -> Html {
         prints_lesson: matches!(page.player.policy.exports, Exports::Lesson { .. }),
     };
     image_export::view::<ImageDrawings>(&page.tools.image_export, inputs)
+}
+
+fn view_code_block_tab(page: &Page) -> Html {
+    // The captions say how the run goes on.
+    if has_open_question(page) {
+        return html! { <p>{tr!("code-block.has-question")}</p> };
+    }
+    let show_link = Callback::from(|_| {
+        dispatcher().emit(share::Message::SetPreferRun(true));
+        dispatcher().emit(Navigation::OpenView(ViewId::Share));
+    });
+    code_block::view(&page.tools.code_block, show_link)
 }
 
 pub fn view_printed_storyboard(page: &Page) -> (String, Html) {
@@ -84,25 +103,52 @@ pub fn shared_logs(page: &Page) -> Option<&Location> {
     page.tools.log_editor.link.as_ref().filter(|_| is_logs)
 }
 
-pub fn screen_state(page: &Page) -> ScreenState {
-    let (tools, player) = (&page.tools, &page.player);
-    let script = tools
+fn open_script(page: &Page) -> Option<CaptionedScript> {
+    let tools = &page.tools;
+    tools
         .scenario_bar
         .script()
-        .or_else(|| tools.scenarios.script());
-    let source = match tools.scenarios.active_name() {
+        .or_else(|| tools.scenarios.script())
+}
+
+/// Returns the scenario that the run is, unless the user has acted in it.
+pub fn untouched_scenario(page: &Page) -> Option<ScenarioSource> {
+    open_script(page).filter(|it| it.is_untouched(&page.player.session))?;
+    match page.tools.scenarios.active_name() {
         Some(name) => Some(ScenarioSource::BuiltIn(name.to_owned())),
-        None => page.location().scenario().filter(|_| script.is_some()),
+        None => page.location().scenario(),
+    }
+}
+
+/// Returns the link that opens that scenario with its captions, unless its script is too long for one.
+pub fn scenario_location(page: &Page) -> Option<Location> {
+    let mut location = match untouched_scenario(page)? {
+        ScenarioSource::Script(text) => Location::of_script(&text),
+        // Some of the workbench's scenarios need its console.
+        ScenarioSource::BuiltIn(name) if page.tools.scenarios.active_name().is_some() => {
+            Location::new(RouteId::Workbench)
+                .with(Parameter::Workbench, "scenarios")
+                .with(Parameter::Scenario, &name)
+        }
+        ScenarioSource::BuiltIn(name) => {
+            Location::new(RouteId::Playground).with(Parameter::Scenario, &name)
+        }
     };
+    location.set(Parameter::View, page.own_view_parameter());
+    (location.fragment.len() <= MAX_LINK).then_some(location)
+}
+
+pub fn screen_state(page: &Page) -> ScreenState {
+    let (tools, player) = (&page.tools, &page.player);
     ScreenState {
-        source,
+        source: untouched_scenario(page),
         view: screen_view(page),
         is_dark: page.is_dark,
         offers_only_bare_still: has_open_question(page) || shared_logs(page).is_some(),
         step: tools.scenario_bar.shown_step.map(|it| it.index),
         window: tools.sequence.chosen_window(player),
         has_scripted_views: page.scripted_views().len() > 1,
-        script: script.or_else(|| tools.log_editor.script(player)),
+        script: open_script(page).or_else(|| tools.log_editor.script(player)),
     }
 }
 
@@ -146,7 +192,7 @@ fn bare_still(page: &Page) -> Option<StillSource> {
     )
 }
 
-/// Returns the URL of what the image shows: the typed logs, the lesson's step, or the run from the image's first moment.
+/// Returns the URL of what the image shows: the typed logs, the lesson's step, the whole scenario, or the run from the image's first moment.
 fn image_link(page: &Page) -> Result<String, String> {
     let image = &page.tools.image_export;
     if let Some(logs) = shared_logs(page) {
@@ -154,6 +200,11 @@ fn image_link(page: &Page) -> Result<String, String> {
     }
     if let Some(lesson) = page.tools.share.lesson_to_share() {
         return Ok(lesson.content_at_step(lesson.step)?.url(&base_url(), &[]));
+    }
+    if let Some(scenario) = page.tools.share.scenario_to_share()
+        && image.kind() != ImageKind::Still
+    {
+        return Ok(base_url() + &scenario.to_url());
     }
     let mut location = page.route.share_location(page);
     if image.kind() != ImageKind::Still {

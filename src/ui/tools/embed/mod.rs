@@ -69,6 +69,8 @@ pub struct State {
     lesson: Option<ShareableLesson>,
     /// The link to the typed logs, which are embedded instead of a run.
     logs: Option<Location>,
+    /// The link to the scenario, which is embedded with its captions instead of its run.
+    pub scenario: Option<Location>,
     layout: EmbedLayout,
     /// Whether the playground page supports the simulation run's cluster.
     fits_playground: bool,
@@ -182,9 +184,7 @@ impl State {
     /// Builds the `EmbedOptions` from the dialog's options, or returns the message that says why embedding is impossible.
     fn build_embedding(&self) -> Result<EmbedOptions, String> {
         if let Some(logs) = &self.logs {
-            let parameters = [Parameter::Logs, Parameter::Answers]
-                .into_iter()
-                .filter_map(|parameter| Some((parameter.name(), logs.get(parameter)?.to_owned())));
+            let parameters = named_values(logs, [Parameter::Logs, Parameter::Answers]);
             let parameters = parameters.chain(self.appearance_parameters()).collect();
             return Ok(self.with_size(
                 EmbedContent::Run(String::new()),
@@ -193,6 +193,10 @@ impl State {
             ));
         }
         let (subject, title) = match (&self.lesson, &self.run_fragment) {
+            _ if let Some(scenario) = &self.scenario => (
+                EmbedContent::Run(scenario.fragment.clone()),
+                tr!("embed.run").to_owned(),
+            ),
             (Some(lesson), _) => {
                 let step = self.start_step.trim().parse().unwrap_or(1).max(1);
                 (lesson.content_at_step(step)?, lesson.title.clone())
@@ -213,7 +217,13 @@ impl State {
                 names.join(",")
             }
         };
-        if self.lesson.is_none() {
+        if let Some(scenario) = &self.scenario {
+            parameters.push(("playground", String::new()));
+            parameters.extend(named_values(
+                scenario,
+                [Parameter::Scenario, Parameter::View],
+            ));
+        } else if self.lesson.is_none() {
             let names = ViewId::EMBEDDABLE.map(|(name, _)| name);
             match self.effective_layout() {
                 EmbedLayout::Playground => {
@@ -245,8 +255,9 @@ impl State {
         parameters.extend(self.appearance_parameters());
         if !self.skips_poster {
             let mut poster = self.poster_param.clone();
-            // A lesson doesn't start at the current moment, so it gets only the roles.
-            poster.retain(|it| it.is_ascii_alphabetic() || self.lesson.is_none());
+            // A lesson or a scenario doesn't start at the current moment, so it gets only the roles.
+            let is_run = self.lesson.is_none() && self.scenario.is_none();
+            poster.retain(|it| it.is_ascii_alphabetic() || is_run);
             parameters.push(("poster", poster));
         }
         Ok(self.with_size(subject, title, parameters))
@@ -275,4 +286,13 @@ impl State {
             height: height.unwrap_or(self.default_height()).max(MIN_HEIGHT_PX),
         }
     }
+}
+
+/// Returns the names and values of those `parameters` that `location` has.
+fn named_values(
+    location: &Location,
+    parameters: [Parameter; 2],
+) -> impl Iterator<Item = (&'static str, String)> {
+    let parameters = parameters.into_iter();
+    parameters.filter_map(|it| Some((it.name(), location.get(it)?.to_owned())))
 }

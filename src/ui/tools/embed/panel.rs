@@ -82,7 +82,7 @@ impl State {
         let views = BlockView::ALL.map(|it| (tr(ViewId::of(it).info().title), it == self.view));
         html! {
             <>
-                if self.lesson.is_none() && self.logs.is_none() {
+                if self.lesson.is_none() && self.logs.is_none() && self.scenario.is_none() {
                     <fieldset>
                         <legend>{tr!("embed.shown")}</legend>
                         <div class="segments">{for pages}</div>

@@ -1,43 +1,20 @@
 //! The component that plays the preview of an animation, and saves it as a GIF.
 //!
-//! Both draw one frame at a time with a player of their own, and re-render only this component. To save a frame, its
-//! drawing is copied from the DOM, turned into pixels and encoded, with a return to the browser between these steps.
+//! The preview draws one frame at a time with a player of its own, and re-renders only this component.
 
-use super::{
-    Drawings, FRAME_SIZE_PX, FrameOptions, ImageView, LAYOUT_SIZE, Message, capture_drawings,
-    view_themed,
-};
-use crate::timeline::Position;
-use crate::ui::browser::{
-    SizeObserver, download_bytes, media_matches, now_ms, rasterize, with_fonts, yield_to_browser,
-};
+use super::gif::{AnimationInputs, GifDrawer};
+use super::{Drawings, LAYOUT_SIZE, Message};
+use crate::ui::browser::{SizeObserver, download_bytes, media_matches, now_ms};
 use crate::ui::player::{Player, dispatcher};
-use crate::ui::scheduler::Shared;
-use crate::view::image_export::animation::{AnimationFrame, Caption, MessageMotion};
-use crate::view::image_export::{GifWriter, scaled_image_svg};
 use crate::words::tr;
 use gloo_timers::callback::Timeout;
 use std::marker::PhantomData;
-use std::rc::Rc;
-use web_sys::{Element, HtmlCanvasElement};
+use web_sys::Element;
 use yew::prelude::*;
-
-/// The inputs that determine the GIF. A change to any of them cancels its export.
-#[derive(Clone, PartialEq)]
-pub struct AnimationInputs {
-    /// The player to copy.
-    pub player: Shared<Player>,
-    /// The frames, which are empty while they are planned.
-    pub frames: Rc<[AnimationFrame]>,
-    pub captions: Rc<[Caption]>,
-    /// The position to show while there are no frames.
-    pub placeholder: Position,
-    pub view: ImageView,
-    pub is_dark: bool,
-}
 
 #[derive(Properties, PartialEq)]
 pub struct AnimationProps {
+    /// A change to any of these cancels the export.
     pub inputs: AnimationInputs,
     pub file_name: String,
     pub alt: String,
@@ -54,13 +31,10 @@ pub enum AnimationMessage {
     /// Shows the frame of the preview that is due.
     Tick,
     SaveOrCancel,
-    /// Delivers the pixels of the current frame, or `None` if the browser can't draw it, to the export with this number.
-    Rasterized(u32, Option<Vec<u8>>),
-}
-
-struct Export {
-    writer: GifWriter,
-    is_rasterizing: bool,
+    /// Reports the number of frames that the export has encoded.
+    Progress(usize),
+    /// Delivers the GIF, or `None` if the browser can't draw it.
+    Encoded(Option<Vec<u8>>),
 }
 
 pub struct AnimatedImage<D> {
@@ -70,13 +44,12 @@ pub struct AnimatedImage<D> {
     is_previewing: bool,
     /// The timer for the preview's next frame, and the wall-clock time at which that is due.
     next_tick: Option<(Timeout, f64)>,
-    export: Option<Export>,
-    export_count: u32,
+    /// The number of encoded frames, during an export.
+    export: Option<usize>,
     /// The size of the file that was saved from the current inputs, in bytes.
     saved_size: Option<usize>,
     preview_width: f64,
     preview_ref: NodeRef,
-    canvas_ref: NodeRef,
     observer: Option<SizeObserver>,
     drawings: PhantomData<D>,
 }
@@ -86,18 +59,15 @@ impl<D: Drawings> Component for AnimatedImage<D> {
     type Properties = AnimationProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let source = &ctx.props().inputs.player;
         let mut image = AnimatedImage {
-            player: source.copy_for_image(source.session.clone()),
+            player: ctx.props().inputs.copy_player(),
             index: 0,
             is_previewing: !media_matches("(prefers-reduced-motion: reduce)"),
             next_tick: None,
             export: None,
-            export_count: 0,
             saved_size: None,
             preview_width: 0.0,
             preview_ref: NodeRef::default(),
-            canvas_ref: NodeRef::default(),
             observer: None,
             drawings: PhantomData,
         };
@@ -108,7 +78,7 @@ impl<D: Drawings> Component for AnimatedImage<D> {
     fn changed(&mut self, ctx: &Context<Self>, old: &AnimationProps) -> bool {
         let inputs = &ctx.props().inputs;
         if inputs.player != old.inputs.player {
-            self.player = inputs.player.copy_for_image(inputs.player.session.clone());
+            self.player = inputs.copy_player();
         }
         if *inputs != old.inputs {
             self.saved_size = None;
@@ -126,20 +96,19 @@ impl<D: Drawings> Component for AnimatedImage<D> {
             }
             AnimationMessage::Tick => self.advance_preview(ctx),
             AnimationMessage::SaveOrCancel if self.export.is_some() => self.restart_preview(inputs),
-            AnimationMessage::SaveOrCancel => self.start_export(inputs),
-            AnimationMessage::Rasterized(number, _)
-                if number != self.export_count || self.export.is_none() =>
-            {
-                return false;
+            AnimationMessage::SaveOrCancel => {
+                (self.export, self.next_tick, self.saved_size) = (Some(0), None, None)
             }
-            AnimationMessage::Rasterized(_, pixels) => {
-                if pixels
-                    .and_then(|pixels| self.encode(pixels, ctx.props()))
-                    .is_none()
-                {
-                    self.restart_preview(inputs);
-                    dispatcher().emit(Message::CaptureFailed);
+            AnimationMessage::Progress(frames) => self.export = self.export.and(Some(frames)),
+            AnimationMessage::Encoded(file) => {
+                match file {
+                    Some(file) => {
+                        download_bytes(&ctx.props().file_name, &file);
+                        self.saved_size = Some(file.len());
+                    }
+                    None => dispatcher().emit(Message::CaptureFailed),
                 }
+                self.restart_preview(inputs);
             }
         }
         true
@@ -152,14 +121,8 @@ impl<D: Drawings> Component for AnimatedImage<D> {
                 link.send_message(AnimationMessage::Resized(width))
             }));
         }
-        if let Some(export) = &mut self.export {
-            if !std::mem::replace(&mut export.is_rasterizing, true) {
-                let (number, canvas) = (self.export_count, self.canvas_ref.cast());
-                ctx.link().send_future(async move {
-                    AnimationMessage::Rasterized(number, rasterize_frame(canvas).await)
-                });
-            }
-        } else if self.is_previewing
+        if self.export.is_none()
+            && self.is_previewing
             && self.next_tick.is_none()
             && let Some(frame) = ctx.props().inputs.frames.get(self.index)
         {
@@ -169,31 +132,17 @@ impl<D: Drawings> Component for AnimatedImage<D> {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let drawing = view_themed(
-            props.inputs.is_dark,
-            D::frame(&self.player, self.frame_options(&props.inputs)),
-        );
-        let is_exporting = self.export.is_some();
-        // Coordinates are read from the DOM, so the drawing is scaled only while it is the preview.
-        let (class, style) = if is_exporting {
-            ("image-source", None)
-        } else {
-            (
-                "image-scaled",
-                Some(format!(
-                    "transform:scale({:.4})",
-                    self.preview_width / LAYOUT_SIZE.0
-                )),
-            )
-        };
+        let (inputs, link) = (&props.inputs, ctx.link());
+        let style = format!("transform:scale({:.4})", self.preview_width / LAYOUT_SIZE.0);
         html! {
             <>
                 <div class="image-preview animated" ref={&self.preview_ref} role="img" aria-label={props.alt.clone()}>
-                    // The key gives each export a new stage, so that it doesn't depend on the frames that were previewed.
-                    <div {class} {style} key={is_exporting.to_string()}>{drawing}</div>
-                    <div key="canvas">
-                        if is_exporting { <canvas ref={&self.canvas_ref} width={FRAME_SIZE_PX.0.to_string()} height={FRAME_SIZE_PX.1.to_string()} /> }
-                    </div>
+                    if self.export.is_some() {
+                        <GifDrawer<D> inputs={inputs.clone()} on_progress={link.callback(AnimationMessage::Progress)}
+                            on_done={link.callback(AnimationMessage::Encoded)} />
+                    } else {
+                        <div class="image-scaled" {style}>{inputs.view_frame::<D>(&self.player, self.index)}</div>
+                    }
                 </div>
                 <div class="image-range">{self.view_preview_button(ctx)}{props.range.clone()}</div>
                 <div class="share-actions">
@@ -209,13 +158,7 @@ impl<D: Drawings> Component for AnimatedImage<D> {
 impl<D: Drawings> AnimatedImage<D> {
     fn show_frame(&mut self, index: usize, inputs: &AnimationInputs) {
         self.index = index;
-        self.player.session.seek_position(
-            inputs
-                .frames
-                .get(index)
-                .map_or(inputs.placeholder, |it| it.position),
-        );
-        self.player.refresh(0);
+        inputs.seek(&mut self.player, index);
     }
 
     /// Ends any export. A preview that is paused shows the outcome.
@@ -257,50 +200,6 @@ impl<D: Drawings> AnimatedImage<D> {
         self.next_tick = Some((timer, due_ms));
     }
 
-    fn start_export(&mut self, inputs: &AnimationInputs) {
-        let writer = GifWriter::new(FRAME_SIZE_PX.0, FRAME_SIZE_PX.1).ok();
-        self.export = writer.map(|writer| Export {
-            writer,
-            is_rasterizing: false,
-        });
-        (self.next_tick, self.saved_size) = (None, None);
-        self.export_count += 1;
-        self.player = inputs.player.copy_for_image(inputs.player.session.clone());
-        self.show_frame(0, inputs);
-    }
-
-    /// Adds the current frame to the GIF, and then draws the next one or saves the file.
-    fn encode(&mut self, pixels: Vec<u8>, props: &AnimationProps) -> Option<()> {
-        let (export, inputs) = (self.export.as_mut()?, &props.inputs);
-        export.is_rasterizing = false;
-        export
-            .writer
-            .add_frame(pixels, inputs.frames.get(self.index)?.duration_ms)
-            .ok()?;
-        if self.index + 1 < inputs.frames.len() {
-            self.show_frame(self.index + 1, inputs);
-        } else {
-            let file = self.export.take()?.writer.finish().ok()?;
-            download_bytes(&props.file_name, &file);
-            self.saved_size = Some(file.len());
-            self.restart_preview(inputs);
-        }
-        Some(())
-    }
-
-    fn frame_options<'a>(&self, inputs: &'a AnimationInputs) -> FrameOptions<'a> {
-        let frame = inputs.frames.get(self.index);
-        let at_placeholder = || {
-            inputs
-                .captions
-                .iter()
-                .rposition(|it| it.from <= inputs.placeholder)
-        };
-        let caption = frame.map_or_else(at_placeholder, |it| it.caption);
-        let motion = frame.map_or(MessageMotion::Moving, |it| it.motion);
-        FrameOptions::new(inputs.view, motion, &inputs.captions, caption.unwrap_or(0))
-    }
-
     fn view_preview_button(&self, ctx: &Context<Self>) -> Html {
         let (name, shape) = if self.is_previewing {
             (tr!("image.pause"), "M2.5 1H6v12H2.5zM8 1h3.5v12H8z")
@@ -329,8 +228,8 @@ impl<D: Drawings> AnimatedImage<D> {
         html! {
             <div class="image-progress">
                 <b role="status">{status}</b>
-                if self.export.is_some() {
-                    <progress max={props.inputs.frames.len().to_string()} value={self.index.to_string()} aria-label={tr!("image.saving")} />
+                if let Some(done) = self.export {
+                    <progress max={props.inputs.frames.len().to_string()} value={done.to_string()} aria-label={tr!("image.saving")} />
                 }
             </div>
         }
@@ -348,13 +247,4 @@ impl<D: Drawings> AnimatedImage<D> {
         };
         html! { <button type="button" id="save-gif" {class} disabled={ctx.props().inputs.frames.is_empty()} {onclick}>{label}</button> }
     }
-}
-
-/// Copies the frame that is drawn, and returns its pixels.
-async fn rasterize_frame(canvas: Option<HtmlCanvasElement>) -> Option<Vec<u8>> {
-    yield_to_browser().await.ok()?;
-    let svg = scaled_image_svg(capture_drawings().first()?, FRAME_SIZE_PX.0.into(), "");
-    let pixels = rasterize(&with_fonts(&svg), &canvas?).await.ok()?;
-    yield_to_browser().await.ok()?;
-    Some(pixels)
 }

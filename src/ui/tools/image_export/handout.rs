@@ -1,13 +1,12 @@
 //! The component that draws a scenario's panels, for its storyboard and for a host page that prints code blocks.
 
 use super::{Drawings, capture_drawings, view_themed};
-use crate::ui::browser::embedded_fonts;
+use crate::ui::browser::{embedded_fonts, yield_to_browser};
 use crate::ui::player::script_slice;
 use crate::ui::router::ScenarioSource;
-use crate::view::image_export::{DrawnHandout, scaled_image_svg};
+use crate::view::image_export::{DrawnHandout, join_captions, scaled_image_svg};
 use crate::view::scenarios::{Handout, HandoutLoader, ScriptProblem};
 use crate::words::tr;
-use gloo_timers::callback::Timeout;
 use serde_json::{Value, json};
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -27,7 +26,6 @@ pub struct HandoutProps {
 /// properties, so give it a key.
 pub struct HandoutDrawer<D> {
     job: Job,
-    timer: Option<Timeout>,
     drawings: PhantomData<D>,
 }
 
@@ -68,8 +66,8 @@ impl Job {
             return Job::Report(Err(tr!("image.failed").to_owned()));
         };
         let panel = &handout.panels[drawn.panels.len()];
-        let description = format!("{} {}", panel.caption, panel.outcome.replace('`', ""));
-        drawn.panels.push((drawing, description.trim().to_owned()));
+        let description = join_captions(&[&panel.caption, &panel.outcome.replace('`', "")]);
+        drawn.panels.push((drawing, description));
         if drawn.panels.len() < handout.panels.len() {
             Job::Draw(handout, drawn)
         } else {
@@ -85,7 +83,6 @@ impl<D: Drawings> Component for HandoutDrawer<D> {
     fn create(ctx: &Context<Self>) -> Self {
         HandoutDrawer {
             job: Job::new(&ctx.props().source),
-            timer: None,
             drawings: PhantomData,
         }
     }
@@ -95,8 +92,8 @@ impl<D: Drawings> Component for HandoutDrawer<D> {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let link = ctx.link().clone();
-        self.timer = Some(Timeout::new(0, move || link.send_message(())));
+        ctx.link()
+            .send_future(async { _ = yield_to_browser().await });
     }
 
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {

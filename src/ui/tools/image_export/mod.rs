@@ -2,14 +2,18 @@
 //!
 //! There is no separate renderer. The page draws a copy of the run with the stage and the *Logs* view, and
 //! [`capture_svgs`] copies that drawing from the DOM. `animation` and `still` are the components that preview and save it.
+//! `block_image` makes the same files for the blocks of a Markdown file.
 
 mod animation;
+mod block_image;
+mod gif;
 mod handout;
 mod panel;
 mod range;
 mod still;
 mod storyboard;
 
+pub use block_image::view_block_drawer;
 pub use panel::{PanelInputs, view};
 pub use still::StillSource;
 
@@ -121,7 +125,11 @@ pub enum Message {
 pub struct FrameOptions<'a> {
     pub view: BlockView,
     pub motion: MessageMotion,
+    /// The scenario's title, which may be empty.
+    pub title: &'a str,
     pub caption: Option<&'a str>,
+    /// Whether the ring has the log beside it.
+    pub has_log: bool,
     /// The start and end of a code block's step.
     pub step: Option<(Position, Position)>,
     /// The time range of the sequence diagram, if it is not fitted.
@@ -134,7 +142,9 @@ impl FrameOptions<'_> {
         FrameOptions {
             view,
             motion: MessageMotion::Resting,
+            title: "",
             caption: None,
+            has_log: true,
             step,
             window: None,
         }
@@ -163,6 +173,8 @@ impl FrameOptions<'_> {
                     .map_or(BlockView::Ring, |it| it.1),
             },
             motion,
+            title: "",
+            has_log: true,
             caption: caption.filter(|_| has_text).map(|it| &it.text[..]),
             step: ranges.rev().find(|(from, to)| from.time < to.time),
             window: None,
@@ -188,7 +200,7 @@ pub struct ScreenState {
     pub offers_only_bare_still: bool,
     /// The scenario that the run is, or has started from.
     pub script: Option<CaptionedScript>,
-    /// The origin of `script`, unless that is typed logs.
+    /// The origin of `script`, unless that is typed logs or the user has acted in it.
     pub source: Option<ScenarioSource>,
     /// The index of the scenario's step whose caption is on screen, if the scenario is a code block.
     pub step: Option<usize>,
@@ -438,6 +450,8 @@ impl OpenRun {
         let step = self.screen_step.or_else(at_playhead).unwrap_or(0);
         let options = FrameOptions::new(view, MessageMotion::Resting, captions, step);
         FrameOptions {
+            title: self.clip.title(),
+            has_log: player.frame().members.iter().any(|it| it.log.is_some()),
             window: self.screen_window,
             ..options
         }

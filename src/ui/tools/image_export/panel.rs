@@ -1,6 +1,7 @@
 //! Renders the *Image* tab: its options, and the preview with its buttons.
 
-use super::animation::{AnimatedImage, AnimationInputs};
+use super::animation::AnimatedImage;
+use super::gif::AnimationInputs;
 use super::handout::HandoutDrawer;
 use super::still::{StillImage, StillSource};
 use super::{
@@ -14,9 +15,11 @@ use crate::ui::player::{ViewId, dispatcher};
 use crate::view::embed::markdown_image;
 use crate::view::image_export::animation::{MAX_DURATION_MS, RangeHandle};
 use crate::view::image_export::{
-    animation_alt_text, quorum_alt_text, sequence_alt_text, states_alt_text, still_alt_text,
+    animation_alt_text, join_captions, quorum_alt_text, sequence_alt_text, states_alt_text,
+    still_alt_text,
 };
 use crate::view::names::format_seconds;
+use crate::view::notes::file_stem;
 use crate::view::sequence::{DiagramOptions, fitted_window};
 use crate::words::tr;
 use yew::prelude::*;
@@ -62,6 +65,13 @@ impl Tab<'_> {
         self.state.kind == ImageKind::Still
             && self.state.view().is_redrawn()
             && !self.run.offers_only_bare_still
+    }
+
+    /// Describes the still, after a scenario's title and caption.
+    fn captioned_alt_text(&self, size: (f64, f64)) -> String {
+        let options = self.run.still_options(self.state.view());
+        let caption = options.caption.unwrap_or_default();
+        join_captions(&[options.title, caption, &self.alt_text(size)])
     }
 
     /// Describes the still's view, drawn at `size`.
@@ -145,26 +155,20 @@ impl Tab<'_> {
     fn view_animation<D: Drawings>(&self) -> Html {
         let (state, clip) = (self.state, &self.run.clip);
         let is_ready = self.run.drag.is_none() && !clip.is_planning();
+        let player = self.run.clip_player.as_ref().unwrap_or(&self.run.still);
         let inputs = AnimationInputs {
-            player: self
-                .run
-                .clip_player
-                .as_ref()
-                .unwrap_or(&self.run.still)
-                .clone(),
             frames: if is_ready {
                 clip.frames().clone()
             } else {
                 Default::default()
             },
-            captions: clip.captions().clone(),
             placeholder: match (self.run.drag, clip.range()) {
                 (Some((RangeHandle::End, range)), _) => clip.position_at(range.to),
                 (Some((_, range)), _) | (None, Some(range)) => clip.position_at(range.from),
                 (None, None) => self.run.still.session.position(),
             },
-            view: state.view(),
             is_dark: state.is_dark,
+            ..AnimationInputs::new(player.clone(), clip, state.view())
         };
         let (file_name, alt) = (self.base_name() + ".gif", animation_alt_text(clip));
         let notes = html! {
@@ -213,12 +217,9 @@ impl Tab<'_> {
                     times,
                 )
             }
-            (StillSource::Handout(handout), _) => (
-                tr!("image.alt.storyboard", captions = handout.description()),
-                Vec::new(),
-            ),
-            (StillSource::Frame(_), _) => (self.alt_text(LAYOUT_SIZE), Vec::new()),
-            _ => (self.alt_text(FIGURE_IMAGE_SIZE), Vec::new()),
+            (StillSource::Handout(handout), _) => (handout.description(), Vec::new()),
+            (StillSource::Frame(_), _) => (self.captioned_alt_text(LAYOUT_SIZE), Vec::new()),
+            _ => (self.captioned_alt_text(FIGURE_IMAGE_SIZE), Vec::new()),
         };
         let view = match state.view() {
             ImageView::One(view) => view.name(),
@@ -250,6 +251,7 @@ impl Tab<'_> {
     fn base_name(&self) -> String {
         match self.state.chosen_range() {
             _ if self.inputs.own_alt.is_some() => "quorum-logs".to_owned(),
+            _ if let Some(stem) = file_stem(self.run.clip.title()) => stem,
             None if self.state.kind == ImageKind::Storyboard => "quorum-storyboard".to_owned(),
             Some(range) => format!(
                 "quorum-{}-{}",

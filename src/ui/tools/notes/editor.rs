@@ -10,9 +10,12 @@ use crate::view::scenarios::{BlockReview, ScriptProblem};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn view(script: String, review: &BlockReview) -> Html {
+/// Renders the editor. A block of a file is read-only, and has the file's line numbers, after `line_offset`.
+pub fn view(script: String, review: &BlockReview, line_offset: usize) -> Html {
     // A text that is too long to play has its remaining lines in the last element.
-    let lines = script.splitn(Block::MAX_LINES + 1, '\n').zip(1..);
+    let lines = script
+        .splitn(Block::MAX_LINES + 1, '\n')
+        .zip(line_offset + 1..);
     let lines = lines.map(|(text, number)| {
         let is_here = |problem: &ScriptProblem| problem.line.as_ref().is_some_and(|it| it.0 == number);
         let mark = if review.errors.iter().any(is_here) {
@@ -28,7 +31,7 @@ pub fn view(script: String, review: &BlockReview) -> Html {
             <div>
                 <div class="script-lines" aria-hidden="true">{lines}</div>
                 <textarea aria-label={tr!("scenario.script")} aria-invalid={(!review.errors.is_empty()).then_some("true")}
-                    spellcheck="false" autocapitalize="off" value={script} oninput={on_input(Message::SetScript)} />
+                    readonly={line_offset > 0} spellcheck="false" autocapitalize="off" value={script} oninput={on_input(Message::SetScript)} />
             </div>
         </div>
     }

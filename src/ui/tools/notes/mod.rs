@@ -1,24 +1,34 @@
 //! *Put a cluster in your notes*: an editor for a code block's script, with what each step does, its result and the code
-//! to paste.
+//! to paste. It also checks the blocks of a Markdown file, and exports them as images.
 //!
-//! Each example keeps the user's changes, so choosing another one loses nothing.
+//! Each example keeps the user's changes, and the URL keeps those to its own script, so choosing another one loses nothing.
 
+mod download;
 mod editor;
+mod open_file;
 mod outcomes;
 mod page;
 mod preview;
 
 pub use page::view;
 
-use crate::ui::browser::load_local;
-use crate::ui::player::{Effect, Player, Tool, script_slice};
+use crate::ui::browser::{load_local, read_bytes};
+use crate::ui::player::{Chunk, Effect, Player, Tool, dispatcher, script_slice};
+use crate::view::notes::NotesFile;
 use crate::view::scenarios::{BlockReview, EXAMPLES, Reviewer};
+use crate::words::tr;
+use open_file::OpenFile;
 use preview::StepRequest;
+use std::rc::Rc;
+use web_sys::File;
+use yew::platform::spawn_local;
 
 /// The storage key of the chosen example. Its changed script is at this key, a dot and the example's id.
 const STORAGE_KEY: &str = "quorum.notes";
 /// The pause in typing after which the result is updated, in milliseconds.
 const UPDATE_DELAY_MS: u32 = 400;
+/// The index after the examples, which stands for the script of the URL.
+const LINKED: usize = EXAMPLES.len();
 
 /// The form in which a script is copied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,19 +39,19 @@ pub enum Format {
     Iframe,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub enum Message {
-    /// Loads the stored scripts.
-    Open,
-    /// Shows the example with this index.
+    /// Loads the stored scripts, and shows the script of the URL if it has one.
+    Open(Option<String>),
+    /// Shows the example with this index, or the script of the URL after the last.
     Choose(usize),
     SetScript(String),
     /// Discards the changes to the chosen example.
     RestoreExample,
     /// Plays the script, and shows its result if it has no errors.
     UpdatePreview,
-    /// Plays the next slice of a long script.
+    /// Plays the next slice of a long script, or of a file's blocks.
     ContinueReview,
     /// Shows the end of this step in the result. The setup is step 0.
     ShowStep(usize),
@@ -49,16 +59,29 @@ pub enum Message {
     PreviewResized(u32),
     Copy(Format),
     Copied(bool),
+    /// Opens the first Markdown file among those that the user has dropped. Other files open as on any screen.
+    FilesDropped(Vec<File>),
+    /// Delivers the name and the content of a Markdown file, or the reason why it wasn't read.
+    FileRead(Result<(String, Vec<u8>), String>),
+    /// Shows the file's block with this index.
+    ChooseBlock(usize),
+    CloseFile,
 }
 
 #[derive(Default)]
 #[non_exhaustive]
 pub struct State {
     example: usize,
-    /// The user's version of each example.
-    changed: [Option<String>; EXAMPLES.len()],
+    /// The user's version of each example, and then the script of the URL.
+    changed: [Option<String>; LINKED + 1],
+    /// The Markdown file, whose blocks take the place of the examples.
+    file: Option<OpenFile>,
+    /// The reason why the last file was refused.
+    file_error: Option<String>,
     /// The last script that played to its end.
     previewed: Option<String>,
+    /// The number of times that the editor has changed to another script.
+    preview_key: u32,
     preview_height: Option<u32>,
     /// The script that is being played, until `review` has its result.
     reviewer: Option<Box<Reviewer>>,
@@ -71,21 +94,18 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Export;
 
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Open => {
-                let load = |index| load_local(&script_key(index)).filter(|it| !it.is_empty());
-                self.changed = std::array::from_fn(load);
-                let chosen = load_local(STORAGE_KEY).unwrap_or_default();
-                self.example = EXAMPLES.iter().position(|it| it.id == chosen).unwrap_or(0);
-                self.update_preview();
-            }
+            Message::Open(linked) => self.open(linked),
             Message::Choose(index) => {
-                (self.example, self.previewed, self.copied) = (index, None, None);
-                let id = EXAMPLES[index].id.to_owned();
-                player.emit(Effect::SaveLocal(STORAGE_KEY.to_owned(), id));
-                self.update_preview();
+                if let Some(example) = EXAMPLES.get(index) {
+                    let id = example.id.to_owned();
+                    player.emit(Effect::SaveLocal(STORAGE_KEY.to_owned(), id));
+                }
+                self.example = index;
+                self.show_other_script();
             }
             Message::SetScript(text) => self.set_script(Some(text), player),
             Message::RestoreExample => {
@@ -100,55 +120,145 @@ impl Tool for State {
             Message::Copied(succeeded) => {
                 self.copied = self.copied.map(|(format, _)| (format, Some(succeeded)))
             }
+            Message::FilesDropped(files) => {
+                let mut all = files.iter();
+                match all.find(|it| NotesFile::has_markdown_name(&it.name())) {
+                    Some(file) => read_file(file),
+                    None => player.emit(Effect::OpenFiles(files)),
+                }
+            }
+            Message::FileRead(result) => self.open_file(result, player),
+            Message::ChooseBlock(index) => {
+                if let Some(open) = &mut self.file {
+                    open.chosen = index;
+                }
+                self.show_other_script();
+            }
+            Message::CloseFile => {
+                self.file = None;
+                self.show_other_script();
+                player.emit(Effect::Focus(".notes-page [aria-pressed=true]"));
+            }
         }
     }
 
     fn language_changed(&mut self) {
         let is_open = self.review != BlockReview::default() || self.reviewer.is_some();
-        (self.needs_update, self.copied) = (is_open, None);
+        (self.needs_update, self.copied, self.file_error) = (is_open, None, None);
+        self.file = self.file.take().map(|it| OpenFile::new(it.file, it.chosen));
     }
 
     fn next_background_message(&self) -> Option<(Message, u32)> {
         if self.needs_update {
             return Some((Message::UpdatePreview, UPDATE_DELAY_MS));
         }
-        self.reviewer.as_ref().map(|_| (Message::ContinueReview, 0))
+        let is_checking_file = self.file.as_ref().is_some_and(|it| !it.is_reviewed());
+        (self.reviewer.is_some() || is_checking_file).then_some((Message::ContinueReview, 0))
     }
 }
 
 impl State {
+    /// Returns the script that the URL must have, except while the user is typing: browsers limit the rate of changes.
+    pub fn linked_script(&self) -> Option<&str> {
+        self.changed[LINKED]
+            .as_deref()
+            .filter(|_| !self.needs_update)
+    }
+
+    fn open(&mut self, linked: Option<String>) {
+        let load = |index| load_local(&script_key(index)?).filter(|it| !it.is_empty());
+        self.changed = std::array::from_fn(load);
+        let chosen = load_local(STORAGE_KEY).unwrap_or_default();
+        self.example = EXAMPLES.iter().position(|it| it.id == chosen).unwrap_or(0);
+        if linked.is_some() {
+            (self.example, self.changed[LINKED], self.file) = (LINKED, linked, None);
+        }
+        self.show_other_script();
+    }
+
+    fn open_file(&mut self, read: Result<(String, Vec<u8>), String>, player: &mut Player) {
+        match read.and_then(|(name, bytes)| NotesFile::new(&name, bytes)) {
+            Ok(file) => {
+                // An author who has corrected a block wants to see it again.
+                let before = self.file.take().filter(|it| it.file.name == file.name);
+                let chosen = before.map_or(0, |it| it.chosen);
+                self.file = Some(OpenFile::new(Rc::new(file), chosen));
+                self.show_other_script();
+                player.emit(Effect::Focus(".notes-file h2"));
+            }
+            Err(reason) => {
+                self.file_error = Some(reason);
+                player.emit(Effect::Focus("#notes-file-error"));
+            }
+        }
+    }
+
     fn script(&self) -> String {
+        if let Some(open) = &self.file {
+            return open.file.blocks[open.chosen].script.trim_end().to_owned();
+        }
+        let example = || EXAMPLES.get(self.example).map(|it| it.script());
         let changed = self.changed[self.example].clone();
-        changed.unwrap_or_else(|| EXAMPLES[self.example].script())
+        changed.or_else(example).unwrap_or_default()
+    }
+
+    /// Returns the number of lines above the script in its file.
+    fn line_offset(&self) -> usize {
+        let open = self.file.as_ref();
+        open.map_or(0, |it| it.file.blocks[it.chosen].line)
     }
 
     fn set_script(&mut self, text: Option<String>, player: &mut Player) {
-        let stored = text.clone().unwrap_or_default();
-        player.emit(Effect::SaveLocal(script_key(self.example), stored));
+        if let Some(key) = script_key(self.example) {
+            player.emit(Effect::SaveLocal(key, text.clone().unwrap_or_default()));
+        }
         (self.changed[self.example], self.needs_update, self.copied) = (text, true, None);
         self.reviewer = None;
+    }
+
+    fn show_other_script(&mut self) {
+        (self.previewed, self.copied, self.file_error) = (None, None, None);
+        self.review = BlockReview::default();
+        self.preview_key = self.preview_key.wrapping_add(1);
+        self.update_preview();
     }
 
     fn update_preview(&mut self) {
         (self.needs_update, self.reviewer) = (false, None);
         match Reviewer::new(&self.script()) {
             Ok(reviewer) => self.reviewer = Some(Box::new(reviewer)),
-            Err(review) => self.review = review,
+            Err(review) => self.review = review.moved_down(self.line_offset()),
         }
         self.continue_review();
     }
 
     fn continue_review(&mut self) {
-        let reviewer = self.reviewer.as_mut();
-        if let Some(review) = reviewer.and_then(|it| it.advance(&mut script_slice())) {
+        let Some(reviewer) = &mut self.reviewer else {
+            return self.file.iter_mut().for_each(OpenFile::continue_review);
+        };
+        if let Some(review) = reviewer.advance(&mut script_slice()) {
             if review.errors.is_empty() {
                 self.previewed = Some(self.script());
             }
-            (self.review, self.reviewer) = (review, None);
+            (self.review, self.reviewer) = (review.moved_down(self.line_offset()), None);
         }
     }
 }
 
-fn script_key(example: usize) -> String {
-    format!("{STORAGE_KEY}.{}", EXAMPLES[example].id)
+fn script_key(example: usize) -> Option<String> {
+    Some(format!("{STORAGE_KEY}.{}", EXAMPLES.get(example)?.id))
+}
+
+/// Reads a file, unless it is too large, and dispatches [`Message::FileRead`].
+fn read_file(file: &File) {
+    let (name, file) = (file.name(), file.clone());
+    spawn_local(async move {
+        let read = match NotesFile::check_size(&name, file.size() as usize) {
+            Ok(()) => read_bytes(&file)
+                .await
+                .ok_or(tr!("recording.unreadable").to_owned()),
+            Err(reason) => Err(reason),
+        };
+        dispatcher().emit(Message::FileRead(read.map(|bytes| (name, bytes))));
+    });
 }

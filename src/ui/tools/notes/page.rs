@@ -1,11 +1,13 @@
-//! Renders the examples, the editor, the result and the code to paste.
+//! Renders the examples or the open file, the editor, the result and the code to paste.
 
+use super::download::{BlockDrawerView, Download};
+use super::open_file::OpenFile;
 use super::preview::Preview;
-use super::{Format, Message, State, editor, outcomes};
+use super::{Format, LINKED, Message, State, editor, outcomes, read_file};
 use crate::timeline::MAX_LINK;
 use crate::ui::browser::{base_url, is_localhost_or_file, is_single_file};
 use crate::ui::components::{
-    AutoCopyField, button, copy_status_text, segment_button, view_code_spans,
+    AutoCopyField, button, copy_status_text, file_button, segment_button, view_code_spans,
 };
 use crate::ui::player::dispatcher;
 use crate::ui::router::{Location, Parameter};
@@ -17,34 +19,38 @@ use yew::prelude::*;
 /// The height of the result until it has reported its own, in pixels.
 const DEFAULT_HEIGHT_PX: u32 = 440;
 
-pub fn view(state: &State, view_problems: fn(&[ScriptProblem]) -> Html) -> Html {
-    let examples = EXAMPLES.iter().enumerate().map(|(index, example)| {
-        segment_button(
-            tr(example.name),
-            index == state.example,
-            Message::Choose(index),
-        )
-    });
+pub fn view(
+    state: &State,
+    view_problems: fn(&[ScriptProblem]) -> Html,
+    draw: BlockDrawerView,
+) -> Html {
     let errors = &state.review.errors;
     html! {
         <main class="notes-page">
             <header>
                 <h1>{tr!("notes.title")}</h1>
-                <p class="dim">{tr!("notes.about")}</p>
-                <div class="segments" role="group" aria-label={tr!("notes.examples")}>{for examples}</div>
+                if state.file.is_none() { <p class="dim">{tr!("notes.about")}</p> }
+                {file_button(tr!("notes.file.open"), ".md,.markdown,.mdx,.qmd,.rmd", false, |files| files.iter().for_each(read_file))}
+                if let Some(error) = &state.file_error { <p id="notes-file-error" class="error" role="alert" tabindex="-1">{view_code_spans(error)}</p> }
+                if state.file.is_none() { {state.view_examples()} }
             </header>
+            if let Some(open) = &state.file { {view_file(open, draw)} }
             <div class="own">
                 <div class="notes-script">
-                    {editor::view(state.script(), &state.review)}
+                    {editor::view(state.script(), &state.review, state.line_offset())}
                     <div role="status" class="mistakes">if !errors.is_empty() { {view_problems(errors)} }</div>
                     {outcomes::view(&state.review)}
                 </div>
-                if state.changed[state.example].is_some() { {button("quiet", tr!("notes.restore"), Message::RestoreExample)} }
+                if state.file.is_some() {
+                    <p class="dim">{tr!("notes.file.read-only")}</p>
+                } else if state.example < LINKED && state.changed[state.example].is_some() {
+                    {button("quiet", tr!("notes.restore"), Message::RestoreExample)}
+                }
             </div>
             <div class="notes-result">
-                // The key gives each example a new document, which starts at the first step.
+                // The key gives each example and block a new document, which starts at the first step.
                 if let Some(script) = &state.previewed {
-                    <Preview key={state.example} url={base_url() + &Location::of_script(script).with(Parameter::Lang, language().code()).to_url()} height={state.height()} step_request={state.step_request} />
+                    <Preview key={state.preview_key} url={base_url() + &Location::of_script(script).with(Parameter::Lang, language().code()).to_url()} height={state.height()} step_request={state.step_request} />
                 }
                 {state.view_copy()}
             </div>
@@ -53,7 +59,33 @@ pub fn view(state: &State, view_problems: fn(&[ScriptProblem]) -> Html) -> Html 
     }
 }
 
+fn view_file(open: &OpenFile, draw: BlockDrawerView) -> Html {
+    let reviews = open.is_reviewed().then(|| open.reviews.clone());
+    html! {
+        <section class="notes-file">
+            <div>
+                <div class="row">{open.view_summary()}{button("quiet", tr!("notes.file.close"), Message::CloseFile)}</div>
+                <Download file={open.file.clone()} {reviews} {draw} />
+            </div>
+            {open.view_list()}
+        </section>
+    }
+}
+
 impl State {
+    fn view_examples(&self) -> Html {
+        let linked = self.changed[LINKED]
+            .as_ref()
+            .map(|_| (LINKED, key!("notes.linked")));
+        let names = linked
+            .into_iter()
+            .chain(EXAMPLES.iter().map(|it| it.name).enumerate());
+        let buttons = names.map(|(index, name)| {
+            segment_button(tr(name), index == self.example, Message::Choose(index))
+        });
+        html! { <div class="segments" role="group" aria-label={tr!("notes.examples")}>{for buttons}</div> }
+    }
+
     fn height(&self) -> u32 {
         self.preview_height.unwrap_or(DEFAULT_HEIGHT_PX)
     }

@@ -11,7 +11,7 @@ pub use view::{view_bar, view_problems};
 use crate::script::BlockView;
 use crate::timeline::{Position, Session};
 use crate::ui::player::{Chunk, Effect, Player, ScriptPlayback, Tool, script_slice};
-use crate::view::image_export::animation::{Caption, CaptionedScript};
+use crate::view::image_export::animation::CaptionedScript;
 use crate::view::scenarios::{
     CaptionedRun, CaptionedTimeline, HeartbeatSteps, ScriptLoader, ScriptProblem,
     position_on_branch,
@@ -149,24 +149,7 @@ impl State {
             heartbeat_steps,
             ..
         } = self.open.as_ref()?;
-        let steps = outline.timeline.steps.iter().zip(&outline.captions);
-        let captions = steps.enumerate().map(|(index, (step, text))| {
-            let mut caption = Caption::new(
-                step.from,
-                if text.is_empty() {
-                    &outline.title
-                } else {
-                    text
-                },
-            );
-            caption.step = Some((
-                outline.end_of(index),
-                outline.view_of(index).unwrap_or_default(),
-            ));
-            caption
-        });
-        let script =
-            CaptionedScript::new(captions.collect(), playback.branch, outline.timeline.end);
+        let script = CaptionedScript::of_block(outline, playback.branch);
         Some(script.with_heartbeat_steps(heartbeat_steps.clone()))
     }
 

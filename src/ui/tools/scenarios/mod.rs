@@ -179,11 +179,8 @@ impl State {
         let captions = steps.filter_map(|(index, step)| {
             Some(Caption::new(step.from, timeline.caption(scenario, index)?))
         });
-        Some(CaptionedScript::new(
-            captions.collect(),
-            playback.branch,
-            timeline.end,
-        ))
+        let script = CaptionedScript::new(captions.collect(), playback.branch, timeline.end);
+        Some(script.with_title(tr(scenario.title)))
     }
 
     fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {

@@ -14,10 +14,13 @@ pub fn view_button(is_open: bool) -> Html {
     view_share_button(Some(is_open), tr!("recording.share").into())
 }
 
-/// Renders the dialog with the tab `open`. `options` apply to more than one tab.
-pub fn view_dialog(open: ViewId, options: Html, content: Html) -> Html {
+/// Renders the dialog with the tab `open`. `options` apply to more than one tab. Only a run has a code block.
+pub fn view_dialog(open: ViewId, shows_run: bool, options: Html, content: Html) -> Html {
     let (title, id) = (tr!("recording.share"), open.info().tab_id);
-    let tabs = ViewId::SHARE_TABS.map(|tab| tab_button(tab, tab == open, tr(tab.info().title)));
+    let tabs = ViewId::SHARE_TABS
+        .into_iter()
+        .filter(|tab| shows_run || *tab != ViewId::CodeBlock)
+        .map(|tab| tab_button(tab, tab == open, tr(tab.info().title)));
     let is_wide = [ViewId::Image, ViewId::Embed].contains(&open);
     html! {
         <Dialog label={title} class="share" on_close={dispatcher().reform(|()| CLOSE)}>
@@ -35,12 +38,14 @@ pub fn view_dialog(open: ViewId, options: Html, content: Html) -> Html {
     }
 }
 
-/// Renders the choice between the open lesson and its run, if there is a lesson.
-pub fn view_subject_switch(state: &State) -> Html {
+/// Renders the choice between the open lesson or scenario and its run. A scenario's file is always its run.
+pub fn view_subject_switch(state: &State, tab: ViewId) -> Html {
+    let scenario = state.scenario.as_ref().filter(|_| tab != ViewId::File);
+    let lesson = state.lesson.as_ref().map(|it| &it.title[..]);
     html! {
-        if let Some(lesson) = &state.lesson {
+        if let Some(subject) = lesson.or(scenario.map(|_| tr!("share.scenario"))) {
             <div class="segments" role="group" aria-label={tr!("share.what")}>
-                {segment_button(lesson.title.clone(), !state.prefers_run, Message::SetPreferRun(false))}
+                {segment_button(subject.to_owned(), !state.prefers_run, Message::SetPreferRun(false))}
                 {segment_button(tr!("embed.moment"), state.prefers_run, Message::SetPreferRun(true))}
             </div>
         }

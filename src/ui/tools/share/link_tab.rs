@@ -10,8 +10,12 @@ use crate::view::lesson::page_url;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the tab for a run or a lesson. A link to the run opens at `destination`.
+/// Renders the tab for a run, a scenario or a lesson. A link to the run opens at `destination`.
 pub fn view(state: &State, destination: Location) -> Html {
+    if let Some(scenario) = state.scenario_to_share() {
+        let (link, label) = (base_url() + &scenario.to_url(), tr!("share.scenario-link"));
+        return view_link(state, link, label, tr!("share.link.scenario"));
+    }
     match &state.link_target {
         Some(Ok(EmbedContent::Run(run))) => {
             let link = base_url() + &destination.with_fragment(run.clone()).to_url();

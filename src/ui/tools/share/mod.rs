@@ -1,5 +1,5 @@
-//! The share tool: the *Share* dialog, and its tabs that share and open runs and lessons as links and files. The other two
-//! tabs are the tools `image_export` and `embed`.
+//! The share tool: the *Share* dialog, and its tabs that share and open runs and lessons as links and files. The other
+//! tabs are the tools `image_export`, `code_block` and `embed`.
 //!
 //! Opening a run replays it, in slices to keep the UI responsive. The current run stays until the replay is complete,
 //! so cancelling loses nothing.
@@ -16,6 +16,7 @@ use crate::timeline::{
 };
 use crate::ui::browser::read_text_file;
 use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
+use crate::ui::router::Location;
 use crate::view::Wording;
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::words::tr;
@@ -33,7 +34,7 @@ const INITIAL_REPLAY_STEPS: u64 = 3_000;
 pub enum Message {
     /// Creates a new link and copies it to the clipboard.
     CopyLink,
-    /// Shares the current simulation run (`true`) or the open lesson (`false`).
+    /// Shares the current simulation run (`true`), or the open lesson or scenario (`false`).
     SetPreferRun(bool),
     /// Reports whether this link was copied to the clipboard.
     LinkCopied(String, bool),
@@ -71,7 +72,9 @@ pub struct State {
     /// The link that was last copied to the clipboard, and whether that succeeded.
     copy_result: Option<(String, bool)>,
     lesson: Option<ShareableLesson>,
-    /// Whether to share the simulation run even if a lesson is open.
+    /// The link to the open scenario with its captions, if the user hasn't acted in it.
+    scenario: Option<Location>,
+    /// Whether to share the simulation run even if a lesson or such a scenario is open.
     prefers_run: bool,
     /// The message in the error dialog, if it is open.
     error: Option<String>,
@@ -194,8 +197,10 @@ impl State {
         &mut self,
         player: &Player,
         lesson: Option<ShareableLesson>,
+        scenario: Option<Location>,
         is_exploring: bool,
     ) {
+        self.scenario = scenario;
         (self.lesson, self.prefers_run) = (lesson, is_exploring);
         self.make_link(player);
     }
@@ -208,6 +213,11 @@ impl State {
     /// Returns the open lesson, unless the user has chosen to share the simulation run instead.
     pub fn lesson_to_share(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.prefers_run)
+    }
+
+    /// Returns the link to the open scenario, unless the user has acted in it or has chosen to share the run instead.
+    pub fn scenario_to_share(&self) -> Option<&Location> {
+        self.scenario.as_ref().filter(|_| !self.prefers_run)
     }
 
     fn make_link(&mut self, player: &Player) {

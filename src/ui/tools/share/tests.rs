@@ -88,7 +88,7 @@ impl Harness {
     }
 
     fn link(&mut self) -> String {
-        self.state.on_dialog_open(&self.player, None, false);
+        self.state.on_dialog_open(&self.player, None, None, false);
         match self.state.link_target.clone().unwrap().unwrap() {
             EmbedContent::Run(link) => link,
             other => panic!("expected a run link, got {other:?}"),
@@ -241,7 +241,7 @@ fn run_too_large_for_link_suggests_file() {
         request,
     };
     assert!(page.player.try_action(action, ViewId::Write));
-    page.state.on_dialog_open(&page.player, None, false);
+    page.state.on_dialog_open(&page.player, None, None, false);
     let link = page.state.link_target.clone().unwrap();
     assert!(link.unwrap_err().contains("file"));
 }
@@ -252,7 +252,7 @@ fn run_over_time_limit_shows_error_when_shared() {
     // With its only member down, the cluster is idle, so advancing past the time limit is fast.
     page.crash(NodeId(1));
     page.player.session.advance(MAX_TIME.0 + 1);
-    page.state.on_dialog_open(&page.player, None, false);
+    page.state.on_dialog_open(&page.player, None, None, false);
     let link = page.state.link_target.clone().unwrap();
     assert!(link.unwrap_err().contains("too long"));
     page.send(Message::SaveFile);

@@ -1,6 +1,12 @@
 //! Finds the `quorum` code blocks of a Markdown document, as CommonMark defines them.
 
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
+use std::ops::Range;
+
+/// The start of the element that holds a block below its image. `embed/blocks/illustration.js` looks for it too.
+pub(crate) const DETAILS_START: &str = "<details data-quorum";
+/// The end of the folder in the URL of an exported image, which tells it from the author's own images.
+pub(crate) const IMAGE_FOLDER_END: &str = "-images/";
 
 /// A fenced code block whose language is `quorum`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -10,30 +16,110 @@ pub struct CodeBlock {
     pub line: usize,
     /// The block's text, without the indentation or the `>` of a list or quote around it.
     pub script: String,
+    /// The bytes from the opening fence to the end of the block's last line, without its line ending.
+    pub(crate) range: Range<usize>,
+    /// Whether the block has a closing fence. Otherwise it ends with its list item, quote or document.
+    pub(crate) is_closed: bool,
+    /// Whether the block is the first thing in its list item, quote or document.
+    pub(crate) is_first: bool,
+    /// The offset of the [`DETAILS_START`] just above the block, if an export has put it there.
+    pub(crate) details: Option<usize>,
+    /// The bytes and the URL of the exported image just above that.
+    pub(crate) image: Option<(Range<usize>, String)>,
 }
 
-/// Returns the blocks in their order, including those in lists and quotes, but not those inside another fence.
+/// Returns the blocks in their order, including those in lists and quotes, but not those inside another fence or in the
+/// front matter.
 pub fn find_code_blocks(markdown: &str) -> Vec<CodeBlock> {
-    let markdown = markdown
-        .trim_start_matches('\u{feff}')
-        .replace("\r\n", "\n")
-        .replace('\r', "\n");
-    let (mut blocks, mut open) = (Vec::new(), None);
+    let text = with_lf_for_lone_cr(markdown);
+    let body = body_start(&text);
+    let (mut blocks, mut open) = (Vec::new(), None::<CodeBlock>);
     let (mut line, mut counted) = (1, 0);
-    for (event, range) in Parser::new(&markdown).into_offset_iter() {
+    // The context that the latest events give a block which comes next.
+    let (mut is_first, mut details, mut image) = (true, None, None);
+    for (event, range) in Parser::new(&text[body..]).into_offset_iter() {
+        let range = body + range.start..body + range.end;
+        let starts_container = matches!(event, Event::Start(Tag::Item | Tag::BlockQuote(_)));
         match event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if is_quorum(&info) => {
-                line += markdown[counted..range.start].matches('\n').count();
-                counted = range.start;
-                let script = String::new();
-                open = Some(CodeBlock { line, script });
+                line += text[counted..range.start].matches('\n').count();
+                counted = range.start + text[range.start..].find(['`', '~']).unwrap_or(0);
+                open = Some(CodeBlock {
+                    line,
+                    script: String::new(),
+                    range: counted..line_end(&text, counted),
+                    is_closed: false,
+                    is_first,
+                    image: details.and(image.take()),
+                    details: details.take(),
+                });
             }
-            Event::Text(text) if let Some(block) = &mut open => block.script += &text,
-            Event::End(TagEnd::CodeBlock) => blocks.extend(open.take()),
-            _ => {}
+            Event::Text(part) if let Some(block) = &mut open => {
+                block.script.extend(part.split('\r'));
+                block.range.end = line_end(&text, range.end.saturating_sub(1));
+            }
+            Event::End(TagEnd::CodeBlock) if let Some(mut block) = open.take() => {
+                let rest = text.get(block.range.end..range.end).unwrap_or_default();
+                if let Some(fence) = rest.find(['`', '~']) {
+                    block.range.end = line_end(&text, block.range.end + fence);
+                    block.is_closed = true;
+                }
+                blocks.push(block);
+            }
+            Event::Start(Tag::Image { dest_url, .. }) if dest_url.contains(IMAGE_FOLDER_END) => {
+                (details, image) = (None, Some((range, dest_url.to_string())))
+            }
+            Event::Start(Tag::HtmlBlock) if is_open_details(&text[range.clone()]) => {
+                details = text[range.start..].find('<').map(|it| range.start + it)
+            }
+            Event::End(TagEnd::HtmlBlock | TagEnd::Paragraph | TagEnd::Link) => {}
+            Event::Html(_) | Event::Text(_) if details.is_some() => {}
+            // The events of an image's alt text.
+            _ if image.as_ref().is_some_and(|it| range.end <= it.0.end) => {}
+            _ => (details, image) = (None, None),
         }
+        is_first = starts_container;
     }
     blocks
+}
+
+/// Replaces each CR that ends a line by itself, which the parser doesn't accept everywhere. All offsets stay.
+fn with_lf_for_lone_cr(markdown: &str) -> String {
+    let lines: Vec<String> = markdown
+        .split("\r\n")
+        .map(|it| it.replace('\r', "\n"))
+        .collect();
+    lines.join("\r\n")
+}
+
+/// Returns the offset after the byte-order mark, and after any front matter in YAML or TOML.
+fn body_start(text: &str) -> usize {
+    let start = text.len() - text.trim_start_matches('\u{feff}').len();
+    let mut lines = text[start..].split_inclusive('\n');
+    let first = lines.next().unwrap_or_default();
+    let (marker, mut end) = (first.trim_end(), start + first.len());
+    // With a blank line after it, `---` is a rule or the border of a slide.
+    if !["---", "+++"].contains(&marker) || text[end..].starts_with(['\r', '\n']) {
+        return start;
+    }
+    for line in lines {
+        end += line.len();
+        if line.trim_end() == marker {
+            return end;
+        }
+    }
+    start
+}
+
+/// Returns the offset of the line ending of the line that has the byte at `offset`.
+fn line_end(text: &str, offset: usize) -> usize {
+    let rest = text.as_bytes()[offset..].iter().position(|it| *it == b'\n');
+    let end = rest.map_or(text.len(), |it| offset + it);
+    end - usize::from(text[..end].ends_with('\r'))
+}
+
+fn is_open_details(html: &str) -> bool {
+    html.trim_start().starts_with(DETAILS_START) && !html.contains("</details>")
 }
 
 /// Returns whether an info string names the language `quorum`. Pandoc and Quarto also write it as `{.quorum}`.
@@ -51,10 +137,27 @@ mod tests {
     #[test]
     fn blocks_are_found_in_lists_and_quotes_but_not_in_other_fences() {
         let markdown = "\u{feff}```quorum\na\n```\n\n- item\n\n  ~~~quorum title\n  b\n\n  c\n  ~~~\n\n> ```{.quorum}\n> d\n> ```\n\n````md\n```quorum\nno\n```\n````\n\n```quorums\nno\n```\n```quorum\ne";
-        for text in [markdown.to_owned(), markdown.replace('\n', "\r\n")] {
-            let blocks = find_code_blocks(&text);
+        for ending in ["\n", "\r\n", "\r"] {
+            let blocks = find_code_blocks(&markdown.replace('\n', ending));
             let found: Vec<_> = blocks.iter().map(|it| (it.line, &it.script[..])).collect();
             assert_eq!(found, [(1, "a\n"), (7, "b\n\nc\n"), (13, "d\n"), (26, "e")]);
         }
+    }
+
+    #[test]
+    fn front_matter_has_no_blocks_but_a_slide_between_rules_has() {
+        let lines = |markdown: &str| -> Vec<usize> {
+            find_code_blocks(markdown)
+                .iter()
+                .map(|it| it.line)
+                .collect()
+        };
+        let block = "```quorum\na\n```\n";
+        assert_eq!(lines(&format!("---\nx: |\n  ```quorum\n---\n{block}")), [5]);
+        assert_eq!(
+            lines(&format!("+++\nx = \'\'\'\n{block}\'\'\'\n+++\n{block}")),
+            [8]
+        );
+        assert_eq!(lines(&format!("---\n\n{block}---\n{block}---\n")), [3, 7]);
     }
 }

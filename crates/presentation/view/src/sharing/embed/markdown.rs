@@ -22,12 +22,13 @@ pub fn markdown_image(alt: &str, file: &str, url: Option<&str>) -> String {
     }
 }
 
+/// Escapes the markup of Markdown and its extensions, and the braces of MDX and of templates.
 fn escape_text(text: &str) -> String {
     let mut escaped = String::new();
     let mut characters = text.chars().peekable();
     while let Some(character) = characters.next() {
         let starts_entity = character == '&' && characters.peek() != Some(&' ');
-        if starts_entity || r"\[]<>*_`~^|$".contains(character) {
+        if starts_entity || r"\[]<>*_`~^|${}".contains(character) {
             escaped.push('\\');
         }
         escaped.push(if character.is_control() {

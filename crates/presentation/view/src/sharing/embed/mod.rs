@@ -9,7 +9,7 @@ pub use markdown::markdown_image;
 pub use poster::{cut_links_url_value, roles_url_value};
 
 use crate::text::wording::Wording;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use quorum_base::escape_markup;
 use quorum_timeline::MAX_LINK;
 use std::fmt::Write;
@@ -161,7 +161,7 @@ impl EmbedOptions {
                 if let EmbedContent::Run(link) = &self.subject
                     && !link.is_empty()
                 {
-                    let _ = write!(text, " recording=\"{}\"", escape_markup(link));
+                    text += &fragment_attribute(link);
                 }
                 let width = match width {
                     0 => String::new(),
@@ -174,6 +174,19 @@ impl EmbedOptions {
             }
         }
     }
+}
+
+/// Returns the element's attribute for a URL fragment with a run or a script, after a space.
+fn fragment_attribute(fragment: &str) -> String {
+    let Some(script) = fragment.strip_prefix("#s=") else {
+        return format!(" recording=\"{}\"", escape_markup(fragment));
+    };
+    let script = percent_decode_str(script).decode_utf8_lossy();
+    // In Markdown, a blank line would end the element.
+    let lines = script
+        .lines()
+        .map(|it| escape_markup(&it.replace('\t', " ")));
+    format!(" script=\"{}\"", lines.collect::<Vec<_>>().join("&#10;"))
 }
 
 /// Returns the HTML of an iframe. A `width` of 0 fills the container.

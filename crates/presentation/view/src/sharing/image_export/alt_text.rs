@@ -75,8 +75,36 @@ fn join_sentences<'a>(title: &str, facts: impl Iterator<Item = &'a String>) -> S
     })
 }
 
-/// Describes an animation by its last actions and its last sentence.
+/// Joins an author's title, captions and other texts, any of which may be empty. Each but the last ends as a sentence.
+pub fn join_captions(texts: &[&str]) -> String {
+    let mut joined = String::new();
+    for text in texts.iter().map(|it| it.trim()).filter(|it| !it.is_empty()) {
+        if !joined.is_empty() {
+            let has_ended = joined.ends_with(['.', '!', '?', ':', '…', '。', '！', '？', '؟', '।']);
+            joined += if has_ended { " " } else { ". " };
+        }
+        joined += text;
+    }
+    joined
+}
+
+/// Describes an animation by its scenario's title and the captions that it shows, or else by what happens.
 pub fn animation_alt_text(clip: &Clip) -> String {
+    let is_shown = |index| clip.frames().iter().any(|it| it.caption == Some(index));
+    let shown = clip
+        .captions()
+        .iter()
+        .enumerate()
+        .filter(|it| is_shown(it.0));
+    let captions = join_captions(&shown.map(|it| &it.1.text[..]).collect::<Vec<_>>());
+    if captions.is_empty() {
+        return join_captions(&[clip.title(), &describe_actions(clip)]);
+    }
+    join_captions(&[clip.title(), &captions])
+}
+
+/// Describes an animation by its last actions and its last sentence.
+fn describe_actions(clip: &Clip) -> String {
     let mut session = clip.session().clone();
     let (Some(first), Some(last)) = (clip.frames().first(), clip.frames().last()) else {
         return still_alt_text(&session);

@@ -19,7 +19,8 @@ pub use svg::{BoundingBox, StoryboardPanel, SvgFragment, single_image_svg, story
 #[doc(hidden)]
 pub use {
     alt_text::{
-        animation_alt_text, quorum_alt_text, sequence_alt_text, states_alt_text, still_alt_text,
+        animation_alt_text, join_captions, quorum_alt_text, sequence_alt_text, states_alt_text,
+        still_alt_text,
     },
     gif_writer::GifWriter,
     svg::{DrawnHandout, scaled_image_svg},

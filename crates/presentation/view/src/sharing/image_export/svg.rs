@@ -1,5 +1,6 @@
 //! Builds standalone SVG files: a single image, a storyboard of four captioned panels, or a scenario's handout.
 
+use super::alt_text::join_captions;
 use crate::diagrams::stage::geometry::format_coord;
 use crate::text::wording::direction::{RIGHT_TO_LEFT_ISOLATE, is_right_to_left};
 use quorum_base::escape_markup;
@@ -67,21 +68,22 @@ impl DrawnHandout {
         }
     }
 
-    /// Returns the panels' texts and the conclusion.
+    /// Returns the title, the panels' texts and the conclusion.
     pub fn description(&self) -> String {
-        let texts: Vec<&str> = self.panels.iter().map(|it| &it.1[..]).collect();
-        format!("{} {}", texts.join(" "), self.conclusion)
-            .trim()
-            .to_owned()
+        let mut texts = vec![&self.title[..]];
+        texts.extend(self.panels.iter().map(|it| &it.1[..]));
+        texts.push(&self.conclusion);
+        join_captions(&texts)
     }
 
     /// Returns an SVG file with the title, the panels and the conclusion. More than three panels get two columns.
     pub fn to_svg(&self) -> Option<String> {
+        self.to_svg_with_columns(1 + usize::from(self.panels.len() > 3))
+    }
+
+    pub fn to_svg_with_columns(&self, columns: usize) -> Option<String> {
         let first = &self.panels.first()?.0;
-        let (columns, pitch) = (
-            1 + usize::from(self.panels.len() > 3),
-            first.size.0 + MARGIN_PX,
-        );
+        let pitch = first.size.0 + MARGIN_PX;
         let width = columns as f64 * pitch + MARGIN_PX;
         let paragraph = |text: &str, weight: u32, top: &mut f64| {
             let lines = render_lines(text, width, MARGIN_PX, *top + FONT_SIZE);
@@ -285,7 +287,7 @@ mod tests {
         let file = render("a < b", 3);
         assert_eq!(file.matches("<circle").count(), 3);
         assert!(
-            file.contains("<title>Step. Step. Step. So.</title>"),
+            file.contains("<title>a &lt; b. Step. Step. Step. So.</title>"),
             "{file}"
         );
         assert!(file.contains(">a &lt; b</text>") && file.contains(">So.</text>"));

@@ -53,6 +53,16 @@ impl BlockReview {
         }
     }
 
+    /// Returns the review with the line numbers that its problems have in a file, below so many other lines.
+    #[must_use]
+    pub fn moved_down(mut self, lines: usize) -> BlockReview {
+        let warnings = self.steps.iter_mut().flat_map(|it| &mut it.warnings);
+        for problem in warnings.chain(&mut self.errors) {
+            problem.line.iter_mut().for_each(|it| it.0 += lines);
+        }
+        self
+    }
+
     pub fn warnings(&self) -> impl Iterator<Item = &ScriptProblem> {
         self.steps.iter().flat_map(|step| &step.warnings)
     }

@@ -7,7 +7,8 @@ use super::pacer::{
 use crate::facts::heartbeat_steps::HeartbeatSteps;
 use crate::facts::playground_setup::is_setup_write;
 use crate::guided::playground::EventTrack;
-use crate::guided::scenarios::position_on_branch;
+use crate::guided::scenarios::{CaptionedTimeline, position_on_branch};
+use crate::scenes::frame_builder::frame;
 use crate::sharing::image_export::storyboard::TimeRange;
 use quorum_base::SharedSort;
 use quorum_sim::SimTime;
@@ -31,6 +32,7 @@ pub enum RangeHandle {
 /// The captions of a scenario, and the place of its run in a session.
 #[non_exhaustive]
 pub struct CaptionedScript {
+    title: String,
     captions: Vec<Caption>,
     branch: BranchId,
     end: Position,
@@ -40,11 +42,42 @@ pub struct CaptionedScript {
 impl CaptionedScript {
     pub fn new(captions: Vec<Caption>, branch: BranchId, end: Position) -> CaptionedScript {
         CaptionedScript {
+            title: String::new(),
             captions,
             branch,
             end,
             heartbeat_steps: HeartbeatSteps::default(),
         }
+    }
+
+    /// Returns the captions of a code block whose run is on `branch`.
+    pub fn of_block(outline: &CaptionedTimeline, branch: BranchId) -> CaptionedScript {
+        let steps = outline.timeline.steps.iter().zip(&outline.captions);
+        let captions = steps.enumerate().map(|(index, (step, text))| Caption {
+            step: Some((
+                outline.end_of(index),
+                outline.view_of(index).unwrap_or_default(),
+            )),
+            ..Caption::new(step.from, text)
+        });
+        CaptionedScript::new(captions.collect(), branch, outline.timeline.end)
+            .with_title(&outline.title)
+    }
+
+    #[must_use]
+    pub fn with_title(self, title: &str) -> CaptionedScript {
+        CaptionedScript {
+            title: title.to_owned(),
+            ..self
+        }
+    }
+
+    /// Returns whether the current branch of `session` is the script's run, without any action of the user's.
+    pub fn is_untouched(&self, session: &Session) -> bool {
+        self.branch == session.current_branch()
+            && self
+                .first_own_action(session, &user_actions(session))
+                .is_none()
     }
 
     #[must_use]
@@ -76,6 +109,7 @@ enum Job {
 #[non_exhaustive]
 pub struct Clip {
     session: Session,
+    title: Rc<str>,
     captions: Rc<[Caption]>,
     heartbeat_steps: HeartbeatSteps,
     /// The user's actions, or a scenario's after its setup.
@@ -89,6 +123,7 @@ pub struct Clip {
     marks: Vec<ActionMark>,
     frames: Rc<[AnimationFrame]>,
     is_shortened: bool,
+    has_log: bool,
     job: Option<(Job, Pacer)>,
 }
 
@@ -101,8 +136,8 @@ impl Clip {
             .as_ref()
             .and_then(|it| it.first_own_action(session, &actions));
         actions.drain(..own_start.unwrap_or(0));
-        let script =
-            script.filter(|it| own_start.is_none() && it.branch == session.current_branch());
+        let script = script.filter(|it| it.is_untouched(session));
+        let title = script.as_ref().map_or("", |it| &it.title).into();
         let heartbeat_steps = script.as_ref().map(|it| it.heartbeat_steps.clone());
         let (captions, script_end) = script.map(|it| (it.captions, it.end.time)).unzip();
         let captions = captions.unwrap_or_default();
@@ -116,6 +151,7 @@ impl Clip {
         let last_action = actions.last().map(RecordedAction::position_before);
         let mut clip = Clip {
             session: session.clone(),
+            title,
             captions: captions.into(),
             heartbeat_steps: heartbeat_steps.unwrap_or_default(),
             actions,
@@ -129,6 +165,7 @@ impl Clip {
             marks: Vec::new(),
             frames: Rc::new([]),
             is_shortened: false,
+            has_log: true,
             job: None,
         };
         match (script_end, last_action) {
@@ -144,6 +181,16 @@ impl Clip {
     /// Returns the run. Its playhead is at no particular position.
     pub fn session(&self) -> &Session {
         &self.session
+    }
+
+    /// Returns the scenario's title, which is empty once the user has acted.
+    pub fn title(&self) -> &Rc<str> {
+        &self.title
+    }
+
+    /// Returns whether any log has an entry by the end of the range. All frames then keep room for the logs.
+    pub fn has_log(&self) -> bool {
+        self.has_log
     }
 
     pub fn captions(&self) -> &Rc<[Caption]> {
@@ -227,6 +274,9 @@ impl Clip {
     /// Starts to plan `range`. If it is too long, the animation keeps the end that `handle` has just set.
     pub fn set_range(&mut self, range: TimeRange, handle: RangeHandle) {
         (self.range, self.frames, self.is_shortened) = (range, Rc::new([]), false);
+        let mut end = self.session.clone();
+        end.seek(range.to);
+        self.has_log = frame(&end).members.iter().any(|it| it.log.is_some());
         self.job = Some(match handle {
             RangeHandle::Start => {
                 let start = self.position_at(range.from);

@@ -1,0 +1,100 @@
+//! A Markdown file in the editor: the review of each of its blocks, and the list of them.
+
+use super::Message;
+use crate::ui::components::{on_click, view_code_spans};
+use crate::ui::player::script_slice;
+use crate::view::notes::NotesFile;
+use crate::view::scenarios::{BlockReview, Reviewer};
+use crate::words::tr;
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub struct OpenFile {
+    pub file: Rc<NotesFile>,
+    /// The reviews of the blocks that have been played, with the line numbers of the file.
+    pub reviews: Rc<Vec<BlockReview>>,
+    /// The next block, while it is being played.
+    reviewer: Option<Box<Reviewer>>,
+    /// The index of the block in the editor.
+    pub chosen: usize,
+}
+
+impl OpenFile {
+    pub fn new(file: Rc<NotesFile>, chosen: usize) -> OpenFile {
+        OpenFile {
+            chosen: chosen.min(file.blocks.len() - 1),
+            file,
+            reviews: Rc::default(),
+            reviewer: None,
+        }
+    }
+
+    pub fn is_reviewed(&self) -> bool {
+        self.reviews.len() == self.file.blocks.len()
+    }
+
+    /// Plays the next slice of the first block that has no review.
+    pub fn continue_review(&mut self) {
+        let Some(block) = self.file.blocks.get(self.reviews.len()) else {
+            return;
+        };
+        let reviewer = match self.reviewer.take() {
+            Some(reviewer) => Ok(reviewer),
+            None => Reviewer::new(&block.script).map(Box::new),
+        };
+        let review = match reviewer {
+            Ok(mut reviewer) => match reviewer.advance(&mut script_slice()) {
+                Some(review) => review,
+                None => return self.reviewer = Some(reviewer),
+            },
+            Err(review) => review,
+        };
+        Rc::make_mut(&mut self.reviews).push(review.moved_down(block.line));
+    }
+
+    /// Renders the file's name and its totals.
+    pub fn view_summary(&self) -> Html {
+        let reviews = || self.reviews.iter();
+        let totals = tr!(
+            "notes.file.totals",
+            blocks = self.file.blocks.len(),
+            errors = reviews().map(|it| it.errors.len()).sum::<usize>(),
+            warnings = reviews().flat_map(BlockReview::warnings).count()
+        );
+        html! {
+            <>
+                <h2 dir="auto" tabindex="-1">{&self.file.name}</h2>
+                <p class="dim" role="status">if self.is_reviewed() { {totals} } else { {tr!("notes.file.checking")} }</p>
+            </>
+        }
+    }
+
+    pub fn view_list(&self) -> Html {
+        let items = (0..self.file.blocks.len()).map(|index| self.view_item(index));
+        html! { <ol class="notes-blocks" aria-label={tr!("notes.file.blocks")}>{for items}</ol> }
+    }
+
+    fn view_item(&self, index: usize) -> Html {
+        let (line, review) = (self.file.blocks[index].line, self.reviews.get(index));
+        let errors = review.into_iter().flat_map(|it| &it.errors);
+        let warnings = review.into_iter().flat_map(BlockReview::warnings);
+        let problems = (errors.map(|it| ("error", tr!("notes.file.error"), it)))
+            .chain(warnings.map(|it| ("warning", tr!("notes.file.warning"), it)))
+            .map(|(mark, label, problem)| {
+                html! { <small data-mark={mark}><b>{label}</b>{" "}{view_code_spans(&problem.headline())}</small> }
+            });
+        let title = review.map(|it| match &it.title[..] {
+            "" => tr!("notes.file.untitled"),
+            title => title,
+        });
+        html! {
+            <li>
+                <button type="button" aria-pressed={(index == self.chosen).to_string()} onclick={on_click(Message::ChooseBlock(index))}>
+                    <span dir="auto">{title.unwrap_or("…")}</span>
+                    <span class="dim">{tr!("notes.file.line", n = line)}</span>
+                    {for problems}
+                </button>
+            </li>
+        }
+    }
+}
