@@ -17,6 +17,7 @@ import { flags, isThere, underWrites } from '../browser.mjs';
 import { findBrowser } from '../find-browser.mjs';
 import { serve } from '../static-server.mjs';
 import { root, tools } from '../tools.mjs';
+import { exposeWasmMemory } from './wasm-memory.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -54,19 +55,6 @@ const underLoad = (seconds) => async (page) => {
   await openImageTab(page);
   while (await plannedSeconds(page) < seconds) await page.locator('#range-to').press('ArrowRight');
 };
-
-/** Runs in the page. Keeps the app's Wasm memory in `window.wasmMemory`. */
-function exposeWasmMemory() {
-  for (const name of ['instantiate', 'instantiateStreaming']) {
-    const original = Reflect.get(WebAssembly, name);
-    Reflect.set(WebAssembly, name, async (/** @type {unknown[]} */ ...args) => {
-      const result = await original(...args);
-      const { memory } = (result.instance ?? result).exports;
-      if (memory) Object.assign(window, { wasmMemory: memory });
-      return result;
-    });
-  }
-}
 
 /** Runs in the page. Presses Save GIF a second later, keeps the file and the timings in `window.result`, and then posts to `saved`. */
 function exportUnobserved() {
