@@ -113,7 +113,9 @@ impl RunReplay {
             }
         } else if self.has_ended() || !self.session.step() {
             // Some faults make leaders alternate forever, and then only the time tells where the script ends.
-            self.depends_on_timing |= !self.is_calm() && has_connected_quorum(self.session.world());
+            let world = self.session.world();
+            self.depends_on_timing |=
+                world.has_kubernetes() || !self.is_calm() && has_connected_quorum(world);
             self.end_episode();
             return Ok(true);
         }
@@ -241,7 +243,13 @@ impl RunReplay {
         );
         let options = world.options();
         let timeout_us = options.raft.election_timeout_max * TICK_US;
-        let limit = end.after(MAX_CONTINUATION_TIMEOUTS * timeout_us + options.client_timeout_us);
+        // Kubernetes renews its Leases forever, so its cluster never settles.
+        let timeouts = if world.has_kubernetes() {
+            1
+        } else {
+            MAX_CONTINUATION_TIMEOUTS
+        };
+        let limit = end.after(timeouts * timeout_us + options.client_timeout_us);
         let is_waiting = |it| result(world, it).is_none();
         // With lost messages or a partly connected network, a long calm can end in another election.
         let has_seen_all_leaders = || now >= end || leadership(world) == self.final_leadership;

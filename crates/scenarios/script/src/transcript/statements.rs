@@ -81,6 +81,14 @@ pub(super) fn action_statements(session: &Session, action: &Action) -> Option<Ve
             let us = time.since(world.now());
             return timed(action, us, |text, time| format!("after {time} {text}"));
         }
+        Action::OpenShop { workers, pods } => format!("shop {workers} workers {pods} pods"),
+        Action::RestartWorker { client } => format!("restart {client}"),
+        _ if let Some(worker) = action.target_worker() => format!("crash {worker}"),
+        Action::Run { client, typed, .. }
+            if *client == ClientId::KUBECTL && typed.starts_with("kubectl ") =>
+        {
+            typed.clone()
+        }
         Action::Request {
             client,
             member,

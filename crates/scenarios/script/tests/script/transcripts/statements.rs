@@ -149,3 +149,27 @@ fn keys_and_values_survive_quoting() {
         assert!(!checked_transcript(&session).is_exact, "{text:?}");
     }
 }
+
+#[test]
+fn kubernetes_demo_is_repeated_exactly() {
+    let run = play(
+        "start 3 members seed 4\nwait 1s\nshop 3 workers 6 pods\nwait 2s\ncrash worker3\nwait 3s\n\
+         kubectl get pods\nwait 1s\ncrash infra2\nwait 1s\nrestart worker3\nwait 2s",
+    );
+    let transcript = super::transcribe(&run).unwrap();
+    let firsts: Vec<&str> = transcript.steps.iter().map(|it| &it[0][..]).collect();
+    assert_eq!(
+        firsts,
+        [
+            "shop 3 workers 6 pods",
+            "crash worker3",
+            "kubectl get pods",
+            "crash infra2",
+            "restart worker3"
+        ]
+    );
+    let mut played = play(&transcript.script(&[]));
+    assert!(played.now().since(run.now()) < 3_000_000);
+    played.seek_position(run.position());
+    assert_eq!(played.trace_hash(), run.trace_hash());
+}
