@@ -6,12 +6,14 @@ import { sheetOf } from './dom.js';
 
 /** The attribute of a `<details>` that shows only its block. Its value is `alone` while the image above is hidden. */
 const LIVE = 'data-quorum-live';
-/** A paragraph or a figure that has only an image, or the image itself. */
-const IMAGE = ':is(img, :has(img))';
+/** The caption of an image on a slide of Quarto's, which has no element around both. */
+const LOOSE_CAPTION = 'img + .caption';
+/** The image above such a `<details>`, with its paragraph, figure or caption. */
+const IMAGE = `:is(img, :has(img), ${LOOSE_CAPTION}):has(+ [${LIVE}=alone]), img:has(+ .caption + [${LIVE}=alone])`;
 /** Declarations that remove a theme's box. Docusaurus also collapses the content itself, with inline styles. */
 const UNSTYLED = ['display: block', 'height: auto', 'margin-inline: 0', 'padding: 0', 'border: 0', 'background: none', 'box-shadow: none', 'overflow: visible']
   .map((declaration) => `${declaration} !important;`).join(' ');
-const CSS = `[${LIVE}] > summary, ${IMAGE}:has(+ [${LIVE}=alone]) { display: none !important }
+const CSS = `[${LIVE}] > summary, ${IMAGE} { display: none !important }
   [${LIVE}], [${LIVE}] :is([class*=collapsibleContent], :has(> [class*=collapsibleContent])) { ${UNSTYLED} }`;
 
 export class Illustration {
@@ -40,8 +42,9 @@ export class Illustration {
    */
   showImage(isShown) {
     const above = this.#details?.previousElementSibling;
-    // Pandoc and Quarto repeat the alt text as the caption of a figure.
-    const isProse = above?.textContent.trim() !== (above?.querySelector('figcaption')?.textContent.trim() ?? '');
+    // Pandoc, Quarto and Hexo repeat the alt text as a caption.
+    const caption = above?.matches(LOOSE_CAPTION) ? above : above?.querySelector('figcaption, .caption');
+    const isProse = above?.textContent.trim() !== (caption?.textContent.trim() ?? '');
     this.#details?.setAttribute(LIVE, isShown || isProse ? '' : 'alone');
   }
 }

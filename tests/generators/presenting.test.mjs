@@ -1,7 +1,7 @@
 // A clicker presents three code blocks in the decks of real generators.
 
 import { advance, installClock } from '../browser/clock.mjs';
-import { saveData } from '../browser/notes-site.mjs';
+import { illustratedMarkdown, saveData } from '../browser/notes-site.mjs';
 import { BLOCKS, CURRENT_SLIDE, currentApp, expectShown, present } from '../browser/presenting.mjs';
 import { pageTest, test } from '../browser/support.mjs';
 import { expect, SCREENS, useSite, visit } from './checks.mjs';
@@ -37,6 +37,23 @@ for (const [name, build, heading] of [['reveal.js', buildReveal, ''], ['Quarto',
         const [outer, inner] = await Promise.all([pages.nth(i), pages.nth(i).locator('.handout')].map((one) => one.boundingBox()));
         expect(inner.y + inner.height).toBeLessThanOrEqual(outer.y + outer.height);
       }
+    });
+  });
+
+  test.describe(`${name} with illustrated notes`, () => {
+    const slides = BLOCKS.map((block) => heading + illustratedMarkdown(fence(block), 'Alt text', 'https://example.org/notes-images/a.gif'));
+    const site = useSite((folders) => build({ ...folders, slides: ['## First', ...slides, '## Last'] }));
+    pageTest('the live block has the place of its image', PROJECTOR, async (page) => {
+      await openDeck(page, site);
+      await page.keyboard.press('PageDown');
+      await expectShown(currentApp(page), 'One fails.>');
+      await advance(page, 1_000);
+      await expect(page.locator(CURRENT_SLIDE).locator('quorum-cluster')).toBeInViewport({ ratio: 0.99 });
+      const slide = page.locator(CURRENT_SLIDE);
+      await expect(slide.locator('img, summary').or(slide.getByText('Alt text')).filter({ visible: true })).toHaveCount(0);
+      await page.screenshot({ path: test.info().outputPath('illustrated.png') });
+      await page.keyboard.press('PageUp');
+      await present(page, ['PageDown', 'PageUp']);
     });
   });
 }
