@@ -29,7 +29,8 @@ impl<W: Write> ZipWriter<W> {
     /// # Errors
     /// Fails if the output does, or if the name is too long for a ZIP archive.
     pub fn add(&mut self, name: &str, content: &[u8]) -> Result<(), Error> {
-        let mut file = self.archive.new_file(name);
+        // Without Unix permissions, `unzip` takes a name for one from DOS, and warns if it is not ASCII.
+        let mut file = self.archive.new_file(name).unix_permissions(0o644);
         if let Some(time) = self.modified {
             file = file.last_modified(time);
         }
@@ -48,5 +49,23 @@ impl<W: Write> ZipWriter<W> {
     /// Fails if the output does.
     pub fn finish(self) -> Result<W, Error> {
         self.archive.finish()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use rawzip::ZipArchive;
+
+    #[test]
+    fn file_has_its_unicode_name_its_time_and_unix_permissions() {
+        let mut zip = ZipWriter::new(Vec::new(), Some(1_800_000_000));
+        zip.add("é/запись.md", b"text").unwrap();
+        let archive = ZipArchive::from_slice(zip.finish().unwrap()).unwrap();
+        let mut entries = archive.entries();
+        let entry = entries.next_entry().unwrap().unwrap();
+        assert_eq!(entry.file_path().as_ref(), "é/запись.md".as_bytes());
+        assert_eq!(entry.last_modified().year(), 2027);
+        assert_eq!(entry.mode().permissions(), 0o644);
     }
 }
