@@ -83,14 +83,24 @@ impl State {
     }
 
     /// Offers the script of `scenario`, in which the user hasn't acted, or else starts to write one for the run.
-    pub fn prepare(&mut self, player: &Player, scenario: Option<ScenarioSource>) {
+    /// If it `ends_at_playhead`, the script leaves out the rest of the branch.
+    pub fn prepare(
+        &mut self,
+        player: &Player,
+        scenario: Option<ScenarioSource>,
+        ends_at_playhead: bool,
+    ) {
+        let mut session = player.session.clone();
+        if ends_at_playhead {
+            session.fork();
+        }
         let own = scenario.and_then(|it| match it {
             ScenarioSource::Script(text) => Some(text),
             ScenarioSource::BuiltIn(name) => built_in_script(&name),
         });
         self.offer = Some(match own {
             Some(script) => Offer::Script(script, key!("code-block.own")),
-            None => Offer::Writing(Box::new(BlockWriter::new(&player.session))),
+            None => Offer::Writing(Box::new(BlockWriter::new(&session))),
         });
     }
 }

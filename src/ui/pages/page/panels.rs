@@ -312,7 +312,12 @@ impl Page {
             self.tools.image_export.prepare(&self.player, screen);
         } else if self.layout.is_open(ViewId::CodeBlock) && !self.tools.code_block.is_prepared() {
             let scenario = untouched_scenario(self);
-            self.tools.code_block.prepare(&self.player, scenario);
+            // A lesson's run already has the later steps.
+            let lesson = &self.tools.lesson;
+            let is_lessons_run = lesson.is_active() && !lesson.is_exploring(&self.player);
+            self.tools
+                .code_block
+                .prepare(&self.player, scenario, is_lessons_run);
         }
     }
 

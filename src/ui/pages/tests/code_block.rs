@@ -158,3 +158,16 @@ fn script_that_is_too_long_for_a_link_is_shared_as_its_run() {
     assert_contains(&tab.shared_link(), "#r=");
     assert_eq!(tab.offered_script(), script);
 }
+
+#[test]
+fn lesson_offers_its_run_so_far_unless_a_question_is_open() {
+    let mut tab = Tab::open("?lesson=split-network&step=2");
+    tab.open_code_block_tab();
+    assert_contains(&tab.text(".share-body"), "answer the question first");
+    assert!(!tab.dom().has("#code-block"));
+    let script = Tab::open("?lesson=leader-crashes&step=3").offered_script();
+    assert!(
+        script.contains("\ncrash infra") && !script.contains("restart"),
+        "{script}"
+    );
+}

@@ -298,7 +298,7 @@ fn action_without_a_statement_is_named() {
     run.act(Action::SetLoad { client, load }).unwrap();
     let reason = write(&run).unwrap_err();
     assert!(
-        reason.starts_with("Scripts have no statement for your action at 1.000 s: Client A"),
+        reason.starts_with("Quorum can't write the action at 1.000 s as a statement: Client A"),
         "{reason}"
     );
 }
