@@ -165,9 +165,9 @@ fn lesson_offers_its_run_so_far_unless_a_question_is_open() {
     tab.open_code_block_tab();
     assert_contains(&tab.text(".share-body"), "answer the question first");
     assert!(!tab.dom().has("#code-block"));
-    let script = Tab::open("?lesson=leader-crashes&step=3").offered_script();
-    assert!(
-        script.contains("\ncrash infra") && !script.contains("restart"),
-        "{script}"
-    );
+    let has_crash = |step: usize| {
+        let mut tab = Tab::open(&format!("?lesson=leader-crashes&step={step}"));
+        tab.offered_script().contains("\ncrash infra")
+    };
+    assert_eq!([1, 3].map(has_crash), [false, true]);
 }

@@ -143,6 +143,13 @@ fn file_lists_its_blocks_and_problems_with_its_own_line_numbers() {
         "10"
     );
     assert!(!tab.dom().has("iframe"), "another block must not stand in");
+    open_file(
+        &mut tab,
+        "a.md",
+        &FILE.replace("start 3 members named", "strat"),
+    );
+    assert_eq!(tab.dom().texts(".notes-blocks [dir]")[2], "Cut");
+    open_file(&mut tab, "a.md", FILE);
     tab.send(Notes::ChooseBlock(2));
     assert_contains(&previewed(&tab), "partition A | B");
     open_file(&mut tab, "a.md", &FILE.replace("A | B", "A | others"));

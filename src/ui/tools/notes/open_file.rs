@@ -83,14 +83,17 @@ impl OpenFile {
             .map(|(mark, label, problem)| {
                 html! { <small data-mark={mark}><b>{label}</b>{" "}{view_code_spans(&problem.headline())}</small> }
             });
-        let title = review.map(|it| match &it.title[..] {
-            "" => tr!("notes.file.untitled"),
-            title => title,
-        });
+        // A block that doesn't parse has no title, but its first comment still identifies it.
+        let comment = self.file.blocks[index]
+            .script
+            .trim_start()
+            .strip_prefix('#');
+        let comment = comment.and_then(|it| it.lines().next());
+        let title = review.map(|it| &it.title[..]).filter(|it| !it.is_empty());
         html! {
             <li>
                 <button type="button" aria-pressed={(index == self.chosen).to_string()} onclick={on_click(Message::ChooseBlock(index))}>
-                    <span dir="auto">{title.unwrap_or("…")}</span>
+                    <span dir="auto">{title.or(comment).unwrap_or(tr!("notes.file.untitled")).trim()}</span>
                     <span class="dim">{tr!("notes.file.line", n = line)}</span>
                     {for problems}
                 </button>
