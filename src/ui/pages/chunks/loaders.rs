@@ -19,9 +19,7 @@ macro_rules! entry_points {
             $($(#[$doc])* pub fn $name($($value: $kind),*) $(-> $result)? {
                 match loaders::$module::LOADED.get() {
                     Some((entry_points, _)) => (entry_points.$name)($($value),*),
-                    None if cfg!(debug_assertions) => loaders::panic_not_loaded(concat!(stringify!($module), "::", stringify!($name))),
-                    // The names of all entry points would be in the first download.
-                    None => loaders::panic_not_loaded(stringify!($module)),
+                    None => loaders::panic_not_loaded(concat!(stringify!($module), "::", stringify!($name))),
                 }
             })*
         }

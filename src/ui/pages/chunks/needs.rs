@@ -1,6 +1,6 @@
 //! The Wasm chunks that a message or the current screen needs.
 
-use crate::lessons::{UiPart, is_script};
+use crate::lessons::UiPart;
 use crate::script::BlockView;
 use crate::ui::layout;
 use crate::ui::pages::{Page, TargetRoute};
@@ -27,6 +27,11 @@ fn chunk_for_figure(view: ViewId) -> Chunk {
         ViewId::Sequence | ViewId::SideBySide => Chunk::Workbench,
         _ => Chunk::Controls,
     }
+}
+
+/// Returns whether a file has the word that every script has. The lesson chunk has the parser that decides.
+pub fn may_be_script(text: &str) -> bool {
+    text.contains("start")
 }
 
 /// Returns the Wasm chunk that must be loaded before `message` can be handled.
@@ -58,7 +63,7 @@ pub fn chunk_for_message(page: &Page, message: &Message) -> Chunk {
         // The run must not play before it can be seen.
         Message::LogEditor(log_editor::Message::Run(_)) if !page.is_embedded => Chunk::Workbench,
         // `Page::redirect_file_message` opens a script as a lesson.
-        Message::Share(share::Message::FileRead(Ok(text))) if is_script(text) => Chunk::Lesson,
+        Message::Share(share::Message::FileRead(Ok(text))) if may_be_script(text) => Chunk::Lesson,
         Message::Layout(layout::Message::SetLanguage(language))
             if *language != Language::English =>
         {

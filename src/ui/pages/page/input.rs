@@ -1,9 +1,9 @@
 //! Passes input that every screen shares to the tools of the current route: controls, gestures, files and static buttons.
 
 use super::Page;
-use crate::lessons::is_script;
 use crate::timeline::StepFilter;
 use crate::ui::layout;
+use crate::ui::pages::chunks::needs::may_be_script;
 use crate::ui::pages::views::cards::{has_card, has_docked_card};
 use crate::ui::pages::{IncidentRoute, button_message, chunks};
 use crate::ui::player::{
@@ -153,7 +153,9 @@ impl Page {
     pub(super) fn redirect_file_message(&mut self, message: Message) -> Message {
         match message {
             // Scripts and saved runs can both be `.txt` files, so the content decides.
-            Message::Share(share::Message::FileRead(Ok(text))) if is_script(&text) => {
+            Message::Share(share::Message::FileRead(Ok(text)))
+                if may_be_script(&text) && chunks::lesson::is_script(&text) =>
+            {
                 lesson::Message::FileLoaded(Ok(text)).into()
             }
             Message::Incident(incident::Message::ReadStarted(..))
