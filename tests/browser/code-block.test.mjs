@@ -63,7 +63,7 @@ pageTest('a block on a page shares its own script, and a link with its captions'
   await expect(page.locator('#app .pg-scenario p')).toContainText('S1 crashes.');
 });
 
-pageTest('all tabs fit on a small phone, in both languages', { address: '', width: 320, height: 568 }, async (page) => {
+pageTest('all tabs fit in one row on a small phone, in both languages', { address: '', width: 320, height: 568 }, async (page) => {
   for (const language of ['en', 'pt']) {
     await page.goto(new URL(`?playground&lang=${language}`, page.url()).href);
     await page.locator('#app #share').click();
@@ -71,5 +71,7 @@ pageTest('all tabs fit on a small phone, in both languages', { address: '', widt
     for (const control of ['#share-tab-link', '#share-tab-file', '#close-share', '.share .btn.primary']) {
       await expect(page.locator(control)).toBeInViewport({ ratio: 0.99 });
     }
+    const tops = await page.locator('.share [role=tab]').evaluateAll((tabs) => tabs.map((tab) => tab.offsetTop));
+    expect(new Set(tops).size).toBe(1);
   }
 });
