@@ -109,7 +109,7 @@ pageTest('a still of each new view has its texts, and none is cut off', { addres
       const { texts, clipped } = await viewed(page, await saved(page, 'Save SVG'));
       expect([texts.includes(text), clipped]).toEqual([true, []]);
     }
-    await expect(page.locator('.image-preview img')).toHaveAttribute('alt', /^Quorum table/);
+    await expect(page.locator('.image-preview img')).toHaveAttribute('alt', /^Step in ring\. Quorum table/);
   }
 });
 

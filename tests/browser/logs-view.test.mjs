@@ -175,6 +175,7 @@ for (const size of [laptop, phone]) {
 pageTest('Figure 7 keeps its captions and notes in a link and in a narrow embed', scenarios, async (page) => {
   await openFigure7(page);
   await find(page, '#share').click();
+  await page.getByRole('button', { name: 'Current state' }).click();
   const { hash } = new URL(await find(page, '#share-link').inputValue());
   await page.setViewportSize({ width: 688, height: 500 });
   for (const route of ['workbench', 'show=', 'playground']) {

@@ -6,7 +6,7 @@ mod statements;
 mod typical_runs;
 
 use crate::role_changes;
-use quorum_cluster::{Action, ClientId, EtcdVersion, Outcome, WorldOptions};
+use quorum_cluster::{Action, ClientId, EtcdVersion, Outcome, TICK_US, WorldOptions};
 use quorum_kv::{Request, ResponseBody};
 use quorum_raft::{NodeId, Role};
 use quorum_script::{Block, BlockRunner, Transcriber, Transcript, TranscriptError};
@@ -107,9 +107,12 @@ fn checked_transcript(session: &Session) -> Transcript {
     let text = transcript.script(&[]);
     let mut settled = session.clone();
     settled.go_live();
-    settled.advance(15 * SECOND_US);
+    // Leaders that alternate can pause for seconds, so any change after twenty election timeouts counts.
+    let timeout_us = session.options().raft.election_timeout_max * TICK_US;
+    let early_us = (20 * timeout_us).min(15 * SECOND_US);
+    settled.advance(early_us);
     let (played, expected) = (play(&text), outcome(&settled));
-    settled.advance(5 * SECOND_US);
+    settled.advance(20 * SECOND_US - early_us);
     if outcome(&settled) != expected {
         // The leaders alternate forever, so the script must have at least those that the user has seen.
         let leaders = |session: &Session| {
@@ -117,6 +120,10 @@ fn checked_transcript(session: &Session) -> Transcript {
         };
         assert!(leaders(&played).starts_with(&leaders(session)), "{text}");
         assert!(leaders(&settled).starts_with(&leaders(&played)), "{text}");
+        if transcript.is_exact {
+            settled.seek(played.now());
+            assert_eq!(outcome(&played), outcome(&settled), "{text}");
+        }
         return transcript;
     }
     assert_eq!(outcome(&played), outcome(&settled), "{text}");
