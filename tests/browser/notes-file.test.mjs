@@ -100,8 +100,10 @@ pageTest('the export shows its progress, and saves nothing if it is cancelled', 
   await page.getByRole('button', { name: DOWNLOAD }).click();
   await expect(page.locator('.notes-download')).toContainText(/Drawing block \d+ of 100/);
   await expect(page.getByRole('progressbar')).not.toHaveAttribute('value', /^0/);
-  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByRole('button', { name: 'Cancel' })).toBeFocused({ timeout: 5_000 });
+  await page.keyboard.press('Enter');
   await expect(page.locator('.notes-download')).toContainText('Cancelled.');
+  await expect(page.getByRole('button', { name: DOWNLOAD })).toBeFocused();
   await expect(page.locator('.image-drawing')).toHaveCount(0);
   await choose(page, BROKEN, 'broken.md');
   await page.getByRole('button', { name: DOWNLOAD }).click();
@@ -129,4 +131,15 @@ pageTest('a file that is dropped on the result opens in the editor, unless it is
   await expect(page.locator('.notes-result iframe')).not.toHaveAttribute('inert');
   await choose(page, readFileSync(`${root}scripts/measure/notes.md`) + ' '.repeat(2_000_000), 'large.md');
   await expect(page.getByRole('alert')).toContainText('large.md has more than 2 MB');
+});
+
+pageTest("a long file's line numbers fit beside the script", NOTES, async (page) => {
+  await choose(page, `${'\n'.repeat(12_000)}${WRITE}`);
+  const line = page.locator('.script-lines > [data-line="12002"]');
+  const spareWidth = () => line.evaluate((one) => {
+    const { font, width, paddingRight, boxSizing } = getComputedStyle(one, '::before');
+    const context = Object.assign(document.createElement('canvas').getContext('2d'), { font });
+    return parseFloat(width) - (boxSizing === 'border-box' ? parseFloat(paddingRight) : 0) - context.measureText(one.dataset.line).width;
+  });
+  await expect.poll(spareWidth, { timeout: 5_000 }).toBeGreaterThanOrEqual(0);
 });

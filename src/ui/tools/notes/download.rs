@@ -120,7 +120,8 @@ impl Component for Download {
                     </p>
                     {for self.notices.iter().map(|it| html! { <p class="notes-warning">{it}</p> })}
                 </div>
-                {self.export.as_ref().map(|it| self.view_running(ctx, it))}
+                // An `if` keeps its place among the children, so Yew keeps the elements above it.
+                if let Some(export) = &self.export { {self.view_running(ctx, export)} }
             </div>
         }
     }
