@@ -171,3 +171,19 @@ fn lesson_offers_its_run_so_far_unless_a_question_is_open() {
     };
     assert_eq!([1, 3].map(has_crash), [false, true]);
 }
+
+#[test]
+fn lesson_that_is_playing_does_not_give_away_the_solution_of_its_next_task() {
+    let mut tab = Tab::open("?lesson=leader-crashes&step=2");
+    tab.send(tools::lesson::Message::Answer(0));
+    let has_solution = |tab: &Tab| {
+        let mut actions = tab.player.session.recording().actions.into_iter();
+        actions.any(|it| matches!(it.action, Action::Restart { .. }))
+    };
+    if !has_solution(&tab) {
+        tab.send(tools::lesson::Message::Next);
+    }
+    assert!(has_solution(&tab));
+    let script = tab.offered_script();
+    assert!(!script.contains("restart"), "{script}");
+}
