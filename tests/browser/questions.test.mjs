@@ -191,3 +191,11 @@ pageTest('a member in an FAQ diagram is styled like one in the playground', { ad
   await page.goto(`${page.url()}questions/write-to-leader/`);
   await expect.poll(styles).toEqual(live);
 });
+
+pageTest('on a phone, every question shows Watch on the first screen', { address: 'questions/', width: 390, height: 664, soak: true }, async (page) => {
+  const list = page.url();
+  for (const name of names) {
+    await page.goto(new URL(`${name}/`, list).href);
+    for (const button of await page.locator('.play').all()) await expect(button, name).toBeInViewport({ ratio: 0.9 });
+  }
+});
