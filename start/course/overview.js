@@ -65,14 +65,16 @@ function showPart(part, isCurrent) {
 }
 
 /**
- * Returns the unfinished part in which the student has finished a lesson most recently, or else the first unfinished one.
+ * Returns the unfinished part in which the student has finished a lesson most recently. Without one, it is the first part,
+ * or the only one left. After the first part, the student chooses.
  * @param {Finished} finished
  * @returns {HTMLElement | undefined}
  */
 function currentPart(finished) {
   const unfinished = parts().filter((part) => unfinishedLinks(part).length > 0);
   const partOf = (/** @type {string} */ name) => unfinished.find((part) => lessonLinks(part).some((link) => link.dataset.lesson === name));
-  return [...finished.keys()].toReversed().map(partOf).find(Boolean) ?? unfinished[0];
+  return [...finished.keys()].toReversed().map(partOf).find(Boolean)
+    ?? unfinished.find((part) => part === parts()[0] || unfinished.length === 1);
 }
 
 /**
@@ -107,7 +109,8 @@ function showProgress() {
   const puzzleCount = document.querySelectorAll('#puzzles [data-done]').length;
   document.getElementById('puzzles-status')?.replaceChildren(...puzzleCount > 0 ? translations('puzzles-done', { n: puzzleCount }) : []);
   const hasStarted = links.some((link) => link.hasAttribute('data-done'));
-  showTopBarLink(hasStarted ? unfinishedLinks(current ?? document)[0] : undefined);
+  const isChoosing = !current && parts().some((part) => unfinishedLinks(part).length > 0);
+  showTopBarLink(hasStarted && !isChoosing ? unfinishedLinks(current ?? document)[0] : undefined);
   expandParts();
 }
 

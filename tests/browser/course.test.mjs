@@ -106,6 +106,13 @@ pageTest('on a phone, only the part of the latest finished lesson is open', { ..
   await expect(part(page, 0).locator('.btn')).toBeHidden();
 });
 
+pageTest('after the first part, the home page prefers neither of the others', HOME, async (page) => {
+  await returnWith(page, allDone(BASICS));
+  await expect(page.locator('.part .btn:visible')).toHaveCount(2);
+  await expect(page.locator('.part .primary')).toHaveCount(0);
+  await expect(page.locator('#welcome-continue')).toHaveAttribute('href', '#course');
+});
+
 pageTest('the tiles open the puzzles, the paper and its figures', HOME, async (page) => {
   const puzzle = page.getByRole('link', { name: 'Get a stale read' });
   await expect(page.locator('.course')).toBeVisible();
