@@ -2,9 +2,9 @@
 
 import { isThere } from '../../scripts/browser.mjs';
 import { tools } from '../../scripts/tools.mjs';
-import { advanceUntil, installClock } from './clock.mjs';
+import { advance, advanceUntil, installClock } from './clock.mjs';
 import { outOfView } from './look.mjs';
-import { pageTest } from './support.mjs';
+import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 const { expect } = tools('@playwright/test');
 
@@ -92,3 +92,73 @@ for (const [query, width, height] of [['leader-crashes&step=3', 1355, 555], ['le
     await expect(page.locator('.goals')).toBeVisible();
   });
 }
+
+const PHONE = { width: 390, height: 664, hasTouch: true, isMobile: true };
+
+for (const size of [{ width: 1280, height: 720 }, PHONE]) {
+  pageTest(`leaving the student's run rewinds the picture and says so, at ${size.width} px`, { ...BLANK, ...size, look: accessibleInBothThemes }, async (page) => {
+    await openLesson(page, 'majority-commit&step=2');
+    await page.getByRole('button', { name: 'Crash infra2' }).click({ force: true });
+    const crashed = page.locator('.stage .member[data-role=crashed]');
+    await page.locator('#lesson-back').click();
+    await expect(page.locator('.rewind-label')).toHaveText('Rewinding your run');
+    await expect(crashed).toHaveCount(1);
+    await advance(page, 3000);
+    await expect(crashed).toHaveCount(0);
+    await expect(page.locator('.rewind-label')).toBeHidden();
+    await expect(page.getByTestId('rewind-notice')).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: 'Show my run' }).click();
+    await expect(crashed).toHaveCount(1);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: 'Back to the lesson' }).click();
+    await expect(crashed).toHaveCount(0);
+    await expect(page.getByTestId('rewind-notice')).toBeVisible();
+  });
+
+  pageTest(`only the right answer is filled, and it is in view with the feedback, at ${size.width} px`, { ...BLANK, ...size, look: accessibleInBothThemes }, async (page) => {
+    await openLesson(page, 'split-network&step=5');
+    await page.locator('button.choice').first().click();
+    await advanceUntil(page, '.choice-reply');
+    const [right, wrong] = [page.locator('.choice[data-right=true]'), page.locator('.choice.wrong')];
+    await expect(wrong).toContainText('✕Not quite');
+    const background = await page.locator('.words').evaluate((one) => getComputedStyle(one).backgroundColor);
+    await expect(wrong).toHaveCSS('background-color', background);
+    await expect(right).not.toHaveCSS('background-color', background);
+    for (const one of [right, wrong]) await expect(one).toBeInViewport({ ratio: 0.99 });
+  });
+
+  pageTest(`the end of the first part offers both other parts, at ${size.width} px`, { ...BLANK, ...size }, async (page) => {
+    await openLesson(page, 'true-or-false&step=13');
+    const parts = page.getByRole('navigation', { name: 'Choose your next part' }).getByRole('button');
+    await expect(parts).toHaveText([/Raft in depth.*distributed systems/, /Operating etcd.*CKA/]);
+    for (const one of await parts.all()) await expect(one).toBeInViewport({ ratio: 1 });
+    await parts.last().click();
+    await expect(page).toHaveURL(/lesson=pods/);
+  });
+}
+
+pageTest('on a phone, a task shows its whole command, and its instruction in the editor', { ...BLANK, ...PHONE }, async (page) => {
+  for (const step of [1, 3, 6]) {
+    await openLesson(page, `backup-and-restore&step=${step}`);
+    await expect(page.locator('.command-text')).toBeInViewport({ ratio: 1 });
+  }
+  await page.locator('#console-line').fill(await page.locator('.command-text pre').textContent());
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog').getByText('/var/lib/restored')).toBeInViewport({ ratio: 1 });
+});
+
+pageTest('on a phone, a task has neither a console nor a partition button that it does not need', { ...BLANK, ...PHONE }, async (page) => {
+  await openLesson(page, 'pods&step=5');
+  await expect(page.locator('.lesson-text > p')).toBeInViewport({ ratio: 1 });
+  const unused = [page.locator('#console-line'), page.locator('[data-press=network]')];
+  for (const one of unused) await expect(one).toBeHidden();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  for (const one of unused) await expect(one).toBeVisible();
+});
+
+pageTest('the Logs view highlights the entry that the text names', BLANK, async (page) => {
+  await openLesson(page, 'stored-is-not-committed');
+  const colour = await page.locator('.spoken[data-of=entry]').evaluate((one) => getComputedStyle(one).backgroundColor);
+  await expect(page.locator('.logs-view .cell.asked').first()).toHaveCSS('outline', `${colour} solid 4px`);
+  await expect(page.locator('.spoken[data-of=part]')).toHaveCount(0);
+});

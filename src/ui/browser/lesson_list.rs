@@ -14,6 +14,8 @@ pub struct ListedLesson {
     pub titles: Vec<String>,
     /// The title of the lesson's part of the course, in each language. The puzzles are a part too.
     pub part_titles: Vec<String>,
+    /// The part's audience, in each language. Empty for the puzzles.
+    pub part_descriptions: Vec<String>,
 }
 
 impl ListedLesson {
@@ -25,6 +27,11 @@ impl ListedLesson {
     /// Returns the title of the lesson's part in the current language.
     pub fn part_title(&self) -> &str {
         in_current_language(&self.part_titles)
+    }
+
+    /// Returns the description of the lesson's part in the current language, or an empty string.
+    pub fn part_description(&self) -> &str {
+        in_current_language(&self.part_descriptions)
     }
 }
 
@@ -41,7 +48,9 @@ pub fn listed_lessons() -> Vec<ListedLesson> {
     );
     let listed = links.iter().filter_map(|link| {
         let part = link.closest("[data-part]").ok()??;
+        let description = part.query_selector(".part-description").ok()?;
         Some(ListedLesson {
+            part_descriptions: description.as_ref().map(translations).unwrap_or_default(),
             slug: link.get_attribute("data-lesson")?,
             titles: translations(link),
             part_titles: translations(&part.query_selector("h3").ok()??),

@@ -45,11 +45,12 @@ pub use why::WhyQuery;
 
 use crate::cluster::{Action, ActionError};
 use crate::raft::Index;
+use crate::sim::SimTime;
 use crate::timeline::{BranchId, Session};
 use crate::view::Wording;
 use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
-use crate::view::narrator::EntryNaming;
+use crate::view::narrator::{EntryNaming, Narration};
 use crate::view::scenarios::ScriptUsage;
 use crate::words::{key, language, tr, tr_with};
 use endpoint::EndpointChoice;
@@ -57,6 +58,9 @@ use selected::Selected;
 use std::{fmt::Display, rc::Rc};
 use transport::Pacing;
 use view_models::ViewModels;
+
+/// A function with which a lesson shortens the status line. A direct call would put the glossary into the core Wasm chunk.
+pub type StatusFilter = Rc<dyn Fn(&mut Narration)>;
 
 /// The state that all tools (UI panels) share: the simulation run, its playback, the selection and the view model.
 ///
@@ -78,6 +82,9 @@ pub struct Player {
     pub status: Option<String>,
     /// The setup, clients and key of the run's script, if the run is a scenario with captions.
     pub script: Option<ScriptUsage>,
+    pub status_filter: Option<StatusFilter>,
+    /// The start of a lesson's task. Requests that had ended by then are hidden, since they aren't the student's.
+    pub task_start: Option<SimTime>,
     run_generation: u64,
     selected: Selected,
     endpoint: EndpointChoice,
@@ -100,6 +107,8 @@ impl Player {
             error: None,
             status: None,
             script: None,
+            status_filter: None,
+            task_start: None,
             selected: Selected::first_member(&session),
             endpoint: EndpointChoice::default(),
             models: ViewModels::default(),
@@ -123,6 +132,7 @@ impl Player {
     pub fn copy_for_image(&self, session: Session) -> Player {
         let mut copy = Player::new_paused(session);
         (copy.policy, copy.script) = (self.policy, self.script.clone());
+        (copy.status_filter, copy.task_start) = (self.status_filter.clone(), self.task_start);
         copy.models.shown_key = self.models.shown_key.clone();
         copy.set_highlights(self.highlights().clone());
         copy.refresh(0);

@@ -12,6 +12,8 @@ pub struct Policy {
     pub clients: &'static [ClientId],
     /// Whether the user may act and seek. A scenario with `hide controls` only plays its steps.
     pub has_controls: bool,
+    /// Whether *Write* is on screen, so that the status line may advise pressing it.
+    pub shows_write_button: bool,
     pub step_mode: StepMode,
     pub cards: CardPlacement,
     pub why: WhyPlacement,
@@ -46,6 +48,7 @@ impl Default for Policy {
         Policy {
             clients: &CLIENT_IDS[..1],
             has_controls: true,
+            shows_write_button: true,
             step_mode: StepMode::Sentence,
             cards: CardPlacement::OnLargeStage,
             why: WhyPlacement::None,

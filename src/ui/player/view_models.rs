@@ -1,6 +1,7 @@
 //! The view models that tools share. They are computed together, so they always describe the same moment.
 
-use super::{Highlights, Player, RefreshFrequency, SharedFrame};
+use super::{Highlights, Permission, Player, RefreshFrequency, SharedFrame};
+use crate::cluster::OperationId;
 use crate::ui::scheduler::Shared;
 use crate::view::commands::CommandTarget;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
@@ -57,6 +58,26 @@ impl Player {
     /// Returns each client's latest request, unless that belongs to the setup.
     pub fn latest_requests(&self) -> &Shared<Vec<RequestRow>> {
         &self.models.latest_requests
+    }
+
+    /// Returns whether a request is listed. Those of a script's setup, or from before a lesson's task, are not.
+    pub fn shows_request(&self, id: OperationId) -> bool {
+        let returned = || {
+            Some(
+                self.session
+                    .operations()
+                    .get(id.0.checked_sub(1)? as usize)?
+                    .returned
+                    .as_ref()?
+                    .0,
+            )
+        };
+        self.script
+            .as_ref()
+            .is_none_or(|it| id.0 > it.setup_operations)
+            && self
+                .task_start
+                .is_none_or(|start| returned().is_none_or(|at| at > start))
     }
 
     /// Returns the status line.
@@ -142,6 +163,12 @@ impl Player {
         let labelling =
             ValueLabeller::new(key, is_about_messages).with_heartbeats(shows_heartbeats);
         self.models.narration = narrate_with(session, self.policy.entry_naming);
+        if !(self.policy.shows_write_button && self.permits(Permission::Write)) {
+            self.models.narration.remove_advice();
+        }
+        if let Some(filter) = &self.status_filter {
+            filter(&mut self.models.narration);
+        }
         let mut frame = labelling.build_narrated_frame(session, &self.models.narration);
         let mut state = ReplicationView::new(session, key, &mut self.models.replication_cache);
         if frame.vitals.revision <= MAX_COUNTED_REVISION {
@@ -151,7 +178,6 @@ impl Player {
             .and_then(|it| it.only_key.as_deref())
             .unwrap_or(playground::KEY);
         replication::show_values(&mut frame, usual_key, &state.overwritten);
-        let setup_operations = script.map_or(0, |it| it.setup_operations);
         let latest = frame.clients.iter().filter_map(|it| {
             RequestRow::latest_of(
                 session,
@@ -159,8 +185,10 @@ impl Player {
                 script.is_none() && self.policy.clients.len() > 1,
             )
         });
-        let latest = latest.filter(|it| it.operation.0 > setup_operations);
-        self.models.latest_requests.set_if_changed(latest.collect());
+        let latest = latest
+            .filter(|it| self.shows_request(it.operation))
+            .collect();
+        self.models.latest_requests.set_if_changed(latest);
         self.models.key_replication.set_if_changed(state);
         self.models.predicted_events = match ahead_us {
             0 => LookAhead::default(),

@@ -56,6 +56,10 @@ fn listed_lessons(content: &SiteContent) -> Vec<ListedLesson> {
             slug: lesson.name.clone(),
             titles: in_all_languages(&|| lesson.title()),
             part_titles: in_all_languages(&|| part.title.get()),
+            part_descriptions: part
+                .description
+                .as_ref()
+                .map_or_else(Vec::new, |it| in_all_languages(&|| it.get())),
         })
     });
     lessons.collect()

@@ -10,10 +10,13 @@ mod file_table;
 mod key_table;
 mod page;
 mod quiz_score;
+mod rewind;
 mod rule_impact;
+mod task_needs;
 mod terms;
 mod timeline;
 mod url;
+mod vocabulary;
 
 pub use animation::story::{SCENE_HEADER, animation_rows};
 #[doc(hidden)]
@@ -31,3 +34,9 @@ pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
 pub use terms::{TermIntroduction, introduced_terms, introductions, premature_terms};
 pub use timeline::{LeaderBar, LeaderChange, LessonTimeline, leader_changes, timeline};
 pub use url::{faq_url, glossary_url, linked_lesson_name, page_url, source_urls};
+#[doc(hidden)]
+pub use {
+    rewind::{Rewind, StudentRun},
+    task_needs::TaskNeeds,
+    vocabulary::{FIRST_LESSONS, Vocabulary},
+};

@@ -25,7 +25,7 @@ use crate::words::Language;
 use loaders::entry_points;
 pub(crate) use loaders::install_all;
 pub(super) use loaders::{apply_lifecycle, next_background_message, update_tool};
-use yew::{Callback, Html};
+use yew::{Callback, Classes, Html};
 
 entry_points! { controls {
     fn view_card(page: &Page) -> Option<Html> { views::cards::view_card(page) }
@@ -51,6 +51,8 @@ entry_points! { lesson {
     fn view(page: &Page) -> Html { LessonRoute::view(page) }
     /// Advances the open lesson by `wall_us` of real time. Returns whether its state changed.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.tick(wall_us, &mut page.player) }
+    fn finish_rewind(page: &mut Page) { page.tools.lesson.finish_rewind(&mut page.player) }
+    fn state_classes(page: &Page) -> Classes { LessonRoute::layout_classes(page) }
     fn on_step_changed(page: &mut Page) { page.tools.lesson.enter_phase(&mut page.player) }
     fn check_user_action(page: &mut Page) { page.tools.lesson.after_user_input(&mut page.player) }
     fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
@@ -108,7 +110,7 @@ entry_points! { export {
 }}
 
 entry_points! { console {
-    fn view(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.player) }
+    fn view(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.player, tools::lesson::view_task_instruction(&page.tools.lesson)) }
     fn sync_to_playhead(page: &mut Page) { page.tools.console.sync(&mut page.player) }
 }}
 

@@ -91,6 +91,7 @@ impl Page {
     /// Handles a message, applies the resulting effects, and refreshes the affected view models.
     pub fn update(&mut self, message: Message) {
         let (before, route) = (self.player.change_token(), self.route.id());
+        self.finish_lesson_rewind();
         let message = self.resolve_control(message);
         let message = self.route.intercept_message(self, message);
         let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
@@ -142,6 +143,13 @@ impl Page {
             self.refresh_tools()
         } else {
             self.refresh()
+        }
+    }
+
+    /// Ends a lesson's rewind at once, so that input applies to the run that the lesson's text describes.
+    fn finish_lesson_rewind(&mut self) {
+        if self.tools.lesson.is_rewinding() {
+            chunks::lesson::finish_rewind(self);
         }
     }
 
@@ -248,6 +256,7 @@ impl Page {
 
     /// Queues a call from the host page. Its response is pushed to [`Page::effects`], immediately or later.
     pub fn enqueue_host_call(&mut self, call: HostCall) {
+        self.finish_lesson_rewind();
         self.host_api.enqueue(call, &mut self.chunk_queue);
         self.process_host_calls();
     }

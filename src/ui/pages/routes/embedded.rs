@@ -14,6 +14,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{CardPlacement, Chunk, Policy, ViewId};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
+use crate::ui::tools::client::Commands;
 use crate::ui::tools::{help, log, scenario_bar, share};
 use crate::words::tr;
 use yew::prelude::*;
@@ -38,7 +39,7 @@ impl EmbedRoute {
         let panels = html! {
             <>
                 if shows(ViewId::Log) { {log::view(player, log::MatrixFrame::Panel)} }
-                if shows(ViewId::Write) { <div class="write">{view_client(page, true, false)}</div> }
+                if shows(ViewId::Write) { <div class="write">{view_client(page, Commands::IN_MENU, false)}</div> }
                 if shows(ViewId::Console) { <div class="write console-dock">{view_console(page)}</div> }
             </>
         };
@@ -113,6 +114,7 @@ impl Route for EmbedRoute {
             } else {
                 CardPlacement::OnLargeStage
             },
+            shows_write_button: page.layout.embed_views.contains(&ViewId::Write),
             storage: Some(RunSlot::Transient),
             ..Policy::default()
         }

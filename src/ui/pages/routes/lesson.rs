@@ -17,7 +17,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::player::{CardPlacement, Chunk, Exports, Navigation, Policy, ViewId, WhyPlacement};
 use crate::ui::router::{Location, Parameter, RouteId};
 use crate::ui::storage::RunSlot;
-use crate::ui::tools::{Message, help, knowledge, lesson, log, share, stage, status_line};
+use crate::ui::tools::{Message, client, help, knowledge, lesson, log, share, stage, status_line};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -55,6 +55,51 @@ impl LessonRoute {
             </>
         }
     }
+
+    /// Returns the CSS classes for the lesson step's layout, based on its type, cluster size and visible panels.
+    pub(in crate::ui::pages) fn layout_classes(page: &Page) -> Classes {
+        let state = &page.tools.lesson;
+        let shows = |part| state.shows_ui_part(part);
+        let tables = [
+            UiPart::Keys,
+            UiPart::Log,
+            UiPart::Futures,
+            UiPart::WriteMilestones,
+        ];
+        let tables = tables.into_iter().filter(|part| shows(*part)).count();
+        // While the student explores a failure scenario, the stage needs the space.
+        let has_scenarios =
+            state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
+        let has_console = shows_input_panel(page, UiPart::Console);
+        let needs = state.task_needs();
+        // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
+        let is_about_console =
+            has_console && page.player.kubernetes().is_none() && !shows(UiPart::Write);
+        classes!(
+            state.step_css_kind(),
+            needs
+                .is_some_and(|it| it.network)
+                .then_some("needs-network"),
+            (has_console && needs.is_some_and(|it| !it.console)).then_some("unused-console"),
+            state.has_left_run().then_some("rewound"),
+            match page.player.session.options().members {
+                0..=2 => Some("few one-or-two"),
+                3 => Some("few"),
+                _ => None,
+            },
+            (tables > 0).then_some("with-table"),
+            (tables > 1).then_some("with-tables"),
+            has_scenarios.then_some("with-futures"),
+            shows(UiPart::WriteMilestones).then_some("with-milestones"),
+            has_console.then_some("has-console"),
+            is_about_console.then_some("about-console"),
+            page.player.kubernetes().is_some().then_some("with-shop"),
+            has_docked_card(page).then_some("with-card"),
+            page.shows_logs_view().then_some("with-logs-view"),
+            (page.shown_view() == ViewId::States).then_some("with-states-view"),
+            state.shows_rules_table().then_some("with-morals"),
+        )
+    }
 }
 
 impl Route for LessonRoute {
@@ -84,6 +129,7 @@ impl Route for LessonRoute {
                     always: lesson.shows_ui_part(UiPart::Console),
                 }
             },
+            shows_write_button: shows_input_panel(page, UiPart::Write) && !has_docked_card(page),
             why: WhyPlacement::Inline,
             shows_roles: lesson.has_taught_roles(),
             storage: lesson.guide().map(|_| RunSlot::Lesson),
@@ -109,43 +155,12 @@ impl Route for LessonRoute {
         location
     }
 
-    /// Returns the CSS classes for the lesson step's layout, based on its type, cluster size and visible panels.
     fn state_classes(&self, page: &Page) -> Classes {
-        let state = &page.tools.lesson;
-        let shows = |part| state.shows_ui_part(part);
-        let tables = [
-            UiPart::Keys,
-            UiPart::Log,
-            UiPart::Futures,
-            UiPart::WriteMilestones,
-        ];
-        let tables = tables.into_iter().filter(|part| shows(*part)).count();
-        // While the student explores a failure scenario, the stage needs the space.
-        let has_scenarios =
-            state.step_mentions_ui_part(UiPart::Futures) && !state.is_exploring(&page.player);
-        let has_console = shows_input_panel(page, UiPart::Console);
-        // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
-        let is_about_console =
-            has_console && page.player.kubernetes().is_none() && !shows(UiPart::Write);
-        classes!(
-            state.step_css_kind(),
-            match page.player.session.options().members {
-                0..=2 => Some("few one-or-two"),
-                3 => Some("few"),
-                _ => None,
-            },
-            (tables > 0).then_some("with-table"),
-            (tables > 1).then_some("with-tables"),
-            has_scenarios.then_some("with-futures"),
-            shows(UiPart::WriteMilestones).then_some("with-milestones"),
-            has_console.then_some("has-console"),
-            is_about_console.then_some("about-console"),
-            page.player.kubernetes().is_some().then_some("with-shop"),
-            has_docked_card(page).then_some("with-card"),
-            page.shows_logs_view().then_some("with-logs-view"),
-            (page.shown_view() == ViewId::States).then_some("with-states-view"),
-            state.shows_rules_table().then_some("with-morals"),
-        )
+        if Chunk::Lesson.is_loaded() {
+            chunks::lesson::state_classes(page)
+        } else {
+            Classes::new()
+        }
     }
 
     /// Returns the route on which `view` (a panel) opens: the lesson route if the current step offers the view, and
@@ -244,10 +259,13 @@ fn view_lesson_simulation(page: &Page) -> Html {
                 {view_table_if_shown(page, UiPart::Futures, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
                 {view_table_if_shown(page, UiPart::WriteMilestones, || view_when_loaded(page, Chunk::Workbench, chunks::workbench::view_milestones))}
                 {view_input_panel(page, UiPart::Console, view_console)}
+                {lesson::view_rewind_label(state)}
             </div>
             <div class={classes!("lesson-say", player.is_stepping().then_some("stepping"))} data-plays={is_playing.to_string()}>
-                // The status line would give away the answer to an open quiz question.
-                if state.is_asking(player) {
+                if let Some(notice) = lesson::view_rewind_notice(state) {
+                    {notice}
+                } else if state.is_asking(player) {
+                    // The status line would give away the answer.
                     {lesson::view_question_prompt()}
                 } else if let Some(missing) = lesson::view_disabled_rule_notice(state, player) {
                     {missing}
@@ -293,9 +311,12 @@ fn view_table_if_shown(page: &Page, part: UiPart, render: impl FnOnce() -> Html)
 
 fn view_lesson_client(page: &Page) -> Html {
     let state = &page.tools.lesson;
-    // Deleting a key would look like a solution in some puzzles.
-    let deletes = state.has_request_matching(|it| matches!(it, Request::DeleteRange(_)));
-    view_client(page, deletes, state.is_asking(&page.player))
+    let commands = client::Commands {
+        // Deleting a key would look like a solution in some puzzles.
+        offers_delete: state.has_request_matching(|it| matches!(it, Request::DeleteRange(_))),
+        shows_serializable_read: state.task_needs().is_some_and(|it| it.serializable_read),
+    };
+    view_client(page, commands, state.is_asking(&page.player))
 }
 
 fn shows_input_panel(page: &Page, part: UiPart) -> bool {

@@ -17,6 +17,7 @@ use crate::ui::player::{
 use crate::ui::router::{Parameter, RouteId};
 use crate::ui::scheduler::Slot;
 use crate::ui::storage::RunSlot;
+use crate::ui::tools::client::Commands;
 use crate::ui::tools::{inspector, log, settings, share, timeline, vitals};
 use crate::words::tr;
 use yew::prelude::*;
@@ -187,7 +188,7 @@ fn view_dock(page: &Page) -> Html {
             <div class="views" role="group" aria-label={tr!("console.views")}>{for views}</div>
             {match layout.dock_view {
                 ViewId::Console => view_console(page),
-                _ => view_client(page, true, false),
+                _ => view_client(page, Commands::IN_MENU, false),
             }}
         </section>
     }

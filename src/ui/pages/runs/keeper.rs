@@ -267,11 +267,13 @@ impl RunKeeper {
             self.store.record_action(&stored, &actions, before.as_ref());
         }
         self.last_saved = Some((stored, actions));
-        // An embedded lesson has no *Share*, and no way back from the workbench, to which *Reopen* leads.
-        let (warning, replaced) = match (slot, self.is_framed) {
-            (RunSlot::Lesson, true) => (key!("recent.not-stored"), None),
-            _ => (key!("recording.full"), replaced),
+        // An embedded lesson has no *Share*.
+        let warning = match (slot, self.is_framed) {
+            (RunSlot::Lesson, true) => key!("recent.not-stored"),
+            _ => key!("recording.full"),
         };
+        // A student expects each lesson to have its own run, and would read the notice as lost progress.
+        let replaced = replaced.filter(|_| slot != RunSlot::Lesson);
         SaveReport {
             offer: replaced.map(|replaced| (replaced, key!("recent.replaced"))),
             has_new_warning: self.set_warning(self.store.has_failed().then_some(warning)),

@@ -6,6 +6,7 @@ use super::*;
 use crate::cluster::{Action, ClientId};
 use crate::lessons::StepPhase;
 use crate::ui::player::{PauseReason, Permission, Permissions};
+use crate::ui::tools::client::Commands;
 use crate::ui::tools::{cards, lesson};
 
 const NETWORK: Navigation = Navigation::Press(Control::PartitionOrHeal);
@@ -250,7 +251,7 @@ fn list_has_console_requests_and_hides_progress_during_a_question() {
     page.advance(500_000);
     assert_eq!(page.dom().texts(".request-state"), ["✓ OK", "Committed"]);
     assert_eq!(page.dom().texts(".request-output"), ["name joe"]);
-    assert!(!dom::render(view_client(&page, true, true)).contains("Committed"));
+    assert!(!dom::render(view_client(&page, Commands::IN_MENU, true)).contains("Committed"));
 }
 
 #[test]

@@ -42,12 +42,12 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
         &["client A put name joe OK", "✕ client A get name ann"]),
     ("infra1 append 4I am the leader of term 3.Append entry 4: no-opMy entry at index 3 is from term 2.", "Log Matching: logs that share an entry are identical up to that entry.",
         &["client A put name joe OK", "✕ client A get name key not found"]),
-    ("infra1 responseI am in term 2.", "", &["✕ client A put name joe timed out with no response"]),
+    ("infra1 responseI am in term 2.", "", &["✕ client A put name joe gets no response"]),
     ("client B requestget name", "Clients must not get outdated data. Such a response is a stale read.",
         &["client A put name ann OK", "✕ client B get name joe"]),
     ("client B request · 1 ms agoget name", "By default, reads are never stale, even right after an election.",
         &["client A put name ann OK", "✕ client B get name joe"]),
-    ("No messages for 1.1 s.", "", &["✕ client A put name joe timed out with no response"]),
+    ("No messages for 1.1 s.", "", &["✕ client A put name joe gets no response"]),
     ("infra1 responseI am in term 3.I have persisted entries up to index 1.", "State Machine Safety: all members apply the same entry at each index.",
         &["client B get city --consistency=s rome", "✕ client C get city --consistency=s key not found"]),
 ];
@@ -246,10 +246,7 @@ fn run_changed_by_the_student_can_be_restored() {
     page.press_keys(&["1", "c"]);
     let explored = page.player.session.save().to_base64url();
     page.send(lesson::Message::GoToStep(5));
-    assert_eq!(
-        page.tools.recent_runs.offer.as_ref().unwrap().0.code,
-        explored
-    );
+    assert_eq!(page.runs.recent()[0].code, explored);
 }
 
 #[test]

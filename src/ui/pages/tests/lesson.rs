@@ -202,6 +202,7 @@ fn steps_show_failure_scenarios_then_underline_certain_entries() {
     page.send(inspector::Message::Why(watch));
     assert!(!page.dom().has(".with-futures"), "the stage is back");
     page.send(lesson::Message::GoToStep(6));
+    page.play_rewind();
     let dom = page.dom();
     assert!(!dom.has(".future"));
     assert_eq!(dom.texts("[data-certain=true]").last().unwrap(), "6");
@@ -274,7 +275,7 @@ fn step_after_a_task_notes_the_return_to_the_scripted_run() {
     page.send(PlayerMessage::ToggleFault(Command::Restart, NodeId(3)));
     page.play_to_phase(StepPhase::Done { by_learner: true });
     page.send(lesson::Message::Next);
-    assert_contains(&page.text(".lesson-text h1 + p"), "its scripted run");
+    assert_contains(&page.text(".rewind-notice"), "the lesson's own run");
 }
 
 #[test]

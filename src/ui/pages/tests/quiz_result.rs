@@ -42,7 +42,7 @@ impl Page {
 }
 
 /// Returns the lessons of `course.json`, each with its name as its title.
-fn course() -> Vec<ListedLesson> {
+pub(super) fn course() -> Vec<ListedLesson> {
     let text = fs::read_to_string("lessons/course.json").unwrap();
     let parts: Vec<serde_json::Value> = serde_json::from_str(&text).unwrap();
     let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
@@ -52,12 +52,17 @@ fn course() -> Vec<ListedLesson> {
             slug: text(name),
             titles: vec![text(name)],
             part_titles: vec![text(&part["title"]["en"])],
+            part_descriptions: part["description"]
+                .get("en")
+                .map(text)
+                .into_iter()
+                .collect(),
         })
     });
     lessons.collect()
 }
 
-fn course_page(name: &str) -> Page {
+pub(super) fn course_page(name: &str) -> Page {
     let mut page = lesson_page(name);
     page.tools.lesson.course = Shared::new(course());
     page

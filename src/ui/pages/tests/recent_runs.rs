@@ -83,10 +83,6 @@ fn every_replacement_has_a_notice_that_reopens_the_run_at_its_last_moment() {
         ),
         ("?workbench", file()),
         ("?show=write", file()),
-        (
-            "?lesson=keys&step=4",
-            lesson::Message::Open("one-member".into()).into(),
-        ),
     ] {
         let mut untouched = Tab::open(url);
         untouched.send(message.clone());
@@ -105,6 +101,17 @@ fn every_replacement_has_a_notice_that_reopens_the_run_at_its_last_moment() {
             "{url}"
         );
     }
+}
+
+#[test]
+fn next_lesson_has_no_notice_and_keeps_the_run_in_the_list() {
+    let mut tab = tab_with_write("?lesson=keys&step=4");
+    let hash = tab.player.session.trace_hash();
+    tab.send(lesson::Message::Open("one-member".into()));
+    assert!(!tab.has_notice() && !tab.shows("mine"));
+    assert_eq!(tab.recent_labels(), ["Lesson · 1 member · name = mine"]);
+    tab.send(Reopen(0));
+    assert_eq!(tab.player.session.trace_hash(), hash);
 }
 
 #[test]

@@ -39,7 +39,7 @@ pub fn view_console(page: &Page) -> Html {
 }
 
 /// Renders the client and its requests. `has_question` hides details that would give away a quiz answer.
-pub fn view_client(page: &Page, offers_delete: bool, has_question: bool) -> Html {
+pub fn view_client(page: &Page, commands: client::Commands, has_question: bool) -> Html {
     let playback = &page.player.playback;
     // The rate is higher while idle time is skipped, but then there is nothing to read.
     let rate = playback.rate().min(playback.speed.us_per_ms());
@@ -47,7 +47,7 @@ pub fn view_client(page: &Page, offers_delete: bool, has_question: bool) -> Html
     let form = &page.tools.client;
     html! {
         <>
-            {client::view_form(form, &page.player, offers_delete)}
+            {client::view_form(form, &page.player, commands)}
             {client::view_list(form, &page.player, is_readable, has_question)}
         </>
     }

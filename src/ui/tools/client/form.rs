@@ -17,6 +17,23 @@ const MAX_TEXT_WIDTH: usize = 12;
 /// The `keyCode` of a key that an input method handles. Safari doesn't set `isComposing` for the final Enter.
 const IME_KEY_CODE: u32 = 229;
 
+/// The commands of a form, besides *Write* and *Read*.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Commands {
+    /// Whether the menu has *Delete*.
+    pub offers_delete: bool,
+    /// Whether *Serializable read* is a button of the form, instead of an item of its menu.
+    pub shows_serializable_read: bool,
+}
+
+impl Commands {
+    /// All commands, in the menu.
+    pub const IN_MENU: Commands = Commands {
+        offers_delete: true,
+        shows_serializable_read: false,
+    };
+}
+
 #[derive(PartialEq)]
 pub(super) struct ClientForm {
     pub id: ClientId,
@@ -27,7 +44,7 @@ pub(super) struct ClientForm {
     pub members: Vec<(NodeId, String)>,
     pub is_menu_open: bool,
     pub may_send: bool,
-    pub offers_delete: bool,
+    pub commands: Commands,
     pub suggested: Option<TourHighlight>,
 }
 
@@ -42,7 +59,7 @@ impl ClientForm {
             members: members.map(|it| (it.id, it.name.clone())).collect(),
             is_menu_open: state.open_menu == Some(client.id),
             may_send: player.permits(Permission::Write),
-            offers_delete: true,
+            commands: Commands::IN_MENU,
             suggested: None,
         }
     }
@@ -96,6 +113,20 @@ impl Memo for ClientForm {
         };
         let write =
             html! { <>{tr!("playground.write")}{" "}<span class="pg-value">{short}</span></> };
+        let serializable_read = || {
+            send(
+                "serializable",
+                classes!(serializable),
+                ClientCommand::SerializableRead,
+                None,
+                tr!("playground.serializable").into(),
+            )
+        };
+        let Commands {
+            offers_delete,
+            shows_serializable_read,
+        } = self.commands;
+        let has_menu = offers_delete || !shows_serializable_read;
         let more = label(key!("playground.menu-label"));
         let onchange = dispatcher().reform(move |event: Event| {
             Message::SetEndpoint(id, NodeId(input_value(&event).parse().unwrap_or(1)))
@@ -115,14 +146,17 @@ impl Memo for ClientForm {
                         Some(label(key!("playground.write-label"))), write)}
                     {send("read", classes!("client-read", highlight(TourHighlight::Read(id))), ClientCommand::Read,
                         Some(label(key!("playground.read-label"))), tr!("playground.read").into())}
-                    <button type="button" class={classes!("btn", "client-more", serializable.filter(|_| !self.is_menu_open))} data-press={self.button_name("menu")}
-                        title={more.clone()} aria-label={more} aria-expanded={self.is_menu_open.to_string()}
-                        onclick={on_click(Message::ToggleMenu(id))}>{tr!("write.menu")}</button>
+                    if shows_serializable_read { {serializable_read()} }
+                    if has_menu {
+                        <button type="button" class={classes!("btn", "client-more", serializable.filter(|_| !self.is_menu_open))} data-press={self.button_name("menu")}
+                            title={more.clone()} aria-label={more} aria-expanded={self.is_menu_open.to_string()}
+                            onclick={on_click(Message::ToggleMenu(id))}>{tr!("write.menu")}</button>
+                    }
                 </div>
-                if self.is_menu_open {
+                if has_menu && self.is_menu_open {
                     <div class="client-menu">
-                        {send("serializable", classes!(serializable), ClientCommand::SerializableRead, None, tr!("playground.serializable").into())}
-                        if self.offers_delete { {send("delete", Classes::new(), ClientCommand::Delete, None, tr!("playground.delete").into())} }
+                        if !shows_serializable_read { {serializable_read()} }
+                        if offers_delete { {send("delete", Classes::new(), ClientCommand::Delete, None, tr!("playground.delete").into())} }
                     </div>
                 }
             </div>

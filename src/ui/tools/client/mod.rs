@@ -11,6 +11,7 @@ mod send;
 mod tests;
 
 pub use cards::{view_cards, view_cards_without_form, view_short_list};
+pub use form::Commands;
 pub use panel::{view_form, view_list};
 
 use crate::cluster::{ClientId, OperationId};
@@ -156,9 +157,8 @@ impl Tool for State {
     fn refresh(&mut self, player: &Player) {
         self.settings.rewind_to(&player.session);
         self.refresh_requests(player);
-        if let Some(script) = &player.script {
-            self.rows
-                .retain(|it| it.operation.0 > script.setup_operations);
+        self.rows.retain(|it| player.shows_request(it.operation));
+        if player.script.is_some() {
             self.follow_script(player);
         }
         self.fail_over(player);

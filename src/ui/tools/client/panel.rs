@@ -1,6 +1,6 @@
 //! The client's panel in a lesson, the workbench or an embed: its form, and the list of all requests with their details.
 
-use super::form::ClientForm;
+use super::form::{ClientForm, Commands};
 use super::request_list::view_request_list;
 use super::{Message, State};
 use crate::cluster::OperationId;
@@ -17,10 +17,10 @@ const SKIP_BUTTON_DELAY_US: u64 = 1_000_000;
 /// The maximum number of rows during fast playback, when older rows go unread.
 const MAX_ROWS_WHEN_FAST: usize = 12;
 
-pub fn view_form(state: &State, player: &Player, offers_delete: bool) -> Html {
+pub fn view_form(state: &State, player: &Player, commands: Commands) -> Html {
     let forms = state.clients.iter().map(|client| {
         memo(ClientForm {
-            offers_delete,
+            commands,
             ..ClientForm::new(client, state, player)
         })
     });

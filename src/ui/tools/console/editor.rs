@@ -43,8 +43,9 @@ impl State {
     }
 }
 
-/// Renders the editor as a dialog. `changed_text` is the text typed so far, if any.
-pub(super) fn view(file: &EditedFile, changed_text: Option<&String>) -> Html {
+/// Renders the editor as a dialog. `changed_text` is the text typed so far, if any. `task` is a lesson's
+/// instruction, which the dialog repeats because it may cover the lesson.
+pub(super) fn view(file: &EditedFile, changed_text: Option<&String>, task: Html) -> Html {
     let on_close = dispatcher().reform(|()| Message::Editor(EditorMessage::Escape));
     let oninput = on_input(|text| Message::Editor(EditorMessage::SetText(text)));
     // Not `value`: a render that is late would undo the keys typed since.
@@ -52,6 +53,7 @@ pub(super) fn view(file: &EditedFile, changed_text: Option<&String>) -> Html {
     html! {
         <Dialog label={tr!("console.editor")} class="editor" {on_close}>
             <div onkeydown={on_keydown}>
+                {task}
                 <h2><label for="editor-text">{file.path.clone()}</label></h2>
                 <textarea id="editor-text" key={file.path.clone()} wrap="off" lang="en" spellcheck="false" autocomplete="off"
                     autocapitalize="off" autocorrect="off" aria-describedby="editor-about" defaultvalue={text} {oninput} />

@@ -17,7 +17,7 @@ use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
 /// Renders the console: its output, the match of an active history search, the input field and the endpoint selector.
-pub fn view(state: &State, player: &Player) -> Html {
+pub fn view(state: &State, player: &Player, task: Html) -> Html {
     let search = state.search.as_ref();
     let search_text = search.map(|search| match &search.matched_line {
         Some(line) => line.clone(),
@@ -46,7 +46,7 @@ pub fn view(state: &State, player: &Player) -> Html {
     // The request form and the console share the dock (the bottom panel), so both show the same error.
     let error = error_alert("write-error", player.error_for_view(ViewId::Write));
     let file = state.shell.edited_file();
-    let editor = file.map(|file| editor::view(file, state.editor_text.as_ref()));
+    let editor = file.map(|file| editor::view(file, state.editor_text.as_ref(), task));
     html! { <>{console}{error}{editor}</> }
 }
 

@@ -1,4 +1,4 @@
-//! The lesson's *Back* and *Next* buttons, the *Back to the lesson* notice, and the link to the student's own solution.
+//! The lesson's *Back* and *Next* buttons, and the *Back to the lesson* notice.
 
 use super::next_button::{NextButton, view_arrow};
 use super::{Message, State};
@@ -26,19 +26,6 @@ pub fn view_exploring_notice(state: &State) -> Html {
     }
 }
 
-/// Renders a link to the simulation run in which the student solved the previous task, if there is one.
-pub(super) fn view_student_run_link(page: &LessonPage) -> Html {
-    if !page.has_own_run {
-        return Html::default();
-    }
-    html! {
-        <p class="small own-run">
-            {tr!("lesson.its-run")}{" "}
-            {button("quiet", tr!("lesson.your-run"), Message::ShowMySolvedRun)}
-        </p>
-    }
-}
-
 pub fn view_footer(state: &State) -> Html {
     let Some(page) = &state.step_view_model else {
         return Html::default();
@@ -56,26 +43,28 @@ pub fn view_footer(state: &State) -> Html {
 
 /// Renders the lesson's *Next* button. `is_retry` is whether it leads back to a decision that the student got wrong.
 fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
+    let plays_script = state.guide().is_some_and(Guide::next_plays_script);
     let label = match page.forward {
+        _ if plays_script => tr!("lesson.watch").to_owned(),
         ForwardLabel::Next if is_retry => tr!("lesson.again").to_owned(),
-        ForwardLabel::Next => tr!("lesson.next").to_owned(),
+        ForwardLabel::Next | ForwardLabel::GoOn => tr!("lesson.next").to_owned(),
         ForwardLabel::Skip if page.phase == StepPhase::Playing && page.answer.is_some() => {
             tr!("lesson.skip-to-result").to_owned()
         }
         ForwardLabel::Skip => tr!("lesson.skip").to_owned(),
-        ForwardLabel::GoOn => tr!("lesson.go-on").to_owned(),
         ForwardLabel::NextLesson => match state.next_in_course() {
             Some(next) => next.title().to_owned(),
             // A standalone lesson has no next lesson and no course page.
             None if state.course.is_empty() => return Html::default(),
             None => {
+                let primary = state.next_parts().is_empty().then_some("primary");
                 return html! {
-                    <a class="btn big primary forward" id="lesson-next" href={base_url() + "#course"}>{tr!("lesson.course")}</a>
+                    <a class={classes!("btn", "big", primary, "forward")} id="lesson-next" href={base_url() + "#course"}>{tr!("lesson.course")}</a>
                 };
             }
         },
     };
     let is_primary = page.forward != ForwardLabel::Skip && !page.is_exploring;
     let step_id = format!("{} {}", state.name().unwrap_or_default(), page.step.0);
-    html! { <NextButton {label} {is_primary} {is_retry} {step_id} phase={page.phase} /> }
+    html! { <NextButton {label} {is_primary} {is_retry} {plays_script} {step_id} phase={page.phase} /> }
 }

@@ -11,7 +11,7 @@ use crate::lessons::{
 use crate::script::Failure;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::view::Wording;
-use crate::view::lesson::{self as view, QuizScore, source_urls};
+use crate::view::lesson::{self as view, QuizScore, Vocabulary, source_urls};
 use crate::view::submissions::Assignment;
 use crate::words::{language, tr};
 use std::collections::BTreeSet;
@@ -185,6 +185,7 @@ impl State {
             score: self.stored_score(&name, guide.lesson()),
             retry_steps: Vec::new(),
             student_work: homework,
+            vocabulary: Vocabulary::by_step(&name, &text, guide.lesson().steps.len()),
             assignment,
             name,
             url_id: locator,

@@ -13,13 +13,16 @@ mod key_table;
 mod known_symbols;
 mod load;
 mod next_button;
+mod next_parts;
 mod pacing;
 mod picker;
 mod playback;
 mod print;
 mod progress;
 mod puzzle;
+mod question;
 mod quiz_result;
+mod rewind;
 mod rich_text;
 mod score;
 mod share;
@@ -41,9 +44,10 @@ pub use picker::view_picker;
 pub(crate) use print::view_printed_terms;
 pub use print::{PrintedStep, printed_steps};
 pub use progress::{CourseProgress, PROGRESS_KEY, SCORES_KEY};
+pub use rewind::{view_rewind_label, view_rewind_notice};
 pub use rich_text::{parse_code_spans, view_with_code};
 pub use submission::FormMessage;
-pub use text_pane::view_text_pane;
+pub use text_pane::{view_task_instruction, view_text_pane};
 pub use timeline::{view_question_prompt, view_stopped_notice, view_timeline};
 
 use crate::cluster::Action;
@@ -55,12 +59,14 @@ use crate::ui::player::{Chunk, Highlights, Player, RefreshFrequency, Tool};
 use crate::ui::scheduler::Shared;
 use crate::ui::storage::EntryList;
 use crate::view::lesson::{
-    self as view, LeaderChange, LessonPage, LessonTimeline, QuizScore, RuleImpact,
+    self as view, LeaderChange, LessonPage, LessonTimeline, QuizScore, RuleImpact, StudentRun,
+    TaskNeeds, Vocabulary,
 };
 use crate::view::submissions::Assignment;
 use crate::words::glossary::Term;
 use pacing::Pacer;
 use puzzle::PuzzleStatus;
+use rewind::LeftRun;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use submission::SubmissionForm;
@@ -98,8 +104,8 @@ pub enum Message {
     RestartPuzzle,
     /// Returns to the lesson's scripted run after the student has explored on their own.
     ReturnToLesson,
-    /// Shows the simulation run in which the student solved the previous task.
-    ShowMySolvedRun,
+    /// Shows the student's own run, which the lesson has just left.
+    ShowMyRun,
     /// Shows or hides the lesson step's script.
     ToggleStepScript,
     /// Replaces the text of the user's draft lesson.
@@ -133,6 +139,8 @@ struct OpenLesson {
     /// simulation plays on to the next step, or once the step's task is done.
     step_epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
+    /// The terms that the status line may use in each step. Empty if it may use all.
+    vocabulary: Vec<Vocabulary>,
     /// The tasks and explanations that the lesson asks the student to submit.
     assignment: Assignment,
     /// The student's work on `assignment` so far.
@@ -181,6 +189,7 @@ pub struct State {
     draft_translations: BTreeMap<String, String>,
     submission_form: SubmissionForm,
     pacer: Pacer,
+    left_run: Option<LeftRun>,
     step_view_model: Option<LessonPage>,
     /// The student's progress in the current puzzle, or `None` if the step is not a puzzle.
     puzzle: Option<PuzzleStatus>,
@@ -216,12 +225,7 @@ impl Tool for State {
             // A draft with errors can't be previewed, so the editor stays open and lists them.
             Message::ToggleEditor => self.is_editing = !self.is_editing || self.error.is_some(),
             Message::Submission(message) => self.handle_form_message(message, player),
-            Message::ShowMySolvedRun => {
-                if let Some(open) = &self.open_lesson {
-                    open.guide.show_previous_attempt(&mut player.session);
-                    player.playback.is_playing = false;
-                }
-            }
+            Message::ShowMyRun => self.show_left_run(player),
             Message::RestoreGradedAnswers(answers) => self.restore_graded_answers(&answers),
             Message::Hint => self.give_hint(player),
             _ => self.handle_navigation(&message, player),
@@ -229,6 +233,8 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
+        self.dismiss_outdated_notice(player);
+        let (is_rewinding, has_taught_roles) = (self.is_rewinding(), self.has_taught_roles());
         let Some(open) = &mut self.open_lesson else {
             self.step_view_model = None;
             return self.highlights.set_if_changed(Highlights::default());
@@ -247,7 +253,8 @@ impl Tool for State {
         open.furthest_seen_position = open.furthest_seen_position.max(position);
         let position = (guide.step_index(), position);
         // Leader changes are known for a single run only, and would reveal too much in a decision.
-        let shows_leaders = guide.lesson().has_one_cluster() && !guide.has_decisions();
+        let shows_leaders =
+            has_taught_roles && guide.lesson().has_one_cluster() && !guide.has_decisions();
         let leaders = shows_leaders.then_some(&open.leader_changes[..]);
         let leaders = leaders.unwrap_or_default();
         self.timeline = view::timeline(
@@ -257,10 +264,12 @@ impl Tool for State {
             position,
         );
         // A puzzle needs no exploring notice, because its *Start again* button leads back.
-        page.is_exploring &= !guide.is_puzzle();
+        page.is_exploring &= !guide.is_puzzle() && !is_rewinding;
         self.step_view_model = Some(page);
         self.highlights.set_if_changed(highlights);
-        self.refresh_puzzle(session);
+        if !is_rewinding {
+            self.refresh_puzzle(session);
+        }
     }
 
     /// Returns `LintDraft` and a delay in ms, if a lint is due. Linting is slow, so it waits for typing to stop.
@@ -294,7 +303,7 @@ impl Tool for State {
     fn view(&self, _: &Player) -> Html {
         html! {
             <div class="words docked">
-                {view_text_pane(self, Html::default())}{view_exploring_notice(self)}{view_footer(self)}
+                {view_text_pane(self, Html::default())}{view_rewind_notice(self)}{view_exploring_notice(self)}{view_footer(self)}
             </div>
         }
     }
@@ -369,7 +378,7 @@ impl State {
 
     /// Returns whether the student has left the lesson's script to explore the simulation run.
     pub fn is_exploring(&self, player: &Player) -> bool {
-        let guide = self.guide();
+        let guide = self.guide().filter(|_| !self.is_rewinding());
         guide.is_some_and(|guide| guide.is_exploring(&player.session))
     }
 
@@ -383,6 +392,14 @@ impl State {
             (None, Some(_)) => Some("does"),
             (None, None) => None,
         }
+    }
+
+    /// Returns the controls that the current task needs, or `None` if there is no task on screen.
+    pub fn task_needs(&self) -> Option<TaskNeeds> {
+        TaskNeeds::new(
+            self.guide()
+                .filter(|it| it.phase() != StepPhase::Finished)?,
+        )
     }
 
     /// Returns whether a quiz question is waiting for the student's answer.
@@ -477,8 +494,12 @@ impl State {
         let Some(open) = &mut self.open_lesson else {
             return;
         };
-        self.error = None;
+        (self.error, self.left_run) = (None, None);
         let (guide, session) = (&mut open.guide, &mut player.session);
+        // *Start again* asks for the student's moves to be undone.
+        let own_run =
+            StudentRun::at_playhead(session).filter(|_| *message != Message::RestartPuzzle);
+        let generation = guide.session_generation();
         match message {
             Message::Next if guide.forward_label() == ForwardLabel::NextLesson => {
                 if let Some(next) = self.next_in_course() {
@@ -508,6 +529,10 @@ impl State {
             _ => guide.return_to_lesson(session),
         }
         self.enter_phase_and_focus(player);
+        if let Some(run) = own_run {
+            let is_same_session = self.guide().map(Guide::session_generation) == Some(generation);
+            self.leave_run(run, is_same_session, player);
+        }
     }
 
     /// Returns the position of the open lesson in the course, if it is part of one.

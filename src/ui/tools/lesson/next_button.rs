@@ -1,5 +1,5 @@
 //! The lesson's *Next* button, and the scrolling of the lesson text. If a quiz question's choices are out of view, the
-//! button scrolls to them. If the cluster diagram is laid out above the text, it shrinks so that the question fits.
+//! button scrolls to them. If the cluster diagram is laid out above the text, it shrinks so that a question or a task fits.
 
 use super::{Message, feedback};
 use crate::lessons::StepPhase;
@@ -25,6 +25,8 @@ pub struct NextButtonProps {
     pub is_primary: bool,
     /// Whether the button lets the student retry the step, because their answer broke a Raft rule.
     pub is_retry: bool,
+    /// Whether the button starts the step's script.
+    pub plays_script: bool,
     /// The lesson's name and step number, as one string. A new value causes the cluster diagram above the lesson text
     /// to be resized.
     pub step_id: String,
@@ -35,6 +37,11 @@ impl NextButtonProps {
     /// Returns whether a quiz question is waiting for an answer.
     fn is_asking(&self) -> bool {
         self.phase == StepPhase::Asking
+    }
+
+    /// Returns whether a quiz question or a task is waiting for the student, who has to see all of it.
+    fn is_interactive(&self) -> bool {
+        matches!(self.phase, StepPhase::Asking | StepPhase::Doing)
     }
 }
 
@@ -67,8 +74,8 @@ impl Component for NextButton {
         match message {
             ButtonMessage::ChoicesVisible(is_visible) => self.has_hidden_choices = !is_visible,
             ButtonMessage::LessonResized => {
-                if ctx.props().is_asking() {
-                    shrink_diagram_for_quiz(true);
+                if ctx.props().is_interactive() {
+                    shrink_diagram_for_text(true);
                 }
                 scroll_lesson_text("#lesson-next");
                 return false;
@@ -98,7 +105,7 @@ impl Component for NextButton {
         }
         if self.last_step_id != props.step_id {
             self.last_step_id.clone_from(&props.step_id);
-            shrink_diagram_for_quiz(props.is_asking());
+            shrink_diagram_for_text(props.is_interactive());
             self.in_view_observer = None;
         }
         if props.is_asking() != self.in_view_observer.is_some() {
@@ -123,7 +130,11 @@ impl Component for NextButton {
         let onclick = ctx.link().callback(|_| ButtonMessage::Pressed);
         html! {
             <button type="button" class={classes!("btn", "big", "forward", props.is_primary.then_some("primary"))} id="lesson-next"
-                data-press="next" data-plays={props.phase.is_playing().to_string()} {onclick}><span>{name.to_owned()}</span>{view_arrow(path)}</button>
+                data-press="next" data-plays={props.phase.is_playing().to_string()} {onclick}>
+                if props.plays_script { <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true" class="arrow filled"><path d="M4 3v10l9-5z" /></svg> }
+                <span>{name.to_owned()}</span>
+                if !props.plays_script { {view_arrow(path)} }
+            </button>
         }
     }
 }
@@ -134,16 +145,16 @@ pub(super) fn view_arrow(path: &'static str) -> Html {
     }
 }
 
-/// Shrinks a diagram above the lesson text so that a quiz question fits, within the limits of the style sheet. The
+/// Shrinks a diagram above the lesson text so that a question or a task fits, within the limits of the style sheet. The
 /// height then stays fixed for the lesson step, even if the text changes.
-fn shrink_diagram_for_quiz(is_asking: bool) {
+fn shrink_diagram_for_text(is_interactive: bool) {
     let Some(lesson) = query_selector(".lesson > main") else {
         return;
     };
     // Without an inline style, the style sheet determines the diagram's height.
     let _ = lesson.remove_attribute("style");
     let elements = query_selector(".lesson-picture").zip(query_selector(TEXT_SELECTOR));
-    if let Some((diagram, text)) = elements.filter(|_| is_asking) {
+    if let Some((diagram, text)) = elements.filter(|_| is_interactive) {
         let overflow = text.scroll_height() - text.client_height();
         let (left, height) = (diagram.client_height() - overflow, window_size().1.max(1));
         let _ = lesson.set_attribute("style", &format!("--picture:calc(100cqh*{left}/{height})"));
@@ -166,8 +177,9 @@ pub fn scroll_lesson_text(focused: &str) {
     let down = replied.map_or(0.0, |(question, reply)| {
         let from = f64::from(text.scroll_top()) - top;
         let scroll_for = |edge: f64| edge + from - f64::from(bottom);
-        // The outcome of a decision is below the feedback and must not push it out of view.
+        // The outcome of a decision or the right answer may be below the feedback, and must not push it out of view.
         let outcome = rect(".consequence")
+            .or_else(|| rect(".choice[data-right=true]"))
             .map(|rect| scroll_for(rect.bottom() + QUESTION_MARGIN_PX).min(reply.top() + from));
         let least = scroll_for(reply.bottom()).max(outcome.unwrap_or(0.0));
         // If the feedback is taller than the text area, show its start.

@@ -8,12 +8,19 @@ use crate::lessons::{Guide, GuideEvent, StepPhase};
 use crate::timeline::RecordedAction;
 use crate::ui::components::close_glossary_tooltip;
 use crate::ui::player::{Effect, Navigation, PlaybackHold, Player, ViewId};
-use crate::view::lesson as view;
+use crate::view::lesson::{self as view, StudentRun};
 use crate::words::tr;
+use std::rc::Rc;
 
 impl State {
     /// Advances the lesson by `wall_us` of wall-clock time. Returns whether its state changed without user input.
     pub fn tick(&mut self, wall_us: u64, player: &mut Player) -> bool {
+        if self.pacer.tick_solution_delay(wall_us) {
+            self.play_solution(player);
+        }
+        if self.tick_rewind(wall_us, player) {
+            return true;
+        }
         let Some(OpenLesson { guide, .. }) = &mut self.open_lesson else {
             return false;
         };
@@ -22,10 +29,6 @@ impl State {
             guide.next(&mut player.session);
             self.enter_phase(player);
             return true;
-        }
-        if self.pacer.tick_solution_delay(wall_us) {
-            guide.play_solution(&mut player.session);
-            self.pacer.enter_phase(guide, player);
         }
         if let Some(event) = guide.poll(&mut player.session) {
             self.handle_guide_event(event, player);
@@ -40,8 +43,27 @@ impl State {
         has_new_hint || has_new_events
     }
 
+    /// Plays the task's solution from its start, which undoes the student's attempt.
+    fn play_solution(&mut self, player: &mut Player) {
+        self.finish_rewind(player);
+        let Some(OpenLesson { guide, .. }) = &mut self.open_lesson else {
+            return;
+        };
+        let own_run = StudentRun::at_playhead(&player.session);
+        let generation = guide.session_generation();
+        guide.play_solution(&mut player.session);
+        self.pacer.enter_phase(guide, player);
+        let is_same_session = guide.session_generation() == generation;
+        if let Some(run) = own_run {
+            self.leave_run(run, is_same_session, player);
+        }
+    }
+
     /// Checks the task's goals after a step, and reveals the first hint if the student's action doesn't lead to them.
     pub fn after_user_input(&mut self, player: &mut Player) {
+        if self.is_rewinding() {
+            return;
+        }
         if let Some(OpenLesson { guide, .. }) = &mut self.open_lesson
             && guide.phase() == StepPhase::Doing
             && !player.playback.is_playing
@@ -110,6 +132,11 @@ impl State {
             player.emit(Effect::SessionReplaced);
         }
         let guide = &open.guide;
+        player.task_start = guide.task().map(|_| guide.played_step().from.time);
+        player.status_filter = None;
+        if let Some(&vocabulary) = open.vocabulary.get(guide.step_index()) {
+            player.status_filter = Some(Rc::new(move |it| vocabulary.restrict(it)));
+        }
         // A glossary term that is removed from the DOM gets no event that would close its tooltip.
         close_glossary_tooltip();
         self.pacer.reset_hint_timer();

@@ -8,6 +8,7 @@ use crate::ui::player::Navigation;
 use crate::ui::router::{Location, Parameter};
 use crate::view::commands::CommandTarget;
 use crate::view::lesson::{LessonPage, Passage, linked_lesson_name};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders a lesson's paragraphs, lists, tables and code. Links are relative to the lesson whose name or path is
@@ -113,6 +114,10 @@ fn view_link(text: Html, link: &Link, rich: &Passage, from: &str) -> Html {
                 Highlight::Part(UiPart::Worker(worker)) => {
                     ("part", Some(CommandTarget::Client(*worker)))
                 }
+                // These views fill the picture, so nothing in it has the highlighter's colour.
+                Highlight::Part(UiPart::LogsView | UiPart::StatesView | UiPart::QuorumTable) => {
+                    return text;
+                }
                 Highlight::Part(_) => ("part", None),
             };
             match target.map(|target| Navigation::Select(target, false)) {
@@ -181,7 +186,14 @@ pub fn plain_text(text: &Text) -> String {
 
 /// Returns the text that screen readers announce when the lesson enters a new step or phase.
 pub fn announcement(page: &LessonPage) -> String {
-    let reply = page.reply.as_ref().map(|(rich, _)| plain_text(&rich.text));
+    let reply = page.reply.as_ref().map(|(rich, is_right)| {
+        let text = plain_text(&rich.text);
+        if *is_right {
+            text
+        } else {
+            format!("{}. {text}", tr!("lesson.wrong"))
+        }
+    });
     match page.phase {
         StepPhase::Finished => page.end.0.replace('`', ""),
         StepPhase::Stopped => reply.unwrap_or_default(),

@@ -3,16 +3,15 @@
 use super::decision::view_outcome;
 use super::editor::{DRAFT_NAME, view_editor};
 use super::feedback::Feedback;
-use super::footer::view_student_run_link;
 use super::glossary_terms::view_key_terms;
+use super::next_parts::view_next_parts;
 use super::puzzle::{view_puzzle_controls, view_puzzle_feedback};
+use super::question::view_question;
 use super::quiz_result::view_quiz_result;
-use super::rich_text::{
-    plain_text, view_spans, view_text, view_unhighlighted, view_unlinked_span, view_with_code,
-};
+use super::rich_text::{plain_text, view_spans, view_text, view_unhighlighted, view_with_code};
 use super::submission::{view_step_explanation, view_submission};
 use super::{Message, OpenLesson, State};
-use crate::lessons::{StepPhase, StyledSpan};
+use crate::lessons::{Block, StepPhase};
 use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, static_pages_url};
 use crate::ui::components::{button, close_glossary_tooltip, on_click, view_symbols};
 use crate::view::embed::EmbedContent;
@@ -45,7 +44,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     // A new key makes Yew recreate the element, so each step starts scrolled to the top.
     let step_id = format!("{number} {}", page.phase == StepPhase::Finished);
     if page.phase == StepPhase::Finished {
-        return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, state)}</div></div> };
+        return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, state)}</div>{view_next_parts(state)}</div> };
     }
     let name = if state.shows_step_script {
         tr!("lesson.hide-script")
@@ -85,7 +84,6 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
             if page.phase == StepPhase::GoingOn {
                 <div class="goes-on">{view_epilogue(open, tr!("lesson.goes-on"))}</div>
             } else {
-                {view_student_run_link(page)}
                 if !has_decided { {view_text(&page.text, &open.url_id)} }
                 if !state.known_symbols.new_in_this_step.is_empty() {
                     <section class="new-marks" aria-label={tr!("marks.new")}>{view_symbols(&state.known_symbols.new_in_this_step)}</section>
@@ -107,6 +105,20 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     }
 }
 
+/// Renders the current task's instruction without its commands and highlights, for a dialog that covers the lesson.
+pub fn view_task_instruction(state: &State) -> Html {
+    let Some(open) = state
+        .open_lesson
+        .as_ref()
+        .filter(|it| it.guide.phase() == StepPhase::Doing)
+    else {
+        return Html::default();
+    };
+    let mut text = open.guide.step().text.clone();
+    text.blocks.retain(|block| !matches!(block, Block::Code(_)));
+    html! { <div class="task-instruction">{view_unhighlighted(text, &open.url_id)}</div> }
+}
+
 /// Renders the text that follows the lesson step's script, or `otherwise` if the step has none.
 fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
     let epilogue = open.step_epilogues.get(open.guide.step_index());
@@ -126,63 +138,6 @@ fn question_phase_attribute(page: &LessonPage) -> Option<&'static str> {
         StepPhase::Stopped => Some("answered"),
         StepPhase::GoingOn => None,
         _ => Some("plays"),
-    }
-}
-
-fn view_question(page: &LessonPage, open: &OpenLesson, is_graded: bool) -> Html {
-    let Some((question, choices)) = &page.question else {
-        return Html::default();
-    };
-    let choices = choices.iter().enumerate();
-    let choices = choices.map(|(index, choice)| view_choice(page, open, index, choice));
-    html! {
-        <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain_text(&question.text)}>
-            {view_text(question, &open.url_id)}
-            <div class="choices">{for choices}</div>
-            if is_graded && page.phase == StepPhase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
-        </div>
-    }
-}
-
-fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[StyledSpan]) -> Html {
-    let letter = char::from(b'A' + index as u8).to_string();
-    let text: Html = choice.iter().map(view_unlinked_span).collect();
-    if page.answer.is_some_and(|answer| answer != index) {
-        let is_right = page.right == Some(index);
-        // After a wrong decision, the simulation shows the consequences instead of marking the correct choice.
-        if open.guide.decision().is_some() && (open.guide.broken_rule().is_some() || !is_right) {
-            return Html::default();
-        }
-        let sign = if is_right { "✓".to_owned() } else { letter };
-        return html! {
-            <div class="choice other" data-right={is_right.to_string()}>
-                <span class="letter">{sign}</span>
-                <span>if is_right { <span class="guess">{tr!("lesson.right")}</span> }{text}</span>
-            </div>
-        };
-    }
-    if page.answer.is_none() {
-        return html! {
-            <button type="button" class="choice" data-press={format!("answer:{index}")} onclick={on_click(Message::Answer(index))}>
-                <span class="letter">{letter}</span><span>{text}</span>
-            </button>
-        };
-    }
-    // The choice is marked as correct only after the simulation has played and the feedback is shown.
-    let is_right = page.reply.as_ref().is_some_and(|(_, is_right)| *is_right);
-    let sign = if is_right { "✓".to_owned() } else { letter };
-    let name = match open.guide.decision() {
-        Some(_) => tr!("lesson.decided"),
-        None => tr!("lesson.guess"),
-    };
-    html! {
-        <div class="choice chosen" data-right={is_right.to_string()}>
-            <span class="letter">{sign}</span>
-            <span><span class="guess">{name}</span>{text}</span>
-            if let Some((reply, _)) = &page.reply {
-                <div class="choice-reply" data-testid="reply">{view_text(reply, &open.url_id)}</div>
-            }
-        </div>
     }
 }
 

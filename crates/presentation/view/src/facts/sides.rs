@@ -69,8 +69,8 @@ impl PartitionSide {
             && (self.running_voters < self.voter_count || 2 * self.voter_count > self.total_voters)
     }
 
-    /// Returns the number of running voters out of all voters, such as `3 of 5`. Under `Running`, which would then
-    /// seem to describe the whole cluster, it is `2 here`.
+    /// Returns the number of running voters out of all voters, such as `3 of 5`. Under `Too few`, it is `2 up`,
+    /// because the side has more members than that.
     pub fn voter_count_text(&self) -> String {
         if self.lacks_running_voters() {
             return tr!("side.here", n = self.running_voters);

@@ -12,9 +12,20 @@ impl Guide {
     pub fn forward_label(&self) -> ForwardLabel {
         match self.phase {
             Asking | Playing | GoingOn | Doing | Showing => ForwardLabel::Skip,
-            Stopped if self.played_step().stop < self.played_step().end => ForwardLabel::GoOn,
+            Stopped if self.next_plays_script() => ForwardLabel::GoOn,
             Reading | Stopped | Done { .. } => ForwardLabel::Next,
             Finished => ForwardLabel::NextLesson,
+        }
+    }
+
+    /// Returns whether the forward button starts one of the step's script blocks.
+    #[doc(hidden)]
+    pub fn next_plays_script(&self) -> bool {
+        let played = self.played_step();
+        match self.phase {
+            Reading => played.from < played.stop,
+            Stopped => played.stop < played.end,
+            _ => false,
         }
     }
 
@@ -22,10 +33,10 @@ impl Guide {
     /// finished, since the guide does not know which lesson follows.
     pub fn next(&mut self, session: &mut Session) {
         let played = self.played_step();
-        let (from, stop, end) = (played.from, played.stop, played.end);
+        let (from, stop, plays) = (played.from, played.stop, self.next_plays_script());
         match self.phase {
-            Reading if from < stop => self.start_playback(Playing, from, session),
-            Stopped if stop < end => self.start_playback(GoingOn, stop, session),
+            Reading if plays => self.start_playback(Playing, from, session),
+            Stopped if plays => self.start_playback(GoingOn, stop, session),
             Playing | GoingOn | Showing => self.finish_playback(session),
             Stopped if self.rule_off_replay.is_some() => self.open_step(self.step, session),
             Finished => {}

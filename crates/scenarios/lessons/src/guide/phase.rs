@@ -40,11 +40,11 @@ impl StepPhase {
 /// The label of a lesson's forward button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ForwardLabel {
-    /// *Next*: opens the next step or starts the current step's script.
+    /// Opens the next step (*Next*) or starts the current step's script (*Watch*).
     Next,
     /// *Skip*: skips a quiz question, a task or the current playback.
     Skip,
-    /// *Continue*: resumes playback after the pause that follows the step's first script block.
+    /// *Watch*: resumes playback after the pause that follows the step's first script block.
     #[doc(alias = "Continue")]
     GoOn,
     /// Opens the next lesson.

@@ -10,6 +10,7 @@
 //! | `context`, `statement`, `placeholders` | the facts, types and values from which the subjects build them |
 //! | `claim`, `choose`, `decisions` | a claim about any subject, and the choice of the most important one |
 //! | `answer` | assembles the answer to *Why?* |
+//! | `shorten` | removes sentences that don't suit the screen or the reader |
 //! | `reading` | the time that automatic speed leaves for reading a sentence |
 //! | `scanner` | follows the sentences through a run, one event at a time |
 //! | `stepping`, `outlook` | moves the playhead by one sentence, or says why there is no next one |
@@ -23,6 +24,7 @@ mod outlook;
 mod placeholders;
 mod reading;
 mod scanner;
+mod shorten;
 mod statement;
 mod stepping;
 mod subjects;

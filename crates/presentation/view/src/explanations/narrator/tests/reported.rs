@@ -429,7 +429,10 @@ fn running_voters_are_counted_on_their_side() {
     let view = play(5, "partition infra1 infra2 | others\ncrash infra5").view();
     let side = &view.partition_sides[0];
     assert_eq!(side.title(), "Running here: 2");
-    assert_eq!(side.voter_count_text(), "2 here");
+    assert_eq!(
+        [side.majority_label(), &side.voter_count_text()],
+        ["Too few", "2 up"]
+    );
 }
 
 #[test]

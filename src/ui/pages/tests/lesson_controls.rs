@@ -1,0 +1,152 @@
+//! Tests of a lesson's controls: the forward button, the marks on answers, and the tools that a task needs.
+
+use super::lesson::lesson_page;
+use super::quiz_result::{course, course_page};
+use super::*;
+use crate::lessons::StepPhase;
+use crate::ui::tools::lesson::Message as Lesson;
+
+#[test]
+fn forward_button_reads_watch_exactly_when_it_plays_a_script() {
+    let (mut watched, mut passed) = (0, 0);
+    for listed in course() {
+        let mut page = lesson_page(&listed.slug);
+        while page.phase() != Some(StepPhase::Finished) {
+            if let Some(question) = page.tools.lesson.guide().unwrap().question()
+                && page.phase() == Some(StepPhase::Asking)
+            {
+                let right = question.choices.iter().position(|it| it.is_right);
+                page.send(Lesson::Answer(right.unwrap()));
+                page.send(Lesson::SkipPlayback);
+            }
+            let (label, is_task) = (
+                page.text("#lesson-next"),
+                page.phase() == Some(StepPhase::Doing),
+            );
+            page.send(Lesson::Next);
+            if page.phase().unwrap().is_playing() {
+                assert_eq!(label, "Watch", "{}", listed.slug);
+                watched += 1;
+                page.send(Lesson::SkipPlayback);
+            } else {
+                assert_eq!(
+                    label,
+                    if is_task { "Skip" } else { "Next" },
+                    "{}",
+                    listed.slug
+                );
+                passed += 1;
+            }
+        }
+    }
+    assert!(watched > 20 && passed > 50);
+}
+
+#[test]
+fn wrong_answer_gets_a_cross_and_a_word_once_the_result_is_shown() {
+    let mut page = lesson_page("true-or-false");
+    page.send(Lesson::GoToStep(4));
+    page.send(Lesson::Answer(1));
+    assert_eq!(page.dom().texts(".choice"), ["True", "Your guessFalse"]);
+    page.send(Lesson::SkipPlayback);
+    let dom = page.dom();
+    assert_eq!(dom.texts(".choice-mark"), ["✓", "✕"]);
+    assert_eq!(dom.text(".wrong .guess"), "Not quite");
+    assert_eq!(dom.text("[data-right=true] .guess"), "Correct answer");
+    assert!(page.tools.lesson.announcement.starts_with("Not quite. "));
+
+    page.send(Lesson::Back);
+    page.send(Lesson::Answer(0));
+    page.send(Lesson::SkipPlayback);
+    assert_eq!(page.dom().texts(".choice-mark"), ["✓", ""]);
+    assert!(page.tools.lesson.announcement.starts_with("Correct."));
+}
+
+#[test]
+fn serializable_read_is_a_button_only_in_the_tasks_that_need_it() {
+    let mut with_button = Vec::new();
+    for listed in course() {
+        let mut page = lesson_page(&listed.slug);
+        for step in 0..page.tools.lesson.guide().unwrap().lesson().steps.len() {
+            page.send(Lesson::GoToStep(step));
+            let dom = page.dom();
+            if dom.has(".client-send [data-press=serializable-a]") {
+                assert!(!dom.has(".client-more"), "the menu would be empty");
+                with_button.push(listed.slug.clone());
+            }
+        }
+    }
+    assert_eq!(with_button, ["old-reads", "majority-lost", "old-answer"]);
+}
+
+#[test]
+fn task_marks_the_panels_that_a_phone_can_do_without() {
+    for (name, step, has_unused_console, needs_network) in [
+        ("pods", 4, true, false),
+        ("backup-and-restore", 5, false, false),
+        ("split-network", 3, false, true),
+        ("stop-four", 0, false, true),
+        ("no-way", 0, false, true),
+    ] {
+        let mut page = lesson_page(name);
+        page.send(Lesson::GoToStep(step));
+        let classes = page.route.state_classes(&page);
+        let actual = (
+            classes.contains("unused-console"),
+            classes.contains("needs-network"),
+        );
+        assert_eq!(actual, (has_unused_console, needs_network), "{name}");
+    }
+}
+
+#[test]
+fn task_shows_only_the_requests_since_its_start() {
+    let mut page = lesson_page("old-reads");
+    page.send(Lesson::GoToStep(2));
+    assert!(!page.player.session.operations().is_empty());
+    assert!(page.player.latest_requests().is_empty() && !page.dom().has(".requests li"));
+    page.send(Navigation::Press(Control::Send(
+        A,
+        ClientCommand::SerializableRead,
+    )));
+    page.advance(100_000);
+    assert_eq!(
+        (
+            page.player.latest_requests().len(),
+            page.dom().count(".requests li")
+        ),
+        (1, 1)
+    );
+    page.send(Lesson::GoToStep(1));
+    assert!(!page.player.latest_requests().is_empty());
+}
+
+#[test]
+fn editor_repeats_the_tasks_instruction() {
+    let mut page = lesson_page("backup-and-restore");
+    page.send(Lesson::GoToStep(5));
+    page.run_command("vi /etc/kubernetes/manifests/etcd.yaml");
+    let instruction = page.text("dialog .task-instruction");
+    assert_contains(&instruction, "/var/lib/restored");
+    assert!(!instruction.contains("vi /etc"));
+}
+
+#[test]
+fn only_the_end_of_the_first_part_offers_the_other_parts() {
+    for name in ["talk-to-etcd", "you-are-infra3"] {
+        let mut page = course_page(name);
+        page.send(Lesson::GoToStep(usize::MAX));
+        assert!(!page.dom().has(".next-parts") && page.dom().has("#lesson-next.primary"));
+    }
+    let mut page = course_page("true-or-false");
+    assert!(!page.dom().has(".next-parts"));
+    page.send(Lesson::GoToStep(usize::MAX));
+    assert_eq!(
+        page.dom().texts(".next-parts button"),
+        [
+            "Raft in depth For a distributed systems course.",
+            "Operating etcd For those who run a cluster, or take the CKA exam."
+        ]
+    );
+    assert!(!page.dom().has("#lesson-next.primary"));
+}
