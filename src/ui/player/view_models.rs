@@ -60,7 +60,7 @@ impl Player {
         &self.models.latest_requests
     }
 
-    /// Returns whether a request is listed. Those of a script's setup, or from before a lesson's task, are not.
+    /// Returns whether a request is listed. Those of a script's setup, or outdated ones in a lesson's task, are not.
     pub fn shows_request(&self, id: OperationId) -> bool {
         let returned = || {
             Some(
@@ -76,7 +76,7 @@ impl Player {
             .as_ref()
             .is_none_or(|it| id.0 > it.setup_operations)
             && self
-                .task_start
+                .requests_since
                 .is_none_or(|start| returned().is_none_or(|at| at > start))
     }
 

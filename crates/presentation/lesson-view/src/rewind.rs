@@ -5,6 +5,7 @@
 
 use crate::key_table::store_of;
 use quorum_cluster::{Member, World};
+use quorum_kv::Revision;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Position, Session};
@@ -25,6 +26,7 @@ struct MemberState {
     id: NodeId,
     /// The current term and the last log index, or `None` if the member is down.
     term_and_last_index: Option<(Term, Index)>,
+    revision: Revision,
     keys_and_values: Vec<(Vec<u8>, Vec<u8>)>,
     reachable: Vec<NodeId>,
 }
@@ -38,6 +40,7 @@ impl VisibleState {
             MemberState {
                 id,
                 term_and_last_index: node.map(|node| (node.term(), node.last_index())),
+                revision: store.revision(),
                 keys_and_values: store
                     .iter()
                     .map(|it| (it.key.to_vec(), it.value.to_vec()))

@@ -57,6 +57,12 @@ impl Lesson {
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
     }
 
+    /// Returns whether `step` uses another cluster than the step before it.
+    #[doc(hidden)]
+    pub fn starts_new_cluster(&self, step: usize) -> bool {
+        self.cluster_start_index(step) != self.cluster_start_index(step.saturating_sub(1))
+    }
+
     /// Returns whether all steps use the same simulated cluster.
     pub fn has_one_cluster(&self) -> bool {
         self.cluster_start_index(0) == self.cluster_start_index(self.steps.len().saturating_sub(1))

@@ -269,6 +269,9 @@ fn view_lesson_simulation(page: &Page) -> Html {
                     {lesson::view_question_prompt()}
                 } else if let Some(missing) = lesson::view_disabled_rule_notice(state, player) {
                     {missing}
+                } else if page.shown_view() == ViewId::QuorumTable {
+                    // The table has none of the members that the status line would name.
+                    <div class="say" />
                 } else {
                     {status_line::view(player, &page.announcement)}{lesson::view_stopped_notice(state)}
                 }

@@ -100,25 +100,30 @@ fn task_marks_the_panels_that_a_phone_can_do_without() {
 }
 
 #[test]
-fn task_shows_only_the_requests_since_its_start() {
-    let mut page = lesson_page("old-reads");
-    page.send(Lesson::GoToStep(2));
-    assert!(!page.player.session.operations().is_empty());
-    assert!(page.player.latest_requests().is_empty() && !page.dom().has(".requests li"));
-    page.send(Navigation::Press(Control::Send(
-        A,
-        ClientCommand::SerializableRead,
-    )));
+fn task_hides_requests_that_a_later_action_has_outdated() {
+    let mut page = lesson_page("backup-and-restore");
+    page.send(Lesson::GoToStep(5));
+    assert_contains(&page.text(".stage .client"), "Key not found");
+    // etcd has restarted with the key since then.
+    page.send(Lesson::GoToStep(6));
+    assert!(page.player.latest_requests().is_empty());
+
+    let mut page = lesson_page("different-logs");
+    page.send(Lesson::GoToStep(3));
+    assert!(!page.dom().has(".requests li"));
+    page.send(Navigation::Press(Control::Send(A, ClientCommand::Write)));
     page.advance(100_000);
-    assert_eq!(
-        (
-            page.player.latest_requests().len(),
-            page.dom().count(".requests li")
-        ),
-        (1, 1)
-    );
-    page.send(Lesson::GoToStep(1));
-    assert!(!page.player.latest_requests().is_empty());
+    assert_eq!(page.dom().count(".requests li"), 1);
+}
+
+#[test]
+fn step_with_its_own_cluster_says_so() {
+    let mut page = lesson_page("talk-to-etcd");
+    let has_note = |step| {
+        page.send(Lesson::GoToStep(step));
+        page.dom().has(".new-cluster-note")
+    };
+    assert_eq!([0, 1, 2].map(has_note), [false, true, false]);
 }
 
 #[test]

@@ -123,6 +123,13 @@ fn first_lesson_has_no_status_line_and_no_why_but_a_later_one_has_both() {
 }
 
 #[test]
+fn quorum_table_has_no_status_line() {
+    let mut page = lesson_page("how-many-may-fail");
+    page.send(Lesson::GoToStep(5));
+    assert!(!page.player.status_line_text().is_empty() && !page.dom().has(".sentence"));
+}
+
+#[test]
 fn timeline_mentions_no_leader_before_the_course_does() {
     for (name, is_taught) in [("one-member", false), ("leader-crashes", true)] {
         let mut page = lesson_page(name);

@@ -448,7 +448,7 @@ fn errors_have_the_alert_role() {
 #[test]
 fn goal_is_labelled_and_the_first_lesson_explains_only_the_symbol_that_it_shows() {
     let tab = Tab::open("?lesson=keys&step=4");
-    assert_eq!(tab.text(".goal"), "Goal: etcd has stored name.");
+    assert_eq!(tab.text(".goal"), "Goal: etcd has stored name = joe.");
     let tab = Tab::open("?lesson=keys");
     assert_eq!(tab.dom().texts(".words .marks-list span > b"), ["Leader."]);
 }

@@ -118,6 +118,27 @@ fn every_task_can_be_solved_without_the_earlier_ones() {
 }
 
 #[test]
+fn lesson_says_that_it_leaves_a_run_with_a_bumped_revision() {
+    let mut page = page_at(SWITCH);
+    page.run_and_settle("etcdutl snapshot restore backup.db --data-dir /var/lib/mine --bump-revision 1000 --mark-compacted");
+    page.run_and_settle(
+        "sed -i 's|/var/lib/.*|/var/lib/mine|' /etc/kubernetes/manifests/etcd.yaml",
+    );
+    page.assert_phase(SOLVED);
+    page.send(lesson::Message::Next);
+    assert!(page.dom().has(".rewind-notice"));
+}
+
+#[test]
+fn version_2_error_is_not_shown_as_a_success() {
+    let mut page = lesson_page("talk-to-etcd");
+    page.send(lesson::Message::GoToStep(5));
+    page.run_and_settle(&page.step_command());
+    assert_contains(&page.console_text(), "Key not found");
+    assert_contains(&page.text(".stage .client"), "Error");
+}
+
+#[test]
 fn other_file_and_directory_names_count_and_the_lesson_continues_with_its_own() {
     let mut page = page_at(SAVE);
     page.run_and_settle(&page.step_command().replace("backup.db", "/opt/mine.db"));

@@ -132,7 +132,9 @@ impl State {
             player.emit(Effect::SessionReplaced);
         }
         let guide = &open.guide;
-        player.task_start = guide.task().map(|_| guide.played_step().from.time);
+        let is_earlier = |it: &RecordedAction| it.step <= guide.played_step().from.step;
+        let last_action = player.session.past_actions().find(is_earlier);
+        player.requests_since = guide.task().and(last_action).map(|it| it.time);
         player.status_filter = None;
         if let Some(&vocabulary) = open.vocabulary.get(guide.step_index()) {
             player.status_filter = Some(Rc::new(move |it| vocabulary.restrict(it)));

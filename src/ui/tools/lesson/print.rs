@@ -3,6 +3,7 @@
 use super::State;
 use super::glossary_terms::view_key_terms;
 use super::rich_text::{view_spans, view_text, view_unhighlighted, view_unlinked_span};
+use super::text_pane::view_new_cluster_note;
 use crate::cluster::TraceEvent;
 use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
 use crate::raft::NodeId;
@@ -51,7 +52,7 @@ pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
         });
         let decision = guide.decision();
         PrintedStep {
-            content: view_step(&view::step_page(&guide, &session), &open.url_id),
+            content: view_step(&view::step_page(&guide, &session), &guide, &open.url_id),
             explanation_prompt: explain.unwrap_or_default(),
             player,
             has_question: guide.step().question.is_some(),
@@ -68,7 +69,7 @@ pub(crate) fn view_printed_terms(state: &State) -> Option<Html> {
     Some(view_key_terms(&state.open_lesson.as_ref()?.key_terms, None))
 }
 
-fn view_step(page: &LessonPage, locator: &str) -> Html {
+fn view_step(page: &LessonPage, guide: &Guide, locator: &str) -> Html {
     let question = page.question.as_ref().map(|(question, choices)| {
         let choices = choices.iter().map(|choice| html! { <li>{for choice.iter().map(view_unlinked_span)}</li> });
         html! { <><div class="asked">{view_text(question, locator)}</div><ul class="boxes">{for choices}</ul></> }
@@ -83,6 +84,7 @@ fn view_step(page: &LessonPage, locator: &str) -> Html {
     html! {
         <>
             <h2>{format!("{}. {}", page.step.0, page.heading)}</h2>
+            {view_new_cluster_note(guide)}
             {view_text(&page.text, locator)}
             {question}
             if !page.goals.0.is_empty() { <ul class="boxes">{for goals}</ul> }

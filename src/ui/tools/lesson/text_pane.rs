@@ -11,7 +11,7 @@ use super::quiz_result::view_quiz_result;
 use super::rich_text::{plain_text, view_spans, view_text, view_unhighlighted, view_with_code};
 use super::submission::{view_step_explanation, view_submission};
 use super::{Message, OpenLesson, State};
-use crate::lessons::{Block, StepPhase};
+use crate::lessons::{Block, Guide, StepPhase};
 use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, static_pages_url};
 use crate::ui::components::{button, close_glossary_tooltip, on_click, view_symbols};
 use crate::view::embed::EmbedContent;
@@ -84,7 +84,7 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
             if page.phase == StepPhase::GoingOn {
                 <div class="goes-on">{view_epilogue(open, tr!("lesson.goes-on"))}</div>
             } else {
-                if !has_decided { {view_text(&page.text, &open.url_id)} }
+                if !has_decided { {view_new_cluster_note(&open.guide)}{view_text(&page.text, &open.url_id)} }
                 if !state.known_symbols.new_in_this_step.is_empty() {
                     <section class="new-marks" aria-label={tr!("marks.new")}>{view_symbols(&state.known_symbols.new_in_this_step)}</section>
                 }
@@ -103,6 +103,12 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
             if page.phase != StepPhase::GoingOn { <div class="lesson-task">{view_goals(page, open)}{tools}</div> }
         </div>
     }
+}
+
+/// Renders a note if the step has its own cluster, so that the previous step's writes don't seem to be lost.
+pub(super) fn view_new_cluster_note(guide: &Guide) -> Html {
+    let is_new = guide.lesson().starts_new_cluster(guide.step_index());
+    html! { if is_new { <p class="new-cluster-note">{tr!("lesson.new-cluster")}</p> } }
 }
 
 /// Renders the current task's instruction without its commands and highlights, for a dialog that covers the lesson.

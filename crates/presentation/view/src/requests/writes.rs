@@ -3,7 +3,8 @@
 use crate::facts::shown_key::is_clear_without_key;
 pub use crate::facts::write_state::{DropCause, WriteState, WriteTone};
 use crate::text::wording::names::format_duration;
-use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
+use quorum_cluster::{CallResponseBody, ClientError, ClientId, Operation, OperationId, Outcome};
+use quorum_kv::{ResponseBody, V2Response};
 use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
@@ -103,10 +104,22 @@ impl WriteView {
     }
 }
 
+/// Returns whether a response is an error of the v2 API, which the client doesn't report as a failed call.
+fn is_v2_error(body: &CallResponseBody) -> bool {
+    match body {
+        CallResponseBody::V2(response) => matches!(response, V2Response::Error(_)),
+        CallResponseBody::Store(response) => {
+            matches!(response.body, ResponseBody::V2(V2Response::Error(_)))
+        }
+        _ => false,
+    }
+}
+
 impl Response {
     pub(crate) fn from_operation(operation: &Operation) -> Response {
         match &operation.returned {
             None => Response::Waiting,
+            Some((_, Outcome::Answered(answer))) if is_v2_error(&answer.body) => Response::Error,
             Some((at, Outcome::Answered(_))) => Response::Ok(at.since(operation.called)),
             Some((_, Outcome::Failed(error))) => match error {
                 ClientError::DeadlineExceeded | ClientError::RequestTimedOut => Response::TimedOut,
