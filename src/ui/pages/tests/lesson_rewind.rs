@@ -196,7 +196,8 @@ fn show_me_rewinds_the_attempt_and_then_narrates_the_solution() {
     page.play_rewind();
     page.frame_after(100_000);
     assert!(page.dom().has(NOTICE), "there is time to read it");
-    page.play_to_phase(StepPhase::Done { by_learner: false });
+    (0..32).for_each(|_| page.frame_after(100_000));
+    assert_eq!(page.phase(), Some(StepPhase::Showing));
     assert!(page.dom().has(".sentence") && !page.dom().has(NOTICE));
 }
 
